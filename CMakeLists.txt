@@ -62,15 +62,18 @@ add_custom_command(
   VERBATIM)
 add_custom_target(generated_sql DEPENDS ${GENERATED}/sql_statements.h)
 
-# One library per layer; each links only what lies below it.
+# One library per top-level folder; each links only what lies below it.
 set(BELOW "")
-set(MOONTIDE_LAYERS base db schema topic partition consumer model outbox script
-  run cli CACHE STRING "Layers to build, lowest first")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS host/layers.txt)
+file(STRINGS host/layers.txt MOONTIDE_LAYERS REGEX "^[a-z]")
+list(TRANSFORM MOONTIDE_LAYERS REPLACE "/.*" "")
+list(REMOVE_DUPLICATES MOONTIDE_LAYERS)
 foreach(LAYER ${MOONTIDE_LAYERS})
   if(LAYER STREQUAL cli)
     continue()
   endif()
-  file(GLOB SOURCES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/host/${LAYER}/*.c)
+  file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS
+    ${CMAKE_SOURCE_DIR}/host/${LAYER}/*.c)
   if(NOT SOURCES)
     continue()
   endif()
@@ -93,14 +96,15 @@ foreach(LAYER ${MOONTIDE_LAYERS})
       PkgConfig::POSTGRES PkgConfig::MYSQL)
   elseif(LAYER STREQUAL script)
     target_link_libraries(moontide_script PUBLIC PkgConfig::LUAJIT m)
-  elseif(LAYER STREQUAL run)
-    target_link_libraries(moontide_run PUBLIC PkgConfig::UV Threads::Threads)
+  elseif(LAYER STREQUAL ipc)
+    target_link_libraries(moontide_ipc PUBLIC PkgConfig::UV Threads::Threads)
   endif()
   set(BELOW moontide_${LAYER})
 endforeach()
 
 if(cli IN_LIST MOONTIDE_LAYERS)
-  file(GLOB CLI_SOURCES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/host/cli/*.c)
+  file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS
+    ${CMAKE_SOURCE_DIR}/host/cli/*.c)
   add_executable(moontide ${CLI_SOURCES})
   target_link_libraries(moontide PRIVATE ${BELOW})
   target_link_options(moontide PRIVATE -rdynamic)
@@ -125,7 +129,7 @@ if(cli IN_LIST MOONTIDE_LAYERS)
     DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
   # The same core as a Lua module, for busted under a plain luajit.
-  add_library(moontide_core MODULE host/run/core_module.c)
+  add_library(moontide_core MODULE host/kit/core_module.c)
   target_link_libraries(moontide_core PRIVATE ${BELOW})
   set_target_properties(moontide_core PROPERTIES PREFIX "" OUTPUT_NAME core
     LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/moontide)
@@ -134,11 +138,13 @@ endif()
 if(MOONTIDE_TESTS)
   enable_testing()
   pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
-  file(GLOB UNIT_TESTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/spec/unit/*_test.c)
+  file(GLOB_RECURSE UNIT_TESTS CONFIGURE_DEPENDS
+    ${CMAKE_SOURCE_DIR}/spec/unit/*_test.c)
   foreach(TEST_SOURCE ${UNIT_TESTS})
     get_filename_component(TEST_NAME ${TEST_SOURCE} NAME_WE)
     add_executable(${TEST_NAME} ${TEST_SOURCE})
     target_link_libraries(${TEST_NAME} PRIVATE ${BELOW} PkgConfig::CMOCKA)
+    target_include_directories(${TEST_NAME} PRIVATE spec/unit/support)
     add_test(NAME ${TEST_NAME} COMMAND ${TEST_NAME}
              WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   endforeach()

@@ -1,5 +1,5 @@
 # Writes OUT/lua_files.c: every lua/moontide/*.lua, byte for byte, in the
-# table of host/script/lua_files.h. Run as
+# table of host/script/vm/lua_files.h. Run as
 #   cmake -DSOURCE=<root> -DOUT=<dir> -P embed.cmake
 
 file(GLOB FILES ${SOURCE}/lua/moontide/*.lua)
@@ -28,7 +28,7 @@ foreach(FILE IN LISTS FILES)
 endforeach()
 
 file(WRITE ${OUT}/lua_files.c "/* Made by lua/embed.cmake. */
-#include \"script/lua_files.h\"
+#include \"script/vm/lua_files.h\"
 
 ${ARRAYS}const struct lua_file lua_files[] = {
 ${ROWS}    {NULL, NULL, NULL, 0},

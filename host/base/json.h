@@ -2,7 +2,7 @@
  * JSON -- strict checking and reading of JSON text, and writing it, without
  * Lua. RFC 8259 with UTF-8 only; lone surrogates (raw or escaped) are refused,
  * because no path downstream could carry them; an escaped NUL is allowed.
- * The Lua side of JSON is script/json_codec.h.
+ * The Lua side of JSON is script/value/json_codec.h.
  */
 #ifndef HOST_BASE_JSON_H
 #define HOST_BASE_JSON_H

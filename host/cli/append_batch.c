@@ -1,7 +1,7 @@
 #include "cli/append_batch.h"
 
+#include "app/tries.h"
 #include "base/memory.h"
-#include "run/tries.h"
 
 #define HELD_MAX ((size_t)16 * 1024 * 1024) /* bytes of a batch, roughly */
 

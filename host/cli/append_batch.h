@@ -5,8 +5,8 @@
 #ifndef HOST_CLI_APPEND_BATCH_H
 #define HOST_CLI_APPEND_BATCH_H
 
+#include "app/application.h"
 #include "cli/ndjson.h"
-#include "run/application.h"
 
 #include <signal.h>
 

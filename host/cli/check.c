@@ -2,9 +2,9 @@
 #include "cli/cli.h"
 #include "cli/output.h"
 
+#include "app/application.h"
 #include "base/json.h"
 #include "base/json_member.h"
-#include "run/application.h"
 
 #include <inttypes.h>
 

@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "cli/output.h"
-#include "model/saga_steps.h"
+#include "model/saga/saga_steps.h"
 
 void check_saga_print(struct buffer *out, const struct declaration *saga)
 {

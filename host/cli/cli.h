@@ -13,14 +13,14 @@
 
 #include "base/buffer.h"
 #include "base/status.h"
-#include "run/settings.h"
+#include "config/settings.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
 struct cli;
-struct application; /* run/application.h */
+struct application; /* app/application.h */
 
 /** One option of a verb or a global one. A list ends with a NULL name. */
 struct cli_option {

@@ -1,8 +1,8 @@
 #include "cli/cli.h"
 #include "cli/output.h"
 
+#include "app/command_run.h"
 #include "base/json.h"
-#include "run/command_run.h"
 
 #include <errno.h>
 #include <inttypes.h>

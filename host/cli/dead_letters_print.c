@@ -3,7 +3,7 @@
 #include "base/clock.h"
 #include "cli/operator.h"
 #include "cli/output.h"
-#include "run/operate_json.h"
+#include "ops/operate_json.h"
 
 #include <inttypes.h>
 

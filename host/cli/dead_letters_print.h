@@ -6,8 +6,8 @@
 #define HOST_CLI_DEAD_LETTERS_PRINT_H
 
 #include "cli/cli.h"
-#include "consumer/letter.h"
-#include "consumer/operate_letters.h"
+#include "consumer/operate/operate_letters.h"
+#include "consumer/store/letter.h"
 
 void dead_letters_print_list(struct cli *cli, const struct letters *letters,
                              int64_t now_us);

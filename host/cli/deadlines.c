@@ -2,7 +2,7 @@
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/stop.h"
-#include "consumer/operate_deadlines.h"
+#include "consumer/operate/operate_deadlines.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -1,7 +1,7 @@
+#include "app/application.h"
 #include "cli/cli.h"
 #include "cli/event_print.h"
 #include "cli/stop.h"
-#include "run/application.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_switch.h"

@@ -4,8 +4,8 @@
  */
 #include "cli/cli.h"
 
-#include "run/script_check.h"
-#include "run/worker.h"
+#include "run/worker/script_check.h"
+#include "run/worker/worker.h"
 
 #include <limits.h>
 

@@ -1,8 +1,8 @@
 #include "cli/lua_runtime.h"
 
-#include "run/core_module.h"
-#include "script/lua_call.h"
-#include "script/lua_files.h"
+#include "kit/core_module.h"
+#include "script/vm/lua_call.h"
+#include "script/vm/lua_files.h"
 
 #include <lauxlib.h>
 #include <lualib.h>

@@ -2,11 +2,11 @@
  * Main -- one call of the program: parse, run the verb, print what went wrong,
  * turn the status into an exit code.
  */
+#include "app/application.h"
 #include "cli/cli.h"
 #include "cli/help.h"
 #include "cli/output.h"
 #include "cli/parse.h"
-#include "run/application.h"
 
 #include "base/json_member.h"
 

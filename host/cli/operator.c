@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 #include "cli/output.h"
-#include "run/operate_json.h"
+#include "ops/operate_json.h"
 
 /* --- opening -------------------------------------------------------------- */
 

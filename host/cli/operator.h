@@ -6,9 +6,9 @@
 #ifndef HOST_CLI_OPERATOR_H
 #define HOST_CLI_OPERATOR_H
 
+#include "app/application.h"
 #include "cli/cli.h"
-#include "consumer/operate.h"
-#include "run/application.h"
+#include "consumer/operate/operate.h"
 
 struct operator_session {
     struct application app;

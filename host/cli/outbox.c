@@ -3,8 +3,8 @@
 #include "cli/stop.h"
 #include "outbox/outbox_retry.h"
 
+#include "app/application.h"
 #include "base/json_member.h"
-#include "run/application.h"
 
 #include <inttypes.h>
 

@@ -2,13 +2,13 @@
 #include "cli/read_materialize.h"
 #include "cli/read_table.h"
 
+#include "app/application.h"
 #include "base/hash.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "base/memory.h"
-#include "model/read_model.h"
-#include "run/application.h"
-#include "run/status.h"
+#include "model/projection/read_model.h"
+#include "ops/status/status.h"
 
 #include <inttypes.h>
 

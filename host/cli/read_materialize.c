@@ -1,12 +1,12 @@
 #include "cli/read_materialize.h"
 
+#include "app/application.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "cli/progress.h"
 #include "cli/read_table.h"
-#include "run/application.h"
-#include "run/materialize.h"
-#include "run/state_diff.h"
+#include "ops/materialize.h"
+#include "ops/state_diff.h"
 
 #include <inttypes.h>
 

@@ -1,9 +1,9 @@
+#include "app/rebuild_run.h"
 #include "cli/cli.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
-#include "run/operate_json.h"
-#include "run/rebuild_run.h"
+#include "ops/operate_json.h"
 
 #include <inttypes.h>
 #include <time.h>

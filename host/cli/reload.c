@@ -5,7 +5,7 @@
 #include "cli/cli.h"
 
 #include "base/json.h"
-#include "run/control.h"
+#include "ipc/control.h"
 
 /* What one host says. */
 struct said {

@@ -3,13 +3,13 @@
 #include "cli/progress.h"
 #include "cli/stop.h"
 
+#include "app/undeclared.h"
 #include "base/json.h"
 #include "db/db.h"
 #include "db/url.h"
-#include "run/host.h"
-#include "run/start.h"
-#include "run/supervisor.h"
-#include "run/undeclared.h"
+#include "run/host/host.h"
+#include "run/host/start.h"
+#include "run/supervisor/supervisor.h"
 
 #include <inttypes.h>
 

@@ -3,7 +3,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/output.h"
-#include "model/saga_step_operate.h"
+#include "model/saga/saga_step_operate.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
 #define HOST_CLI_SAGA_STEPS_H
 
 #include "cli/cli.h"
-#include "consumer/operate.h"
-#include "model/saga_steps.h"
+#include "consumer/operate/operate.h"
+#include "model/saga/saga_steps.h"
 
 /** Prints the table of a saga's steps; nothing when it has none. */
 void cli_saga_steps_print(struct cli *cli, const struct saga_steps *steps);

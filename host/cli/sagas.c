@@ -6,10 +6,10 @@
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/saga_steps.h"
-#include "consumer/operate_deadlines.h"
-#include "model/saga_delete.h"
-#include "model/saga_list.h"
-#include "model/saga_step_operate.h"
+#include "consumer/operate/operate_deadlines.h"
+#include "model/saga/saga_delete.h"
+#include "model/saga/saga_list.h"
+#include "model/saga/saga_step_operate.h"
 
 #include <inttypes.h>
 

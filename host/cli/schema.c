@@ -1,9 +1,9 @@
 #include "cli/cli.h"
 
+#include "app/application.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "db/url.h"
-#include "run/application.h"
 #include "schema/schema.h"
 
 static enum status print_schema(struct cli *cli, const char *dialect,

@@ -1,10 +1,10 @@
 #include "cli/cli.h"
-#include "cli/status_json.h"
 #include "cli/status_print.h"
 #include "cli/stop.h"
+#include "ops/status/status_json.h"
 
-#include "run/backoff.h"
-#include "run/status_rate.h"
+#include "base/backoff.h"
+#include "ops/status/status_rate.h"
 
 #include <time.h>
 

@@ -1,7 +1,7 @@
 #include "cli/status_print.h"
 
+#include "app/script_version.h"
 #include "cli/output.h"
-#include "run/script_version.h"
 
 #include <inttypes.h>
 

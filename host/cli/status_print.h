@@ -1,11 +1,11 @@
 /*
- * Status print -- a report of run/status.h for people: what is wrong in
+ * Status print -- a report of ops/status/status.h for people: what is wrong in
  * sentences, then tables.
  */
 #ifndef HOST_CLI_STATUS_PRINT_H
 #define HOST_CLI_STATUS_PRINT_H
 
-#include "run/status.h"
+#include "ops/status/status.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
  */
 #include "cli/cli.h"
 
-#include "run/worker.h"
+#include "run/worker/worker.h"
 
 #include <limits.h>
 

@@ -1,6 +1,6 @@
 #include "model/declaration.h"
 
-#include "consumer/registry.h"
+#include "consumer/store/registry.h"
 
 const char *declaration_kind_word(enum declaration_kind kind)
 {

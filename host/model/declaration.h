@@ -1,13 +1,14 @@
 /*
- * Declaration -- what a script declares, in C. Built by script/declare.c from
- * the checked Lua table; immutable and owned by the script until it closes.
+ * Declaration -- what a script declares, in C. Built by
+ * script/declare/declare.c from the checked Lua table; immutable and owned by
+ * the script until it closes.
  */
 #ifndef HOST_MODEL_DECLARATION_H
 #define HOST_MODEL_DECLARATION_H
 
 #include "base/text.h"
-#include "consumer/fingerprint.h"
-#include "consumer/policy.h"
+#include "consumer/store/fingerprint.h"
+#include "consumer/store/policy.h"
 #include "db/shape.h"
 #include "schema/query_table.h"
 
@@ -60,7 +61,7 @@ struct declaration_field {
     size_t ninner;
 };
 
-struct saga_step_rule; /* model/saga_steps.h */
+struct saga_step_rule; /* model/saga/saga_steps.h */
 
 struct declaration {
     enum declaration_kind kind;
@@ -116,7 +117,7 @@ struct declaration {
 /** Word for messages: "projection", "sql_projection", "listener", "saga". */
 const char *declaration_kind_word(enum declaration_kind kind);
 
-/** The consumer type it runs as (consumer/registry.h). */
+/** The consumer type it runs as (consumer/store/registry.h). */
 const char *declaration_consumer_type(const struct declaration *declaration);
 
 /** Whether what it derived is compared with its fingerprint, and can be derived

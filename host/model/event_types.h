@@ -2,14 +2,14 @@
  * Event types -- what a script says of the types of its events: the newest
  * revision, how far back the steps of `upcast` reach, into which types a step
  * may split an event, and the fields of the payload. Stored events never
- * change: the steps run when an event is read (script/upcast.c).
+ * change: the steps run when an event is read (script/call/upcast.c).
  *
  * A type that is not declared is read as it is stored, whatever its revision.
  */
 #ifndef HOST_MODEL_EVENT_TYPES_H
 #define HOST_MODEL_EVENT_TYPES_H
 
-#include "consumer/failure.h"
+#include "consumer/store/failure.h"
 #include "model/declaration.h"
 
 struct event_type {

@@ -1,6 +1,6 @@
 /*
  * Handler -- how the models call the user's code. The interface lives here so
- * that models do not know Lua; script/handler_call.c implements it.
+ * that models do not know Lua; script/call/handler_call.c implements it.
  *
  * States of keyed projections live on the other side, each in a numbered slot
  * of the batch; the model only says what to do with a slot.
@@ -11,17 +11,17 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/status.h"
-#include "consumer/failure.h"
-#include "consumer/policy.h"
+#include "consumer/store/failure.h"
+#include "consumer/store/policy.h"
 #include "db/value.h"
 #include "model/declaration.h"
 #include "topic/append.h"
 #include "topic/message.h"
 
 struct append_event; /* topic/append.h */
-struct effects;      /* model/effects.h: what the running call may cause */
-struct saga_steps;   /* model/saga_steps.h: an orchestrated saga's */
-struct handler_sql;  /* model/handler_sql.h: SQL for the running call */
+struct effects;    /* model/effect/effects.h: what the running call may cause */
+struct saga_steps; /* model/saga/saga_steps.h: an orchestrated saga's */
+struct handler_sql; /* model/sql/handler_sql.h: SQL for the running call */
 
 /** What one call runs with. Valid during the call only. */
 struct handler_call {

@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_HANDLER_UNIT_H
 #define HOST_MODEL_HANDLER_UNIT_H
 
-#include "consumer/applier.h"
+#include "consumer/apply/applier.h"
 #include "model/handler.h"
 
 /** As applier_ops.keys. */

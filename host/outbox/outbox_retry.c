@@ -1,7 +1,7 @@
 #include "outbox/outbox_retry.h"
 
-#include "consumer/deadline.h"
-#include "consumer/operation_walk.h"
+#include "consumer/operate/operation_walk.h"
+#include "consumer/store/deadline.h"
 
 enum { FILTER_PARAMS = 3 };
 

@@ -2,13 +2,13 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
-#include "script/declare.h"
-#include "script/declare_warnings.h"
-#include "script/event_check.h"
-#include "script/handler_call.h"
-#include "script/lua_call.h"
-#include "script/source_bundle.h"
-#include "script/source_set.h"
+#include "script/call/event_check.h"
+#include "script/call/handler_call.h"
+#include "script/declare/declare.h"
+#include "script/declare/declare_warnings.h"
+#include "script/vm/lua_call.h"
+#include "script/vm/source_bundle.h"
+#include "script/vm/source_set.h"
 
 #include <dirent.h>
 #include <errno.h>

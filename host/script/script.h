@@ -2,7 +2,7 @@
  * Script -- one loaded application: a Lua state with the sandbox, every file
  * of the scripts folder, and what they declare. A reload is a new script.
  *
- * One thread; no state is shared between scripts. Only script/lua_call.c
+ * One thread; no state is shared between scripts. Only script/vm/lua_call.c
  * calls lua_pcall.
  */
 #ifndef HOST_SCRIPT_SCRIPT_H
@@ -13,10 +13,10 @@
 #include "model/event_types.h"
 #include "model/handler.h"
 #include "model/publisher.h"
-#include "script/source_set.h"
+#include "script/vm/source_set.h"
 #include "topic/append.h"
 
-struct attempt_slot; /* consumer/attempt_slot.h */
+struct attempt_slot; /* consumer/apply/attempt_slot.h */
 struct script;       /* script/script.c */
 
 struct script_limits {
@@ -70,8 +70,8 @@ const char *const *script_warnings(const struct script *script);
 
 /**
  * What the event types ask of events that are about to be appended, each as by
- * script/event_check.h: fills revisions and checks payloads. INVALID; *bad is
- * the index of the event.
+ * script/call/event_check.h: fills revisions and checks payloads. INVALID; *bad
+ * is the index of the event.
  */
 enum status script_check_events(struct script *script,
                                 struct append_event *events, size_t count,

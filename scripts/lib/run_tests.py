@@ -384,7 +384,7 @@ def pooler(log):
                                 "--moontide", moontide, *config)
         return outcome + count_tap(*log.run(
             [moontide, "test", "-o", "TAP", "spec/consumer/batch_spec.lua",
-             "spec/run/wake_spec.lua"],
+             "spec/host/wake_spec.lua"],
             env={**SERVERS.urls, "POOLED_URL": pool.url, "MOONTIDE": str(moontide),
                  "MOONTIDE_DIALECTS": "pooled"}))
 

@@ -4,7 +4,7 @@
  * version, and its lists, which turn round each time, are the same the time
  * after.
  */
-#include "script/source_bundle.h"
+#include "script/vm/source_bundle.h"
 
 #include <stdlib.h>
 

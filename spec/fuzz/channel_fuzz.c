@@ -3,7 +3,7 @@
  * pieces, gives messages that a worker may send, or is refused; a message that
  * is written again reads the same.
  */
-#include "run/channel.h"
+#include "ipc/channel.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
  * JSON codec under libFuzzer: whatever decodes must agree with the strict
  * checker, must encode, and what was encoded must read back to the same text.
  */
-#include "script/json_codec.h"
+#include "script/value/json_codec.h"
 
 #include "base/json.h"
 

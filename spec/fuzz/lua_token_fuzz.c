@@ -2,7 +2,7 @@
  * Any bytes through the Lua tokens: each token lies behind the one before,
  * they all end, and what LuaJIT compiles has no token that is none.
  */
-#include "script/lua_token.h"
+#include "script/vm/lua_token.h"
 
 #include <lauxlib.h>
 #include <stdint.h>

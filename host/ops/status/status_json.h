@@ -1,0 +1,15 @@
+/*
+ * Status JSON -- a report of ops/status/status.h as one JSON document: what
+ * `moontide status --json` prints.
+ */
+#ifndef HOST_OPS_STATUS_STATUS_JSON_H
+#define HOST_OPS_STATUS_STATUS_JSON_H
+
+#include "base/buffer.h"
+#include "ops/status/status.h"
+
+/** `alone`: one consumer was asked for, and its failed messages are listed. */
+void status_json_write(const struct status_report *report, bool alone,
+                       struct buffer *out);
+
+#endif

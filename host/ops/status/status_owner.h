@@ -1,0 +1,15 @@
+/*
+ * Status owner -- which instances hold the partitions of each consumer: one
+ * statement for all of them. Part of status.c.
+ */
+#ifndef HOST_OPS_STATUS_STATUS_OWNER_H
+#define HOST_OPS_STATUS_STATUS_OWNER_H
+
+#include "ops/status/status_consumer.h"
+
+/** Fills the owners of the consumers in the report; in the caller's
+ * transaction. */
+enum status status_owners_read(struct status_reading *reading,
+                               struct diag *diag) MUST_CHECK;
+
+#endif

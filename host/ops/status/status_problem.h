@@ -1,0 +1,14 @@
+/*
+ * Status problem -- what is wrong, as sentences that say what to do. Decides
+ * from the report alone; part of status.c.
+ */
+#ifndef HOST_OPS_STATUS_STATUS_PROBLEM_H
+#define HOST_OPS_STATUS_STATUS_PROBLEM_H
+
+#include "ops/status/status.h"
+
+/** Fills report->problems, the worst first, and report->notes. */
+void status_problem_find(const struct status_request *request,
+                         struct status_report *report);
+
+#endif

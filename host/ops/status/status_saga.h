@@ -1,0 +1,18 @@
+/*
+ * Status saga -- what orchestrated sagas await in vain. Part of status.c.
+ */
+#ifndef HOST_OPS_STATUS_STATUS_SAGA_H
+#define HOST_OPS_STATUS_STATUS_SAGA_H
+
+#include "ops/status/status.h"
+
+/** Fills report->sagas, of the one consumer that is asked for, or of all. */
+enum status status_saga_read(struct application *app,
+                             const struct status_request *request,
+                             struct status_report *report,
+                             struct diag *diag) MUST_CHECK;
+
+/** Adds a sentence for each to report->problems. */
+void status_saga_problems(struct status_report *report);
+
+#endif
