@@ -1,0 +1,96 @@
+/*
+ * Connector -- publishes batches to one destination, or receives batches from
+ * one source: HTTP, stdout, Kafka, RabbitMQ, NATS JetStream or Redis streams.
+ *
+ * Publishing, receiving and acknowledging block for up to their timeout (plus
+ * a host name lookup). Call them outside database transactions and off the
+ * consumers' thread; connector_thread.h helps with that. A connector connects
+ * on first use and reconnects after a failure. One thread uses it at a time,
+ * and it must not be used across fork(). It never touches the database.
+ */
+#ifndef HOST_CONNECTOR_CONNECTOR_H
+#define HOST_CONNECTOR_CONNECTOR_H
+
+#include "base/arena.h"
+#include "base/status.h"
+#include "connector/cloudevent.h"
+#include "connector/connector_settings.h"
+
+struct connector;
+
+/** Borrowed until connector_open returns. Optional strings are NULL. */
+struct connector_target {
+    const char *address;  /* `to` or `from`: "kafka:payments", "https://..." */
+    const char *broker;   /* key of `brokers`; defaults to the scheme */
+    const char *secret;   /* key of `secrets`; signs HTTP requests */
+    const char *exchange; /* RabbitMQ; defaults to the default exchange */
+    /** Set to receive, NULL to publish. It names the consumer group or durable
+     * consumer, and must be the same after a restart and on every host. */
+    const char *group;
+};
+
+enum connector_outcome {
+    CONNECTOR_SENT,     /* the destination has stored or accepted it */
+    CONNECTOR_REJECTED, /* this message was refused: count the attempt */
+    CONNECTOR_OVERSIZE, /* it can never fit: park it */
+    CONNECTOR_OUTAGE,   /* not this message's fault: back off the publisher */
+    CONNECTOR_TIMEOUT,  /* sent without an answer; it may have arrived */
+    CONNECTOR_GONE,     /* HTTP 410: pause the publisher */
+    CONNECTOR_UNTRIED,  /* the batch ended first: refund it, with no backoff */
+};
+
+struct connector_result {
+    enum connector_outcome outcome;
+    int64_t retry_after_us; /* from Retry-After; 0: none */
+    /** NULL when sent. Otherwise UTF-8, under 500 bytes and free of secrets. */
+    const char *error;
+};
+
+/**
+ * Validates the target and loads its module, without any network I/O. CONFIG:
+ * an unknown broker, secret or option, a bad URL, or a missing library.
+ */
+enum status connector_open(const struct connector_settings *settings,
+                           const struct connector_target *target,
+                           struct connector **out,
+                           struct diag *diag) MUST_CHECK;
+
+/** Unacknowledged messages will be delivered again. NULL is allowed. */
+void connector_close(struct connector *connector);
+
+/** Makes the running call and all later ones return as soon as they can. This
+ * is the only function that another thread may call meanwhile. */
+void connector_interrupt(struct connector *connector);
+
+/**
+ * Sends the events concurrently and fills results[0..count). Any subset can
+ * fail, so pass at most one event per ordering key. Errors are in `arena`.
+ */
+void connector_publish(struct connector *connector,
+                       const struct cloudevent *events, size_t count,
+                       int64_t timeout_us, struct arena *arena,
+                       struct connector_result *results);
+
+/** True for Kafka, whose group shares a source among any number of readers.
+ * Other sources must have one reader at a time, which takes a lease. */
+bool connector_shares_source(const struct connector *connector);
+
+/**
+ * Waits up to `wait_us` for a message, then returns up to `max` in the source's
+ * order, with their bytes in `arena`. *count is 0 when none came. Connecting
+ * may take CONNECTOR_CONNECT_US longer. Messages that an earlier reader or call
+ * left unacknowledged come first. UNAVAILABLE: back off and call it again.
+ */
+enum status connector_receive(struct connector *connector, size_t max,
+                              int64_t wait_us, struct arena *arena,
+                              struct wire_message *messages, size_t *count,
+                              struct diag *diag) MUST_CHECK;
+#define CONNECTOR_CONNECT_US INT64_C(5000000)
+
+/** Acknowledges the whole batch of the last connector_receive. UNAVAILABLE:
+ * the batch may be delivered again. */
+enum status connector_acknowledge(struct connector *connector,
+                                  int64_t timeout_us,
+                                  struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * Connector settings -- the `brokers` and `secrets` of the configuration. The
+ * settings own the strings. URLs and values must never be printed.
+ */
+#ifndef HOST_CONNECTOR_CONNECTOR_SETTINGS_H
+#define HOST_CONNECTOR_CONNECTOR_SETTINGS_H
+
+#include "base/status.h"
+
+struct connector_pair {
+    const char *name;
+    const char *value;
+};
+
+struct connector_broker {
+    const char *name;
+    const char *url;
+    struct connector_pair *options;
+    size_t option_count;
+};
+
+struct connector_settings {
+    struct connector_broker *brokers;
+    size_t broker_count;
+    struct connector_pair *secrets;
+    size_t secret_count;
+};
+
+/** Finds a webhook secret by name. CONFIG: it is not set or is malformed. */
+enum status connector_settings_secret(const struct connector_settings *settings,
+                                      const char *name, const char **secret,
+                                      struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,43 @@
+/*
+ * Wire -- a message as a broker or an HTTP request carries it. All of its
+ * texts are borrowed, and may hold any bytes when the message was received.
+ */
+#ifndef HOST_CONNECTOR_WIRE_H
+#define HOST_CONNECTOR_WIRE_H
+
+#include "base/text.h"
+
+#include <strings.h>
+
+struct wire_header {
+    struct text name;
+    struct text value;
+};
+
+struct wire_message {
+    const struct wire_header *headers;
+    size_t header_count;
+    struct text key; /* Kafka's record key; TEXT_NONE: none */
+    struct text body;
+    /** Received messages only: the place in the broker, such as "orders/2/41",
+     * which is the same in every delivery. TEXT_NONE for RabbitMQ. */
+    struct text position;
+};
+
+/** The first header with this name in any case, or TEXT_NONE. */
+static inline struct text wire_header(const struct wire_message *message,
+                                      const char *name)
+{
+    size_t len = strlen(name);
+
+    for (size_t i = 0; i < message->header_count; i++) {
+        const struct wire_header *header = &message->headers[i];
+
+        if (header->name.len == len &&
+            strncasecmp(header->name.data, name, len) == 0)
+            return header->value;
+    }
+    return TEXT_NONE;
+}
+
+#endif
