@@ -209,7 +209,7 @@ static bool read_time(struct reader *r, int64_t *seconds)
 
 static bool read_fraction(struct reader *r, int64_t *micros)
 {
-    int64_t unit = CLOCK_SECOND;
+    int64_t unit = CLOCK_SECOND * 1000; /* nanoseconds */
 
     *micros = 0;
     if (r->at == r->end || *r->at != '.')
@@ -220,16 +220,26 @@ static bool read_fraction(struct reader *r, int64_t *micros)
     for (; r->at < r->end && *r->at >= '0' && *r->at <= '9'; r->at++) {
         unit /= 10;
         if (unit == 0 && *r->at != '0')
-            return refuse(r, "it is finer than a microsecond");
-        *micros += (*r->at - '0') * unit;
+            return refuse(r, "it has more than nine fractional digits (times "
+                             "are stored in microseconds)");
+        *micros += (*r->at - '0') * (unit / 1000);
     }
     return true;
+}
+
+static bool read_offset_minutes(struct reader *r, int *minutes)
+{
+    if (r->at == r->end)
+        return true;
+    if (*r->at == ':')
+        r->at++;
+    return read_digits(r, 2, minutes);
 }
 
 static bool read_offset(struct reader *r, int64_t *seconds)
 {
     int hours;
-    int minutes;
+    int minutes = 0;
     bool west;
 
     *seconds = 0;
@@ -242,9 +252,8 @@ static bool read_offset(struct reader *r, int64_t *seconds)
     if (*r->at != '+' && *r->at != '-')
         return refuse(r, "an offset from UTC must follow (Z or +01:00)");
     west = *r->at++ == '-';
-    if (!read_digits(r, 2, &hours) || !read_char(r, ':') ||
-        !read_digits(r, 2, &minutes))
-        return refuse(r, "an offset from UTC looks like +01:00");
+    if (!read_digits(r, 2, &hours) || !read_offset_minutes(r, &minutes))
+        return refuse(r, "an offset from UTC looks like +01:00, +0100 or +01");
     if (hours > 23 || minutes > 59)
         return refuse(r, "the offset from UTC is out of range");
     *seconds = hours * INT64_C(3600) + minutes * 60;
@@ -263,8 +272,9 @@ static bool read_timestamp(struct reader *r, int64_t *time_us)
 
     if (!read_date(r, &days))
         return false;
-    if (r->at == r->end || (*r->at != 'T' && *r->at != 't'))
-        return refuse(r, "a T must stand between date and time");
+    if (r->at == r->end || (*r->at != 'T' && *r->at != 't' && *r->at != ' '))
+        return refuse(
+            r, "a T or a space and the time of day must follow the date");
     r->at++;
     if (!read_time(r, &seconds) || !read_fraction(r, &micros) ||
         !read_offset(r, &offset))

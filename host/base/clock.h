@@ -42,9 +42,9 @@ int64_t clock_monotonic(void);
 void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
 
 /**
- * RFC 3339 with any offset, normalised to UTC. INVALID (with the reason) for
- * anything else: a leap second, more than six fractional digits that are not
- * zero, a date that does not exist.
+ * RFC 3339, converted to UTC. Also accepts a space for the T and the offsets
+ * +01 and +0100. Up to nine fractional digits are truncated to microseconds.
+ * INVALID gives the reason: no offset, a leap second, a nonexistent date.
  */
 enum status clock_parse(struct text t, int64_t *time_us,
                         struct diag *diag) MUST_CHECK;

@@ -125,6 +125,8 @@ const char *field_value_words(const struct declaration_field *field,
 /* 12:00:00.500 as 12:00:00.5: one text for one time. */
 static struct text trim_time(struct text text)
 {
+    if (text.len > 15) /* servers would round the digits after the sixth */
+        text.len = 15;
     if (text.len > 8) {
         while (text.data[text.len - 1] == '0')
             text.len--;
@@ -150,7 +152,7 @@ static bool is_time(struct text text)
     char instant[48] = "2000-01-01T";
     int64_t us;
 
-    if (text.len < 8 || text.len > 15)
+    if (text.len < 8 || text.len > 18)
         return false;
     memcpy(instant + 11, text.data, text.len);
     instant[11 + text.len] = 'Z';

@@ -203,29 +203,6 @@ static bool check_list(lua_State *L, struct check *check, int index,
     return true;
 }
 
-/* Without the seventh to ninth digit behind the point. */
-static struct text to_microseconds(struct arena *arena, struct text text)
-{
-    char *kept = arena_alloc(arena, text.len + 1);
-    size_t len = 0, digits = 0;
-    bool behind = false;
-
-    for (size_t i = 0; i < text.len; i++) {
-        char c = text.data[i];
-
-        if (c == '.')
-            behind = true;
-        else if (behind && (c < '0' || c > '9'))
-            behind = false;
-        else if (behind && ++digits > 6 && digits <= 9)
-            continue;
-        kept[len++] = c;
-    }
-    return (struct text){kept, len};
-}
-
-/* A payload is kept as it is given, so a time in it may be finer than one in a
- * column. */
 static bool check_timestamp(lua_State *L, struct check *check, int index)
 {
     int64_t us;
@@ -234,7 +211,6 @@ static bool check_timestamp(lua_State *L, struct check *check, int index)
         struct text text;
 
         text.data = lua_tolstring(L, index, &text.len);
-        text = to_microseconds(&check->arena, text);
         if (clock_parse(text, &us, NULL) == STATUS_OK)
             return true;
     }

@@ -125,7 +125,13 @@ static void fractions_down_to_a_microsecond_are_kept(void **state)
     assert_parses("2024-05-31T12:30:00.000001Z", "2024-05-31T12:30:00.000001Z");
     assert_parses("2024-05-31T12:30:00.123456000Z",
                   "2024-05-31T12:30:00.123456Z");
-    assert_refused("2024-05-31T12:30:00.1234567Z", "microsecond");
+    assert_parses("2024-05-31T12:30:00.1234567Z",
+                  "2024-05-31T12:30:00.123456Z");
+    assert_parses("9999-12-31T23:59:59.999999999Z",
+                  "9999-12-31T23:59:59.999999Z");
+    assert_parses("1969-12-31 23:59:59.999999999+00",
+                  "1969-12-31T23:59:59.999999Z");
+    assert_parses("2024-05-31 12:30:00.5-0130", "2024-05-31T14:00:00.500000Z");
     assert_refused("2024-05-31T12:30:00.0000000001Z", "microsecond");
     assert_refused("2024-05-31T12:30:00.Z", "decimal point");
 }
@@ -163,13 +169,13 @@ static void other_forms_of_time_are_refused(void **state)
     (void)state;
     assert_refused("", "must look like");
     assert_refused("now", "must look like");
-    assert_refused("2024-05-31", "a T must stand");
-    assert_refused("2024-05-31 12:30:00Z", "a T must stand");
+    assert_refused("2024-05-31", "a T or a space");
+    assert_refused("2024-05-31_12:30:00Z", "a T or a space");
     assert_refused("2024-05-31T12:30:00", "missing");
     assert_refused("2024-05-31T12:30:00.123456", "missing");
     assert_refused("2024-05-31T12:30Z", "must look like");
-    assert_refused("2024-05-31T12:30:00+0100", "+01:00");
-    assert_refused("2024-05-31T12:30:00+01", "+01:00");
+    assert_refused("2024-05-31T12:30:00+010", "+01:00");
+    assert_refused("2024-05-31T12:30:00+01:", "+01:00");
     assert_refused("2024-05-31T12:30:00+24:00", "out of range");
     assert_refused("2024-05-31T12:30:00 Z", "must follow");
     assert_refused("2024-05-31T12:30:00Z ", "something follows");
@@ -192,7 +198,8 @@ static void one_wrong_byte_anywhere_is_refused(void **state)
             char text[sizeof(good)];
             int64_t time_us;
 
-            if ((c >= '0' && c <= '9') || strchr("TtZz-:.", c) != NULL)
+            if ((c >= '0' && c <= '9') || strchr("TtZz-:.", c) != NULL ||
+                (at == 10 && c == ' '))
                 continue;
             memcpy(text, good, sizeof(text));
             text[at] = (char)c;
