@@ -18,7 +18,9 @@ option(MOONTIDE_TESTS "Build the C unit tests (cmocka)" ON)
 include(GNUInstallDirs)
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
+find_program(PYTHON python3 REQUIRED)
 pkg_check_modules(LUAJIT REQUIRED IMPORTED_TARGET luajit)
+pkg_check_modules(MD REQUIRED IMPORTED_TARGET libmd)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(UV REQUIRED IMPORTED_TARGET libuv)
@@ -45,14 +47,17 @@ endif()
 # SQL statements, DDL and Lua modules are compiled into the program.
 set(GENERATED ${CMAKE_BINARY_DIR}/generated)
 file(GLOB SQL_FILES CONFIGURE_DEPENDS
+  ${CMAKE_SOURCE_DIR}/sql/*/dialect.txt
   ${CMAKE_SOURCE_DIR}/sql/*/statement/*.sql
   ${CMAKE_SOURCE_DIR}/sql/*/schema/*.sql)
 file(GLOB LUA_FILES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/lua/moontide/*.lua)
+# The list is a dependency so that deleting an override regenerates the tables.
+file(CONFIGURE OUTPUT ${GENERATED}/sql_files.txt CONTENT "${SQL_FILES}")
 add_custom_command(
   OUTPUT ${GENERATED}/sql_statements.h ${GENERATED}/sql_files.c
-  COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DOUT=${GENERATED}
-    -P ${CMAKE_SOURCE_DIR}/sql/embed.cmake
-  DEPENDS ${SQL_FILES} ${CMAKE_SOURCE_DIR}/sql/embed.cmake
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/sql/embed.py --out ${GENERATED}
+  DEPENDS ${SQL_FILES} ${GENERATED}/sql_files.txt
+    ${CMAKE_SOURCE_DIR}/sql/embed.py
   VERBATIM)
 add_custom_command(
   OUTPUT ${GENERATED}/lua_files.c
@@ -90,7 +95,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
     add_dependencies(moontide_${LAYER} generated_sql)
   endif()
   if(LAYER STREQUAL base)
-    target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM)
+    target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM PkgConfig::MD)
   elseif(LAYER STREQUAL db)
     target_link_libraries(moontide_db PUBLIC PkgConfig::SQLITE
       PkgConfig::POSTGRES PkgConfig::MYSQL)
@@ -173,7 +178,7 @@ install(DIRECTORY lua/moontide/meta/
   DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/meta
   OPTIONAL FILES_MATCHING PATTERN "*.lua")
 install(DIRECTORY sql/ DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/sql
-  FILES_MATCHING PATTERN "*.sql")
+  FILES_MATCHING PATTERN "*.sql" PATTERN "dialect.txt")
 install(DIRECTORY examples/ DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/examples
   PATTERN "*.db*" EXCLUDE PATTERN "*.ndjson" EXCLUDE)
 configure_file(scripts/systemd/moontide@.service.in

@@ -3,6 +3,7 @@
 #include "app/declared_table.h"
 #include "consumer/apply/rebuild_key.h"
 #include "consumer/apply/start.h"
+#include "sql_statements.h"
 
 /* How long a rebuild that met another transaction is tried again. */
 #define TRY_FOR_US (10 * CLOCK_SECOND)

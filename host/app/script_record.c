@@ -1,5 +1,7 @@
 #include "app/script_record.h"
 
+#include "sql_statements.h"
+
 #include <unistd.h>
 
 #define HOST_NAME_MAX_LEN 255

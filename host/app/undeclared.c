@@ -1,6 +1,7 @@
 #include "app/undeclared.h"
 
 #include "consumer/store/registry.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 

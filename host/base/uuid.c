@@ -1,8 +1,7 @@
 #include "base/uuid.h"
 
-#include "base/sha1.h"
-
 #include <errno.h>
+#include <sha1.h>
 #include <stdlib.h>
 #include <sys/random.h>
 #include <unistd.h>
@@ -68,14 +67,14 @@ struct uuid uuid_v7(struct uuid_source *source, int64_t now_us)
 
 struct uuid uuid_v5(const struct uuid *space, struct text name)
 {
-    uint8_t digest[SHA1_BYTES];
-    struct sha1 sha1;
+    uint8_t digest[SHA1_DIGEST_LENGTH];
+    SHA1_CTX sha1;
     struct uuid uuid;
 
-    sha1_begin(&sha1);
-    sha1_add(&sha1, space->bytes, sizeof(space->bytes));
-    sha1_add(&sha1, name.data, name.len);
-    sha1_end(&sha1, digest);
+    SHA1Init(&sha1);
+    SHA1Update(&sha1, space->bytes, sizeof(space->bytes));
+    SHA1Update(&sha1, (const uint8_t *)name.data, name.len);
+    SHA1Final(digest, &sha1);
     memcpy(uuid.bytes, digest, sizeof(uuid.bytes));
     uuid.bytes[6] = (uint8_t)((uuid.bytes[6] & 0x0F) | 0x50);
     uuid.bytes[8] = (uint8_t)((uuid.bytes[8] & 0x3F) | 0x80);

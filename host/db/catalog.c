@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "db/sql_files.h"
+#include "sql_statements.h"
 
 #include <assert.h>
 

@@ -2,7 +2,7 @@
  * Catalog -- the statements and scripts of sql/<dialect>/, embedded at build
  * time, with their ${name} placeholders filled with configured table names.
  *
- * sql/<dialect>/statement/NAME.sql is one statement, known as SQL_<NAME>;
+ * statement/NAME.sql is one statement, known as SQL_<NAME> (see sql/README.md);
  * sql/<dialect>/schema/NN-NAME.sql is one DDL script. Parameters are written
  * ?1, ?2 ... and the driver turns them into its own style. A placeholder
  * takes an identifier only; unknown and unused names are errors.
@@ -16,7 +16,10 @@
 
 #include "base/buffer.h"
 #include "db/db.h"
-#include "sql_statements.h" /* generated: enum sql_statement, SQL_COUNT */
+
+/* The values are in the generated sql_statements.h. No header includes that
+ * file, so a new statement recompiles only the files that name statements. */
+enum sql_statement { SQL_NONE = -1 };
 
 struct catalog; /* db/catalog.c */
 

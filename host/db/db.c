@@ -32,6 +32,7 @@ enum status db_open(const struct db_options *options, struct db **db,
         return status;
     *db = mem_alloc(sizeof(**db));
     (*db)->driver = driver;
+    (*db)->dialect = driver->dialect(session);
     (*db)->session = session;
     (*db)->failed_tag = -1;
     db_url_mask(options->url, &(*db)->url_shown);
@@ -93,12 +94,12 @@ enum status db_reopen(struct db *db, struct diag *diag)
 
 const char *db_dialect(const struct db *db)
 {
-    return db->driver->name;
+    return db->dialect->name;
 }
 
 unsigned db_abilities(const struct db *db)
 {
-    return db->driver->can;
+    return db->dialect->can;
 }
 
 void db_burden(struct db *db, struct buffer *out)

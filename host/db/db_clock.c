@@ -25,7 +25,7 @@ enum status db_clock(struct db *db, int64_t *now_us, struct diag *diag)
 
     /* who shares the machine's clock with its database asks for nothing */
     if (db->asked_at == 0 || at - db->asked_at >= CLOCK_ASKED_US ||
-        (db->driver->can & DB_CAN_MANY_HOSTS) == 0) {
+        (db->dialect->can & DB_CAN_MANY_HOSTS) == 0) {
         status = db_now(db, now_us, diag);
         if (status != STATUS_OK)
             return status;

@@ -24,6 +24,7 @@ struct db_flight {
 
 struct db {
     const struct db_driver *driver;
+    const struct db_dialect *dialect;
     struct db_session *session;
     struct buffer url_shown;
 

@@ -1,8 +1,8 @@
 /*
- * Driver -- what one dialect has to provide. A driver is a constant table with
- * every slot filled but for those that may be NULL; db/db.c is its only caller
- * and keeps transaction depth, queue and sticky failure, so a driver keeps only
- * its session.
+ * Driver -- the interface to a client library. A driver is a constant table
+ * with every slot filled but for those that may be NULL; db/db.c is its only
+ * caller and keeps transaction depth, queue and sticky failure, so a driver
+ * keeps only its session.
  *
  * The queue reaches a driver as an array (struct db_queued), at once: a driver
  * with a pipeline sends it together with whatever follows.
@@ -33,9 +33,17 @@ enum db_end {
     DB_END_LEAVE, /* COMMIT, whose answer `answer` waits for */
 };
 
+/* One kind of server. A driver that serves several kinds can embed this struct
+ * in its own, next to the session setup, types and syntax that differ. */
+struct db_dialect {
+    const char *name; /* the folder under sql/ */
+    unsigned can;     /* enum db_can bits */
+};
+
 struct db_driver {
-    const char *name; /* also the folder under sql/ */
-    unsigned can;
+    /** The dialect of the connected server; a constant. Called once, after
+     * `connect`. */
+    const struct db_dialect *(*dialect)(const struct db_session *session);
     /** True if this driver takes the URL. */
     bool (*accepts)(const char *url);
 

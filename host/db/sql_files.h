@@ -1,7 +1,7 @@
 /*
  * SQL files -- the texts of sql/<dialect>/ as the build embedded them.
  *
- * The tables are made by sql/embed.cmake; db/catalog.c is their only reader.
+ * The tables are made by sql/embed.py; db/catalog.c is their only reader.
  */
 #ifndef HOST_DB_SQL_FILES_H
 #define HOST_DB_SQL_FILES_H
@@ -10,7 +10,7 @@
 
 struct sql_file {
     const char *name; /* file name without .sql */
-    struct text text; /* byte for byte, comments included */
+    struct text text; /* expanded, comments included */
 };
 
 struct sql_dialect {

@@ -6,6 +6,7 @@
 #include "consumer/store/skipped.h"
 #include "model/projection/read_model.h"
 #include "ops/state_diff.h"
+#include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_topic.h"

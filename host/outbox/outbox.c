@@ -1,6 +1,7 @@
 #include "outbox/outbox.h"
 
 #include "base/map.h"
+#include "sql_statements.h"
 
 #include <string.h>
 

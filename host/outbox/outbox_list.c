@@ -1,5 +1,7 @@
 #include "outbox/outbox_list.h"
 
+#include "sql_statements.h"
+
 struct reading {
     struct arena *arena;
     struct outbox_rows *rows;

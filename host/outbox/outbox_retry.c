@@ -2,6 +2,7 @@
 
 #include "consumer/operate/operation_walk.h"
 #include "consumer/store/deadline.h"
+#include "sql_statements.h"
 
 enum { FILTER_PARAMS = 3 };
 

@@ -7,6 +7,7 @@
 #include "partition/instance.h"
 #include "partition/lease_list.h"
 #include "partition/rendezvous.h"
+#include "sql_statements.h"
 
 #include <stdio.h>
 

@@ -2,6 +2,7 @@
 
 #include "partition/coordinator_parts.h"
 #include "partition/lease_list.h"
+#include "sql_statements.h"
 
 static void add_change(struct lease_list *list,
                        const struct coordinator_change *change)

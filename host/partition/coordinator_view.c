@@ -1,5 +1,7 @@
 #include "partition/coordinator_view.h"
 
+#include "sql_statements.h"
+
 enum view_kind { VIEW_MEMBER, VIEW_LEASE, VIEW_LAPSED };
 
 enum view_column {

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "sql_statements.h"
 
 #include <unistd.h>
 

@@ -1,6 +1,7 @@
 #include "schema/columns.h"
 
 #include "db/catalog.h"
+#include "sql_statements.h"
 
 #define WANTED_MAX 24 /* columns of the widest table, and NULL */
 

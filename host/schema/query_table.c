@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "schema/query_table_fit.h"
+#include "sql_statements.h"
 
 #include <strings.h>
 

@@ -2,6 +2,7 @@
 
 #include "base/buffer.h"
 #include "schema/fill.h"
+#include "sql_statements.h"
 
 static const struct {
     unsigned right;

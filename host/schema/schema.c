@@ -5,6 +5,7 @@
 #include "schema/fill.h"
 #include "schema/seed.h"
 #include "schema/upgrade.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "schema/fill.h"
+#include "sql_statements.h"
 
 /* *grown are the places in the list of names. */
 static enum status find_grown(struct db *db, const struct text *tables,

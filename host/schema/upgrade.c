@@ -2,6 +2,7 @@
 
 #include "schema/fill.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 
 #define STEP_STATEMENTS_MAX 8
 

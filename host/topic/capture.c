@@ -1,6 +1,7 @@
 #include "topic/capture.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 #include "topic/append_call.h"
 #include "topic/message.h"
 

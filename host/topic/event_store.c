@@ -1,6 +1,7 @@
 #include "topic/event_store_parts.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 #include "topic/message.h"
 
 #include <assert.h>

@@ -1,5 +1,6 @@
 #include "topic/high_water_mark.h"
 
+#include "sql_statements.h"
 #include "topic/mark_horizon.h"
 #include "topic/read_model_topic.h"
 

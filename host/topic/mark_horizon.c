@@ -1,6 +1,7 @@
 #include "topic/mark_horizon.h"
 
 #include "base/clock.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,5 +1,7 @@
 #include "topic/notify.h"
 
+#include "sql_statements.h"
+
 static bool can_notify(const struct db *db)
 {
     return (db_abilities(db) & DB_CAN_NOTIFY) != 0;

@@ -1,6 +1,7 @@
 #include "topic/read_model_append.h"
 
 #include "base/hash.h"
+#include "sql_statements.h"
 #include "topic/message.h"
 #include "topic/notify.h"
 

@@ -1,5 +1,6 @@
 #include "topic/read_model_off.h"
 
+#include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/message.h"
 #include "topic/read_model_switch.h"

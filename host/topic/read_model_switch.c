@@ -1,5 +1,6 @@
 #include "topic/read_model_switch.h"
 
+#include "sql_statements.h"
 #include "topic/message.h"
 
 static bool has_sequence(const struct db *db)

@@ -1,6 +1,7 @@
 #include "topic/read_model_topic.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 #include "topic/topic_parts.h"
 
 struct read_model_topic {

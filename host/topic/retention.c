@@ -1,5 +1,6 @@
 #include "topic/retention.h"
 
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 

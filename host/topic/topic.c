@@ -1,6 +1,7 @@
 #include "topic/topic_parts.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 #include "topic/read_model_topic.h"
 
 #include <assert.h>

@@ -3,6 +3,7 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local statement_text = require "spec.support.statement_text"
 
 local TOPIC, SOURCE = "totals", "read-model:totals"
 local FIRST, SECOND = "0190f3a2-0000-7000-8000-0000000000a1", "0190f3a2-0000-7000-8000-0000000000a2"
@@ -265,7 +266,7 @@ dialect.each(function(database)
   -- The tables were never analyzed, and then they were.
   describe("the statements of compaction", function()
     local function statement(name, values)
-      local text = process.read_file(("sql/%s/statement/%s.sql"):format(database.name, name)):gsub("%-%-[^\n]*\n", "")
+      local text = statement_text(database.name, name)
       text = text:gsub("%${(.-)_table}", function(table_name) return table_name:upper() end)
       return (text:gsub("%?(%d)", function(n) return values[tonumber(n)] end))
     end

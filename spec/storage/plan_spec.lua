@@ -4,7 +4,7 @@
 -- has analyzed them but a host; then somebody has.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
-local process = require "spec.support.process"
+local statement_text = require "spec.support.statement_text"
 
 local ROWS, CONSUMERS, PARTITIONS = 40000, 300, 64
 local WITH_BACKLOG = 4 -- consumers that share the undelivered messages
@@ -146,7 +146,7 @@ dialect.each(function(database)
     end
 
     local function read_by(name, values, ending)
-      local text = process.read_file(("sql/%s/statement/%s.sql"):format(database.name, name)):gsub("%-%-[^\n]*\n", "")
+      local text = statement_text(database.name, name)
       text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word) return word:upper() end)
       return READ[database.name](app.db, (text:gsub("%?(%d)", function(n)
         return postgres and "$" .. n or values[tonumber(n)]

@@ -4,6 +4,7 @@
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
 #include "consumer/store/registry.h"
+#include "sql_statements.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -2,6 +2,7 @@
 
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
+#include "sql_statements.h"
 
 static enum status record(const struct consumer_env *env,
                           const struct attempt *a,

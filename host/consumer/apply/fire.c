@@ -4,6 +4,7 @@
 #include "consumer/apply/attempt_slot.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
+#include "sql_statements.h"
 
 #include <limits.h>
 #include <stdio.h>

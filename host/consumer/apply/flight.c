@@ -1,6 +1,7 @@
 #include "consumer/apply/flight.h"
 
 #include "consumer/apply/apply.h"
+#include "sql_statements.h"
 
 #include <assert.h>
 

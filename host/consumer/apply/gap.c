@@ -2,6 +2,7 @@
 
 #include "consumer/apply/flight.h"
 #include "consumer/apply/standing.h"
+#include "sql_statements.h"
 
 bool gap_is_met(const struct consumer *c, int64_t start)
 {

@@ -5,6 +5,7 @@
 #include "consumer/apply/standing.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
 /* Read models that one transaction deletes at most at the end of a replay. */

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "consumer/apply/apply.h"
 #include "consumer/apply/recorded.h"
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
 struct key_search {

@@ -3,6 +3,7 @@
 #include "consumer/apply/declared.h"
 #include "consumer/apply/standing.h"
 #include "consumer/store/deadline.h"
+#include "sql_statements.h"
 
 /* How long a start that met another one is tried again. */
 #define START_FOR_US (2 * CLOCK_SECOND)

@@ -1,6 +1,7 @@
 #include "consumer/operate/letter_change.h"
 
 #include "consumer/store/skipped.h"
+#include "sql_statements.h"
 
 /* Runs a statement for all rows of the letters. */
 static enum status change_rows(struct db *db, const struct db_sql *sql,

@@ -4,6 +4,7 @@
 #include "consumer/operate/operation.h"
 #include "consumer/store/letter.h"
 #include "consumer/store/undelivered.h"
+#include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_topic.h"

@@ -3,6 +3,7 @@
 #include "base/json_member.h"
 #include "consumer/operate/operation.h"
 #include "consumer/operate/operation_walk.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 

@@ -3,6 +3,7 @@
 #include "consumer/operate/letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/undelivered.h"
+#include "sql_statements.h"
 
 /* The letters of one topic. */
 struct change_part {

@@ -1,6 +1,7 @@
 #include "consumer/operate/operation.h"
 
 #include "base/clock.h"
+#include "sql_statements.h"
 #include "topic/notify.h"
 
 #include <inttypes.h>

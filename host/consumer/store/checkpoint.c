@@ -1,6 +1,7 @@
 #include "consumer/store/checkpoint.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 
 void checkpoints_init(struct checkpoints *checkpoints, int partitions)
 {

@@ -1,5 +1,7 @@
 #include "consumer/store/deadline.h"
 
+#include "sql_statements.h"
+
 #include <limits.h>
 #include <string.h>
 

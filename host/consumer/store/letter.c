@@ -2,6 +2,7 @@
 
 #include "consumer/store/message_copy.h"
 #include "consumer/store/undelivered.h"
+#include "sql_statements.h"
 
 #define FILTER_PARAMS 5
 

@@ -1,5 +1,7 @@
 #include "consumer/store/registry.h"
 
+#include "sql_statements.h"
+
 #include <assert.h>
 
 static const char *const state_words[] = {

@@ -1,6 +1,7 @@
 #include "consumer/store/skipped.h"
 
 #include "base/hash.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 #include <stdio.h>

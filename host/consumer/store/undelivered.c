@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "consumer/store/message_copy.h"
+#include "sql_statements.h"
 
 #include <limits.h>
 

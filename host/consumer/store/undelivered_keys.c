@@ -1,6 +1,7 @@
 #include "consumer/store/undelivered_keys.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 
 void undelivered_keys_init(struct undelivered_keys *keys, int partitions)
 {

@@ -381,9 +381,19 @@ static void set_deadline(struct db_session *session, int64_t at_us)
     session->deadline = at_us;
 }
 
+static const struct db_dialect *dialect_of(const struct db_session *session)
+{
+    static const struct db_dialect dialect = {
+        .name = "mysql",
+        .can = DB_CAN_MANY_HOSTS,
+    };
+
+    (void)session;
+    return &dialect;
+}
+
 const struct db_driver db_mysql_driver = {
-    .name = "mysql",
-    .can = DB_CAN_MANY_HOSTS,
+    .dialect = dialect_of,
     .accepts = mysql_url_accepts,
     .scratch = mysql_scratch,
     .connect = connect_server,

@@ -338,9 +338,19 @@ static int64_t round_trips(const struct db_session *session)
     return session->round_trips;
 }
 
+static const struct db_dialect *dialect_of(const struct db_session *session)
+{
+    static const struct db_dialect dialect = {
+        .name = "sqlite",
+        .can = DB_CAN_MERGE,
+    };
+
+    (void)session;
+    return &dialect;
+}
+
 const struct db_driver db_sqlite_driver = {
-    .name = "sqlite",
-    .can = DB_CAN_MERGE,
+    .dialect = dialect_of,
     .accepts = accepts,
     .connect = connect_file,
     .disconnect = disconnect,

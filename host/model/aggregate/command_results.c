@@ -1,5 +1,7 @@
 #include "model/aggregate/command_results.h"
 
+#include "sql_statements.h"
+
 enum { COLUMN_COUNT = 6 };
 
 static const struct db_column COLUMNS[COLUMN_COUNT] = {

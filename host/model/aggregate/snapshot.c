@@ -1,6 +1,7 @@
 #include "model/aggregate/snapshot.h"
 
 #include "base/memory.h"
+#include "sql_statements.h"
 
 #include <string.h>
 

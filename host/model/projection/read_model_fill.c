@@ -1,6 +1,7 @@
 #include "model/projection/read_model_fill.h"
 
 #include "base/map.h"
+#include "sql_statements.h"
 #include "topic/read_model_append.h"
 #include "topic/read_model_switch.h"
 

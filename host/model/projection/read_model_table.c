@@ -1,5 +1,7 @@
 #include "model/projection/read_model_table.h"
 
+#include "sql_statements.h"
+
 enum { ID, MESSAGE, STATE, FIXED };
 
 static struct db_column *new_columns(struct read_model_table *table,

@@ -5,6 +5,7 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "consumer/store/deadline.h"
+#include "sql_statements.h"
 
 #include <string.h>
 

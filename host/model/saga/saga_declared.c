@@ -1,6 +1,7 @@
 #include "model/saga/saga_declared.h"
 
 #include "base/arena.h"
+#include "sql_statements.h"
 
 static bool is_undoing(struct text state)
 {

@@ -3,6 +3,7 @@
 #include "consumer/operate/operate_deadlines.h"
 #include "model/saga/saga_deadline.h"
 #include "model/saga/saga_step_store.h"
+#include "sql_statements.h"
 
 #include <string.h>
 

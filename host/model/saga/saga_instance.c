@@ -1,5 +1,7 @@
 #include "model/saga/saga_instance.h"
 
+#include "sql_statements.h"
+
 enum { INSERT_COLUMNS = 6, UPDATE_COLUMNS = 4, COMPLETE_COLUMNS = 5 };
 
 static const struct db_column INSERT[INSERT_COLUMNS] = {

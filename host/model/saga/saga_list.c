@@ -1,5 +1,7 @@
 #include "model/saga/saga_list.h"
 
+#include "sql_statements.h"
+
 struct reading {
     struct arena *arena;
     struct saga_list *list;

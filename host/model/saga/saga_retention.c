@@ -1,6 +1,7 @@
 #include "model/saga/saga_retention.h"
 
 #include "model/saga/saga_delete.h"
+#include "sql_statements.h"
 
 struct batch {
     struct arena arena;

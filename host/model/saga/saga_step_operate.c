@@ -6,6 +6,7 @@
 #include "consumer/store/deadline.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_step_store.h"
+#include "sql_statements.h"
 
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,

@@ -1,6 +1,7 @@
 #include "model/saga/saga_step_store.h"
 
 #include "model/saga/saga_declared.h"
+#include "sql_statements.h"
 
 #include <string.h>
 

@@ -11,6 +11,7 @@
 #include "ops/status/status_saga.h"
 #include "ops/status/status_scripts.h"
 #include "ops/status/status_table.h"
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
 #define NAMES_MAX 64 /* consumers named in a suggestion */

@@ -4,6 +4,7 @@
 #include "consumer/store/message_copy.h"
 #include "consumer/store/registry.h"
 #include "ops/status/status_lag.h"
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
 #include <inttypes.h>

@@ -2,6 +2,7 @@
 
 #include "consumer/store/deadline.h"
 #include "ops/status/status_word.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 

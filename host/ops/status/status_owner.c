@@ -1,5 +1,7 @@
 #include "ops/status/status_owner.h"
 
+#include "sql_statements.h"
+
 static struct status_consumer *consumer_of(struct status_report *report,
                                            struct text type, struct text name)
 {

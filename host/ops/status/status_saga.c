@@ -4,6 +4,7 @@
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_steps.h"
 #include "ops/status/status_word.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 

@@ -3,6 +3,7 @@
 #include "app/script_record.h"
 #include "app/script_version.h"
 #include "ops/status/status_word.h"
+#include "sql_statements.h"
 
 /* So many rows are looked at, the newest. */
 #define ROWS 200

@@ -13,6 +13,7 @@
 #include "base/hash.h"
 #include "db/catalog.h"
 #include "db/sqlite/sqlite.h"
+#include "sql_statements.h"
 
 #define NAMES_MAX 100
 

@@ -12,6 +12,7 @@
 #include "model/saga/saga_deadline.h"
 #include "schema/names.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 
 #include <sys/syscall.h>
 #include <time.h>

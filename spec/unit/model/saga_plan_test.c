@@ -13,6 +13,7 @@
 #include "model/saga/saga_step_store.h"
 #include "outbox/outbox.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 
 #define TYPE  "order"
 #define BASE  INT64_C(1709200800000001)

@@ -1,6 +1,7 @@
 /* One at a time moves a topic's mark, and who has lapsed can do no harm. */
 #include "lease_support.h"
 
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 

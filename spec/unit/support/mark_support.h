@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 #include "topic/append.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"

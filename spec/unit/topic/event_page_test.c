@@ -4,6 +4,7 @@
  */
 #include "topic_fixture.h"
 
+#include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/event_store.h"
 

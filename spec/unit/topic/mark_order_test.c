@@ -5,6 +5,8 @@
  */
 #include "mark_support.h"
 
+#include "sql_statements.h"
+
 /* --- under load ---------------------------------------------------------- */
 
 enum { LOOKS = 1000, END_LOOKS = 60000, WRITING = 2 };

@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "db/mysql/mysql_scan.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 #include "topic/append.h"
 
 #include <pthread.h>

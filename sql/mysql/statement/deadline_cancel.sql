@@ -5,11 +5,11 @@
 DELETE d
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS s
   STRAIGHT_JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS n
     ON n.place = s.place
   STRAIGHT_JOIN ${saga_deadlines_table} AS d

@@ -4,7 +4,7 @@
 -- ?1 saga type  ?2 saga ids
 DELETE d
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS gone
   STRAIGHT_JOIN ${saga_deadlines_table} AS d
        FORCE INDEX (uq_${saga_deadlines_table})

@@ -4,6 +4,6 @@
 -- ?1 ids
 DELETE d
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-           id CHAR(36) CHARACTER SET ascii COLLATE ascii_bin PATH '$')) AS fired
+           id @uuid_column PATH '$')) AS fired
   STRAIGHT_JOIN ${saga_deadlines_table} AS d FORCE INDEX (PRIMARY)
     ON d.id = fired.id

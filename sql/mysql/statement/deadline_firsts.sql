@@ -11,5 +11,5 @@ SELECT types.place - 1,
          LIMIT 1)
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           name VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           name @text_column
                PATH '$')) AS types

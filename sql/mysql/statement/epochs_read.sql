@@ -4,7 +4,7 @@
 SELECT wanted.place - 1, e.epoch
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS wanted
   JOIN ${read_model_epochs_table} AS e
     ON e.projection = ?1 AND e.read_model_key = wanted.id

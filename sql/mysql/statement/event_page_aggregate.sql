@@ -11,14 +11,6 @@ SELECT global_position, id, aggregate_type, aggregate_id, sequence_no,
    AND global_position > ?1
    AND global_position <= ?2
    AND aggregate_id = ?7
-   AND (?4 IS NULL OR event_type IN (
-            SELECT v FROM JSON_TABLE(?4, '$[*]' COLUMNS (
-                v VARCHAR(255) CHARACTER SET utf8mb4
-                    COLLATE utf8mb4_nopad_bin PATH '$')) AS j4))
-   AND (?5 IS NULL OR aggregate_type IN (
-            SELECT v FROM JSON_TABLE(?5, '$[*]' COLUMNS (
-                v VARCHAR(255) CHARACTER SET utf8mb4
-                    COLLATE utf8mb4_nopad_bin PATH '$')) AS j5))
-   AND (?6 IS NULL OR partition_key IN (
-            SELECT v FROM JSON_TABLE(?6, '$[*]' COLUMNS (
-                v INT PATH '$')) AS j6))
+   AND (?4 IS NULL OR @in_list(event_type, ?4, text))
+   AND (?5 IS NULL OR @in_list(aggregate_type, ?5, text))
+   AND (?6 IS NULL OR @in_list(partition_key, ?6, int))

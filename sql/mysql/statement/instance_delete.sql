@@ -1,7 +1,7 @@
 -- Some instances are no more.
 -- ?1 instances
 DELETE i FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS these
   STRAIGHT_JOIN ${partition_instances_table} AS i
     ON i.instance_id = these.id

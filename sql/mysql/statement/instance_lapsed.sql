@@ -4,7 +4,7 @@
 -- Gives: instance.
 SELECT STRAIGHT_JOIN i.instance_id
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS these
   JOIN ${partition_instances_table} AS i
     ON i.instance_id = these.id

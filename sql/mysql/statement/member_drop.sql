@@ -7,10 +7,9 @@ DELETE FROM ${partition_members_table}
           FROM JSON_TABLE(?2, '$[*]' COLUMNS (
                    place FOR ORDINALITY,
                    word VARCHAR(32) CHARACTER SET utf8mb4
-                       COLLATE utf8mb4_nopad_bin PATH '$')) AS t
+                       COLLATE @key_collation PATH '$')) AS t
           JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
                    place FOR ORDINALITY,
-                   word VARCHAR(255) CHARACTER SET utf8mb4
-                       COLLATE utf8mb4_nopad_bin PATH '$')) AS c
+                   word @text_column PATH '$')) AS c
             ON c.place = t.place
          WHERE t.word = consumer_type AND c.word = consumer_name)

@@ -1,7 +1,7 @@
 -- Some instances run nothing any more.
 -- ?1 instances
 DELETE m FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-           id VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           id @text_column
                PATH '$')) AS these
   STRAIGHT_JOIN ${partition_members_table} AS m
     ON m.instance_id = these.id

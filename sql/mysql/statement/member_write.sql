@@ -4,11 +4,11 @@ INSERT INTO ${partition_members_table} (consumer_type, consumer_name, instance_i
 SELECT t.word, n.word, ?1
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE @key_collation
                PATH '$')) AS t
   JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word @text_column
                PATH '$')) AS n
     ON n.place = t.place
     ON DUPLICATE KEY UPDATE

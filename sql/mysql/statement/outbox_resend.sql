@@ -5,12 +5,11 @@
 UPDATE ${outbox_table} AS o
   JOIN JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           id CHAR(36) CHARACTER SET ascii COLLATE ascii_bin PATH '$')) AS these
+           id @uuid_column PATH '$')) AS these
     ON these.id = o.event_id
   JOIN JSON_TABLE(?1, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           route VARCHAR(255) CHARACTER SET utf8mb4
-               COLLATE utf8mb4_nopad_bin PATH '$')) AS routes
+           route @text_column PATH '$')) AS routes
     ON routes.place = these.place AND routes.route = o.outbox_route
    SET o.status = 'pending', o.attempts = 0, o.available_at = ?3,
        o.published_at = NULL, o.processing_at = NULL, o.last_error = NULL,

@@ -7,11 +7,11 @@
 SELECT STRAIGHT_JOIN t.place - 1
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE @key_collation
                PATH '$')) AS t
   JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word @text_column
                PATH '$')) AS c
     ON c.place = t.place
   JOIN JSON_TABLE(?4, '$[*]' COLUMNS (

@@ -3,11 +3,11 @@
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 UPDATE JSON_TABLE(?2, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE @key_collation
                PATH '$')) AS t
   STRAIGHT_JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           word VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           word @text_column
                PATH '$')) AS c
     ON c.place = t.place
   STRAIGHT_JOIN JSON_TABLE(?4, '$[*]' COLUMNS (

@@ -11,13 +11,10 @@ SELECT count(*)
            AND topic_position <= ?2
            AND (?4 IS NULL
                 OR CASE WHEN deleted THEN 'read-model.Deleted'
-             ELSE 'read-model.Changed' END COLLATE utf8mb4_nopad_bin IN (
+             ELSE 'read-model.Changed' END COLLATE @key_collation IN (
             SELECT v FROM JSON_TABLE(?4, '$[*]' COLUMNS (
-                v VARCHAR(255) CHARACTER SET utf8mb4
-                    COLLATE utf8mb4_nopad_bin PATH '$')) AS j4))
-           AND (?6 IS NULL OR partition_key IN (
-            SELECT v FROM JSON_TABLE(?6, '$[*]' COLUMNS (
-                v INT PATH '$')) AS j6))
+                v @text_column PATH '$')) AS j4))
+           AND (?6 IS NULL OR @in_list(partition_key, ?6, int))
            AND (?7 IS NULL OR read_model_key = ?7)
          ORDER BY topic_position
          LIMIT ?3) AS matching

@@ -4,5 +4,5 @@ SELECT id
   FROM ${read_model_capture_records_table}
  WHERE id IN (
             SELECT v FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-                v CHAR(36) CHARACTER SET ascii COLLATE ascii_bin
+                v @uuid_column
                     PATH '$')) AS j)

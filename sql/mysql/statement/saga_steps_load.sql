@@ -8,6 +8,6 @@ SELECT wanted.place - 1, s.id, s.step_name, s.round, s.state, s.command_id,
        s.compensation_sent_at, s.compensated_at
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            place FOR ORDINALITY,
-           id CHAR(36) CHARACTER SET ascii COLLATE ascii_bin PATH '$')) AS wanted
+           id @uuid_column PATH '$')) AS wanted
   JOIN ${saga_steps_table} AS s ON s.instance_id = wanted.id
  ORDER BY wanted.place, s.step_no, s.round

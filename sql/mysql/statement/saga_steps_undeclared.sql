@@ -8,11 +8,11 @@ SELECT STRAIGHT_JOIN s.saga_id, s.step_name, s.state
   FROM ${saga_deadlines_table} AS d FORCE INDEX (uq_${saga_deadlines_table})
   JOIN ${saga_steps_table} AS s ON s.instance_id = d.instance_id
   LEFT JOIN JSON_TABLE(?2, '$[*]' COLUMNS (
-           name VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           name @text_column
                PATH '$')) AS declared
     ON declared.name = s.step_name
   LEFT JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
-           name VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
+           name @text_column
                PATH '$')) AS undoable
     ON undoable.name = s.step_name
  WHERE d.saga_type = ?1 AND d.name = 'moontide:step'

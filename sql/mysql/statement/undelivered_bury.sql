@@ -11,8 +11,7 @@ UPDATE (
               AND w.resolved_key IN (
                    SELECT listed.id
                      FROM JSON_TABLE(?3, '$[*]' COLUMNS (
-                              id VARCHAR(255) CHARACTER SET utf8mb4
-                                  COLLATE utf8mb4_nopad_bin PATH '$'))
+                              id @text_column PATH '$'))
                           AS listed)
        ) AS dead
   STRAIGHT_JOIN ${consumer_undelivered_messages_table} AS u ON u.id = dead.id

@@ -12,5 +12,5 @@ UPDATE ${high_water_mark_store_table}
  WHERE topic_name = ?1
    AND high_water_mark = ?2
    AND (lease_owner IS NULL OR lease_owner = ?4
-        OR lease_expires_at <= strftime('%Y-%m-%dT%H:%M:%f000Z', 'now')
+        OR lease_expires_at <= @now
         OR lease_expires_at > strftime('%Y-%m-%dT%H:%M:%f000Z', 'now', '60 seconds'))

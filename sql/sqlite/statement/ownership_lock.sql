@@ -16,4 +16,4 @@ SELECT t.key
    AND o.instance_id IS NOT ?1
    AND NOT EXISTS (SELECT 1 FROM ${partition_instances_table} AS i
                     WHERE i.instance_id = o.instance_id
-                      AND i.expires_at > strftime('%Y-%m-%dT%H:%M:%f000Z', 'now'))
+                      AND i.expires_at > @now)

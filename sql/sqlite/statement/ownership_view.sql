@@ -15,7 +15,7 @@ SELECT 0 AS kind, m.consumer_type, m.consumer_name, 0 AS partition_no,
  USING (consumer_type, consumer_name)
   JOIN ${partition_instances_table} AS l
     ON l.instance_id = m.instance_id
-   AND l.expires_at > strftime('%Y-%m-%dT%H:%M:%f000Z', 'now')
+   AND l.expires_at > @now
  WHERE mine.instance_id = ?1
  UNION ALL
 SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
@@ -25,11 +25,11 @@ SELECT 1, o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
  USING (consumer_type, consumer_name)
   LEFT JOIN ${partition_instances_table} AS l
     ON l.instance_id = o.instance_id
-   AND l.expires_at > strftime('%Y-%m-%dT%H:%M:%f000Z', 'now')
+   AND l.expires_at > @now
  WHERE mine.instance_id = ?1
  UNION ALL
 SELECT 2, '', '', 0, instance_id, 0, 0, 0
   FROM ${partition_instances_table}
- WHERE expires_at <= strftime('%Y-%m-%dT%H:%M:%f000Z', 'now')
+ WHERE expires_at <= @now
     OR 2 * julianday(last_heartbeat) - julianday(expires_at) > julianday('now')
  ORDER BY 1, 2, 3, 4, 5

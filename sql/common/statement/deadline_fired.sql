@@ -1,0 +1,3 @@
+-- ?1 ids
+DELETE FROM ${saga_deadlines_table}
+ WHERE @in_list(id, ?1, uuid)

@@ -1,0 +1,198 @@
+#!/usr/bin/env python3
+"""Expands the statements of sql/ for each dialect. See sql/README.md."""
+
+import argparse
+import re
+import sys
+from pathlib import Path
+
+COMMON = "common"
+# Comments and quoted text match first, so nothing inside them is rewritten.
+LITERAL = r"""--[^\n]*|/\*[\s\S]*?\*/|'[^']*'|"[^"]*"|@@"""
+FRAGMENT = re.compile(LITERAL + r"|@(\w+)(?:\(([^()]*)\))?")
+CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
+DEFINITION = re.compile(r"(parent|casts|@\w+)(?:\((.*?)\))? *= *(.*)")
+FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
+
+
+class SqlError(Exception):
+    """An error in a file of sql/."""
+
+
+def split_arguments(text: str | None) -> list[str]:
+    return [part.strip() for part in text.split(",")] if text else []
+
+
+def tokens(text: str) -> list[str]:
+    """Splits a statement, dropping white space and line comments."""
+    found = re.findall(LITERAL + r"|[\w?${}]+|\S", text)
+    return [token for token in found if not token.startswith("--")]
+
+
+class Dialect:
+    """A dialect.txt, merged with those of its ancestors."""
+
+    def __init__(self, root: Path, name: str) -> None:
+        self.name = name
+        self.folders: list[str] = []  # in lookup order
+        self.definitions: dict[str, tuple[list[str], str]] = {}
+        while name != COMMON:
+            if name in self.folders:
+                raise SqlError(f"sql/{name}/dialect.txt: the dialect is its own ancestor")
+            self.folders.append(name)
+            self.read(root / name / "dialect.txt")
+            name = self.definitions.pop("parent", ([], COMMON))[1]
+        self.folders.append(COMMON)
+
+    def read(self, path: Path) -> None:
+        if not path.is_file():
+            raise SqlError(f"{path}: missing")
+        for line in re.sub(r"\n +", " ", path.read_text("utf-8")).splitlines():
+            if match := DEFINITION.fullmatch(line):
+                self.definitions.setdefault(match[1], (split_arguments(match[2]), match[3]))
+            elif line and not line.startswith("#"):
+                raise SqlError(f"{path}: expected parent, casts or @fragment = TEXT: {line}")
+
+    def fragment(self, match: re.Match[str]) -> str:
+        if not match[1]:
+            return match[0]
+        if "@" + match[1] not in self.definitions:
+            raise SqlError(f"sql/{self.name}/dialect.txt does not define @{match[1]}")
+        parameters, text = self.definitions["@" + match[1]]
+        arguments = split_arguments(match[2])
+        if len(arguments) != len(parameters):
+            raise SqlError(f"@{match[1]} takes {len(parameters)} arguments (no nested parentheses)")
+        for parameter, argument in zip(parameters, arguments):
+            text = text.replace(f"{{{parameter}}}", argument)
+            text = text.replace(f"{{#{parameter}}}", re.sub(r"\D", "", argument))
+        return FRAGMENT.sub(self.fragment, text)
+
+    def expand(self, text: str) -> str:
+        text = FRAGMENT.sub(self.fragment, text)
+        if self.definitions.get("casts") == ([], "keep"):
+            return text
+        return CAST.sub(lambda match: "" if match[1] else match[0], text)
+
+
+class Sources:
+    """The dialects, statements and schema scripts of a sql/ folder."""
+
+    def __init__(self, root: Path) -> None:
+        self.statements = self.read(root, "statement")
+        self.scripts = self.read(root, "schema")
+        folders = {path.parent.name for path in root.glob("*/dialect.txt")}
+        folders = folders.union(*self.statements.values(), *self.scripts.values())
+        self.dialects = [Dialect(root, name) for name in sorted(folders - {COMMON})]
+
+    @staticmethod
+    def read(root: Path, kind: str) -> dict[str, dict[str, str]]:
+        """Returns the texts by name, then by folder."""
+        files: dict[str, dict[str, str]] = {}
+        for path in sorted(root.glob(f"*/{kind}/*.sql"), key=lambda path: path.stem):
+            if not re.fullmatch(FILE_NAMES[kind], path.stem):
+                raise SqlError(f"{path}: the name must match {FILE_NAMES[kind]}")
+            files.setdefault(path.stem, {})[path.parts[-3]] = path.read_text("utf-8")
+        return files
+
+    def statement(self, dialect: Dialect, name: str) -> str | None:
+        """Returns the expanded text, or None if it is marked as not for the dialect."""
+        texts = self.statements.get(name, {})
+        markers = re.findall(r"^-- not for: (.*)$", "\n".join(texts.values()), re.MULTILINE)
+        for folder in dialect.folders:
+            path = f"sql/{folder}/statement/{name}.sql"
+            if folder in " ".join(markers).split():
+                if folder in texts:
+                    raise SqlError(f"{path}: exists, but is marked as not for {folder}")
+                return None
+            if folder in texts:
+                try:
+                    return dialect.expand(texts[folder])
+                except SqlError as error:
+                    raise SqlError(f"{path}: {error}") from error
+        raise SqlError(f"sql/{dialect.name}/statement/{name}.sql: missing, and not in sql/common")
+
+    def script(self, dialect: Dialect, name: str) -> str:
+        if dialect.name not in self.scripts[name]:
+            raise SqlError(f"sql/{dialect.name}/schema/{name}.sql: missing")
+        return self.scripts[name][dialect.name]
+
+    def redundant(self) -> list[str]:
+        """Lists the statement files that can be deleted or merged."""
+        found = []
+        for name, texts in self.statements.items():
+            used = set()
+            for dialect in self.dialects:
+                chain = [folder for folder in dialect.folders if folder in texts]
+                used.update(chain[:1])
+                if len(chain) > 1 and chain[0] == dialect.name:
+                    own, inherited = (tokens(dialect.expand(texts[at])) for at in chain[:2])
+                    if own == inherited:
+                        found.append(f"sql/{chain[0]}/statement/{name}.sql: same as in {chain[1]}")
+            found += [f"sql/{at}/statement/{name}.sql: unused" for at in texts.keys() - used]
+        return found
+
+
+def c_row(name: str, text: str | None) -> str:
+    if text is None:
+        return f'    {{"{name}", {{NULL, 0}}}},'
+    data = text.encode()
+    escaped = re.sub(rb'[^ -~]|["?\\]', lambda match: b"\\%03o" % match[0][0], data).decode()
+    return f'    {{"{name}", {{"{escaped}", {len(data)}}}}},'
+
+
+def c_tables(sources: Sources) -> list[str]:
+    lines = ['#include "db/sql_files.h"', '#pragma GCC diagnostic ignored "-Woverlength-strings"']
+    for dialect in sources.dialects:
+        lines.append(f"static const struct sql_file {dialect.name}_statements[] = {{")
+        lines += [c_row(name, sources.statement(dialect, name)) for name in sources.statements]
+        lines.append("    {NULL, {NULL, 0}}};")
+        lines.append(f"static const struct catalog_script {dialect.name}_scripts[] = {{")
+        lines += [c_row(name[3:], sources.script(dialect, name)) for name in sources.scripts]
+        lines.append("    {NULL, {NULL, 0}}};")
+    lines.append("const struct sql_dialect sql_dialects[] = {")
+    for name in (dialect.name for dialect in sources.dialects):
+        lines.append(f'    {{"{name}", {name}_statements, {name}_scripts,')
+        lines.append(f"     {len(sources.scripts)}}},")
+    return [*lines, "    {NULL, NULL, NULL, 0}};"]
+
+
+def c_header(sources: Sources) -> list[str]:
+    names = [f"#define SQL_{name.upper()} ((enum sql_statement){number})"
+             for number, name in enumerate(sources.statements)]
+    return ["#ifndef SQL_STATEMENTS_H", "#define SQL_STATEMENTS_H", '#include "db/catalog.h"',
+            *names, f"#define SQL_COUNT {len(names)}", "#endif"]
+
+
+def write_if_changed(path: Path, lines: list[str]) -> None:
+    text = "\n".join(["/* Generated by sql/embed.py. */", *lines, ""])
+    if not path.exists() or path.read_text("utf-8") != text:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text, "utf-8")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--root", type=Path, default=Path(__file__).parent, help="the sql folder")
+    action = parser.add_mutually_exclusive_group(required=True)
+    action.add_argument("--out", type=Path, help="write the C files into this folder")
+    action.add_argument("--show", nargs=2, metavar=("DIALECT", "NAME"), help="print a statement")
+    action.add_argument("--check", action="store_true", help="report missing and redundant files")
+    options = parser.parse_args()
+    sources = Sources(options.root)
+    if options.show:
+        dialect, name = options.show
+        print(sources.statement(Dialect(options.root, dialect), name) or "", end="")
+        return
+    tables = c_tables(sources)
+    if options.out:
+        write_if_changed(options.out / "sql_files.c", tables)
+        write_if_changed(options.out / "sql_statements.h", c_header(sources))
+    elif redundant := sources.redundant():
+        raise SqlError("\n".join(redundant))
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except SqlError as failure:
+        sys.exit(str(failure))

@@ -1,5 +1,0 @@
--- The replay of a rebuild is over.
--- ?1 consumer id  ?2 source
-UPDATE ${consumer_checkpoints_table}
-   SET replay_through = NULL
- WHERE consumer_id = ?1 AND source_name = ?2

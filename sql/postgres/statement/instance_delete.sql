@@ -1,4 +1,0 @@
--- Some instances are no more.
--- ?1 instances
-DELETE FROM ${partition_instances_table}
- WHERE instance_id = ANY (?1::text[])

@@ -1,8 +1,0 @@
--- The partitions of a consumer that an instance holds, in their order; the
--- transaction holds the writer's lock already.
--- ?1 consumer type  ?2 consumer name  ?3 instance id
-SELECT partition_no
-  FROM ${partition_ownership_table}
- WHERE consumer_type = ?1 AND consumer_name = ?2
-   AND instance_id = ?3
- ORDER BY partition_no

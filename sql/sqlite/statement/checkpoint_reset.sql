@@ -1,6 +1,0 @@
--- A rebuild begins: nothing is read yet, under the new epoch, and the replay
--- goes as far as the consumer had come.
--- ?1 consumer id  ?2 source  ?3 epoch  ?4 end of the replay, or NULL
-UPDATE ${consumer_checkpoints_table}
-   SET position = NULL, epoch = ?3, replay_through = ?4
- WHERE consumer_id = ?1 AND source_name = ?2

@@ -1,4 +1,0 @@
--- ?1 id  ?2 type  ?3 name  ?4 now
-INSERT INTO ${consumers_table} (id, consumer_type, consumer_name, state_since)
-VALUES (?1, ?2, ?3, ?4)
-    ON CONFLICT DO NOTHING

@@ -1,2 +1,0 @@
--- The highest position in one event table.
-SELECT max(global_position) FROM ${event_store_table}

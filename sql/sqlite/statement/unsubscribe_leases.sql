@@ -1,4 +1,0 @@
--- The leases of a consumer that is gone. Only whoever runs it writes them anew.
--- ?1 consumer type  ?2 consumer name
-DELETE FROM ${partition_ownership_table}
- WHERE consumer_type = ?1 AND consumer_name = ?2
