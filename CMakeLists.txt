@@ -138,6 +138,10 @@ if(cli IN_LIST MOONTIDE_LAYERS)
   target_link_libraries(moontide_core PRIVATE ${BELOW})
   set_target_properties(moontide_core PROPERTIES PREFIX "" OUTPUT_NAME core
     LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/moontide)
+
+  # Everything that is installed, without the tests.
+  add_custom_target(product)
+  add_dependencies(product moontide moontide_core completions)
 endif()
 
 if(MOONTIDE_TESTS)

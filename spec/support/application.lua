@@ -8,6 +8,7 @@
 --   app:close()
 local folder = require "spec.support.folder"
 local json = require("moontide").json
+local lfs = require "lfs"
 
 local application = { json = json }
 
@@ -24,7 +25,7 @@ function application.new(options)
     self.db = options.database:create(self)
   end
   self:configure(options.config or "")
-  self:exec("mkdir", "handlers")
+  assert(lfs.mkdir(self:file "handlers"))
   for name, text in pairs(options.handlers or {}) do
     self:write("handlers/" .. name, text)
   end

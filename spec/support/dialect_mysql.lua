@@ -1,6 +1,7 @@
 -- MariaDB -- a database of its own on the server that MARIADB_URL names; looked
--- into from outside with the program mariadb, whose session quotes and adds
--- text as the host's does.
+-- into from outside with libmariadb and the program mariadb, in a session that
+-- quotes and adds text as the host's does.
+local connection = require "spec.support.connection"
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
 
@@ -28,8 +29,10 @@ local function server_of(url)
   add("--user=", user)
   add("--host=", name)
   add("--port=", port)
-  add("--socket=", url:match "[?&]socket=([^&]*)")
-  return words, decoded(password)
+  local socket = url:match "[?&]socket=([^&]*)"
+  add("--socket=", socket)
+  return words, decoded(password), { user = decoded(user), password = decoded(password),
+    host = name, port = port, socket = socket and decoded(socket) }
 end
 
 --- translate(sql): column types of a spec's own tables, which are written for
@@ -51,24 +54,22 @@ function Mysql.check()
 end
 
 function Mysql.at(folder, url)
-  local words, password = server_of(url)
-  return setmetatable({ folder = folder, words = words, password = password, url = url,
+  local words, password, server = server_of(url)
+  return setmetatable({ folder = folder, words = words, password = password, server = server, url = url,
     database = url:match "^%w+://[^/]*/([^?]*)" }, Mysql)
 end
 
 function Mysql:create(folder, name)
   local url = os.getenv "MARIADB_URL"
   local database = "spec" .. folder.root:gsub("%W", "_") .. (name and name:gsub("%W", "_") or "")
-  local words, password = server_of(url)
+  local words, password, server = server_of(url)
   local made = setmetatable({
-    folder = folder, database = database, words = words, password = password,
+    folder = folder, database = database, words = words, password = password, server = server,
     url = (url:gsub("^(%w+://[^/?]*)/?[^?]*", "%1/" .. database)),
   }, { __index = self })
-  made:run("", "DROP DATABASE IF EXISTS " .. database .. "; CREATE DATABASE " .. database)
-  folder:on_close(function() -- nobody waits for it
-    local line = { "MYSQL_PWD=" .. process.quote(password), "mariadb" }
-    for _, word in ipairs(words) do line[#line + 1] = process.quote(word) end
-    os.execute(("%s --execute='DROP DATABASE IF EXISTS %s' &"):format(table.concat(line, " "), database))
+  assert(connection.mysql(server, nil, "DROP DATABASE IF EXISTS " .. database .. "; CREATE DATABASE " .. database))
+  folder:on_close(function()
+    connection.mysql(server, nil, "SET lock_wait_timeout = 1; DROP DATABASE IF EXISTS " .. database)
   end)
   return made
 end
@@ -83,39 +84,35 @@ function Mysql:run(database, sql, ...)
   return result.out
 end
 
--- A field of a line: NULL is nil, whole numbers are numbers.
-local SIGNS = { n = "\n", t = "\t", ["0"] = "\0", ["\\"] = "\\" }
-local function field_of(text)
-  if text == "NULL" then return nil end
-  if text:match "^-?%d+$" and #text < 16 then return tonumber(text) end
-  return (text:gsub("\\(.)", SIGNS))
+local function rows_of(self, sql)
+  local rows, problem = connection.mysql(self.server, self.database, MODE .. ";" .. sql)
+  if rows == nil then error(("%s\n%s"):format(problem, sql), 3) end
+  return rows
 end
 
-local function split(line)
-  local fields = {}
-  for field in (line .. "\t"):gmatch "([^\t]*)\t" do fields[#fields + 1] = field end
-  return fields
+-- NULL is nil, whole numbers are numbers.
+local function field_of(text)
+  if text and text:match "^-?%d+$" and #text < 16 then return tonumber(text) end
+  return text or nil
 end
 
 function Mysql:query(sql)
-  local rows, names = {}, nil
-  for line in self:run(self.database, sql):gmatch "[^\n]+" do
-    local fields = split(line)
-    if names == nil then
-      names = fields
-    else
-      local row = {}
-      for i, name in ipairs(names) do row[name] = field_of(fields[i]) end
-      rows[#rows + 1] = row
-    end
+  local found, rows = rows_of(self, sql), {}
+  for number, cells in ipairs(found) do
+    rows[number] = {}
+    for i, name in ipairs(found.names) do rows[number][name] = field_of(cells[i]) end
   end
   return rows
 end
 
 function Mysql:value(sql)
-  local out = self:run(self.database, sql, "--skip-column-names"):gsub("\n$", "")
-  out = out:gsub("\t", "|"):gsub("%f[^|%z]NULL%f[|%z]", "")
-  return (out:gsub("\\(.)", SIGNS))
+  if sql:find "DELIMITER" then return self:run(self.database, sql) end -- a command of the client
+  local lines = {}
+  for number, cells in ipairs(rows_of(self, sql)) do
+    for i = 1, #cells do cells[i] = cells[i] or "" end
+    lines[number] = table.concat(cells, "|")
+  end
+  return table.concat(lines, "\n")
 end
 
 Mysql.execute = Mysql.value

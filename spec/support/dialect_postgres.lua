@@ -1,5 +1,6 @@
 -- PostgreSQL -- a schema of the spec on the server that POSTGRES_URL names;
--- looked into from outside with the program psql.
+-- looked into from outside with libpq and the program psql.
+local connection = require "spec.support.connection"
 local json = require("moontide").json
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
@@ -20,8 +21,24 @@ function Postgres.check()
   end
 end
 
+-- Statements that leave no state in a session and may run in a transaction.
+local PLAIN = { "SELECT", "WITH", "INSERT", "UPDATE", "DELETE", "%u+ TABLE", "%u+ SCHEMA" }
+
+local function is_plain(sql)
+  if sql:find ";%s*%S" or sql:find "nextval" then return false end -- a session caches sequence values
+  for _, start in ipairs(PLAIN) do
+    if sql:find("^%s*" .. start) then return true end
+  end
+  return false
+end
+
 --- psql(folder, url, sql): its result.
 local function psql(folder, url, sql)
+  if is_plain(sql) then
+    local out, err = connection.postgres(url, sql)
+    return { code = out and 0 or 1, out = out and out .. "\n", err = err }
+  end
+  connection.close()
   return folder:exec("psql", url, "-XqAtb", "-v", "ON_ERROR_STOP=1", { stdin = sql })
 end
 
@@ -38,11 +55,11 @@ function Postgres:create(folder, name)
   local schema = ("spec_%s_%d"):format(folder.root:match "(%w+)$" or "x", schemas):lower()
   local url = ("%s%soptions=-csearch_path%%3D%s"):format(server_url, server_url:find "?" and "&" or "?", schema)
   local made = setmetatable({ folder = folder, path = name, schema = schema, url = url }, { __index = self })
-  local result = psql(folder, server_url, ("CREATE SCHEMA %s;"):format(schema))
+  local result = psql(folder, url, ("CREATE SCHEMA %s;"):format(schema))
   if result.code ~= 0 then error(result.err, 2) end
-  folder:on_close(function() -- nobody waits for it
-    os.execute(("psql %s -Xq -c 'SET client_min_messages = error' -c 'DROP SCHEMA %s CASCADE' &"):format(
-      process.quote(server_url), schema))
+  folder:on_close(function()
+    connection.postgres(url, ("SET LOCAL lock_timeout = '1s'; DROP SCHEMA %s CASCADE"):format(schema))
+    connection.close()
   end)
   return made
 end

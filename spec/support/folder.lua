@@ -1,5 +1,6 @@
 -- A temporary folder of one spec: files, programs run in it, all gone at the
 -- end, started programs included.
+local lfs = require "lfs"
 local process = require "spec.support.process"
 
 local Folder = {}
@@ -33,7 +34,7 @@ function folder.new()
   pipe:close()
   assert(root and root ~= "", "cannot make a temporary folder")
   local self = setmetatable({ root = root, path = root .. "/app", runs = 0, started = {} }, Folder)
-  self:shell("mkdir " .. process.quote(self.path), "/")
+  assert(lfs.mkdir(self.path))
   return self
 end
 
@@ -45,7 +46,7 @@ end
 --- write(name, text): folders on the way are made.
 function Folder:write(name, text)
   local path = self:file(name)
-  if name:find("/", 1, true) then
+  if not lfs.attributes(path:match "^(.*)/") then
     assert(os.execute("mkdir -p " .. process.quote(path:match "^(.*)/")) == 0)
   end
   process.write_file(path, text)

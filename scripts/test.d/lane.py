@@ -1,0 +1,97 @@
+"""A lane runs one job at a time and has database servers of its own. A test may
+therefore list sessions, terminate them or change global settings."""
+
+import contextlib
+import os
+import pathlib
+import re
+import shlex
+import signal
+import subprocess
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from outcome import SHOWN, Outcome
+
+ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+LOGS = ROOT / "build/log"
+TIME_LIMIT = 1200  # seconds per command
+NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
+                 "MARIADB_URL", "MOONTIDE_DIALECTS")
+
+
+def kill_session(leader: int) -> None:
+    """Kills a command and its descendants, which may have their own process groups."""
+    for pid in map(int, filter(str.isdigit, os.listdir("/proc"))):
+        with contextlib.suppress(OSError):
+            if os.getsid(pid) == leader:
+                os.kill(pid, signal.SIGKILL)
+
+
+class Lane:
+    def __init__(self, number: int) -> None:
+        self.env = {name: value for name, value in os.environ.items()
+                    if name not in NOT_INHERITED}
+        # Debian's psql is a slow wrapper around these programs.
+        postgres = sorted(pathlib.Path("/usr/lib/postgresql").glob("*/bin"), reverse=True)
+        self.env.update(PATH=":".join([*map(str, postgres), self.env["PATH"]]),
+                        ASAN_OPTIONS="detect_leaks=1:abort_on_error=0",
+                        UBSAN_OPTIONS="print_stacktrace=1",
+                        MOONTIDE_SERVERS=f"lane-{number}")
+        self.running: int | None = None
+        self.cancelled = False
+
+    def servers(self, *words: str) -> str:
+        done = subprocess.run([ROOT / "scripts/servers", *words], env=self.env, text=True,
+                              stdin=subprocess.DEVNULL, capture_output=True, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(f"scripts/servers {' '.join(words)} failed:\n{done.stderr}")
+        return done.stdout
+
+    def cancel(self) -> None:
+        self.cancelled = True
+        if self.running is not None:
+            kill_session(self.running)
+
+
+class Log:
+    """Runs the commands of one job, with their output in one file."""
+
+    def __init__(self, lane: Lane, name: str) -> None:
+        self.lane = lane
+        self.path = LOGS / (re.sub(r"[^\w.]+", "-", name) + ".log")
+        self.path.write_bytes(b"")
+
+    def servers(self) -> dict[str, str]:
+        """Starts the lane's servers if necessary, and returns their URL variables."""
+        self.lane.servers("start", "--no-sync")
+        words = shlex.split(self.lane.servers("env"))
+        return dict(word.split("=", 1) for word in words if "=" in word)
+
+    def run(self, command: Sequence[object], cwd: pathlib.Path = ROOT,
+            env: Mapping[str, str] | None = None, stdin: str = os.devnull) -> tuple[int, str]:
+        """Returns the exit status and the output."""
+        if self.lane.cancelled:
+            raise RuntimeError("interrupted")
+        words = [str(word) for word in command]
+        with open(self.path, "ab", buffering=0) as log, open(stdin, "rb") as given:
+            log.write(f"$ {shlex.join(words)}\n".encode())
+            start = log.tell()
+            with subprocess.Popen(words, cwd=cwd, stdin=given, stdout=log, stderr=log,
+                                  env={**self.lane.env, **(env or {})},
+                                  start_new_session=True) as process:
+                self.lane.running = process.pid
+                try:
+                    process.wait(TIME_LIMIT)
+                except subprocess.TimeoutExpired:
+                    log.write(f"killed after {TIME_LIMIT} s\n".encode())
+                kill_session(process.pid)
+                self.lane.running = None
+        return process.returncode, self.path.read_bytes()[start:].decode("utf-8", "replace")
+
+    def succeeds(self, *command: object, **options: Any) -> Outcome:
+        """Counts as one test: the command exits with status 0."""
+        code, output = self.run(command, **options)
+        if code == 0:
+            return Outcome(1, 0)
+        return Outcome(0, 1, [f"exit status {code}", *output.splitlines()[1 - SHOWN:]])

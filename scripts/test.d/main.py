@@ -1,0 +1,146 @@
+"""Builds the project and runs its tests. The last line is `N passed, N failed`."""
+
+import argparse
+import collections
+import concurrent.futures
+import os
+import queue
+import signal
+import sys
+import tempfile
+import time
+import traceback
+from functools import partial
+
+import plan
+from lane import LOGS, ROOT, Lane, Log
+from outcome import SHOWN, Outcome
+from plan import Job
+
+MEMORY_FOLDER = "/dev/shm"
+MEMORY_PER_LANE = 1 << 30  # bytes
+PRESETS = ("release", "asan", "fuzz")
+
+
+def parse() -> argparse.Namespace:
+    every = list(plan.jobs(slow=True))
+    steps = sorted({job.step for job in every} | {f"build-{name}" for name in PRESETS})
+    parser = argparse.ArgumentParser(prog="scripts/test", description=__doc__,
+                                     epilog="steps: " + " ".join(steps))
+    parser.add_argument("names", nargs="*", metavar="STEP|FILE",
+                        help="a file runs on SQLite, or in the steps that are named with it")
+    parser.add_argument("--full", action="store_true", help="every test in every configuration")
+    # Most jobs spend much of their time waiting for leases and timers.
+    parser.add_argument("--lanes", type=int, metavar="N", help="jobs to run at once",
+                        default=min(2 * len(os.sched_getaffinity(0)) + 1, 12))
+    options = parser.parse_args()
+    options.steps = {name for name in options.names if name in steps}
+    options.subjects = {os.path.relpath(name, ROOT) if os.path.isfile(name) else name
+                        for name in options.names if name not in steps}
+    for name in options.subjects - {job.subject for job in every}:
+        parser.error(f"{name} is not a step, a spec file or a C test; see --help")
+    return options
+
+
+def is_selected(job: Job, options: argparse.Namespace) -> bool:
+    if options.subjects and job.subject not in options.subjects:
+        return False
+    if options.steps:
+        return job.step in options.steps
+    if options.full:
+        return True
+    return job.step.endswith("-release") if options.subjects else job.quick
+
+
+def builds_for(jobs: list[Job], named: set[str]) -> list[Job]:
+    builds = []
+    for preset in PRESETS:
+        steps = {job.step for job in jobs if job.preset == preset} | named & {f"build-{preset}"}
+        if steps:
+            whole = any(step.startswith(("ctest", "fuzz", "build")) for step in steps)
+            builds.append(Job(f"build-{preset}", "",
+                              partial(plan.build, preset, "all" if whole else "product")))
+    return builds
+
+
+def scratch_parent(lanes: int) -> str | None:
+    """Prefers a folder in memory, where fsync and creating tables cost little."""
+    if "TMPDIR" in os.environ or not os.access(MEMORY_FOLDER, os.W_OK):
+        return None
+    found = os.statvfs(MEMORY_FOLDER)
+    fits = found.f_bavail * found.f_frsize >= lanes * MEMORY_PER_LANE
+    return MEMORY_FOLDER if fits and not found.f_flag & os.ST_NOEXEC else None
+
+
+def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
+    lane = free.get()
+    start, log = time.monotonic(), Log(lane, job.name)
+    try:
+        outcome = job.run(log)
+    except Exception:
+        outcome = Outcome(0, 1, traceback.format_exc().splitlines()[-SHOWN:])
+    finally:
+        free.put(lane)
+    lines = [f"{job.name:62} {outcome.passed:4} passed {outcome.failed:3} failed"
+             f" {time.monotonic() - start:6.1f} s"]
+    if outcome.failed:
+        lines += [f"    {line}" for line in outcome.lines[:SHOWN]]
+        lines.append(f"    log: {log.path.relative_to(ROOT)}")
+    print("\n".join(lines) + "\n", end="", flush=True)
+    return outcome
+
+
+def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple[Job, Outcome]]:
+    free: queue.SimpleQueue[Lane] = queue.SimpleQueue()
+    for lane in lanes:
+        free.put(lane)
+    pool = concurrent.futures.ThreadPoolExecutor(len(lanes))
+    try:
+        results = [(job, pool.submit(run_job, free, job).result()) for job in builds]
+        if not any(outcome.failed for _, outcome in results):
+            results += zip(jobs, pool.map(partial(run_job, free), jobs))
+        return results
+    finally:
+        pool.shutdown(wait=False, cancel_futures=True)
+        for lane in lanes:
+            lane.cancel()
+        pool.shutdown()
+        for lane in lanes:
+            lane.servers("stop")
+
+
+def summarize(results: list[tuple[Job, Outcome]]) -> Outcome:
+    by_step: dict[str, Outcome] = collections.defaultdict(Outcome)
+    for job, outcome in results:
+        by_step[job.step] += outcome
+        if outcome.failed:
+            print(f"failed: {job.name}")
+    for step, outcome in by_step.items():
+        if outcome.passed + outcome.failed == 0:
+            print(f"failed: {step} ran no test")
+            outcome.failed = 1
+    if plan.WITHOUT_CONDA:
+        print("not run, because micromamba is missing: specs tagged #conda, the Lua type check")
+    return sum(by_step.values(), Outcome())
+
+
+def main() -> None:
+    options, start = parse(), time.monotonic()
+    jobs = [job for job in plan.jobs(slow=options.full) if is_selected(job, options)]
+    builds = builds_for(jobs, options.steps)
+    if not builds:
+        sys.exit("scripts/test: these names select no test; see --help")
+    count = max(1, min(options.lanes, len(jobs)))
+    LOGS.mkdir(parents=True, exist_ok=True)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the servers are stopped
+    with tempfile.TemporaryDirectory(prefix="mt", dir=scratch_parent(count)) as scratch:
+        os.chmod(scratch, 0o1777)  # servers run as other users
+        os.environ["TMPDIR"] = tempfile.tempdir = scratch
+        total = summarize(run_all(builds, jobs, [Lane(number) for number in range(count)]))
+    print(f"{len(jobs)} jobs in {time.monotonic() - start:.0f} s")
+    print(f"{total.passed} passed, {total.failed} failed")
+    sys.exit(1 if total.failed else 0)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,136 @@
+"""Lists the jobs of scripts/test, and which of them only --full runs."""
+
+import dataclasses
+import fnmatch
+import os
+import re
+import shutil
+from collections.abc import Callable, Iterator
+from functools import partial
+
+import steps
+from lane import ROOT, Log
+from outcome import Outcome, count_cmocka, count_summary, count_tap
+
+DIALECTS = ("sqlite", "postgres", "mysql")
+FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage")
+QUICK_FAULTS = ("flow sqlite", "hosts postgres", "delivery mysql")
+FUZZ_SECONDS = 10  # per target
+WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
+
+
+@dataclasses.dataclass
+class Job:
+    step: str
+    subject: str
+    run: Callable[[Log], Outcome]
+    preset: str = "release"  # the build that it needs
+    quick: bool = True  # runs without --full
+
+    @property
+    def name(self) -> str:
+        return f"{self.step} {self.subject}".strip()
+
+
+def listed(file: str, list_name: str) -> bool:
+    lines = (ROOT / "scripts/test.d" / list_name).read_text().splitlines()
+    return any(fnmatch.fnmatch(file, f"spec/{line}_spec.lua") for line in lines)
+
+
+def build(preset: str, target: str, log: Log) -> Outcome:
+    if not (ROOT / f"build/{preset}/build.ninja").exists():
+        configured = log.succeeds("cmake", "--preset", preset)
+        if configured.failed:
+            return configured
+    return log.succeeds("cmake", "--build", "--preset", preset, "--target", target)
+
+
+def busted(log: Log, preset: str, folder: str, words: list[str], **env: str) -> tuple[int, str]:
+    program = ROOT / "build" / preset / "moontide"
+    env.update(PATH=f"{program.parent}:{log.lane.env['PATH']}", MOONTIDE=str(program))
+    return log.run([program, "test", "-o", "TAP", *words], cwd=ROOT / folder, env=env)
+
+
+def spec_file(file: str, preset: str, dialect: str, excluded: list[str], log: Log) -> Outcome:
+    urls = {} if dialect == "sqlite" else log.servers()
+    words = [f"--exclude-tags={tag}" for tag in excluded]
+    code, output = busted(log, preset, ".", [*words, file], MOONTIDE_DIALECTS=dialect, **urls)
+    # A file whose specs are all for other databases, or all excluded, has nothing to run.
+    reasons = "|".join([r"dialect\.(servers|only)\b", *(f"#{tag}" for tag in excluded)])
+    if "1..0" in output.splitlines() and re.search(reasons, (ROOT / file).read_text()):
+        return Outcome()
+    return count_tap(code, output)
+
+
+def spec_jobs(slow: bool) -> Iterator[Job]:
+    excluded = ["slow"] * (not slow) + ["conda"] * WITHOUT_CONDA
+    for path in sorted(ROOT.glob("spec/*/*_spec.lua")):
+        file, text = str(path.relative_to(ROOT)), path.read_text()
+        yield Job("specs-release", file, partial(spec_file, file, "release", "sqlite", excluded))
+        yield Job("specs-asan", file, partial(spec_file, file, "asan", "sqlite", excluded),
+                  "asan", quick=listed(file, "sanitized.txt"))
+        if re.search(r"dialect\.(each|servers|only|list)\b", text):
+            for dialect in DIALECTS[1:]:
+                yield Job(f"specs-{dialect}", file,
+                          partial(spec_file, file, "release", dialect, excluded),
+                          quick=not listed(file, "sqlite-only.txt"))
+
+
+def example(preset: str, name: str, log: Log) -> Outcome:
+    return count_tap(*busted(log, preset, f"examples/{name}", ["spec"]))
+
+
+def c_test(preset: str, name: str, log: Log) -> Outcome:
+    return count_cmocka(*log.run([ROOT / "build" / preset / name], env=log.servers()))
+
+
+def script(command: str, log: Log) -> Outcome:
+    """Runs a script that prints `pass` and `FAIL` lines, then their counts."""
+    return count_summary(*log.run(command.split()))
+
+
+def faults(case: str, dialect: str, log: Log) -> Outcome:
+    if dialect != "sqlite":
+        log.servers()
+    return script(f"scripts/faults --short --case {case} --only {dialect}", log)
+
+
+def fuzz(name: str, log: Log) -> Outcome:
+    # New inputs go to the build folder; the committed corpus is only read.
+    found = ROOT / "build/fuzz/corpus" / name
+    found.mkdir(parents=True, exist_ok=True)
+    kept = ROOT / "spec/fuzz/corpus" / name.removesuffix("_fuzz")
+    return log.succeeds(ROOT / "build/fuzz" / name, found, *[kept] * kept.is_dir(),
+                        f"-max_total_time={FUZZ_SECONDS}", "-timeout=10",
+                        "-rss_limit_mb=2048", f"-artifact_prefix={found}-")
+
+
+def jobs(slow: bool) -> Iterator[Job]:
+    """Yields the long jobs first, so that the lanes finish together."""
+    yield Job("check", "", partial(script, "scripts/check"))
+    yield Job("check-self", "", partial(script, "scripts/check --self-test"), quick=False)
+    for case in FAULT_CASES:
+        for dialect in DIALECTS:
+            subject = f"{case} {dialect}"
+            yield Job("faults", subject, partial(faults, case, dialect),
+                      quick=subject in QUICK_FAULTS)
+    yield Job("pooler", "", steps.pooler, quick=False)
+    yield Job("bench", "", steps.bench, quick=False)
+    yield Job("servers", "", steps.servers, quick=False)
+    yield Job("tour", "", steps.tour)
+    yield Job("demo", "", steps.demo)
+    for preset in ("asan", "release"):
+        for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
+            yield Job(f"ctest-{preset}", path.stem, partial(c_test, preset, path.stem), preset,
+                      quick=preset == "asan")
+    yield from spec_jobs(slow)
+    for path in sorted(ROOT.glob("spec/fuzz/*_fuzz.c")):
+        yield Job("fuzz", path.stem, partial(fuzz, path.stem), "fuzz", quick=False)
+    yield Job("bank-dialects", "", steps.bank_dialects)
+    yield Job("orders-dialects", "", steps.orders_dialects)
+    for path in sorted(ROOT.glob("examples/*/spec")):
+        name = path.parent.name
+        for preset in ("release", "asan"):
+            yield Job(f"{name}-{preset}", "", partial(example, preset, name), preset)
+    yield Job("writers", "", steps.writers)
+    yield Job("install", "", steps.install)
