@@ -9,8 +9,8 @@ SELECT count(*)
            AND topic_position > ?1::bigint
            AND topic_position <= ?2::bigint
            AND (?4::text[] IS NULL
-                OR CASE WHEN deleted THEN 'read-model.Deleted'
-             ELSE 'read-model.Changed' @in_list(END, ?4, text))
+                OR @in_list(CASE WHEN deleted THEN 'read-model.Deleted'
+                                 ELSE 'read-model.Changed' END, ?4, text))
            AND (?6::bigint[] IS NULL OR @in_list(partition_key, ?6, int))
            AND (?7::text IS NULL OR read_model_key = ?7::text)
          ORDER BY topic_position
