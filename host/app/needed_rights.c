@@ -69,7 +69,7 @@ enum status needed_rights_host(struct application *app,
         enum table_id like;
         const char *name = names_table(names, i, &like);
 
-        if (name != NULL)
+        if (name != NULL && (TABLE_BIT(like) & TABLES_CORE) != 0)
             wanted[count++] = (struct rights_wanted){
                 name, rights_of(like, list, ndeclarations)};
     }

@@ -63,6 +63,15 @@ enum table_id {
         TABLE_COUNT
 };
 
+/* The rows after SCHEMA_VERSION are tables of optional features. A database
+ * may lack them: see sql/README.md. */
+#define TABLE_FIRST_OPTIONAL (TABLE_SCHEMA_VERSION + 1)
+
+/* Sets of tables. */
+#define TABLE_BIT(id) (UINT64_C(1) << (id))
+#define TABLES_CORE   (TABLE_BIT(TABLE_FIRST_OPTIONAL) - 1)
+#define TABLES_ALL    (TABLE_BIT(TABLE_COUNT) - 1)
+
 #define TABLE_NAME_MAX 63
 
 /** Own tables of one aggregate type (schema.aggregates). */

@@ -16,6 +16,8 @@ struct finding {
     size_t tables;   /* of the wanted ones that are there */
     size_t missing;  /* of the wanted ones that are not */
     size_t first;    /* index of the first missing table */
+    uint64_t wanted; /* TABLE_BIT of the tables that must exist */
+    uint64_t absent; /* TABLE_BIT of the missing ones */
     bool seeded;     /* no seed row is missing */
 };
 
@@ -89,7 +91,7 @@ static void find_tables(const struct names *names, struct finding *finding)
         enum table_id like;
         const char *name = names_table(names, i, &like);
 
-        if (name == NULL)
+        if (name == NULL || (finding->wanted & TABLE_BIT(like)) == 0)
             continue;
         if (has_table(finding, name)) {
             finding->tables++;
@@ -97,6 +99,7 @@ static void find_tables(const struct names *names, struct finding *finding)
             if (finding->missing == 0)
                 finding->first = i;
             finding->missing++;
+            finding->absent |= TABLE_BIT(like);
         }
     }
 }
@@ -111,7 +114,8 @@ static enum status check_columns(const struct names *names,
         const char *collation;
         const char *lacking;
 
-        if (name == NULL || !has_table(finding, name))
+        if (name == NULL || (finding->wanted & TABLE_BIT(like)) == 0 ||
+            !has_table(finding, name))
             continue;
         lacking = columns_lacking(&finding->columns, name, like);
         if (lacking != NULL)
@@ -135,7 +139,8 @@ static enum status inspect(struct db *db, const struct schema_options *options,
 {
     enum status status;
 
-    *finding = (struct finding){.columns = COLUMNS_EMPTY};
+    *finding = (struct finding){.columns = COLUMNS_EMPTY,
+                                .wanted = TABLES_CORE | options->optional};
     status = columns_read(db, &finding->columns, diag);
     if (status == STATUS_OK)
         status = find_version(db, options->names, finding, diag);
@@ -193,18 +198,34 @@ static enum status apply_one(void *arg, struct text filled, const char *table,
     return db_script(arg, filled, DB_HOST, diag);
 }
 
-/* Every script says IF NOT EXISTS, so all of them are applied. */
+/* The core scripts are applied together, but not for an optional table: even
+ * with IF NOT EXISTS they lock tables that running hosts use. */
+static bool is_needed(const char *dialect, const char *script, uint64_t tables)
+{
+    uint64_t creates = 0;
+
+    for (int id = TABLE_FIRST_OPTIONAL; id < TABLE_COUNT; id++) {
+        const char *own = fill_script_of(dialect, (enum table_id)id);
+
+        if (own != NULL && strcmp(own, script) == 0)
+            creates |= TABLE_BIT(id);
+    }
+    return (tables & (creates != 0 ? creates : TABLES_CORE)) != 0;
+}
+
 static enum status apply_scripts(struct db *db, const struct names *names,
-                                 struct diag *diag)
+                                 uint64_t tables, struct diag *diag)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
                                                            &count);
 
     for (size_t i = 0; i < count; i++) {
-        enum status status = fill_each(scripts[i].text, names, apply_one, db,
-                                       diag);
+        enum status status;
 
+        if (!is_needed(db_dialect(db), scripts[i].name, tables))
+            continue;
+        status = fill_each(scripts[i].text, names, apply_one, db, diag);
         if (status != STATUS_OK)
             return diag_wrap(diag, "schema script \"%s\"", scripts[i].name);
     }
@@ -238,7 +259,10 @@ static enum status mend(struct db *db, const struct schema_options *options,
     if (older)
         status = upgrade_run(db, names, finding->version, report, diag);
     if (status == STATUS_OK && (older || finding->missing > 0)) {
-        status = apply_scripts(db, names, diag);
+        bool all = older || finding->tables == 0;
+
+        status = apply_scripts(db, names, all ? TABLES_ALL : finding->absent,
+                               diag);
         if (status == STATUS_OK && report != NULL)
             report_tables(db, names, finding, report);
     }
@@ -356,8 +380,11 @@ enum status schema_upgrade(struct db *db, const struct schema_options *options,
                            struct buffer *report, struct diag *diag)
 {
     struct buffer lines = BUFFER_EMPTY;
-    enum status status = make_ready(db, options, true, &lines, diag);
+    struct schema_options all = *options;
+    enum status status;
 
+    all.optional = TABLES_ALL;
+    status = make_ready(db, &all, true, &lines, diag);
     if (status == STATUS_OK && lines.len == 0)
         buffer_printf(report,
                       "the schema has version %d and is complete: there was "
@@ -392,5 +419,16 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
                           "mark: run `moontide schema upgrade`",
                           db_url_shown(db));
     columns_free(&finding.columns);
+    return status;
+}
+
+enum status schema_has_table(struct db *db, const struct names *names,
+                             enum table_id id, bool *exists, struct diag *diag)
+{
+    struct columns columns = COLUMNS_EMPTY;
+    enum status status = columns_read(db, &columns, diag);
+
+    *exists = columns_has(&columns, names->table[id], NULL);
+    columns_free(&columns);
     return status;
 }

@@ -13,8 +13,9 @@
 
 struct schema_options {
     const struct names *names;
-    int partitions; /* the configured N */
-    bool create;    /* schema.create */
+    int partitions;    /* the configured N */
+    bool create;       /* schema.create */
+    uint64_t optional; /* TABLE_BIT of each optional table that must exist */
 };
 
 /**
@@ -34,7 +35,14 @@ enum status schema_prepare(struct db *db, const struct schema_options *options,
 enum status schema_verify(struct db *db, const struct schema_options *options,
                           struct diag *diag) MUST_CHECK;
 
-/** What schema_upgrade did, one line each, appended to `report`. */
+/** Whether a table exists and is visible to the user. Reads the database's
+ * catalog, so do not call it per batch. */
+enum status schema_has_table(struct db *db, const struct names *names,
+                             enum table_id id, bool *exists,
+                             struct diag *diag) MUST_CHECK;
+
+/** Creates all missing tables, including the optional ones. Appends one line
+ * per change to `report`. */
 enum status schema_upgrade(struct db *db, const struct schema_options *options,
                            struct buffer *report, struct diag *diag) MUST_CHECK;
 

@@ -1,0 +1,31 @@
+#include "app/optional_tables.h"
+
+#include "schema/rights.h"
+#include "schema/schema.h"
+
+#define READ_WRITE (RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE | RIGHT_DELETE)
+
+enum status optional_tables_require(struct application *app, uint64_t tables,
+                                    struct diag *diag)
+{
+    const struct schema_options schema = {
+        .names = &app->settings->names,
+        .partitions = app->settings->partitions,
+        .create = app->settings->schema_create,
+        .optional = tables,
+    };
+    struct rights_wanted wanted[TABLE_COUNT];
+    size_t count = 0;
+    enum status status;
+
+    for (int id = 0; id < TABLE_COUNT; id++)
+        if ((tables & TABLE_BIT(id)) != 0)
+            wanted[count++] = (struct rights_wanted){schema.names->table[id],
+                                                     READ_WRITE};
+    if (count == 0)
+        return STATUS_OK;
+    status = schema_prepare(app->db, &schema, diag);
+    if (status != STATUS_OK)
+        return status;
+    return rights_check(app->db, wanted, count, diag);
+}

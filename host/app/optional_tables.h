@@ -1,0 +1,18 @@
+/*
+ * Optional tables -- tables that are required only while a feature is in use.
+ */
+#ifndef HOST_APP_OPTIONAL_TABLES_H
+#define HOST_APP_OPTIONAL_TABLES_H
+
+#include "app/application.h"
+
+/**
+ * Creates the missing `tables` (TABLE_BIT of each) and checks their columns and
+ * the privileges to read and write them. Call it on start and reload, outside a
+ * transaction. CONFIG: a table is missing and schema.create is off. REFUSED: a
+ * column or privilege is missing.
+ */
+enum status optional_tables_require(struct application *app, uint64_t tables,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif
