@@ -79,6 +79,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   endif()
   file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/host/${LAYER}/*.c)
+  list(FILTER SOURCES EXCLUDE REGEX "/host/connector/module/")
   if(NOT SOURCES)
     continue()
   endif()
@@ -106,6 +107,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   endif()
   set(BELOW moontide_${LAYER})
 endforeach()
+include(host/connector/modules.cmake)
 
 if(cli IN_LIST MOONTIDE_LAYERS)
   file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS

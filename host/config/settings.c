@@ -1,5 +1,6 @@
 #include "config/settings.h"
 
+#include "config/settings_connector.h"
 #include "config/settings_key.h"
 #include "config/settings_origins.h"
 #include "config/settings_value.h"
@@ -204,6 +205,9 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
             return STATUS_OK;
         return take_name(load, entry, diag);
     }
+    if (settings_connector_has_key(entry->key))
+        return settings_connector_take(load->settings, entry, load->where,
+                                       diag);
     return settings_key_unknown(load->where, entry, diag);
 }
 
@@ -504,6 +508,7 @@ void settings_free(struct settings *settings)
     mem_free(settings->scripts);
     mem_free(settings->notify_url);
     names_free(&settings->names);
+    arena_free(&settings->connectors.arena);
     settings_origins_free(settings->origins);
     *settings = (struct settings){.database = NULL};
 }

@@ -10,6 +10,7 @@
 
 #include "base/buffer.h"
 #include "base/log.h"
+#include "connector/connector_settings.h"
 #include "consumer/store/policy.h"
 #include "schema/names.h"
 #include "topic/retention.h"
@@ -49,6 +50,7 @@ struct settings {
     int64_t tombstones_us;             /* kept so long; 0: for good */
     bool schema_create;
     struct names names;
+    struct connector_settings connectors; /* `brokers` and `secrets` */
     enum log_level log_level;
     enum log_format log_format;
     int64_t stop_timeout_us;

@@ -308,7 +308,8 @@ static const char *const later_keys[] = {
 #define LATER_COUNT (sizeof(later_keys) / sizeof(later_keys[0]))
 
 /* Tables whose keys are free. */
-static const char *const open_tables[] = {"schema.tables", "schema.aggregates"};
+static const char *const open_tables[] = {"brokers", "secrets", "schema.tables",
+                                          "schema.aggregates"};
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))
 

@@ -58,4 +58,7 @@ enum status cloudevent_decode(const struct wire_message *message,
                               struct arena *arena, struct cloudevent *out,
                               struct diag *diag) MUST_CHECK;
 
+/** Percent-encodes a header value as the HTTP binding does, and adds a NUL. */
+struct text cloudevent_escape(struct text value, struct arena *arena);
+
 #endif

@@ -87,6 +87,10 @@ enum status connector_receive(struct connector *connector, size_t max,
                               struct diag *diag) MUST_CHECK;
 #define CONNECTOR_CONNECT_US INT64_C(5000000)
 
+/** Whether the last connector_receive found the source empty. An empty batch
+ * alone does not prove that while a reader joins its group or recovers. */
+bool connector_drained(const struct connector *connector);
+
 /** Acknowledges the whole batch of the last connector_receive. UNAVAILABLE:
  * the batch may be delivered again. */
 enum status connector_acknowledge(struct connector *connector,

@@ -5,6 +5,7 @@
 #ifndef HOST_CONNECTOR_CONNECTOR_SETTINGS_H
 #define HOST_CONNECTOR_CONNECTOR_SETTINGS_H
 
+#include "base/arena.h"
 #include "base/status.h"
 
 struct connector_pair {
@@ -14,17 +15,23 @@ struct connector_pair {
 
 struct connector_broker {
     const char *name;
-    const char *url;
+    const char *url; /* NULL: not set */
     struct connector_pair *options;
     size_t option_count;
 };
 
 struct connector_settings {
+    struct arena arena;
     struct connector_broker *brokers;
     size_t broker_count;
     struct connector_pair *secrets;
     size_t secret_count;
 };
+
+/** NULL when there is no such broker. */
+struct connector_broker *
+connector_settings_broker(const struct connector_settings *settings,
+                          const char *name);
 
 /** Finds a webhook secret by name. CONFIG: it is not set or is malformed. */
 enum status connector_settings_secret(const struct connector_settings *settings,

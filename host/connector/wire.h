@@ -40,4 +40,15 @@ static inline struct text wire_header(const struct wire_message *message,
     return TEXT_NONE;
 }
 
+/** The size of the headers, with room for any protocol's framing. */
+static inline size_t wire_header_bytes(const struct wire_message *message)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; i < message->header_count; i++)
+        bytes += message->headers[i].name.len + message->headers[i].value.len +
+                 8;
+    return bytes;
+}
+
 #endif

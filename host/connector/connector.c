@@ -1,0 +1,207 @@
+#include "connector/connector.h"
+
+#include "base/memory.h"
+#include "connector/module.h"
+#include "connector/transport.h"
+
+struct connector {
+    struct endpoint endpoint;
+    const struct transport *transport;
+    void *session; /* NULL: not connected */
+    bool unacknowledged;
+    bool drained;
+};
+
+static enum status choose_transport(struct connector *connector,
+                                    struct diag *diag)
+{
+    const struct endpoint *endpoint = &connector->endpoint;
+    const struct transport *transport = &transport_stdout;
+
+    if (endpoint->package != NULL)
+        transport = module_load(endpoint->kind, endpoint->package, diag);
+    else if (strcmp(endpoint->kind, "http") == 0)
+        transport = &transport_http;
+    if (transport == NULL)
+        return STATUS_CONFIG;
+    if (endpoint->group != NULL && transport->receive == NULL)
+        return diag_set(diag, STATUS_CONFIG, "the %s connector cannot receive",
+                        endpoint->kind);
+    connector->transport = transport;
+    return transport->check != NULL ? transport->check(endpoint, diag)
+                                    : STATUS_OK;
+}
+
+enum status connector_open(const struct connector_settings *settings,
+                           const struct connector_target *target,
+                           struct connector **out, struct diag *diag)
+{
+    struct connector *connector = mem_alloc(sizeof(*connector));
+    enum status status = endpoint_resolve(&connector->endpoint, settings,
+                                          target, diag);
+
+    if (status == STATUS_OK)
+        status = choose_transport(connector, diag);
+    if (status != STATUS_OK)
+        connector_close(connector);
+    *out = status == STATUS_OK ? connector : NULL;
+    return status;
+}
+
+static void disconnect(struct connector *connector)
+{
+    if (connector->session != NULL && connector->transport->close != NULL)
+        connector->transport->close(connector->session);
+    mem_free(connector->session);
+    connector->session = NULL;
+    connector->unacknowledged = false;
+}
+
+void connector_close(struct connector *connector)
+{
+    if (connector == NULL)
+        return;
+    disconnect(connector);
+    arena_free(&connector->endpoint.arena);
+    mem_free(connector);
+}
+
+void connector_interrupt(struct connector *connector)
+{
+    connector->endpoint.interrupted = true;
+}
+
+static enum status ensure_session(struct connector *connector, int64_t deadline,
+                                  struct diag *diag)
+{
+    int64_t limit = clock_monotonic() + CONNECTOR_CONNECT_US;
+
+    if (connector->endpoint.interrupted)
+        return diag_set(diag, STATUS_UNAVAILABLE, "the host is stopping");
+    if (connector->session != NULL)
+        return STATUS_OK;
+    connector->session = mem_alloc(connector->transport->session_size);
+    if (connector->transport->connect(connector->session, &connector->endpoint,
+                                      deadline < limit ? deadline : limit,
+                                      diag) != STATUS_OK)
+        return STATUS_UNAVAILABLE;
+    return STATUS_OK;
+}
+
+static enum status fail(struct connector *connector, struct diag *diag)
+{
+    const struct endpoint *endpoint = &connector->endpoint;
+
+    disconnect(connector);
+    if (endpoint->servers != NULL)
+        diag_wrap(diag, "%s:%s at %s", endpoint->kind, endpoint->destination,
+                  endpoint->servers);
+    diag->status = STATUS_UNAVAILABLE;
+    return STATUS_UNAVAILABLE;
+}
+
+static void add_send(const struct connector *connector,
+                     struct transport_batch *batch,
+                     const struct cloudevent *event,
+                     struct connector_result *result)
+{
+    /* A signature covers only the body, so the attributes must be in it. */
+    enum cloudevent_binding binding = connector->endpoint.secret != NULL
+                                          ? CLOUDEVENT_STRUCTURED
+                                          : connector->transport->binding;
+    struct transport_send *send = &batch->sends[batch->count];
+    struct diag diag;
+
+    *result = (struct connector_result){.outcome = CONNECTOR_UNTRIED};
+    *send = (struct transport_send){.event = event, .result = result};
+    batch->unsettled++;
+    if (cloudevent_encode(event, binding, batch->arena, &send->wire, &diag) ==
+        STATUS_OK)
+        batch->count++;
+    else
+        transport_settle(batch, send, CONNECTOR_REJECTED, diag.message);
+}
+
+void connector_publish(struct connector *connector,
+                       const struct cloudevent *events, size_t count,
+                       int64_t timeout_us, struct arena *arena,
+                       struct connector_result *results)
+{
+    struct transport_batch batch = {
+        .sends = arena_alloc(arena, (count + 1) * sizeof(*batch.sends)),
+        .deadline = clock_monotonic() + timeout_us,
+        .arena = arena,
+    };
+    enum connector_outcome rest = CONNECTOR_UNTRIED;
+    const char *error = "the batch ended before this message was confirmed";
+    struct diag diag;
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        add_send(connector, &batch, &events[i], &results[i]);
+    if (batch.count == 0)
+        return;
+    status = ensure_session(connector, batch.deadline, &diag);
+    if (status == STATUS_OK)
+        status = connector->transport->publish(connector->session, &batch,
+                                               &diag);
+    if (status != STATUS_OK)
+        fail(connector, &diag);
+    if (status != STATUS_OK && status != STATUS_LIMIT &&
+        !connector->endpoint.interrupted) {
+        rest = status == STATUS_BUSY ? CONNECTOR_TIMEOUT : CONNECTOR_OUTAGE;
+        error = diag.message;
+    }
+    for (size_t i = 0; batch.unsettled > 0; i++)
+        transport_settle(&batch, &batch.sends[i], rest, error);
+}
+
+bool connector_shares_source(const struct connector *connector)
+{
+    return connector->transport->shares_source;
+}
+
+enum status connector_receive(struct connector *connector, size_t max,
+                              int64_t wait_us, struct arena *arena,
+                              struct wire_message *messages, size_t *count,
+                              struct diag *diag)
+{
+    struct transport_receipt receipt = {
+        .messages = messages,
+        .max = max,
+        .arena = arena,
+    };
+
+    *count = 0;
+    connector->drained = false;
+    /* A new session starts with the unacknowledged messages. */
+    if (connector->unacknowledged)
+        disconnect(connector);
+    if (ensure_session(connector, INT64_MAX, diag) != STATUS_OK)
+        return fail(connector, diag);
+    receipt.deadline = clock_monotonic() + wait_us;
+    if (connector->transport->receive(connector->session, &receipt, diag) !=
+        STATUS_OK)
+        return fail(connector, diag);
+    *count = receipt.count;
+    connector->unacknowledged = receipt.count > 0;
+    connector->drained = receipt.count == 0 && !receipt.catching_up;
+    return STATUS_OK;
+}
+
+bool connector_drained(const struct connector *connector)
+{
+    return connector->drained;
+}
+
+enum status connector_acknowledge(struct connector *connector,
+                                  int64_t timeout_us, struct diag *diag)
+{
+    if (connector->unacknowledged &&
+        connector->transport->acknowledge(connector->session,
+                                          clock_monotonic() + timeout_us,
+                                          diag) != STATUS_OK)
+        return fail(connector, diag);
+    connector->unacknowledged = false;
+    return STATUS_OK;
+}

@@ -1,0 +1,26 @@
+/*
+ * Module -- loads the code for one broker on demand, so that the program starts
+ * without the brokers' client libraries. A module is never unloaded, because
+ * those libraries keep threads and exit handlers.
+ */
+#ifndef HOST_CONNECTOR_MODULE_H
+#define HOST_CONNECTOR_MODULE_H
+
+#include "base/status.h"
+
+struct module {
+    const char *version;
+    const void *table;
+};
+
+/** Defines the one symbol that a module exports. */
+#define MODULE_EXPORT(table)                                                   \
+    __attribute__((visibility("default")))                                     \
+    const struct module MODULE_SYMBOL = {MOONTIDE_VERSION, &(table)}
+
+/** Returns the exported table. NULL, with CONFIG in `diag`: the module or its
+ * library, the Debian package `package`, is missing. */
+const void *module_load(const char *name, const char *package,
+                        struct diag *diag);
+
+#endif

@@ -1,0 +1,30 @@
+# Builds module/NAME*.c as a loadable connector, if its client library
+# is installed. module.c finds the results relative to the program.
+set(MODULE_DIR ${CMAKE_INSTALL_LIBDIR}/moontide/connectors)
+file(RELATIVE_PATH MODULES_FROM_BIN ${CMAKE_INSTALL_FULL_BINDIR}
+  ${CMAKE_INSTALL_FULL_LIBDIR}/moontide/connectors)
+set_source_files_properties(host/connector/module.c PROPERTIES
+  COMPILE_DEFINITIONS MOONTIDE_MODULES_FROM_BIN="${MODULES_FROM_BIN}")
+pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
+target_link_libraries(moontide_connector PUBLIC PkgConfig::CURL
+  Threads::Threads ${CMAKE_DL_LIBS})
+
+function(connector_module NAME)
+  pkg_check_modules(MODULE_${NAME} IMPORTED_TARGET ${ARGN})
+  if(NOT MODULE_${NAME}_FOUND)
+    message(WARNING "The ${NAME} connector is not built; it needs ${ARGN}")
+    return()
+  endif()
+  file(GLOB SOURCES CONFIGURE_DEPENDS host/connector/module/${NAME}*.c)
+  add_library(connector_${NAME} MODULE ${SOURCES} host/connector/transport.c)
+  target_compile_definitions(connector_${NAME} PRIVATE
+    MODULE_SYMBOL=moontide_module_${NAME})
+  target_link_libraries(connector_${NAME} PRIVATE moontide_base
+    PkgConfig::MODULE_${NAME} Threads::Threads)
+  target_link_options(connector_${NAME} PRIVATE LINKER:--exclude-libs,ALL)
+  set_target_properties(connector_${NAME} PROPERTIES PREFIX ""
+    OUTPUT_NAME ${NAME} C_VISIBILITY_PRESET hidden
+    LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib/moontide/connectors)
+  add_dependencies(moontide_connector connector_${NAME})
+  install(TARGETS connector_${NAME} LIBRARY DESTINATION ${MODULE_DIR})
+endfunction()
