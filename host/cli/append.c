@@ -5,6 +5,7 @@
 #include "cli/stop.h"
 
 #include "base/json_member.h"
+#include "script/record_map.h"
 #include "topic/message.h"
 
 #include <errno.h>
@@ -26,8 +27,8 @@ struct verb_words {
 };
 
 static const struct verb_words words[] = {
-    [NDJSON_APPEND] = {"appended", "moontide events"},
-    [NDJSON_EMIT] = {"emitted", "moontide events --topic " TOPIC_EVENT_CAPTURE},
+    [INPUT_APPEND] = {"appended", "moontide events"},
+    [INPUT_EMIT] = {"emitted", "moontide events --topic " TOPIC_EVENT_CAPTURE},
 };
 
 /* What is committed so far. */
@@ -36,15 +37,14 @@ struct totals {
     int64_t repeated;
     int64_t first_position; /* 0: none */
     int64_t last_position;
-    int64_t line; /* all events up to it are committed */
+    struct input_place place; /* all events up to it are committed */
 };
 
 struct run {
-    enum ndjson_kind kind;
+    enum input_kind kind;
     struct cli *cli;
     struct application *app;
-    const char *name; /* of the input, for messages */
-    struct ndjson *reader;
+    struct input *reader;
     struct append_batch batch;
     struct totals totals;
 };
@@ -65,7 +65,7 @@ static void count_results(struct run *run)
             totals->first_position = result->position;
         totals->last_position = result->position;
     }
-    totals->line = ndjson_line(run->reader);
+    totals->place = input_place(run->reader);
 }
 
 /* Adds what was kept, so that a person knows where to go on. */
@@ -73,28 +73,37 @@ static enum status say_what_was_kept(const struct run *run, struct diag *diag)
 {
     const struct totals *totals = &run->totals;
     struct diag cause = *diag;
-    int64_t line = ndjson_line(run->reader);
+    struct input_place place = input_place(run->reader);
+    int64_t line = place.last_line, kept = totals->place.last_line;
 
     if (run->batch.unknown)
         return diag_set(diag, cause.status,
-                        "%s (whether lines %" PRId64 " to %" PRId64
+                        "%s (whether %s %" PRId64 " to %" PRId64
                         " are committed is not known: look with `%s --after "
                         "%" PRId64 "` before going on)",
-                        cause.message, totals->line + 1, line,
+                        cause.message, place.by_line ? "lines" : "records",
+                        (place.by_line ? kept : totals->place.record) + 1,
+                        place.by_line ? line : place.record,
                         words[run->kind].look, totals->last_position);
-    if (totals->line == 0)
+    if (kept == 0)
         return diag_set(diag, cause.status, "%s (nothing was %s)",
                         cause.message, words[run->kind].done);
-    if (line <= totals->line)
-        line = totals->line + 1;
+    if (!place.by_line)
+        return diag_append(diag,
+                           " (the first %" PRId64
+                           " records are committed, with %" PRId64
+                           " events %s; continue with --skip %" PRId64 ")",
+                           totals->place.record, totals->written,
+                           words[run->kind].done, totals->place.record);
+    if (line <= kept)
+        line = kept + 1;
     return diag_set(diag, cause.status,
                     "%s (nothing of lines %" PRId64 " to %" PRId64
                     " was kept; up to line %" PRId64 " all is committed, "
                     "%" PRId64 " %s and %" PRId64
                     " there already: go on with line %" PRId64 ")",
-                    cause.message, totals->line + 1, line, totals->line,
-                    totals->written, words[run->kind].done, totals->repeated,
-                    totals->line + 1);
+                    cause.message, kept + 1, line, kept, totals->written,
+                    words[run->kind].done, totals->repeated, kept + 1);
 }
 
 static enum status write_batch(struct run *run, struct diag *diag)
@@ -105,13 +114,14 @@ static enum status write_batch(struct run *run, struct diag *diag)
     if (status == STATUS_OK)
         count_results(run);
     else if (bad < run->batch.count)
-        diag_wrap(diag, "%s:%" PRId64, run->name, run->batch.lines[bad]);
+        input_locate(run->reader, run->batch.places[bad], diag);
     return status;
 }
 
-static enum status append_all(struct run *run, struct diag *diag)
+static enum status append_all(struct run *run,
+                              const volatile sig_atomic_t *stop,
+                              struct diag *diag)
 {
-    const volatile sig_atomic_t *stop = stop_on_signals();
     struct progress progress;
     enum status status = STATUS_OK;
     bool ended = false;
@@ -122,8 +132,7 @@ static enum status append_all(struct run *run, struct diag *diag)
             status = diag_set(diag, STATUS_STOPPED, "stopped by a signal");
             break;
         }
-        status = append_batch_read(&run->batch, run->reader, stop, &ended,
-                                   diag);
+        status = append_batch_read(&run->batch, run->reader, &ended, diag);
         if (status == STATUS_OK && run->batch.count > 0)
             status = write_batch(run, diag);
         progress_show(&progress, run->totals.written + run->totals.repeated);
@@ -203,17 +212,67 @@ static enum status open_input(const struct cli *cli, const char **name, int *fd,
     return STATUS_OK;
 }
 
-static enum status run_verb(struct cli *cli, enum ndjson_kind kind,
+static enum status take_options(const struct cli *cli,
+                                struct input_options *options,
+                                struct diag *diag)
+{
+    const char *format = cli_value(cli, "format");
+    const char *delimiter = cli_value(cli, "delimiter");
+
+    if (format != NULL && strcmp(format, "csv") == 0)
+        options->format = INPUT_CSV;
+    if (delimiter != NULL) {
+        if (options->format != INPUT_CSV)
+            return diag_set(diag, STATUS_USAGE,
+                            "--delimiter requires --format csv");
+        if (strcmp(delimiter, "tab") == 0 || strcmp(delimiter, "\\t") == 0)
+            delimiter = "\t";
+        if (strlen(delimiter) != 1 || strchr("\"\r\n", *delimiter) != NULL)
+            return diag_set(diag, STATUS_USAGE,
+                            "--delimiter must be `tab` or one ASCII character "
+                            "other than a quote or a line break");
+        options->delimiter = *delimiter;
+    }
+    return cli_integer(cli, "skip", 0, 0, INT64_MAX, &options->skip, diag);
+}
+
+static enum status open_map(const struct run *run, struct input_options *input,
+                            struct diag *diag)
+{
+    const char *path = cli_value(run->cli, "map");
+    const struct settings *settings = run->app->settings;
+    const struct script_options options = {
+        .app_dir = settings->app_dir,
+        .scripts = run->app->script != NULL ? settings->scripts : NULL,
+        .limits = {.time_us = settings->limit_time_us,
+                   .memory = settings->limit_memory},
+        .grants = (const char *const *)settings->grants,
+        .log = &run->app->log,
+    };
+    struct record_map *map = NULL;
+    enum status status;
+
+    if (path == NULL)
+        return STATUS_OK;
+    status = record_map_open(path, &options, &map, diag);
+    input->map = record_map_apply;
+    input->map_arg = map;
+    return status;
+}
+
+static enum status run_verb(struct cli *cli, enum input_kind kind,
                             struct diag *diag)
 {
     const struct settings *settings;
     struct application app;
     struct run run = {.kind = kind, .cli = cli, .app = &app};
     int64_t batch;
-    int fd;
+    struct input_options options = {.kind = kind};
     enum status status;
 
-    status = cli_settings(cli, &settings, diag);
+    status = take_options(cli, &options, diag);
+    if (status == STATUS_OK)
+        status = cli_settings(cli, &settings, diag);
     if (status != STATUS_OK)
         return status;
     status = cli_integer(cli, "batch",
@@ -222,35 +281,43 @@ static enum status run_verb(struct cli *cli, enum ndjson_kind kind,
                          1, BATCH_MAX, &batch, diag);
     if (status != STATUS_OK)
         return status;
-    status = open_input(cli, &run.name, &fd, diag);
+    status = open_input(cli, &options.source.name, &options.source.fd, diag);
     if (status != STATUS_OK)
         return status;
     status = cli_open(cli, APPLICATION_DATABASE | APPLICATION_EVENT_TYPES, &app,
                       diag);
     if (status != STATUS_OK)
         goto close_input;
+    status = open_map(&run, &options, diag);
+    if (status != STATUS_OK)
+        goto close_application;
 
-    run.reader = ndjson_open(kind, fd, run.name, settings->limit_payload);
+    options.payload_limit = settings->limit_payload;
+    options.source.stop = stop_on_signals();
+    run.totals.place.record = options.skip;
+    run.reader = input_open(&options);
     append_batch_init(&run.batch, kind, (size_t)batch);
-    status = append_all(&run, diag);
+    status = append_all(&run, options.source.stop, diag);
     if (status == STATUS_OK)
         print_totals(&run);
     append_batch_free(&run.batch);
-    ndjson_close(run.reader);
-    application_close(&app);
+    input_close(run.reader);
+    record_map_close(options.map_arg);
 
+close_application:
+    application_close(&app);
 close_input:
-    if (fd != STDIN_FILENO)
-        close(fd);
+    if (options.source.fd != STDIN_FILENO)
+        close(options.source.fd);
     return status;
 }
 
 enum status cli_append(struct cli *cli, struct diag *diag)
 {
-    return run_verb(cli, NDJSON_APPEND, diag);
+    return run_verb(cli, INPUT_APPEND, diag);
 }
 
 enum status cli_emit(struct cli *cli, struct diag *diag)
 {
-    return run_verb(cli, NDJSON_EMIT, diag);
+    return run_verb(cli, INPUT_EMIT, diag);
 }

@@ -5,47 +5,50 @@
 
 #define HELD_MAX ((size_t)16 * 1024 * 1024) /* bytes of a batch, roughly */
 
-void append_batch_init(struct append_batch *batch, enum ndjson_kind kind,
+void append_batch_init(struct append_batch *batch, enum input_kind kind,
                        size_t capacity)
 {
-    *batch = (struct append_batch){
-        .kind = kind,
-        .events = mem_alloc(capacity * sizeof(*batch->events)),
-        .results = mem_alloc(capacity * sizeof(*batch->results)),
-        .lines = mem_alloc(capacity * sizeof(*batch->lines)),
-        .capacity = capacity,
-    };
+    *batch = (struct append_batch){.kind = kind, .capacity = capacity};
+}
+
+static void make_room(struct append_batch *b)
+{
+    if (b->count < b->allocated)
+        return;
+    b->allocated = 2 * b->count + 64;
+    b->events = mem_grow(b->events, b->allocated, sizeof(*b->events));
+    b->results = mem_grow(b->results, b->allocated, sizeof(*b->results));
+    b->places = mem_grow(b->places, b->allocated, sizeof(*b->places));
 }
 
 void append_batch_free(struct append_batch *batch)
 {
     mem_free(batch->events);
     mem_free(batch->results);
-    mem_free(batch->lines);
+    mem_free(batch->places);
     *batch = (struct append_batch){.count = 0};
 }
 
-enum status append_batch_read(struct append_batch *batch, struct ndjson *reader,
-                              const volatile sig_atomic_t *stop, bool *ended,
-                              struct diag *diag)
+enum status append_batch_read(struct append_batch *batch, struct input *reader,
+                              bool *ended, struct diag *diag)
 {
-    ndjson_release(reader);
+    input_release(reader);
     batch->count = 0;
     *ended = false;
-    while (batch->count < batch->capacity && ndjson_held(reader) < HELD_MAX) {
-        struct append_event *event = &batch->events[batch->count];
+    while (input_in_record(reader) ||
+           (batch->count < batch->capacity && input_held(reader) < HELD_MAX)) {
         bool more = false;
-        enum status status = ndjson_next(reader, event, &more, diag);
+        enum status status;
 
-        if (status == STATUS_STOPPED && !*stop)
-            continue; /* another signal than the one to stop */
+        make_room(batch);
+        status = input_next(reader, &batch->events[batch->count], &more, diag);
         if (status != STATUS_OK)
             return status;
         if (!more) {
             *ended = true;
             return STATUS_OK;
         }
-        batch->lines[batch->count++] = ndjson_line(reader);
+        batch->places[batch->count++] = input_place(reader);
     }
     return STATUS_OK;
 }
@@ -73,7 +76,7 @@ static enum status write_events(const struct writing *w, struct diag *diag)
     struct append_batch *batch = w->batch;
     struct application *app = w->app;
 
-    if (batch->kind == NDJSON_EMIT)
+    if (batch->kind == INPUT_EMIT)
         return capture_append(app->capture, app->db, &w->options, batch->events,
                               batch->count, batch->results, w->bad, diag);
     return append_events(app->store, app->db, &w->options, batch->events,

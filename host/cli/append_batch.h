@@ -6,32 +6,30 @@
 #define HOST_CLI_APPEND_BATCH_H
 
 #include "app/application.h"
-#include "cli/ndjson.h"
-
-#include <signal.h>
+#include "input/input.h"
 
 struct append_batch {
-    enum ndjson_kind kind;
+    enum input_kind kind;
     struct append_event *events;
     struct append_result *results; /* of the last write */
-    int64_t *lines;                /* where each event was read */
+    struct input_place *places;    /* where each event was read */
     size_t count;
-    size_t capacity; /* events of one transaction */
+    size_t capacity;  /* events of one transaction */
+    size_t allocated; /* more when a record has several events */
     bool unknown; /* the last write failed, but its commit may have been done */
 };
 
-void append_batch_init(struct append_batch *batch, enum ndjson_kind kind,
+void append_batch_init(struct append_batch *batch, enum input_kind kind,
                        size_t capacity);
 void append_batch_free(struct append_batch *batch);
 
 /**
  * Reads the next events, fewer than wanted at the end of the input or when
  * they get too many bytes; *ended is set when there are no more.
- * Statuses are those of ndjson_next; STOPPED only when *stop is set.
+ * Statuses are those of input_next. The events of one record stay together.
  */
-enum status append_batch_read(struct append_batch *batch, struct ndjson *reader,
-                              const volatile sig_atomic_t *stop, bool *ended,
-                              struct diag *diag) MUST_CHECK;
+enum status append_batch_read(struct append_batch *batch, struct input *reader,
+                              bool *ended, struct diag *diag) MUST_CHECK;
 
 /**
  * Writes the events in one transaction. After a conflict or a lost connection

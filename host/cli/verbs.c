@@ -57,7 +57,22 @@ static const struct cli_option reload_options[] = {
     {.name = NULL},
 };
 
+static const char *const input_formats[] = {"json", "csv", NULL};
+
 static const struct cli_option append_options[] = {
+    {.name = "format",
+     .argument = "FORMAT",
+     .doc = "json (default) or csv",
+     .choices = input_formats},
+    {.name = "delimiter",
+     .argument = "C",
+     .doc = "CSV delimiter (default: detect comma, semicolon or tab)"},
+    {.name = "map",
+     .argument = "FILE",
+     .doc = "Lua file whose function converts a record to events"},
+    {.name = "skip",
+     .argument = "N",
+     .doc = "skip the first N records, to resume an import"},
     {.name = "batch",
      .argument = "N",
      .doc = "events per transaction (default: batch of the configuration, up "
@@ -276,7 +291,7 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_run},
     {.name = "append",
      .arguments = "[FILE]",
-     .doc = "append events, one JSON object per line",
+     .doc = "append events from JSON, CloudEvents or CSV",
      .details =
          "Fields: aggregate_type, aggregate_id, type, payload and, if "
          "wanted, id, metadata, revision, occurred_at, expected. Without FILE "
@@ -291,7 +306,7 @@ const struct cli_verb cli_verbs[] = {
      .doc = "emit domain events into the capture topic",
      .details =
          "Fields: type, payload and, if wanted, key, id, metadata, revision, "
-         "occurred_at. Otherwise as append: one JSON object per line, from "
+         "occurred_at. Otherwise as append: JSON, CloudEvents or CSV, from "
          "FILE or standard input.",
      .options = append_options,
      .max_args = 1,

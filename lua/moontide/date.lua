@@ -56,6 +56,22 @@ function date.of(timestamp)
   return instant:sub(1, 10)
 end
 
+--- Converts Unix time to an RFC 3339 time in UTC, rounded to microseconds.
+---@param seconds number
+---@return string
+function date.from_unix(seconds)
+  local valid = type(seconds) == "number" and seconds >= -62167219200 and seconds < 253402300800
+  if not valid then
+    error(("moontide.date.from_unix: expected seconds since 1970 within the years 0000 to 9999, got %s %s")
+      :format(type(seconds), tostring(seconds)), 2)
+  end
+  local micros = math.floor(seconds % 1 * 1e6 + 0.5)
+  local whole = math.floor(seconds) + math.floor(micros / 1e6)
+  local year, month, day = from_days(math.floor(whole / 86400))
+  return ("%04d-%02d-%02dT%02d:%02d:%02d.%06dZ"):format(year, month, day, math.floor(whole / 3600) % 24,
+    math.floor(whole / 60) % 60, whole % 60, micros % 1e6)
+end
+
 --- add(day, days): the day that many days later (earlier when negative).
 function date.add(day, days)
   local from = parse(day, "moontide.date.add")

@@ -159,14 +159,14 @@ dialect.each(function(database)
       end
     end)
 
-    for _, bad in ipairs {
-      "{" .. ID .. "}", "urn:uuid:" .. ID, (ID:gsub("-", "")), ID:sub(1, -2), ID .. "0", "", " " .. ID,
+    for _, other in ipairs {
+      "{" .. ID .. "}", "urn:uuid:" .. ID, (ID:gsub("-", "")), ID:sub(1, -2), ID .. "0", " " .. ID,
       (ID:gsub("0", "g")),
     } do
-      it(("refuses %q"):format(bad), function()
-        local err = app:refuses({ {}, { id = bad } }, 1)
-        assert.matches("standard input:2: id is not a UUID", err, 1, true)
-        assert.equal(0, app:count())
+      it(("is a version 5 UUID for %q"):format(other), function()
+        assert.equal(2, app:append({ { id = ID }, { id = other } }).appended)
+        assert.equal("5", app:events()[2].id:sub(15, 15))
+        assert.equal(1, app:append({ { id = other } }).repeated)
       end)
     end
   end)

@@ -5,10 +5,38 @@
 
 #include <lauxlib.h>
 
+#define LIST_MAX 1000000 /* bounds the walk over a sparse table */
+
 void json_codec_register(lua_State *L)
 {
     int64_register(L);
     json_tags_register(L);
+}
+
+int json_codec_list_length(lua_State *L, int index)
+{
+    int last = 0;
+
+    if (!lua_istable(L, index))
+        return -1;
+    if (lua_getmetatable(L, index) != 0) {
+        const void *tag = lua_topointer(L, -1);
+
+        lua_pop(L, 1);
+        if (tag != json_tags_get(L)->array)
+            return -1;
+    }
+    for (lua_pushnil(L); lua_next(L, index) != 0; lua_pop(L, 1)) {
+        lua_Number key = lua_type(L, -2) == LUA_TNUMBER ? lua_tonumber(L, -2)
+                                                        : 0;
+
+        if (key < 1 || key > LIST_MAX || key != (int)key) {
+            lua_pop(L, 2);
+            return -1;
+        }
+        last = key > last ? (int)key : last;
+    }
+    return last;
 }
 
 /* The table at index 1, or a new one there. */

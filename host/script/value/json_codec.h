@@ -45,6 +45,10 @@ enum status json_codec_encode_tree(lua_State *L, int index, const char *root,
                                    struct buffer *out,
                                    struct diag *diag) MUST_CHECK;
 
+/** The last index of the list at the positive `index`, which may have holes;
+ * -1 for any other value. An empty table is a list unless tagged otherwise. */
+int json_codec_list_length(lua_State *L, int index);
+
 /* Functions of the Lua side. Each raises on bad input. */
 
 /** moontide.array(t): tags t (or a new table) as an array. */

@@ -466,6 +466,9 @@ function moontide.date.days(from, to) end
 ---@param day string
 ---@return integer weekday 1 for Monday to 7 for Sunday
 function moontide.date.weekday(day) end
+---@param seconds number since 1970, with an optional fraction
+---@return string time RFC 3339, in UTC
+function moontide.date.from_unix(seconds) end
 
 ---@class moontide.ColumnOptions
 ---@field unique? boolean

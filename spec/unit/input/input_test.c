@@ -2,9 +2,7 @@
  * NDJSON reader: what a line may hold, what it may not and how that is said,
  * and that neither the way bytes arrive nor their number changes the events.
  */
-/* The files of the program itself are in no library. */
-#include "cli/ndjson.c"
-#include "cli/ndjson_event.c"
+#include "input/input.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +10,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <unistd.h>
+#include <zlib.h>
 
 #include <cmocka.h>
 
@@ -21,6 +21,12 @@
     "{\"aggregate_type\":\"bank.Account\",\"aggregate_id\":\"A-1\",\"type\":"  \
     "\"opened\",\"payload\":"
 #define GOOD HEAD "{\"a\":1}"
+
+static struct input *open_fd(int fd)
+{
+    return input_open(&(struct input_options){.source = {.fd = fd, .name = "f"},
+                                              .payload_limit = PAYLOAD_LIMIT});
+}
 
 static int file_of(const char *data, size_t len)
 {
@@ -37,19 +43,19 @@ static enum status read_all(const char *data, size_t len, size_t *count,
                             struct diag *diag)
 {
     int fd = file_of(data, len);
-    struct ndjson *reader = ndjson_open(NDJSON_APPEND, fd, "f", PAYLOAD_LIMIT);
+    struct input *reader = open_fd(fd);
     struct append_event event;
     enum status status;
     bool more = true;
 
     *count = 0;
     for (;;) {
-        status = ndjson_next(reader, &event, &more, diag);
+        status = input_next(reader, &event, &more, diag);
         if (status != STATUS_OK || !more)
             break;
         ++*count;
     }
-    ndjson_close(reader);
+    input_close(reader);
     close(fd);
     return status;
 }
@@ -78,7 +84,7 @@ static void expect_count(const char *text, size_t wanted)
 /* One good line; slices stay valid until the reader is closed. */
 struct one {
     int fd;
-    struct ndjson *reader;
+    struct input *reader;
     struct append_event event;
 };
 
@@ -88,9 +94,9 @@ static struct one read_one(const char *text)
     struct diag diag = {.message = ""};
     bool more = false;
 
-    one.reader = ndjson_open(NDJSON_APPEND, one.fd, "f", PAYLOAD_LIMIT);
+    one.reader = open_fd(one.fd);
     one.event = (struct append_event){.revision = -1};
-    if (ndjson_next(one.reader, &one.event, &more, &diag) != STATUS_OK)
+    if (input_next(one.reader, &one.event, &more, &diag) != STATUS_OK)
         fail_msg("%s", diag.message);
     assert_true(more);
     return one;
@@ -98,7 +104,7 @@ static struct one read_one(const char *text)
 
 static void close_one(struct one *one)
 {
-    ndjson_close(one->reader);
+    input_close(one->reader);
     close(one->fd);
 }
 
@@ -210,8 +216,9 @@ static void skips_empty_lines_and_takes_any_line_end(void **state)
 static void names_the_line(void **state)
 {
     (void)state;
-    expect_error(GOOD "}\n\n\r\n[]\n", "f:4: each line must be an object, not "
-                                       "an array");
+    expect_error(GOOD "}\n\n\r\n[[]]\n",
+                 "f:4: record 2: an event must be an object, not "
+                 "an array");
 }
 
 static void refuses_what_is_not_json(void **state)
@@ -227,7 +234,7 @@ static void refuses_what_is_not_json(void **state)
     expect_error(HEAD "\"\xff\"}", "f:1: not JSON");
     expect_error(HEAD "\"\xff\"}", "UTF-8");
     expect_error(HEAD "\"\\ud800\"}", "f:1: not JSON");
-    expect_error("\"text\"", "f:1: each line must be an object, not a string");
+    expect_error("\"text\"", "f:1: an event must be an object, not a string");
     assert_int_equal(read_all("{\"a\0\":1}", 8, &count, &diag), STATUS_INVALID);
     assert_string_equal(diag.message, "f:1: NUL byte at offset 3");
 }
@@ -260,12 +267,11 @@ static void refuses_values_of_another_type(void **state)
     expect_error("{\"type\":{}}", "f:1: type must be a string, not an object");
     expect_error("{\"metadata\":[]}",
                  "f:1: metadata must be an object, not an array");
-    expect_error("{\"metadata\":null}",
-                 "f:1: metadata must be an object, not null");
-    expect_error("{\"id\":7}", "f:1: id must be a string, not a number");
-    expect_error("{\"id\":\"0190f6a0\"}", "f:1: id is not a UUID");
-    expect_error("{\"id\":\"{190f6a0-1111-7222-8333-44445555666}\"}",
-                 "f:1: id is not a UUID");
+    expect_error("{\"metadata\":true}",
+                 "f:1: metadata must be an object, not true");
+    expect_error("{\"id\":7.5}", "f:1: id must be a string or an integer");
+    expect_error("{\"id\":\"\"}", "f:1: id is empty");
+    expect_error("{\"id\":[]}", "f:1: id must be a string, not an array");
     expect_error("{\"revision\":\"1\"}",
                  "f:1: revision must be a number, not a string");
     expect_error("{\"revision\":1.5}", "f:1: revision must be a whole number");
@@ -309,7 +315,7 @@ static void keeps_events_until_they_are_released(void **state)
     static struct append_event events[LINES];
     FILE *out = tmpfile();
     struct diag diag;
-    struct ndjson *reader;
+    struct input *reader;
     bool more;
 
     (void)state;
@@ -320,10 +326,10 @@ static void keeps_events_until_they_are_released(void **state)
                 "\"type\":\"e\",\"payload\":\"%0*d\"}\n",
                 i, 1 + i * 7919 % 997, i);
     rewind(out);
-    reader = ndjson_open(NDJSON_APPEND, fileno(out), "f", PAYLOAD_LIMIT);
+    reader = open_fd(fileno(out));
     for (int round = 0; round < 3; round++) {
         for (int i = 0; i < LINES / 3; i++) {
-            assert_int_equal(ndjson_next(reader, &events[i], &more, &diag),
+            assert_int_equal(input_next(reader, &events[i], &more, &diag),
                              STATUS_OK);
             assert_true(more);
         }
@@ -337,14 +343,14 @@ static void keeps_events_until_they_are_released(void **state)
             snprintf(wanted, sizeof(wanted), "id-%d", line);
             assert_text(events[i].aggregate_id, wanted);
         }
-        assert_int_equal(ndjson_line(reader), (round + 1) * (LINES / 3));
-        assert_true(ndjson_held(reader) > 0);
-        ndjson_release(reader);
-        assert_int_equal(ndjson_held(reader), 0);
+        assert_int_equal(input_place(reader).line, (round + 1) * (LINES / 3));
+        assert_true(input_held(reader) > 0);
+        input_release(reader);
+        assert_int_equal(input_held(reader), 0);
     }
-    assert_int_equal(ndjson_next(reader, &events[0], &more, &diag), STATUS_OK);
+    assert_int_equal(input_next(reader, &events[0], &more, &diag), STATUS_OK);
     assert_false(more);
-    ndjson_close(reader);
+    input_close(reader);
     fclose(out);
 }
 
@@ -355,7 +361,7 @@ static void reads_a_line_that_comes_in_pieces(void **state)
                                          "ate_id\":\"i\",\"type\":\"e\",",
                                          "\"payload\":7}\n"};
     struct append_event event = {.revision = -1};
-    struct ndjson *reader;
+    struct input *reader;
     struct diag diag;
     int ends[2];
     bool more = false;
@@ -365,15 +371,15 @@ static void reads_a_line_that_comes_in_pieces(void **state)
     for (size_t i = 0; i < sizeof(pieces) / sizeof(pieces[0]); i++)
         assert_int_equal(write(ends[1], pieces[i], strlen(pieces[i])),
                          (ssize_t)strlen(pieces[i]));
-    reader = ndjson_open(NDJSON_APPEND, ends[0], "f", PAYLOAD_LIMIT);
+    reader = open_fd(ends[0]);
     /* the writer is still there: the line must do without the end */
-    assert_int_equal(ndjson_next(reader, &event, &more, &diag), STATUS_OK);
+    assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_OK);
     assert_true(more);
     assert_text(event.payload, "7");
     close(ends[1]);
-    assert_int_equal(ndjson_next(reader, &event, &more, &diag), STATUS_OK);
+    assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_OK);
     assert_false(more);
-    ndjson_close(reader);
+    input_close(reader);
     close(ends[0]);
 }
 
@@ -382,12 +388,71 @@ static void says_when_it_cannot_read(void **state)
     struct append_event event;
     struct diag diag;
     bool more;
-    struct ndjson *reader = ndjson_open(NDJSON_APPEND, -1, "f", PAYLOAD_LIMIT);
+    struct input *reader = open_fd(-1);
 
     (void)state;
-    assert_int_equal(ndjson_next(reader, &event, &more, &diag), STATUS_FAILED);
+    assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_FAILED);
     assert_non_null(strstr(diag.message, "cannot read f: "));
-    ndjson_close(reader);
+    input_close(reader);
+}
+
+/* A packet socket returns one byte per read, which splits every token. */
+static void reads_gzip_and_utf16_byte_by_byte(void **state)
+{
+    static const uint16_t text[] =
+        u"\uFEFFtype;payload\r\n\U0001F319;\"[\"\"a\"\"]\"\r\n";
+    unsigned char packed[200];
+    z_stream z = {.next_in = (Bytef *)text,
+                  .avail_in = sizeof(text) - 2,
+                  .next_out = packed,
+                  .avail_out = sizeof(packed)};
+    struct input_options options = {
+        .source.name = "f", .kind = INPUT_EMIT, .format = INPUT_CSV};
+    struct append_event event;
+    struct input *reader;
+    struct diag diag;
+    int ends[2];
+    bool more;
+
+    (void)state;
+    assert_int_equal(deflateInit2(&z, 6, Z_DEFLATED, 31, 8, 0), Z_OK);
+    assert_int_equal(deflate(&z, Z_FINISH), Z_STREAM_END);
+    assert_int_equal(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends), 0);
+    for (size_t i = 0; i < z.total_out; i++)
+        assert_int_equal(write(ends[1], packed + i, 1), 1);
+    deflateEnd(&z);
+    close(ends[1]);
+    options.source.fd = ends[0];
+    reader = input_open(&options);
+    assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_OK);
+    assert_text(event.type, "\xf0\x9f\x8c\x99");
+    assert_text(event.payload, "[\"a\"]");
+    assert_int_equal(input_place(reader).line, 2);
+    assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_OK);
+    assert_false(more);
+    input_close(reader);
+    close(ends[0]);
+}
+
+static void reads_memory_up_to_a_total_size(void **state)
+{
+    const struct text body = TEXT_LITERAL("[" GOOD "}]");
+
+    (void)state;
+    for (int over = 0; over <= 1; over++) {
+        struct input *reader = input_open(&(struct input_options){
+            .source = {.bytes = body,
+                       .name = "body",
+                       .max_bytes = (int64_t)body.len - over}});
+        struct append_event event;
+        struct diag diag;
+        bool more;
+
+        assert_int_equal(input_next(reader, &event, &more, &diag),
+                         over ? STATUS_LIMIT : STATUS_OK);
+        assert_int_equal(more, !over);
+        input_close(reader);
+    }
 }
 
 int main(void)
@@ -407,6 +472,8 @@ int main(void)
         cmocka_unit_test(keeps_events_until_they_are_released),
         cmocka_unit_test(reads_a_line_that_comes_in_pieces),
         cmocka_unit_test(says_when_it_cannot_read),
+        cmocka_unit_test(reads_gzip_and_utf16_byte_by_byte),
+        cmocka_unit_test(reads_memory_up_to_a_total_size),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,8 +1,9 @@
-#include "cli/ndjson_event.h"
+#include "input/event_record.h"
 
 #include "base/clock.h"
 #include "base/json.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 
 enum field {
@@ -27,8 +28,8 @@ static const struct {
     unsigned required;
     unsigned unknown;
 } kind_fields[] = {
-    [NDJSON_APPEND] = {FIELDS_STREAM | FIELDS_EVENT, BIT(FIELD_KEY)},
-    [NDJSON_EMIT] = {FIELDS_EVENT, FIELDS_STREAM | BIT(FIELD_EXPECTED)},
+    [INPUT_APPEND] = {FIELDS_STREAM | FIELDS_EVENT, BIT(FIELD_KEY)},
+    [INPUT_EMIT] = {FIELDS_EVENT, FIELDS_STREAM | BIT(FIELD_EXPECTED)},
 };
 
 static const char *const field_names[FIELD_COUNT + 1] = {
@@ -53,7 +54,7 @@ static const char *const kind_names[] = {
 };
 
 struct line_reader {
-    enum ndjson_kind kind;
+    enum input_kind kind;
     struct arena *arena;
     struct buffer *scratch;
     struct append_event *event;
@@ -101,20 +102,46 @@ static enum status read_integer(struct line_reader *r, enum field field,
     return STATUS_OK;
 }
 
+/* An integer stands for its digits, however many it has. */
+static enum status read_identifier(struct line_reader *r, enum field field,
+                                   struct json_value value, struct text *out)
+{
+    if (value.kind != JSON_NUMBER)
+        return read_string(r, field, value, out);
+    if (strspn(value.raw.data, "-0123456789") < value.raw.len)
+        return diag_set(r->diag, STATUS_INVALID,
+                        "%s must be a string or an integer; a number with a "
+                        "fraction or an exponent may have lost digits",
+                        field_names[field]);
+    *out = value.raw;
+    return STATUS_OK;
+}
+
+struct uuid event_record_id(struct text source, struct text id)
+{
+    /* 6f1d3c52-8b0e-4a57-9d24-c7e5a1b94f38, which the manual states */
+    struct uuid space = {{0x6f, 0x1d, 0x3c, 0x52, 0x8b, 0x0e, 0x4a, 0x57, 0x9d,
+                          0x24, 0xc7, 0xe5, 0xa1, 0xb9, 0x4f, 0x38}};
+    struct uuid given;
+
+    if (uuid_parse(id, &given))
+        return given;
+    if (source.data != NULL)
+        space = uuid_v5(&space, source);
+    return uuid_v5(&space, id);
+}
+
 static enum status read_id(struct line_reader *r, struct json_value value)
 {
-    char shown[64];
     struct text text = TEXT_NONE;
-    enum status status = read_string(r, FIELD_ID, value, &text);
+    enum status status = read_identifier(r, FIELD_ID, value, &text);
 
     if (status != STATUS_OK)
         return status;
-    if (!uuid_parse(text, &r->event->id)) {
-        text_clean(text, shown, sizeof(shown));
+    if (text.len == 0)
         return diag_set(r->diag, STATUS_INVALID,
-                        "id is not a UUID (8-4-4-4-12 hex digits): \"%s\"",
-                        shown);
-    }
+                        "id is empty; omit it or use null");
+    r->event->id = event_record_id(TEXT_NONE, text);
     r->event->has_id = true;
     return STATUS_OK;
 }
@@ -176,20 +203,21 @@ static enum status read_expected(struct line_reader *r, struct json_value value)
 static enum status read_field(struct line_reader *r, enum field field,
                               struct json_value value)
 {
+    if (value.kind == JSON_NULL &&
+        (kind_fields[r->kind].required & BIT(field)) == 0)
+        return STATUS_OK;
     switch (field) {
     case FIELD_AGGREGATE_TYPE:
         return read_string(r, field, value, &r->event->aggregate_type);
     case FIELD_AGGREGATE_ID:
-        return read_string(r, field, value, &r->event->aggregate_id);
+        return read_identifier(r, field, value, &r->event->aggregate_id);
     case FIELD_TYPE:
         return read_string(r, field, value, &r->event->type);
     case FIELD_PAYLOAD:
         r->event->payload = value.raw;
         return STATUS_OK;
     case FIELD_KEY:
-        if (value.kind == JSON_NULL)
-            return STATUS_OK;
-        return read_string(r, field, value, &r->event->key);
+        return read_identifier(r, field, value, &r->event->key);
     case FIELD_METADATA:
         if (value.kind != JSON_OBJECT)
             return wrong_kind(r, field, "an object", value);
@@ -209,7 +237,7 @@ static enum status read_field(struct line_reader *r, enum field field,
     return STATUS_OK;
 }
 
-static enum field find_field(enum ndjson_kind kind, struct text key)
+static enum field find_field(enum input_kind kind, struct text key)
 {
     unsigned field = 0;
 
@@ -221,7 +249,7 @@ static enum field find_field(enum ndjson_kind kind, struct text key)
 }
 
 /* The name of a field of the kind that is most like `shown`, or NULL. */
-static const char *nearest_field(enum ndjson_kind kind, const char *shown)
+static const char *nearest_field(enum input_kind kind, const char *shown)
 {
     const char *names[FIELD_COUNT + 1];
     size_t count = 0;
@@ -240,7 +268,7 @@ static enum status unknown_field(struct line_reader *r, struct text key)
 
     text_clean(key, shown, sizeof(shown));
     nearest = nearest_field(r->kind, shown);
-    if (r->kind == NDJSON_EMIT && find_field(NDJSON_APPEND, key) != FIELD_COUNT)
+    if (r->kind == INPUT_EMIT && find_field(INPUT_APPEND, key) != FIELD_COUNT)
         return diag_set(r->diag, STATUS_INVALID,
                         "field \"%s\" belongs to an event of a stream, which "
                         "`moontide append` writes; an emitted event has a key",
@@ -251,7 +279,8 @@ static enum status unknown_field(struct line_reader *r, struct text key)
                         nearest);
     return diag_set(r->diag, STATUS_INVALID,
                     "unknown field \"%s\"; what belongs to the event goes into "
-                    "its payload, what is about it into its metadata",
+                    "its payload, what is about it into its metadata; use "
+                    "--map to convert other records",
                     shown);
 }
 
@@ -284,98 +313,109 @@ static enum status read_members(struct line_reader *r, struct json_value object)
     return STATUS_OK;
 }
 
-static bool starts_with(struct text line, const char *bytes)
-{
-    return line.len >= strlen(bytes) &&
-           memcmp(line.data, bytes, strlen(bytes)) == 0;
-}
-
-static bool is_white(char c)
-{
-    return c == ' ' || c == '\t' || c == '\r';
-}
-
-/* The first one that is no white space, 0 when there is none. */
-static char first_character(struct text line)
-{
-    size_t at = 0;
-
-    while (at < line.len && is_white(line.data[at]))
-        at++;
-    return at < line.len ? line.data[at] : '\0';
-}
-
-/* A line that opens an object or a list and is over before it is closed. */
-static bool is_cut_short(struct text line, size_t offset)
-{
-    char first = first_character(line);
-
-    while (line.len > 0 && is_white(line.data[line.len - 1]))
-        line.len--;
-    return offset >= line.len && (first == '{' || first == '[');
-}
-
-/* What no editor shows is named: a byte order mark, a NUL byte. */
-static enum status not_json(struct text line, size_t offset, struct diag *diag)
-{
-    const char *nul = memchr(line.data, '\0', line.len);
-
-    if (starts_with(line, "\xef\xbb\xbf"))
-        return diag_set(diag, STATUS_INVALID,
-                        "starts with a byte order mark; save the file as "
-                        "UTF-8 without one");
-    if (starts_with(line, "\xff\xfe") || starts_with(line, "\xfe\xff"))
-        return diag_set(diag, STATUS_INVALID,
-                        "starts with the byte order mark of UTF-16; save the "
-                        "file as UTF-8");
-    if (is_cut_short(line, offset))
-        return diag_set(diag, STATUS_INVALID,
-                        "not JSON: the line ends before its %s does; one JSON "
-                        "object per line is wanted, and `jq -c %s FILE` writes "
-                        "them so",
-                        first_character(line) == '{' ? "object" : "list",
-                        first_character(line) == '{' ? "." : "'.[]'");
-    if (nul != NULL)
-        return diag_set(diag, STATUS_INVALID, "NUL byte at offset %zu",
-                        (size_t)(nul - line.data));
-    return diag_wrap(diag, "not JSON");
-}
-
-/* The one value of a checked line. Its end is known without a walk. */
-static struct json_value value_of(struct text line)
-{
-    struct text raw = line;
-
-    while (strchr(" \t\r", raw.data[0]) != NULL) {
-        raw.data++;
-        raw.len--;
-    }
-    if (raw.data[0] != '{')
-        return json_first(raw);
-    while (raw.data[raw.len - 1] != '}')
-        raw.len--;
-    return (struct json_value){JSON_OBJECT, raw};
-}
-
-enum status ndjson_event_read(enum ndjson_kind kind, struct text line,
+enum status event_record_read(enum input_kind kind, struct text json,
                               struct arena *arena, struct buffer *scratch,
                               struct append_event *event, struct diag *diag)
 {
     struct line_reader reader = {kind, arena, scratch, event, diag};
-    struct json_value object;
-    size_t offset;
 
     *event = (struct append_event){.expect = APPEND_ANY, .checked = true};
-    if (json_check(line, &offset, diag) != STATUS_OK)
-        return not_json(line, offset, diag);
-    object = value_of(line);
-    if (object.kind != JSON_OBJECT)
+    if (json.data[0] != '{')
         return diag_set(diag, STATUS_INVALID,
-                        "each line must be an object, not %s%s",
-                        kind_names[object.kind],
-                        object.kind == JSON_ARRAY
-                            ? "; `jq -c '.[]' FILE` puts each of its items on "
-                              "a line"
-                            : "");
-    return read_members(&reader, object);
+                        "an event must be an object, not %s",
+                        kind_names[json_first(json).kind]);
+    return read_members(
+        &reader, (struct json_value){JSON_OBJECT, arena_copy(arena, json)});
+}
+
+/* Spreadsheets write "Aggregate ID" for aggregate_id. */
+static enum field find_column(enum input_kind kind, struct text name)
+{
+    char plain[16];
+
+    if (name.len > sizeof(plain))
+        return FIELD_COUNT;
+    for (size_t i = 0; i < name.len; i++)
+        plain[i] = (char)(name.data[i] == ' '
+                              ? '_'
+                              : tolower((unsigned char)name.data[i]));
+    return find_field(kind, (struct text){plain, name.len});
+}
+
+static void write_member(struct buffer *object, struct text key,
+                         struct text json)
+{
+    buffer_append_char(object, object->len == 0 ? '{' : ',');
+    json_write_string(object, key);
+    buffer_append_char(object, ':');
+    buffer_append_text(object, json);
+}
+
+/* Every cell is a string; this gives it the JSON type of its field. */
+static enum status write_cell(struct line_reader *r, enum field field,
+                              struct json_value cell, struct buffer *record)
+{
+    struct text json = cell.raw, text = TEXT_NONE;
+    enum status status = read_string(r, field, cell, &text);
+
+    if (text.len == 0) {
+        if (field == FIELD_PAYLOAD)
+            json = TEXT_LITERAL("{}");
+        else if ((kind_fields[r->kind].required & BIT(field)) == 0)
+            json = TEXT_LITERAL("null");
+    } else if (field == FIELD_PAYLOAD || field == FIELD_METADATA) {
+        if (json_check(text, NULL, r->diag) != STATUS_OK)
+            return diag_wrap(r->diag, "column %s is not JSON",
+                             field_names[field]);
+        json = text;
+    } else if ((field == FIELD_REVISION || field == FIELD_EXPECTED) &&
+               json_check(text, NULL, NULL) == STATUS_OK) {
+        json = text;
+    }
+    write_member(record, text_of(field_names[field]), json);
+    return status;
+}
+
+enum status event_record_read_row(enum input_kind kind, struct text json,
+                                  struct arena *arena, struct buffer *scratch,
+                                  struct append_event *event, struct diag *diag)
+{
+    struct line_reader reader = {kind, arena, scratch, event, diag};
+    struct json_members cells = json_members_of(
+        (struct json_value){JSON_OBJECT, json});
+    struct buffer record = BUFFER_EMPTY, payload = BUFFER_EMPTY;
+    struct text name, other = TEXT_NONE;
+    enum status status = STATUS_OK;
+    struct json_value cell;
+    unsigned seen = 0;
+
+    while (status == STATUS_OK &&
+           json_members_next(&cells, scratch, &name, &cell)) {
+        enum field field = find_column(kind, name);
+
+        seen |= BIT(field);
+        if (field != FIELD_COUNT) {
+            status = write_cell(&reader, field, cell, &record);
+        } else if (name.len > 0) {
+            write_member(&payload, name, cell.raw);
+            other = other.data != NULL ? other : arena_copy(arena, name);
+        }
+    }
+    if ((seen & BIT(FIELD_PAYLOAD)) == 0) {
+        buffer_append_string(&payload, payload.len == 0 ? "{}" : "}");
+        write_member(&record, TEXT_LITERAL("payload"), buffer_text(&payload));
+    } else if (status == STATUS_OK && other.data != NULL) {
+        status = unknown_field(&reader, other);
+    }
+    buffer_append_char(&record, '}');
+    if (status == STATUS_OK)
+        status = event_record_read(kind, buffer_text(&record), arena, scratch,
+                                   event, diag);
+    if (status != STATUS_OK && cells.at == cells.end &&
+        (kind_fields[kind].required & ~seen & ~BIT(FIELD_PAYLOAD)) != 0)
+        diag_append(
+            diag, "; name the event's fields in the header row, or use --map");
+    buffer_free(&record);
+    buffer_free(&payload);
+    return status;
 }

@@ -1,0 +1,34 @@
+/*
+ * Encoding -- converts text as editors and exports save it (a byte order mark,
+ * UTF-16) to plain UTF-8. It never guesses a legacy code page.
+ */
+#ifndef HOST_BASE_ENCODING_H
+#define HOST_BASE_ENCODING_H
+
+#include "base/buffer.h"
+
+#define ENCODING_BOM        "\xef\xbb\xbf"
+#define ENCODING_START_SIZE 4 /* bytes that encoding_detect needs */
+
+enum encoding { ENCODING_UTF8, ENCODING_UTF16LE, ENCODING_UTF16BE };
+
+/** Removes a byte order mark from *start. INVALID names a recognized format
+ * that is not supported, such as UTF-32 or ZIP. */
+enum status encoding_detect(struct text *start, enum encoding *encoding,
+                            struct diag *diag) MUST_CHECK;
+
+/** Appends *bytes to `out` as UTF-8. An incomplete last character stays in
+ * *bytes, unless `last` is set. INVALID: malformed UTF-16. */
+enum status encoding_convert(enum encoding encoding, struct text *bytes,
+                             bool last, struct buffer *out,
+                             struct diag *diag) MUST_CHECK;
+
+/** Both steps on a whole text, in place. `name` is for the error. */
+enum status encoding_normalize(struct buffer *text, const char *name,
+                               struct diag *diag) MUST_CHECK;
+
+/** buffer_read_file into an empty buffer, then encoding_normalize. */
+enum status encoding_read_file(struct buffer *text, const char *path,
+                               size_t limit, struct diag *diag) MUST_CHECK;
+
+#endif

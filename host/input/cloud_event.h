@@ -1,0 +1,19 @@
+/*
+ * CloudEvent -- translates the JSON format of CloudEvents 1.0 to the fields of
+ * input/event_record.h.
+ */
+#ifndef HOST_INPUT_CLOUD_EVENT_H
+#define HOST_INPUT_CLOUD_EVENT_H
+
+#include "input/event_record.h"
+
+/** Whether checked JSON is an object with a `specversion`. */
+bool cloud_event_detect(struct text json, struct buffer *scratch);
+
+/** The same contract as event_record_read. */
+enum status cloud_event_read(enum input_kind kind, struct text json,
+                             struct arena *arena, struct buffer *scratch,
+                             struct append_event *event,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

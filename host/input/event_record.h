@@ -1,0 +1,36 @@
+/*
+ * Event record -- one record as an event for the event store or the capture
+ * topic. It knows nothing about files.
+ */
+#ifndef HOST_INPUT_EVENT_RECORD_H
+#define HOST_INPUT_EVENT_RECORD_H
+
+#include "base/arena.h"
+#include "base/buffer.h"
+#include "topic/append.h"
+
+/** The fields of a record: those of `append`, or those of `emit`. */
+enum input_kind { INPUT_APPEND, INPUT_EMIT };
+
+/**
+ * `json` is one checked value without white space around it. The event points
+ * into `arena`; `scratch` is overwritten. INVALID gives the cause, without a
+ * file name or a line.
+ */
+enum status event_record_read(enum input_kind kind, struct text json,
+                              struct arena *arena, struct buffer *scratch,
+                              struct append_event *event,
+                              struct diag *diag) MUST_CHECK;
+
+/** The same for a row of input/csv_records.h. Without a payload column, the
+ * columns that are not event fields become the payload. */
+enum status event_record_read_row(enum input_kind kind, struct text json,
+                                  struct arena *arena, struct buffer *scratch,
+                                  struct append_event *event,
+                                  struct diag *diag) MUST_CHECK;
+
+/** `id` itself if it is a UUID; otherwise a UUIDv5 of it and of `source`, which
+ * may be TEXT_NONE. Repeated imports rely on this result never changing. */
+struct uuid event_record_id(struct text source, struct text id);
+
+#endif

@@ -1,0 +1,69 @@
+/*
+ * Text stream -- a bounded window of UTF-8 text over a descriptor or a memory
+ * buffer. It decompresses gzip, converts UTF-16 and counts lines. Readers look
+ * ahead over one record and then consume it.
+ */
+#ifndef HOST_INPUT_TEXT_STREAM_H
+#define HOST_INPUT_TEXT_STREAM_H
+
+#include "base/buffer.h"
+
+#include <signal.h>
+
+#define TEXT_STREAM_END (-1)
+
+/** Everything is borrowed. */
+struct text_source {
+    struct text bytes; /* NULL data: read `fd` */
+    int fd;
+    const char *name;  /* for errors */
+    int64_t max_bytes; /* of the whole input after decompression; 0: no limit */
+    const volatile sig_atomic_t *stop; /* may be NULL */
+};
+
+struct text_decoder; /* input/text_stream.c */
+
+/** Readers may read these fields. */
+struct text_stream {
+    struct text window; /* not yet consumed; text_stream_peek may move it */
+    size_t limit;       /* bytes of one record */
+    int64_t line;       /* of the start of the window, from 1 */
+    struct text_decoder *decoder;
+};
+
+/** A record as checked JSON, valid until its reader is called again. */
+struct text_record {
+    struct text json; /* NULL data: the input has ended */
+    int64_t line;     /* its first line, or the line of an error */
+    int64_t last_line;
+};
+
+void text_stream_open(struct text_stream *stream,
+                      const struct text_source *source, size_t limit);
+void text_stream_close(struct text_stream *stream);
+
+/** The slow path of text_stream_peek. */
+int text_stream_fill(struct text_stream *stream, size_t offset);
+
+/** The byte at `offset` of the window. TEXT_STREAM_END at the end of the input,
+ * past the limit and after an error; text_stream_status says which. */
+static inline int text_stream_peek(struct text_stream *stream, size_t offset)
+{
+    return offset < stream->window.len
+               ? (unsigned char)stream->window.data[offset]
+               : text_stream_fill(stream, offset);
+}
+
+/** Consumes bytes that were peeked. They stay valid until the next peek. */
+void text_stream_consume(struct text_stream *stream, size_t count);
+
+/** Consumes `prefix` if the window starts with it. */
+bool text_stream_accept(struct text_stream *stream, const char *prefix);
+
+/** Why a peek returned TEXT_STREAM_END; OK at the true end or if none did.
+ * INVALID: damaged input or a record past the limit. LIMIT: max_bytes.
+ * FAILED: a read error. STOPPED: the stop flag. */
+enum status text_stream_status(const struct text_stream *stream,
+                               struct diag *diag) MUST_CHECK;
+
+#endif
