@@ -47,6 +47,9 @@ struct cli_verb {
     const char *doc;       /* one line */
     const char *details;   /* more for `help VERB`, or NULL */
     const struct cli_option *options; /* never NULL */
+    /* Its operation (ops/ops.h), whose parameters are options too; with
+     * `words`, the subject of one operation per word. May be NULL. */
+    const char *ops;
     int min_args;
     int max_args; /* CLI_MANY: no limit */
     unsigned flags;

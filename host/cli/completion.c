@@ -1,5 +1,7 @@
 #include "cli/cli.h"
 
+#include "cli/operator.h"
+
 /* Words that may follow as first argument; file names otherwise. */
 static bool completes_words(const struct cli_verb *verb)
 {
@@ -37,7 +39,8 @@ static void print_choices(FILE *out, const struct cli_option *option)
 static void print_bash_choices(FILE *out)
 {
     for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++)
-        for (const struct cli_option *o = verb->options; o->name != NULL; o++) {
+        for (const struct cli_option *o = OPERATOR_OPTIONS(verb);
+             o->name != NULL; o++) {
             if (o->choices == NULL)
                 continue;
             fprintf(out, "    %s:--%s) COMPREPLY=($(compgen -W '", verb->name,
@@ -77,7 +80,7 @@ static void print_bash(FILE *out)
         fprintf(out, "    %s) words='", verb->name);
         for (size_t i = 0; completes_words(verb) && verb->words[i] != NULL; i++)
             fprintf(out, " %s", verb->words[i]);
-        print_option_names(out, verb->options);
+        print_option_names(out, OPERATOR_OPTIONS(verb));
         fputs("' ;;\n", out);
     }
     fputs("    esac\n    words+='", out);
@@ -159,7 +162,7 @@ static void print_zsh(FILE *out)
         if (!shown(verb) || strcmp(verb->name, "help") == 0)
             continue;
         fprintf(out, "        %s) _arguments \\\n", verb->name);
-        print_zsh_options(out, verb->options, "            ");
+        print_zsh_options(out, OPERATOR_OPTIONS(verb), "            ");
         print_zsh_options(out, cli_global_options, "            ");
         if (completes_words(verb)) {
             fputs("            '1:word:(", out);
@@ -227,7 +230,7 @@ static void print_fish(FILE *out)
                 verb->name);
         print_fish_text(out, verb->doc);
         fputc('\n', out);
-        print_fish_options(out, verb->options, verb->name);
+        print_fish_options(out, OPERATOR_OPTIONS(verb), verb->name);
         for (size_t i = 0; completes_words(verb) && verb->words[i] != NULL; i++)
             fprintf(out,
                     "complete -c moontide -f -n '__fish_seen_subcommand_from "

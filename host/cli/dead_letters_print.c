@@ -3,20 +3,8 @@
 #include "base/clock.h"
 #include "cli/operator.h"
 #include "cli/output.h"
-#include "ops/operate_json.h"
 
 #include <inttypes.h>
-
-static void print_json(struct cli *cli, const struct letters *letters,
-                       bool whole)
-{
-    struct buffer out = BUFFER_EMPTY;
-
-    operate_json_letters(&out, letters, whole);
-    buffer_append_char(&out, '\n');
-    fwrite(out.data, 1, out.len, cli->out);
-    buffer_free(&out);
-}
 
 /* --- a table -------------------------------------------------------------- */
 
@@ -59,10 +47,6 @@ void dead_letters_print_list(struct cli *cli, const struct letters *letters,
                                            ">age",     "reason",    NULL};
     struct output_table table;
 
-    if (cli->json) {
-        print_json(cli, letters, false);
-        return;
-    }
     if (letters->count == 0) {
         if (!cli->quiet)
             fputs("no undelivered message\n", cli->err);
@@ -132,10 +116,6 @@ static void print_letter(struct cli *cli, const struct letter *l)
 
 void dead_letters_print_whole(struct cli *cli, const struct letters *letters)
 {
-    if (cli->json) {
-        print_json(cli, letters, true);
-        return;
-    }
     for (size_t i = 0; i < letters->count; i++) {
         if (i > 0)
             fputc('\n', cli->out);
@@ -171,19 +151,16 @@ void dead_letters_print_change(struct cli *cli, const struct letters_result *r,
     struct buffer out = BUFFER_EMPTY;
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->json) {
-        operate_json_change(&out, r, deleted);
-        buffer_append_char(&out, '\n');
-    } else if (r->nconsumers == 0) {
+    if (r->nconsumers == 0) {
         buffer_append_string(&out, "no message matches: nothing changed\n");
     }
-    for (size_t i = 0; !cli->json && i < r->nconsumers; i++) {
+    for (size_t i = 0; i < r->nconsumers; i++) {
         buffer_clear(&line);
         tell_consumer(&line, &r->consumers[i], deleted);
         output_safe(&out, buffer_text(&line));
         buffer_append_char(&out, '\n');
     }
-    if (cli->json || !cli->quiet)
+    if (!cli->quiet)
         fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&line);
     buffer_free(&out);

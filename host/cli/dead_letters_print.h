@@ -1,6 +1,6 @@
 /*
- * Dead letters print -- undelivered messages as a table, one by one with their
- * message, and as JSON.
+ * Dead letters print -- undelivered messages as a table, or one by one with
+ * their message.
  */
 #ifndef HOST_CLI_DEAD_LETTERS_PRINT_H
 #define HOST_CLI_DEAD_LETTERS_PRINT_H

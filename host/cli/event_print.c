@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "cli/output.h"
+#include "ops/op_events.h"
 
 #include <inttypes.h>
 #include <sys/ioctl.h>
@@ -44,49 +45,6 @@ void event_print_end(struct event_print *print)
     buffer_free(&print->cell);
 }
 
-/* Byte for byte, but a line break between tokens must not end the line. */
-static void write_document(struct buffer *out, bool *first, const char *key,
-                           struct text json)
-{
-    size_t start;
-
-    json_write_key(out, first, key);
-    if (json.data == NULL) {
-        buffer_append_string(out, "null");
-        return;
-    }
-    start = out->len;
-    buffer_append_text(out, json);
-    for (size_t i = start; i < out->len; i++) {
-        if (out->data[i] == '\n' || out->data[i] == '\r')
-            out->data[i] = ' ';
-    }
-}
-
-static void print_json(struct event_print *print, const struct message *message)
-{
-    struct buffer *out = &print->line;
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_int64(out, &first, "position", message->position);
-    json_member_id(out, &first, "id", &message->id);
-    json_member_text(out, &first, "type", message->type);
-    json_member_int64(out, &first, "revision", message->revision);
-    json_member_text(out, &first, "key", message->key);
-    json_member_int64(out, &first, "partition", message->partition);
-    if (message->aggregate_type.data != NULL) {
-        json_member_text(out, &first, "aggregate_type",
-                         message->aggregate_type);
-        json_member_text(out, &first, "aggregate_id", message->aggregate_id);
-        json_member_int64(out, &first, "sequence", message->sequence);
-    }
-    write_document(out, &first, "payload", message->payload);
-    write_document(out, &first, "metadata", message->metadata);
-    json_member_time(out, &first, "occurred_at", message->occurred_at);
-    buffer_append_char(out, '}');
-}
-
 /* The fields of append or emit, and nothing that another database gives anew.
  */
 static void print_export(struct event_print *print,
@@ -108,9 +66,9 @@ static void print_export(struct event_print *print,
     /* 0 as well: a line that names none gets the newest of its type */
     json_member_int64(out, &first, "revision", message->revision);
     json_member_time(out, &first, "occurred_at", message->occurred_at);
-    write_document(out, &first, "payload", message->payload);
+    op_events_document(out, &first, "payload", message->payload);
     if (message->metadata.data != NULL)
-        write_document(out, &first, "metadata", message->metadata);
+        op_events_document(out, &first, "metadata", message->metadata);
     buffer_append_char(out, '}');
 }
 
@@ -232,7 +190,7 @@ void event_print_page(struct event_print *print, const struct event_page *page)
         if (print->exported)
             print_export(print, &page->messages[i]);
         else
-            print_json(print, &page->messages[i]);
+            op_events_json(&print->line, &page->messages[i]);
         end_line(print, false);
     }
 }

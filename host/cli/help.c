@@ -1,5 +1,6 @@
 #include "cli/help.h"
 
+#include "cli/operator.h"
 #include "cli/parse.h"
 
 #define COLUMN    24 /* where the doc of a verb or option starts */
@@ -65,16 +66,16 @@ static void print_verb(const struct cli *cli, const struct cli_verb *verb,
                        FILE *out)
 {
     fprintf(out, "Usage: moontide %s%s%s%s\n\n", verb->name,
-            verb->options->name != NULL ? " [OPTIONS]" : "",
+            OPERATOR_OPTIONS(verb)->name != NULL ? " [OPTIONS]" : "",
             verb->arguments[0] != '\0' ? " " : "", verb->arguments);
     fprintf(out, "%s: %s.\n", verb->name, verb->doc);
     if (verb->details != NULL) {
         fputc('\n', out);
         print_wrapped(out, verb->details, 0, 0);
     }
-    if (verb->options->name != NULL) {
+    if (OPERATOR_OPTIONS(verb)->name != NULL) {
         print_heading(cli, out, "Options");
-        print_options(out, verb->options);
+        print_options(out, OPERATOR_OPTIONS(verb));
     }
 }
 

@@ -1,73 +1,212 @@
 #include "cli/operator.h"
 
-#include "base/memory.h"
 #include "cli/output.h"
-#include "ops/operate_json.h"
+#include "cli/progress.h"
+#include "cli/stop.h"
 
-/* --- opening -------------------------------------------------------------- */
+#include <assert.h>
 
-static void take_declared(struct operator_session *session)
+/* The nth operation of a subcommand, or NULL after the last. */
+static const struct op *op_of(const struct cli_verb *verb, size_t n)
 {
-    size_t count = 0;
-    const struct declaration *declarations = script_declarations(
-        session->scripts.script, &count);
+    char name[2 * OP_OPTION_SIZE];
 
-    session->declared = mem_alloc((count + 1) * sizeof(*session->declared));
-    session->types = mem_alloc((count + 1) * sizeof(*session->types));
-    session->sources = mem_alloc((count + 1) * sizeof(*session->sources));
-    session->fingerprints = mem_alloc((count + 1) *
-                                      sizeof(struct fingerprint *));
-    for (size_t i = 0; i < count; i++) {
-        session->declared[i] = declarations[i].name;
-        session->types[i] = declaration_consumer_type(&declarations[i]);
-        session->sources[i] = declarations[i].source;
-        if (declaration_is_projection(&declarations[i]))
-            session->fingerprints[i] = &declarations[i].fingerprint;
-    }
-    session->declared[count] = NULL;
+    if (verb->ops == NULL)
+        return NULL;
+    if (verb->words == NULL)
+        return n == 0 ? op_find(verb->ops) : NULL;
+    if (verb->words[n] == NULL)
+        return NULL;
+    snprintf(name, sizeof(name), "%s.%s", verb->ops, verb->words[n]);
+    return op_find(name);
 }
 
-enum status operator_open(struct cli *cli, unsigned need,
-                          struct operator_session *session, struct diag *diag)
+static void add_option(struct operator_options *options, size_t *count,
+                       const struct op_param *param)
 {
-    struct diag ignored;
+    char *name = options->names[*count];
+
+    assert(*count < OPERATOR_OPTIONS_MAX);
+    op_option_name(param, name);
+    for (size_t i = 0; i < *count; i++)
+        if (strcmp(options->names[i], name) == 0)
+            return;
+    options->list[(*count)++] = (struct cli_option){
+        .name = name,
+        .argument = param->argument,
+        .doc = param->doc,
+        .repeated = param->repeated,
+        .choices = param->choices,
+    };
+}
+
+const struct cli_option *operator_options(const struct cli_verb *verb,
+                                          struct operator_options *storage)
+{
+    const struct op *op;
+    size_t count = 0;
+
+    for (size_t n = 0; (op = op_of(verb, n)) != NULL; n++)
+        for (const struct op_param *p = op->params; p->name != NULL; p++)
+            if (!p->no_option)
+                add_option(storage, &count, p);
+    for (const struct cli_option *o = verb->options; o->name != NULL; o++) {
+        assert(count < OPERATOR_OPTIONS_MAX);
+        storage->list[count++] = *o;
+    }
+    storage->list[count].name = NULL;
+    return storage->list;
+}
+
+bool operator_is(const struct cli *cli, const char *word)
+{
+    return strcmp(cli->nargs > 0 ? cli->args[0] : cli->verb->words[0], word) ==
+           0;
+}
+
+static enum status take_options(const struct cli *cli, struct op_call *call,
+                                struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    call->command_line = true;
+    for (const struct op_param *p = call->op->params;
+         status == STATUS_OK && p->name != NULL; p++) {
+        char option[OP_OPTION_SIZE];
+        const char *value;
+
+        op_option_name(p, option);
+        if (p->no_option || !cli_given(cli, option))
+            continue;
+        if (p->type == OP_FLAG)
+            status = op_set(call, p->name, TEXT_LITERAL("true"), diag);
+        for (size_t n = 0; status == STATUS_OK &&
+                           (value = cli_value_at(cli, option, n)) != NULL;
+             n++)
+            status = op_set(call, p->name, text_of(value), diag);
+    }
+    return status;
+}
+
+/* A flag of another action is an error. Its other options are only validated,
+ * so that one filter works with `list` and then with `retry`. */
+static enum status check_other_action(const struct cli *cli,
+                                      const struct op *op, size_t n,
+                                      struct diag *diag)
+{
+    struct op_call other;
     enum status status;
 
-    *session = (struct operator_session){.loaded = false};
-    status = cli_open(cli, need, &session->app, diag);
+    op_begin(&other, op_of(cli->verb, n));
+    status = take_options(cli, &other, diag);
+    for (const struct op_param *p = other.op->params; p->name != NULL; p++) {
+        char option[OP_OPTION_SIZE];
+
+        op_option_name(p, option);
+        if (p->type == OP_FLAG && op_flag(&other, p->name) &&
+            op_param_find(op, p->name) == NULL)
+            status = diag_set(diag, STATUS_USAGE, "--%s is for %s %s", option,
+                              cli->verb->name, cli->verb->words[n]);
+    }
+    op_end(&other);
+    return status;
+}
+
+static enum status take_positional(const struct cli *cli,
+                                   const char *const *names,
+                                   struct op_call *call, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (int i = cli->verb->words != NULL;
+         status == STATUS_OK && i < cli->nargs; i++, names++) {
+        if (names == NULL || *names == NULL ||
+            op_param_find(call->op, *names) == NULL)
+            return diag_set(
+                diag, STATUS_USAGE,
+                "unexpected argument '%.100s'; see moontide %s --help",
+                cli->args[i], cli->verb->name);
+        if (op_text(call, *names) != NULL)
+            return diag_set(diag, STATUS_USAGE,
+                            "'%.100s' and --%s cannot be combined",
+                            cli->args[i], *names);
+        status = op_set(call, *names, text_of(cli->args[i]), diag);
+    }
+    return status;
+}
+
+enum status operator_begin(struct cli *cli, const char *const *positional,
+                           struct op_call *call, struct diag *diag)
+{
+    const char *const *words = cli->verb->words;
+    size_t action = 0;
+    enum status status;
+
+    while (words != NULL && !operator_is(cli, words[action]))
+        action++;
+    op_begin(call, op_of(cli->verb, action));
+    status = take_options(cli, call, diag);
+    for (size_t n = 0; status == STATUS_OK && words != NULL && words[n] != NULL;
+         n++)
+        status = check_other_action(cli, call->op, n, diag);
+    if (status == STATUS_OK)
+        status = take_positional(cli, positional, call, diag);
+    return status == STATUS_OK ? op_check(call, diag) : status;
+}
+
+static void show_progress(void *arg, int64_t done)
+{
+    progress_show(arg, done);
+}
+
+static enum status run(struct cli *cli, struct op_call *call,
+                       operator_print_fn print, struct diag *diag)
+{
+    unsigned needs = call->op->needs;
+    unsigned opens = (needs & OP_WRITES) != 0 ? APPLICATION_ROWS
+                                              : APPLICATION_READ_ONLY;
+    struct application app;
+    struct progress shown;
+    struct op_context context = {
+        .app = &app, .progress = show_progress, .arg = &shown};
+    struct diag broken;
+    enum status status;
+
+    if ((needs & OP_SCRIPTS) != 0)
+        opens |= APPLICATION_SCRIPTS;
+    status = cli_open(cli, opens, &app, diag);
     if (status != STATUS_OK)
         return status;
     /* an operator can act although a script is broken */
-    session->loaded = cli_open(cli, APPLICATION_SCRIPTS, &session->scripts,
-                               &ignored) == STATUS_OK;
-    if (session->loaded)
-        take_declared(session);
-    session->env = (struct operate_env){
-        .db = session->app.db,
-        .catalog = session->app.catalog,
-        .names = &session->app.settings->names,
-        .clock = &session->app.clock,
-        .notify = session->app.settings->notify,
-        .declared = session->declared,
-        .types = session->types,
-        .sources = session->sources,
-        .fingerprints = session->fingerprints,
-    };
-    return STATUS_OK;
+    if (app.script == NULL && (needs & OP_DECLARATIONS) != 0 &&
+        application_script(&app, TEXT_NONE, &app.script, &broken) != STATUS_OK)
+        context.script_error = broken.message;
+    if ((needs & OP_STOPPABLE) != 0)
+        context.stop = stop_on_signals();
+    progress_start(&shown, cli, "messages");
+    status = op_run(call, &context, diag);
+    progress_end(&shown);
+    if (status == STATUS_OK && cli->json) {
+        buffer_append_char(&call->json, '\n');
+        fwrite(call->json.data, 1, call->json.len, cli->out);
+    } else if (status == STATUS_OK) {
+        print(cli, call);
+    }
+    application_close(&app);
+    return status;
 }
 
-void operator_close(struct operator_session *session)
+enum status operator_run(struct cli *cli, const char *const *positional,
+                         operator_print_fn print, struct diag *diag)
 {
-    if (session->loaded)
-        application_close(&session->scripts);
-    application_close(&session->app);
-    mem_free(session->declared);
-    mem_free(session->types);
-    mem_free(session->sources);
-    mem_free(session->fingerprints);
-}
+    struct op_call call;
+    enum status status = operator_begin(cli, positional, &call, diag);
 
-/* --- telling -------------------------------------------------------------- */
+    if (status == STATUS_OK)
+        status = run(cli, &call, print, diag);
+    op_end(&call);
+    return status;
+}
 
 void operator_count(struct buffer *out, int64_t count, const char *thing)
 {
@@ -81,10 +220,7 @@ void operator_print(struct cli *cli, const struct operate_result *result,
     struct buffer out = BUFFER_EMPTY;
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->json) {
-        operate_json_result(&out, result);
-        buffer_append_char(&out, '\n');
-    } else if (!cli->quiet) {
+    if (!cli->quiet) {
         buffer_printf(&line, "%s '%s' %s", result->type, result->name,
                       result->changed ? sentence : result->unchanged);
         output_safe(&out, buffer_text(&line));

@@ -1,38 +1,46 @@
 /*
- * Operator -- what the operator verbs (pause, resume, unsubscribe,
- * dead-letters) have in common: the database opened without creating it, the
- * names that the scripts declare, and sentences and JSON of what changed.
+ * Operator -- runs the operation of a subcommand (cli_verb.ops): maps options
+ * to arguments, opens the application, and prints the result.
  */
 #ifndef HOST_CLI_OPERATOR_H
 #define HOST_CLI_OPERATOR_H
 
-#include "app/application.h"
 #include "cli/cli.h"
-#include "consumer/operate/operate.h"
+#include "ops/ops.h"
 
-struct operator_session {
-    struct application app;
-    struct application scripts; /* open when `loaded` */
-    bool loaded;
-    const char **declared;
-    const char **types;
-    const char **sources;
-    const struct fingerprint **fingerprints;
-    struct operate_env env;
+/** Prints call->data as text. Not called with --json. */
+typedef void (*operator_print_fn)(struct cli *cli, const struct op_call *call);
+
+/** `positional` names the parameters that the arguments after the action word
+ * fill, and ends with NULL. It may be NULL. */
+enum status operator_run(struct cli *cli, const char *const *positional,
+                         operator_print_fn print, struct diag *diag) MUST_CHECK;
+/** Only builds and checks the call. op_end is owed in any case. */
+enum status operator_begin(struct cli *cli, const char *const *positional,
+                           struct op_call *call, struct diag *diag) MUST_CHECK;
+
+/** Whether the action word is `word`. The first of verb->words is the default.
+ */
+bool operator_is(const struct cli *cli, const char *word);
+
+#define OPERATOR_OPTIONS_MAX 24
+
+struct operator_options {
+    struct cli_option list[OPERATOR_OPTIONS_MAX + 1];
+    char names[OPERATOR_OPTIONS_MAX][OP_OPTION_SIZE];
 };
 
-/** Opens with APPLICATION_ROWS or APPLICATION_READ_ONLY. Scripts that do not
- * load are no error: env.declared is NULL then. */
-enum status operator_open(struct cli *cli, unsigned need,
-                          struct operator_session *session,
-                          struct diag *diag) MUST_CHECK;
-void operator_close(struct operator_session *session);
+/** The options of a subcommand: those of its operations, then its own. */
+const struct cli_option *operator_options(const struct cli_verb *verb,
+                                          struct operator_options *storage);
+/** The same, valid until the end of the enclosing block. */
+#define OPERATOR_OPTIONS(verb)                                                 \
+    operator_options(verb, &(struct operator_options){.names = {""}})
 
 /** Appends "3 messages" or "1 message". */
 void operator_count(struct buffer *out, int64_t count, const char *thing);
 
-/** Prints "TYPE 'NAME' " and the sentence, or why nothing changed; with --json
- * everything the result tells. */
+/** Prints "TYPE 'NAME' " and the sentence, or why nothing changed. */
 void operator_print(struct cli *cli, const struct operate_result *result,
                     const char *sentence);
 

@@ -1,60 +1,8 @@
 #include "cli/operator.h"
 #include "cli/output.h"
-#include "cli/stop.h"
-#include "outbox/outbox_retry.h"
+#include "ops/op_outbox.h"
 
-#include "app/application.h"
-#include "base/json_member.h"
-
-#include <inttypes.h>
-
-#define LIMIT_DEFAULT 100
-#define FIELD_WIDTH   16
-
-/* --- JSON ---------------------------------------------------------------- */
-
-static void write_row(struct buffer *out, const struct outbox_row *row)
-{
-    bool first = true;
-
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "id", row->id);
-    json_member_string(out, &first, "publisher", row->route);
-    json_member_string(out, &first, "event_id", row->event_id);
-    json_member_string(out, &first, "type", row->type);
-    json_member_string(out, &first, "status", row->status);
-    json_member_string(out, &first, "ordering_key", row->ordering_key);
-    json_member_string(out, &first, "tenant_id", row->tenant_id);
-    json_member_string(out, &first, "execution_id", row->execution_id);
-    json_member_string(out, &first, "correlation_id", row->correlation_id);
-    json_member_string(out, &first, "causation_id", row->causation_id);
-    json_member_raw(out, &first, "metadata", text_of(row->metadata));
-    if (row->payload != NULL)
-        json_member_raw(out, &first, "payload", text_of(row->payload));
-    json_member_int64(out, &first, "attempts", row->attempts);
-    json_member_string(out, &first, "last_error", row->last_error);
-    json_member_time_or_null(out, &first, "occurred_at", row->occurred_at);
-    json_member_time_or_null(out, &first, "created_at", row->created_at);
-    json_member_time_or_null(out, &first, "available_at", row->available_at);
-    json_member_time_or_null(out, &first, "published_at", row->published_at);
-    buffer_append_char(out, '}');
-}
-
-static void print_json(struct cli *cli, const struct outbox_rows *rows)
-{
-    struct buffer out = BUFFER_EMPTY;
-
-    buffer_append_string(&out, "{\"messages\":[");
-    for (size_t i = 0; i < rows->count; i++) {
-        buffer_append_string(&out, i > 0 ? "," : "");
-        write_row(&out, &rows->items[i]);
-    }
-    buffer_printf(&out, "],\"more\":%s}\n", rows->more ? "true" : "false");
-    fwrite(out.data, 1, out.len, cli->out);
-    buffer_free(&out);
-}
-
-/* --- text ---------------------------------------------------------------- */
+#define FIELD_WIDTH 16
 
 static void print_table(struct cli *cli, const struct outbox_rows *rows,
                         int64_t now)
@@ -118,121 +66,10 @@ static void print_whole(struct cli *cli, const struct outbox_row *row)
     print_field(cli, "payload", row->payload);
 }
 
-/* --- the verb ------------------------------------------------------------ */
-
-struct request {
-    const char *word; /* list, show, retry */
-    struct outbox_filter filter;
-    char id[UUID_TEXT_LEN + 1];
-    int64_t limit;
-};
-
-static bool is(const struct request *r, const char *word)
-{
-    return strcmp(r->word, word) == 0;
-}
-
-static enum status take_id(const char *given, struct request *r,
-                           struct diag *diag)
-{
-    struct uuid uuid;
-
-    if (!uuid_parse(text_of(given), &uuid))
-        return diag_set(diag, STATUS_USAGE, "'%.100s' is not a UUID", given);
-    uuid_format(&uuid, r->id);
-    r->filter.id = r->id;
-    return STATUS_OK;
-}
-
-/* Nothing is tried again that nobody has asked for. */
-static enum status check_retry(const struct cli *cli, const struct request *r,
-                               struct diag *diag)
-{
-    const struct outbox_filter *f = &r->filter;
-    bool all = cli_given(cli, "all");
-
-    if (f->status != NULL && strcmp(f->status, "parked") != 0)
-        return diag_set(diag, STATUS_USAGE,
-                        "outbox retry is of messages that are parked");
-    if (all && f->id != NULL)
-        return diag_set(diag, STATUS_USAGE,
-                        "--all and one message do not go together");
-    if (all || f->id != NULL || f->route != NULL || f->type != NULL)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_USAGE,
-                    "outbox retry needs to know which messages: an id, "
-                    "--publisher, --type, or --all");
-}
-
-static enum status take_request(const struct cli *cli, struct request *r,
-                                struct diag *diag)
-{
-    enum status status = STATUS_OK;
-
-    *r = (struct request){
-        .word = cli->nargs > 0 ? cli->args[0] : "list",
-        .filter = {.route = cli_value(cli, "publisher"),
-                   .status = cli_value(cli, "status"),
-                   .type = cli_value(cli, "type")},
-    };
-    if (is(r, "show") && cli->nargs < 2)
-        return diag_set(diag, STATUS_USAGE,
-                        "outbox show takes the id of a message; moontide "
-                        "outbox lists them");
-    if (cli->nargs > 1)
-        status = take_id(cli->args[1], r, diag);
-    if (status == STATUS_OK && cli_given(cli, "all") && !is(r, "retry"))
-        status = diag_set(diag, STATUS_USAGE, "--all is for outbox retry");
-    if (status == STATUS_OK && is(r, "retry"))
-        status = check_retry(cli, r, diag);
-    if (status != STATUS_OK)
-        return status;
-    return cli_integer(cli, "limit", LIMIT_DEFAULT, 1, INT32_MAX, &r->limit,
-                       diag);
-}
-
-static void print(struct cli *cli, const struct application *app,
-                  const struct outbox_rows *rows, bool whole)
-{
-    if (cli->json)
-        print_json(cli, rows);
-    else if (!whole)
-        print_table(cli, rows, clock_now(&app->clock));
-    for (size_t i = 0; whole && !cli->json && i < rows->count; i++) {
-        fputs(i > 0 ? "\n" : "", cli->out);
-        print_whole(cli, &rows->items[i]);
-    }
-}
-
-static enum status look(struct cli *cli, struct application *app,
-                        const struct request *r, struct diag *diag)
-{
-    bool whole = is(r, "show");
-    struct arena arena = ARENA_EMPTY;
-    struct outbox_rows rows;
-    enum status status = outbox_list(app->db, app->catalog, &r->filter,
-                                     (size_t)r->limit, whole, &arena, &rows,
-                                     diag);
-
-    if (status == STATUS_OK && whole && rows.count == 0)
-        status = diag_set(diag, STATUS_FAILED,
-                          "the outbox has no message %s; moontide outbox lists "
-                          "them",
-                          r->id);
-    if (status == STATUS_OK)
-        print(cli, app, &rows, whole);
-    arena_free(&arena);
-    return status;
-}
-
 static void print_retried(struct cli *cli, int64_t count)
 {
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->json) {
-        fprintf(cli->out, "{\"changed\":%" PRId64 "}\n", count);
-        return;
-    }
     if (cli->quiet)
         return;
     if (count == 0) {
@@ -244,39 +81,25 @@ static void print_retried(struct cli *cli, int64_t count)
     buffer_free(&line);
 }
 
-static enum status retry(struct cli *cli, struct application *app,
-                         const struct request *r, struct diag *diag)
+static void print_result(struct cli *cli, const struct op_call *call)
 {
-    const struct operate_env env = {
-        .db = app->db,
-        .catalog = app->catalog,
-        .names = &app->settings->names,
-        .clock = &app->clock,
-        .notify = app->settings->notify,
-        .stop = stop_on_signals(),
-    };
-    int64_t changed;
-    enum status status = outbox_retry(&env, &r->filter, &changed, diag);
+    const struct outbox_rows *rows = call->data;
 
-    if (status == STATUS_OK)
-        print_retried(cli, changed);
-    return status;
+    if (operator_is(cli, "list")) {
+        print_table(cli, rows, clock_now(call->env.clock));
+    } else if (operator_is(cli, "show")) {
+        for (size_t i = 0; i < rows->count; i++) {
+            fputs(i > 0 ? "\n" : "", cli->out);
+            print_whole(cli, &rows->items[i]);
+        }
+    } else {
+        print_retried(cli, *(const int64_t *)call->data);
+    }
 }
 
 enum status cli_outbox(struct cli *cli, struct diag *diag)
 {
-    struct application app;
-    struct request r;
-    enum status status = take_request(cli, &r, diag);
+    static const char *const positional[] = {"id", NULL};
 
-    if (status == STATUS_OK)
-        status = cli_open(
-            cli, is(&r, "retry") ? APPLICATION_ROWS : APPLICATION_READ_ONLY,
-            &app, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = is(&r, "retry") ? retry(cli, &app, &r, diag)
-                             : look(cli, &app, &r, diag);
-    application_close(&app);
-    return status;
+    return operator_run(cli, positional, print_result, diag);
 }

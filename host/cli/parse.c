@@ -1,6 +1,7 @@
 #include "cli/parse.h"
 
 #include "base/memory.h"
+#include "cli/operator.h"
 
 #include <errno.h>
 #include <getopt.h>
@@ -10,7 +11,7 @@
 #define VERBS_MAX   64
 
 struct cli_given {
-    const char *name;
+    char name[OP_OPTION_SIZE];
     const char *value; /* NULL for a flag */
 };
 
@@ -115,7 +116,8 @@ static void keep_option(struct cli *cli, const struct cli_option *option,
                         const char *value)
 {
     cli->given = mem_grow(cli->given, cli->ngiven + 1, sizeof(*cli->given));
-    cli->given[cli->ngiven++] = (struct cli_given){option->name, value};
+    snprintf(cli->given[cli->ngiven].name, OP_OPTION_SIZE, "%s", option->name);
+    cli->given[cli->ngiven++].value = value;
 }
 
 static void keep_argument(struct cli *cli, char *argument)
@@ -332,6 +334,7 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
     struct option_set globals = {.shorts = "+:"};
     struct option_set all = {.shorts = "-:"};
     enum status status;
+    struct operator_options options;
     int verb_at;
 
     option_set_add(&globals, cli_global_options);
@@ -359,7 +362,7 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
             return check_arguments(cli, diag);
         }
         option_set_add(&all, cli_global_options);
-        option_set_add(&all, cli->verb->options);
+        option_set_add(&all, operator_options(cli->verb, &options));
         optind = 0;
         status = read_options(cli, &all, argc - verb_at, argv + verb_at, false,
                               diag);

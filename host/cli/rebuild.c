@@ -1,9 +1,9 @@
 #include "app/rebuild_run.h"
-#include "cli/cli.h"
+#include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
-#include "ops/operate_json.h"
+#include "ops/op_consumers.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -45,17 +45,14 @@ static void print_sentence(struct buffer *out,
                       report->reset.replay_through, report->reset.epoch);
 }
 
-static void print_report(struct cli *cli, const struct rebuild_order *order,
-                         const struct rebuild_report *report)
+static void print_result(struct cli *cli, const struct op_call *call)
 {
+    const struct op_rebuilt *result = call->data;
     struct buffer out = BUFFER_EMPTY;
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->json) {
-        operate_json_rebuild(&out, order, report);
-        buffer_append_char(&out, '\n');
-    } else if (!cli->quiet) {
-        print_sentence(&line, order, report);
+    if (!cli->quiet) {
+        print_sentence(&line, &result->order, &result->report);
         output_safe(&out, buffer_text(&line));
         buffer_append_char(&out, '\n');
     }
@@ -168,33 +165,22 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
 
 enum status cli_rebuild(struct cli *cli, struct diag *diag)
 {
-    const struct rebuild_order order = {
-        .consumer = cli->args[0],
-        .key = cli_value(cli, "key"),
-        .cancel = cli_given(cli, "cancel"),
-        .restart = cli_given(cli, "restart"),
-    };
+    static const char *const positional[] = {"consumer", NULL};
     bool wait = cli_given(cli, "wait");
     struct application app;
-    struct rebuild_report report;
     enum status status;
 
-    if (order.key != NULL && order.key[0] == '\0')
-        return diag_set(diag, STATUS_USAGE, "--key: a key is not empty");
-    if (order.cancel && (order.key != NULL || wait || order.restart))
-        return diag_set(diag, STATUS_USAGE, "--cancel goes with no other");
-    if (order.key != NULL && (wait || order.restart))
+    if (wait && (cli_given(cli, "cancel") || cli_given(cli, "key")))
         return diag_set(diag, STATUS_USAGE,
-                        "--key is done at once: there is nothing to wait for "
-                        "or to restart");
+                        "--wait cannot be combined with --cancel or --key, "
+                        "which take effect immediately");
+    status = operator_run(cli, positional, print_result, diag);
+    if (status != STATUS_OK || !wait)
+        return status;
     status = cli_open(cli, APPLICATION_ROWS | APPLICATION_SCRIPTS, &app, diag);
     if (status != STATUS_OK)
         return status;
-    status = rebuild_run(&app, &order, &report, diag);
-    if (status == STATUS_OK)
-        print_report(cli, &order, &report);
-    if (status == STATUS_OK && wait)
-        status = wait_for_end(cli, &app, order.consumer, diag);
+    status = wait_for_end(cli, &app, cli->args[0], diag);
     application_close(&app);
     return status;
 }

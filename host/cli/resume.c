@@ -1,11 +1,10 @@
 #include "cli/operator.h"
-#include "cli/stop.h"
 
 #include <inttypes.h>
 
-static void print_result(struct cli *cli, const struct operate_result *result,
-                         const struct operate_resume *how)
+static void print_result(struct cli *cli, const struct op_call *call)
 {
+    const struct operate_result *result = call->data;
     struct buffer sentence = BUFFER_EMPTY;
 
     buffer_append_string(&sentence, "runs again");
@@ -21,7 +20,7 @@ static void print_result(struct cli *cli, const struct operate_result *result,
         operator_count(&sentence, result->skipped, "message");
         buffer_printf(&sentence, " %s skipped for %s",
                       result->skipped == 1 ? "is" : "are",
-                      how->every_key ? "every key" : "its key");
+                      op_flag(call, "every_key") ? "every key" : "its key");
     }
     if (result->declaration_accepted)
         buffer_append_string(&sentence,
@@ -38,32 +37,7 @@ static void print_result(struct cli *cli, const struct operate_result *result,
 
 enum status cli_resume(struct cli *cli, struct diag *diag)
 {
-    const struct operate_resume how = {
-        .past = cli_given(cli, "past"),
-        .every_key = cli_given(cli, "every-key"),
-        .accept = cli_given(cli, "accept"),
-    };
-    struct operator_session session;
-    struct operate_result result;
-    enum status status;
+    static const char *const positional[] = {"consumer", NULL};
 
-    if (how.every_key && !how.past)
-        return diag_set(diag, STATUS_USAGE,
-                        "--every-key says for which keys --past skips a "
-                        "message; give both");
-    if (how.past && how.accept)
-        return diag_set(diag, STATUS_USAGE,
-                        "--past and --accept do not go together: a consumer "
-                        "is halted by a message or by something else");
-    status = operator_open(cli, APPLICATION_ROWS, &session, diag);
-    if (status != STATUS_OK)
-        return status;
-    session.env.stop = stop_on_signals();
-    status = operate_resume(&session.env, cli->args[0], &how, &result, diag);
-    if (status == STATUS_OK) {
-        print_result(cli, &result, &how);
-        operate_result_free(&result);
-    }
-    operator_close(&session);
-    return status;
+    return operator_run(cli, positional, print_result, diag);
 }

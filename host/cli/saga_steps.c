@@ -1,7 +1,6 @@
 #include "cli/saga_steps.h"
 
 #include "base/clock.h"
-#include "base/json.h"
 #include "cli/output.h"
 #include "model/saga/saga_step_operate.h"
 
@@ -76,18 +75,13 @@ void cli_saga_steps_print(struct cli *cli, const struct saga_steps *steps)
     print_ids(cli, steps);
 }
 
-static void print_ordered(struct cli *cli, bool confirm,
-                          const struct saga_step_row *row)
+void cli_saga_steps_print_ordered(struct cli *cli, bool confirm,
+                                  const struct saga_step_row *row)
 {
     struct buffer safe = BUFFER_EMPTY;
     bool back = row->has_compensation_id;
 
-    if (cli->json) {
-        buffer_append_string(&safe, "{\"step\":");
-        json_write_string(&safe, row->name);
-        fprintf(cli->out, "%s,\"round\":%d,\"compensation\":%s}\n", safe.data,
-                row->round, back ? "true" : "false");
-    } else if (!cli->quiet) {
+    if (!cli->quiet) {
         output_safe(&safe, row->name);
         fprintf(cli->out,
                 "the %s of step '%s' %s by the host that holds the saga, or "
@@ -96,34 +90,4 @@ static void print_ordered(struct cli *cli, bool confirm,
                 confirm ? "is taken as done" : "is sent again");
     }
     buffer_free(&safe);
-}
-
-enum status cli_saga_steps_check(const struct cli *cli, struct diag *diag)
-{
-    bool confirm = strcmp(cli->args[0], "confirm") == 0;
-
-    if (cli->nargs == (confirm ? 4 : 3))
-        return STATUS_OK;
-    return diag_set(diag, STATUS_USAGE, "sagas %s takes %s", cli->args[0],
-                    confirm ? "TYPE, ID and STEP" : "TYPE and ID");
-}
-
-enum status cli_saga_steps_order(struct cli *cli, const struct operate_env *env,
-                                 struct diag *diag)
-{
-    bool confirm = strcmp(cli->args[0], "confirm") == 0;
-    struct arena arena = ARENA_EMPTY;
-    struct saga_step_subject subject;
-    struct saga_step_row row;
-    enum status status;
-
-    subject = (struct saga_step_subject){text_of(cli->args[1]),
-                                         text_of(cli->args[2])};
-    status = saga_step_operate(
-        env, &subject, confirm ? SAGA_STEP_CONFIRM : SAGA_STEP_RETRY,
-        confirm ? text_of(cli->args[3]) : TEXT_NONE, &arena, &row, diag);
-    if (status == STATUS_OK)
-        print_ordered(cli, confirm, &row);
-    arena_free(&arena);
-    return status;
 }

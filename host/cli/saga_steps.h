@@ -12,12 +12,8 @@
 /** Prints the table of a saga's steps; nothing when it has none. */
 void cli_saga_steps_print(struct cli *cli, const struct saga_steps *steps);
 
-/** `retry TYPE ID` and `confirm TYPE ID STEP`: USAGE when the verb has other
- * arguments. */
-enum status cli_saga_steps_check(const struct cli *cli,
-                                 struct diag *diag) MUST_CHECK;
-/** Gives the order, and says so. The arguments were checked. */
-enum status cli_saga_steps_order(struct cli *cli, const struct operate_env *env,
-                                 struct diag *diag) MUST_CHECK;
+/** Prints the result of `retry` or `confirm`. */
+void cli_saga_steps_print_ordered(struct cli *cli, bool confirm,
+                                  const struct saga_step_row *row);
 
 #endif

@@ -1,59 +1,9 @@
-#include "cli/cli.h"
-
-#include "base/clock.h"
-#include "base/json.h"
-#include "base/json_member.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/saga_steps.h"
-#include "consumer/operate/operate_deadlines.h"
-#include "model/saga/saga_delete.h"
-#include "model/saga/saga_list.h"
-#include "model/saga/saga_step_operate.h"
+#include "ops/op_sagas.h"
 
 #include <inttypes.h>
-
-#define LIMIT_DEFAULT   100
-#define DEADLINES_SHOWN 1000
-
-/* --- list ------------------------------------------------------------------
- */
-
-/* The members of one saga, without the braces. */
-static void write_saga(struct buffer *out, bool *first, struct text type,
-                       const struct saga_instance *saga)
-{
-    char version[24];
-
-    json_member_text(out, first, "type", type);
-    json_member_text(out, first, "id", saga->saga_id);
-    json_member_string(out, first, "state",
-                       saga->completed ? "completed" : "active");
-    json_member_time(out, first, "begun_at", saga_begun_at(&saga->id));
-    if (saga->completed)
-        json_member_time(out, first, "completed_at", saga->completed_at);
-    json_member_id(out, first, "instance", &saga->id);
-    /* it counts from a random number, which a double would not keep */
-    snprintf(version, sizeof(version), "%" PRId64, saga->version);
-    json_member_string(out, first, "version", version);
-}
-
-static void print_list_json(struct cli *cli, const struct saga_list *list)
-{
-    struct buffer out = BUFFER_EMPTY;
-
-    buffer_append_string(&out, "{\"sagas\":[");
-    for (size_t i = 0; i < list->count; i++) {
-        bool first = true;
-
-        buffer_append_string(&out, i > 0 ? ",{" : "{");
-        write_saga(&out, &first, list->items[i].type, &list->items[i].instance);
-        buffer_append_char(&out, '}');
-    }
-    buffer_printf(&out, "],\"total\":%" PRId64 "}\n", list->total);
-    fwrite(out.data, 1, out.len, cli->out);
-    buffer_free(&out);
-}
 
 static void print_list(struct cli *cli, const struct saga_list *list)
 {
@@ -63,10 +13,6 @@ static void print_list(struct cli *cli, const struct saga_list *list)
     struct output_table table;
     char at[CLOCK_TEXT_SIZE];
 
-    if (cli->json) {
-        print_list_json(cli, list);
-        return;
-    }
     if (list->count == 0) {
         if (!cli->quiet)
             fputs("no saga\n", cli->err);
@@ -96,51 +42,7 @@ static void print_list(struct cli *cli, const struct saga_list *list)
     buffer_free(&line);
 }
 
-static enum status list_sagas(struct cli *cli, const struct operate_env *env,
-                              struct diag *diag)
-{
-    const char *state = cli_value(cli, "state");
-    struct saga_filter filter = {
-        .type = cli_value(cli, "type"),
-        .active = state != NULL && strcmp(state, "active") == 0,
-        .completed = state != NULL && strcmp(state, "completed") == 0,
-    };
-    struct arena arena = ARENA_EMPTY;
-    struct saga_list list;
-    int64_t limit;
-    enum status status = cli_integer(cli, "limit", LIMIT_DEFAULT, 1, INT32_MAX,
-                                     &limit, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    if (cli->nargs > 1) {
-        if (filter.type != NULL)
-            return diag_set(diag, STATUS_USAGE,
-                            "'%.100s' and --type do not go together",
-                            cli->args[1]);
-        filter.type = cli->args[1];
-    }
-    if (cli->nargs > 2)
-        filter.saga_id = cli->args[2];
-    status = saga_list_read(env->db, env->catalog, &filter, (size_t)limit,
-                            &arena, &list, diag);
-    if (status == STATUS_OK)
-        print_list(cli, &list);
-    arena_free(&arena);
-    return status;
-}
-
-/* --- show ------------------------------------------------------------------
- */
-
-struct shown {
-    const char *type;
-    struct saga_instance saga;
-    struct deadline_list deadlines;
-    struct saga_steps steps; /* none: it is not orchestrated */
-};
-
-static void print_shown(struct cli *cli, const struct shown *shown)
+static void print_shown(struct cli *cli, const struct op_saga *shown)
 {
     const struct saga_instance *saga = &shown->saga;
     char due[CLOCK_TEXT_SIZE];
@@ -177,94 +79,10 @@ static void print_shown(struct cli *cli, const struct shown *shown)
     cli_saga_steps_print(cli, &shown->steps);
 }
 
-static void print_shown_json(struct cli *cli, const struct shown *shown)
-{
-    struct buffer out = BUFFER_EMPTY, deadlines = BUFFER_EMPTY;
-    bool first = true;
-
-    buffer_append_char(&out, '{');
-    write_saga(&out, &first, text_of(shown->type), &shown->saga);
-    json_member_raw(&out, &first, "data", shown->saga.state);
-    json_write_key(&out, &first, "steps");
-    saga_step_operate_json(&out, &shown->steps);
-    /* {"deadlines": [...], "total": n} */
-    operate_deadlines_json(&deadlines, &shown->deadlines, true);
-    buffer_append_char(&out, ',');
-    buffer_append(&out, deadlines.data + 1, deadlines.len - 1);
-    buffer_append_char(&out, '\n');
-    fwrite(out.data, 1, out.len, cli->out);
-    buffer_free(&out);
-    buffer_free(&deadlines);
-}
-
-static enum status show_saga(struct cli *cli,
-                             const struct operator_session *session,
-                             struct diag *diag)
-{
-    const struct operate_env *env = &session->env;
-    struct shown shown = {.type = cli->args[1],
-                          .saga = {.saga_id = text_of(cli->args[2])}};
-    const struct deadline_filter filter = {.type = cli->args[1],
-                                           .saga_id = cli->args[2]};
-    const struct saga_step_subject subject = {text_of(cli->args[1]),
-                                              text_of(cli->args[2])};
-    struct arena arena = ARENA_EMPTY;
-    struct saga_instances instances;
-    enum status status;
-
-    saga_instances_init(&instances, shown.type, &session->app.settings->names,
-                        env->catalog);
-    status = saga_instances_load(&instances, env->db, &shown.saga, 1, &arena,
-                                 diag);
-    if (status == STATUS_OK && !shown.saga.stored)
-        status = diag_set(diag, STATUS_FAILED,
-                          "there is no saga '%.200s' of type '%.200s'; "
-                          "moontide sagas lists them",
-                          cli->args[2], cli->args[1]);
-    if (status == STATUS_OK)
-        status = operate_deadlines_list(env, &filter, DEADLINES_SHOWN, &arena,
-                                        &shown.deadlines, diag);
-    if (status == STATUS_OK)
-        status = saga_step_operate_read(env, &subject, &arena, &shown.steps,
-                                        diag);
-    if (status == STATUS_OK && cli->json)
-        print_shown_json(cli, &shown);
-    else if (status == STATUS_OK)
-        print_shown(cli, &shown);
-    arena_free(&arena);
-    return status;
-}
-
-/* --- delete ----------------------------------------------------------------
- */
-
-static void print_deleted_json(struct cli *cli, const struct saga_deletion *d)
-{
-    struct buffer out = BUFFER_EMPTY;
-    bool first = true;
-
-    buffer_append_char(&out, '{');
-    json_member_string(&out, &first, "type", cli->args[1]);
-    json_member_string(&out, &first, "id", cli->args[2]);
-    json_member_string(&out, &first, "state",
-                       d->completed ? "completed" : "active");
-    json_member_id(&out, &first, "instance", &d->instance);
-    json_member_int64(&out, &first, "deadlines", d->deadlines);
-    json_member_int64(&out, &first, "steps", d->steps);
-    json_member_int64_if(&out, &first, "outbox", d->outbox >= 0, d->outbox);
-    buffer_append_string(&out, "}\n");
-    fwrite(out.data, 1, out.len, cli->out);
-    buffer_free(&out);
-}
-
 static void print_deleted(struct cli *cli, const struct saga_deletion *d)
 {
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->json) {
-        print_deleted_json(cli, d);
-        return;
-    }
     if (cli->quiet)
         return;
     buffer_append_string(&line, "saga '");
@@ -288,69 +106,22 @@ static void print_deleted(struct cli *cli, const struct saga_deletion *d)
     buffer_free(&line);
 }
 
-static enum status delete_saga(struct cli *cli,
-                               const struct operator_session *session,
-                               struct diag *diag)
+static void print_result(struct cli *cli, const struct op_call *call)
 {
-    const struct saga_step_subject subject = {text_of(cli->args[1]),
-                                              text_of(cli->args[2])};
-    struct arena arena = ARENA_EMPTY;
-    struct saga_deletion deletion;
-    enum status status = saga_delete(
-        &session->env, &session->app.settings->names, &subject,
-        cli_given(cli, "force"), &arena, &deletion, diag);
-
-    if (status == STATUS_OK)
-        print_deleted(cli, &deletion);
-    arena_free(&arena);
-    return status;
-}
-
-/* --- the verb --------------------------------------------------------------
- */
-
-static bool is(const struct cli *cli, const char *word)
-{
-    return cli->nargs > 0 && strcmp(cli->args[0], word) == 0;
-}
-
-static enum status check_words(const struct cli *cli, bool orders,
-                               struct diag *diag)
-{
-    if (orders && !cli_given(cli, "force"))
-        return cli_saga_steps_check(cli, diag);
-    if ((is(cli, "show") || is(cli, "delete")) && cli->nargs < 3)
-        return diag_set(diag, STATUS_USAGE,
-                        "sagas %s needs to know which: TYPE ID", cli->args[0]);
-    if (cli_given(cli, "force") && !is(cli, "delete"))
-        return diag_set(diag, STATUS_USAGE, "--force is for sagas delete");
-    if (cli->nargs > 3)
-        return diag_set(diag, STATUS_USAGE, "sagas %s takes TYPE and ID",
-                        cli->args[0]);
-    return STATUS_OK;
+    if (operator_is(cli, "list"))
+        print_list(cli, call->data);
+    else if (operator_is(cli, "show"))
+        print_shown(cli, call->data);
+    else if (operator_is(cli, "delete"))
+        print_deleted(cli, call->data);
+    else
+        cli_saga_steps_print_ordered(cli, operator_is(cli, "confirm"),
+                                     call->data);
 }
 
 enum status cli_sagas(struct cli *cli, struct diag *diag)
 {
-    bool orders = is(cli, "retry") || is(cli, "confirm");
-    struct operator_session session;
-    enum status status = check_words(cli, orders, diag);
+    static const char *const positional[] = {"type", "id", "step", NULL};
 
-    if (status == STATUS_OK)
-        status = operator_open(cli,
-                               orders || is(cli, "delete")
-                                   ? APPLICATION_ROWS
-                                   : APPLICATION_READ_ONLY,
-                               &session, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (orders)
-        status = cli_saga_steps_order(cli, &session.env, diag);
-    else if (is(cli, "delete"))
-        status = delete_saga(cli, &session, diag);
-    else
-        status = is(cli, "show") ? show_saga(cli, &session, diag)
-                                 : list_sagas(cli, &session.env, diag);
-    operator_close(&session);
-    return status;
+    return operator_run(cli, positional, print_result, diag);
 }

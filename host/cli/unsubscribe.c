@@ -1,13 +1,13 @@
 #include "cli/operator.h"
 
-static void print_result(struct cli *cli, const struct operate_result *result,
-                         const char *source)
+static void print_result(struct cli *cli, const struct op_call *call)
 {
+    const struct operate_result *result = call->data;
     struct buffer sentence = BUFFER_EMPTY;
 
     buffer_append_string(&sentence, "is unsubscribed");
     if (!result->gone)
-        buffer_printf(&sentence, " from '%s'", source);
+        buffer_printf(&sentence, " from '%s'", op_text(call, "source"));
     buffer_append_string(&sentence, "; removed: ");
     operator_count(&sentence, result->skipped, "skip");
     buffer_append_string(&sentence, ", ");
@@ -29,22 +29,7 @@ static void print_result(struct cli *cli, const struct operate_result *result,
 
 enum status cli_unsubscribe(struct cli *cli, struct diag *diag)
 {
-    const struct operate_unsubscribe how = {
-        .source = cli_value(cli, "source"),
-        .force = cli_given(cli, "force"),
-    };
-    struct operator_session session;
-    struct operate_result result;
-    enum status status = operator_open(cli, APPLICATION_ROWS, &session, diag);
+    static const char *const positional[] = {"consumer", NULL};
 
-    if (status != STATUS_OK)
-        return status;
-    status = operate_unsubscribe(&session.env, cli->args[0], &how, &result,
-                                 diag);
-    if (status == STATUS_OK) {
-        print_result(cli, &result, how.source);
-        operate_result_free(&result);
-    }
-    operator_close(&session);
-    return status;
+    return operator_run(cli, positional, print_result, diag);
 }

@@ -91,19 +91,6 @@ static const struct cli_option command_options[] = {
 };
 
 static const struct cli_option events_options[] = {
-    {.name = "topic",
-     .argument = "T",
-     .doc = "topic to read (default event-store)"},
-    {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},
-    {.name = "key",
-     .argument = "K",
-     .doc = "only this key (event-store: the aggregate id)"},
-    {.name = "type",
-     .argument = "T",
-     .doc = "only events of this type",
-     .repeated = true},
-    {.name = "after", .argument = "P", .doc = "start after position P"},
-    {.name = "limit", .argument = "N", .doc = "at most N events"},
     {.name = "follow", .doc = "wait for more until a signal comes"},
     {.name = "export",
      .doc = "one JSON object per line, as append and emit take it"},
@@ -132,31 +119,7 @@ static const struct cli_option status_options[] = {
     {.name = NULL},
 };
 
-static const struct cli_option resume_options[] = {
-    {.name = "past",
-     .doc = "delete the messages that halted it, and skip them"},
-    {.name = "every-key",
-     .doc = "with --past: skip them for every key, not for theirs only"},
-    {.name = "accept",
-     .doc = "go on with a changed declaration, or behind missing history"},
-    {.name = NULL},
-};
-
-static const struct cli_option unsubscribe_options[] = {
-    {.name = "source",
-     .argument = "TOPIC",
-     .doc = "only from this topic (default: from all it reads)"},
-    {.name = "force", .doc = "also when it is declared and not paused"},
-    {.name = NULL},
-};
-
 static const struct cli_option rebuild_options[] = {
-    {.name = "key",
-     .argument = "K",
-     .doc = "only the read model of this key, at once"},
-    {.name = "cancel",
-     .doc = "take the question back, while the progress was not reset"},
-    {.name = "restart", .doc = "begin again, also when it replays already"},
     {.name = "wait",
      .doc = "show how the hosts get on, until the replay is over"},
     {.name = NULL},
@@ -165,93 +128,13 @@ static const struct cli_option rebuild_options[] = {
 static const char *const sagas_words[] = {"list",    "show",   "retry",
                                           "confirm", "delete", NULL};
 
-static const char *const saga_states[] = {"active", "completed", NULL};
-
-static const struct cli_option sagas_options[] = {
-    {.name = "type", .argument = "TYPE", .doc = "only of this saga type"},
-    {.name = "state",
-     .argument = "S",
-     .doc = "only in this state",
-     .choices = saga_states},
-    {.name = "limit", .argument = "N", .doc = "list at most N (default 100)"},
-    {.name = "force", .doc = "delete one that is under way"},
-    {.name = NULL},
-};
-
 static const char *const deadlines_words[] = {"list",  "show",   "fire",
                                               "retry", "delete", NULL};
-
-static const char *const deadline_statuses[] = {"PENDING", "FAILED",
-                                                "DEAD_LETTER", NULL};
-
-static const struct cli_option deadlines_options[] = {
-    {.name = "type", .argument = "SAGA", .doc = "only of this saga type"},
-    {.name = "saga", .argument = "ID", .doc = "only of the saga with this id"},
-    {.name = "name", .argument = "NAME", .doc = "only of this name"},
-    {.name = "status",
-     .argument = "S",
-     .doc = "only in this status",
-     .choices = deadline_statuses},
-    {.name = "due-before",
-     .argument = "TIME",
-     .doc = "only due before TIME: RFC 3339, \"now\", or a time from now on "
-            "(\"2h\")"},
-    {.name = "all", .doc = "all of them; fire, retry and delete want it said"},
-    {.name = "limit",
-     .argument = "N",
-     .doc = "list and show at most N (default 100)"},
-    {.name = NULL},
-};
 
 static const char *const dead_letters_words[] = {"list", "show", "retry",
                                                  "delete", NULL};
 
-static const char *const undelivered_words[] = {
-    "FAILED", "WAITING", "HALTED", "DEAD_LETTER_KEY", "DEAD_LETTER", NULL};
-
-static const struct cli_option dead_letters_options[] = {
-    {.name = "consumer", .argument = "NAME", .doc = "only of this consumer"},
-    {.name = "type", .argument = "T", .doc = "only messages of this type"},
-    {.name = "key", .argument = "K", .doc = "only of this key"},
-    {.name = "error",
-     .argument = "TEXT",
-     .doc = "only where the reason contains this text"},
-    {.name = "status",
-     .argument = "S",
-     .doc = "only in this status; WAITING: what waits behind another one",
-     .choices = undelivered_words},
-    {.name = "older-than",
-     .argument = "AGE",
-     .doc = "only recorded longer ago than AGE (\"90s\", \"30m\", \"2h\", "
-            "\"7d\")"},
-    {.name = "newer-than",
-     .argument = "AGE",
-     .doc = "only recorded within AGE"},
-    {.name = "all", .doc = "all that failed; retry and delete want it said"},
-    {.name = "limit",
-     .argument = "N",
-     .doc = "list and show at most N (default 100)"},
-    {.name = NULL},
-};
-
 static const char *const outbox_words[] = {"list", "show", "retry", NULL};
-
-static const char *const outbox_statuses[] = {"pending", "processing",
-                                              "published", "parked", NULL};
-
-static const struct cli_option outbox_options[] = {
-    {.name = "publisher",
-     .argument = "NAME",
-     .doc = "only messages for this publisher"},
-    {.name = "type", .argument = "T", .doc = "only messages of this type"},
-    {.name = "status",
-     .argument = "S",
-     .doc = "only in this status",
-     .choices = outbox_statuses},
-    {.name = "limit", .argument = "N", .doc = "at most N (default 100)"},
-    {.name = "all", .doc = "retry all that are parked"},
-    {.name = NULL},
-};
 
 static const char *const topics_words[] = {"list", "off", NULL};
 
@@ -331,6 +214,7 @@ const struct cli_verb cli_verbs[] = {
      .details = "Topics: event-store, event-capture for what was emitted, and "
                 "read-model:NAME for the read models of a projection.",
      .options = events_options,
+     .ops = "events.list",
      .run = cli_events},
     {.name = "read",
      .arguments = "PROJECTION [KEY]",
@@ -357,15 +241,17 @@ const struct cli_verb cli_verbs[] = {
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
+     .ops = "consumers.pause",
      .run = cli_pause},
     {.name = "resume",
      .arguments = "CONSUMER",
      .doc = "let a paused or halted consumer go on",
      .details = "One that a message halted tries it again with a fresh "
                 "budget. What else halted it is refused (3) without --accept.",
-     .options = resume_options,
+     .options = no_options,
      .min_args = 1,
      .max_args = 1,
+     .ops = "consumers.resume",
      .run = cli_resume},
     {.name = "rebuild",
      .arguments = "CONSUMER",
@@ -380,6 +266,7 @@ const struct cli_verb cli_verbs[] = {
      .options = rebuild_options,
      .min_args = 1,
      .max_args = 1,
+     .ops = "consumers.rebuild",
      .run = cli_rebuild},
     {.name = "dead-letters",
      .arguments = "[list|show|retry|delete] [ID]",
@@ -388,9 +275,10 @@ const struct cli_verb cli_verbs[] = {
                 "ID and --status only messages that failed themselves are "
                 "meant. `retry` gives them a fresh budget, `delete` skips "
                 "them for good; both need ID, a filter or --all.",
-     .options = dead_letters_options,
+     .options = no_options,
      .max_args = 2,
      .words = dead_letters_words,
+     .ops = "dead-letters",
      .run = cli_dead_letters},
     {.name = "outbox",
      .arguments = "[list|show|retry] [ID]",
@@ -400,9 +288,10 @@ const struct cli_verb cli_verbs[] = {
                 "messages pending again with a fresh budget; it needs ID, "
                 "--publisher, --type or --all. This version stages messages "
                 "and sends none.",
-     .options = outbox_options,
+     .options = no_options,
      .max_args = 2,
      .words = outbox_words,
+     .ops = "outbox",
      .run = cli_outbox},
     {.name = "sagas",
      .arguments = "[list|show|retry|confirm|delete] [TYPE [ID [STEP]]]",
@@ -416,9 +305,10 @@ const struct cli_verb cli_verbs[] = {
                 "`delete` removes one with its deadlines and steps, not what "
                 "it has staged; refused (3) while it is under way, unless "
                 "--force. A completed saga stays for sagas.keep.",
-     .options = sagas_options,
+     .options = no_options,
      .max_args = 4,
      .words = sagas_words,
+     .ops = "sagas",
      .run = cli_sagas},
     {.name = "deadlines",
      .arguments = "[list|show|fire|retry|delete] [SAGA [ID [NAME]]]",
@@ -432,9 +322,10 @@ const struct cli_verb cli_verbs[] = {
          "budget, `delete` deletes them unfired; all three need a "
          "filter or --all, and take a thousand at a time: one that was "
          "stopped is done again and goes on with the rest.",
-     .options = deadlines_options,
+     .options = no_options,
      .max_args = 4,
      .words = deadlines_words,
+     .ops = "deadlines",
      .run = cli_deadlines},
     {.name = "topics",
      .arguments = "[list|off] [TOPIC]",
@@ -446,6 +337,7 @@ const struct cli_verb cli_verbs[] = {
      .options = no_options,
      .max_args = 2,
      .words = topics_words,
+     .ops = "topics",
      .run = cli_topics},
     {.name = "unsubscribe",
      .arguments = "CONSUMER",
@@ -454,9 +346,10 @@ const struct cli_verb cli_verbs[] = {
                 "row, not what it derived. Refused (3) while the scripts "
                 "declare it (with --source: for that topic), unless it is "
                 "paused.",
-     .options = unsubscribe_options,
+     .options = no_options,
      .min_args = 1,
      .max_args = 1,
+     .ops = "consumers.unsubscribe",
      .run = cli_unsubscribe},
     {.name = "reload",
      .arguments = "",

@@ -19,6 +19,7 @@ local FIELDS = { key = true, type = true, position = true, status = true, failur
 local WORDS = "key, type, position, status, failures, error, count"
 
 local microseconds = require "moontide.testing_time"
+local stored = require "moontide.testing_rows"
 
 local assertions = {}
 
@@ -106,16 +107,16 @@ about_messages("waiting", "messages that wait behind another one", function(host
 end)
 
 about_messages("skipped", "skipped messages", function(host, consumer)
-  return host:query(([[
+  return host:query(host.core:fill [[
     SELECT s.message_position AS position, s.resolved_key AS "key"
-      FROM %sCONSUMER_SKIPPED_MESSAGES s JOIN %sCONSUMERS c ON c.id = s.consumer_id
-     WHERE c.consumer_name = ?]]):format(host.prefix, host.prefix), consumer)
+      FROM ${consumer_skipped_messages_table} s JOIN ${consumers_table} c ON c.id = s.consumer_id
+     WHERE c.consumer_name = ?]], consumer)
 end)
 
 function assertions.in_state(state, arguments)
   local host, consumer, wanted, reason = arguments[1], arguments[2], arguments[3], arguments[4]
-  local row = host:query(("SELECT state, halt_reason AS reason FROM %sCONSUMERS WHERE consumer_name = ?"):format(
-    host.prefix), consumer)[1]
+  local row = host:query(host.core:fill [[
+    SELECT state, halt_reason AS reason FROM ${consumers_table} WHERE consumer_name = ?]], consumer)[1]
   local found = row and (row.state or "RUNNING") or "NEW"
   state.failure_message = ("'%s' is %s%s, not %s%s%s"):format(consumer, found,
     row and row.reason and " with " .. row.reason or "", wanted, reason and " with " .. reason or "",
@@ -176,15 +177,10 @@ end
 -- an event that a command of a listener has made.
 function assertions.dispatched(state, arguments)
   local host, aggregate, id, event_type, filter = unpack(arguments, 1, 5)
-  local json = require("moontide").json
+  local events = stored.events(host, { aggregate = id })
   local list = {}
-  for _, row in ipairs(host:query(([[
-    SELECT global_position AS position, event_type AS type, aggregate_id AS "key", payload, metadata
-      FROM %sEVENT_STORE WHERE aggregate_type = ? AND aggregate_id = ?
-     ORDER BY sequence_no]]):format(host.prefix), aggregate, id)) do
-    local metadata = row.metadata and json.decode(row.metadata)
-    row.payload = json.decode(row.payload)
-    if metadata and metadata.causation_id then list[#list + 1] = row end
+  for _, row in ipairs(stored.pick(events, "position type key aggregate_type payload metadata")) do
+    if row.aggregate_type == aggregate and row.metadata and row.metadata.causation_id then list[#list + 1] = row end
   end
   return has_event(state, "dispatched", list, event_type, filter)
 end

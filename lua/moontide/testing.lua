@@ -8,6 +8,7 @@
 --   host:close()
 local moontide = require "moontide" -- first: it refuses a Lua that is none of ours
 local core = require "moontide.core"
+local stored = require "moontide.testing_rows"
 
 local testing = {}
 local Host = {}
@@ -122,7 +123,6 @@ function testing.host(options)
   return setmetatable({
     core = at_spec(core.host, settings, app),
     database = settings.database,
-    prefix = settings.schema and settings.schema.prefix or "",
   }, Host)
 end
 
@@ -195,18 +195,8 @@ end
 --- emitted([type]): the captured events that are there, in order: a list of {
 -- position, id, type, key, payload, metadata }.
 function Host:emitted(event_type)
-  local rows = self:query(([[
-    SELECT global_position AS position, id, event_type AS type, message_key AS "key", payload, metadata
-      FROM %sEVENT_CAPTURE_RECORDS ORDER BY global_position]]):format(self.prefix))
-  local list = {}
-  for _, row in ipairs(rows) do
-    if event_type == nil or row.type == event_type then
-      row.payload = moontide.json.decode(row.payload)
-      row.metadata = row.metadata and moontide.json.decode(row.metadata)
-      list[#list + 1] = row
-    end
-  end
-  return list
+  return stored.pick(stored.events(self, { topic = "event-capture", type = event_type }),
+    "position id type key payload metadata")
 end
 
 --- published([publisher[, status]]): the messages that are staged, in order, in
@@ -215,29 +205,19 @@ end
 -- correlation_id, causation_id, metadata, status, occurred_at }; what is not
 -- there is nil.
 function Host:published(publisher, status)
-  local rows = self:query(([[
-    SELECT event_id AS id, outbox_route AS publisher, event_type AS type, payload, ordering_key, tenant_id,
-           execution_id, correlation_id, causation_id, metadata, status, occurred_at
-      FROM %sOUTBOX AS o WHERE o.status = coalesce(?, o.status) ORDER BY o.id]]):format(self.prefix), status)
-  local list = {}
-  for _, row in ipairs(rows) do
-    if publisher == nil or row.publisher == publisher then
-      row.payload = moontide.json.decode(row.payload)
-      row.metadata = row.metadata and moontide.json.decode(row.metadata)
-      list[#list + 1] = row
-    end
-  end
-  return list
+  local args = { publisher = publisher, status = status, payloads = true, limit = stored.ALL }
+  return stored.pick(stored.call(self, "outbox.list", args).messages, [[id=event_id publisher type payload ordering_key
+    tenant_id execution_id correlation_id causation_id metadata status occurred_at]])
 end
 
 --- undelivered([consumer]): the messages that could not be applied: a list of
 -- { consumer, key, position, status, failures, reason }.
 function Host:undelivered(consumer)
-  local rows = self:query(([[
+  local rows = self:query(self.core:fill [[
     SELECT c.consumer_name AS consumer, u.resolved_key AS "key", u.message_position AS position,
            u.status AS status, u.failure_count AS failures, u.failure_reason AS reason
-      FROM %sCONSUMER_UNDELIVERED_MESSAGES u JOIN %sCONSUMERS c ON c.id = u.consumer_id
-     ORDER BY c.consumer_name, u.message_position, u.partition_no]]):format(self.prefix, self.prefix))
+      FROM ${consumer_undelivered_messages_table} u JOIN ${consumers_table} c ON c.id = u.consumer_id
+     ORDER BY c.consumer_name, u.message_position, u.partition_no]])
   if consumer == nil then return rows end
   local some = {}
   for _, row in ipairs(rows) do
@@ -253,9 +233,9 @@ local function failure_of(host)
       return ("%s could not apply the message at position %d: %s"):format(row.consumer, row.position, row.reason)
     end
   end
-  local row = host:query(([[
-    SELECT saga_type, saga_id, name, failure_reason AS reason FROM %sSAGA_DEADLINES
-     WHERE attempts > 0 AND failure_reason IS NOT NULL ORDER BY due_at, id LIMIT 1]]):format(host.prefix))[1]
+  local row = host:query(host.core:fill [[
+    SELECT saga_type, saga_id, name, failure_reason AS reason FROM ${saga_deadlines_table}
+     WHERE attempts > 0 AND failure_reason IS NOT NULL ORDER BY due_at, id LIMIT 1]])[1]
   return row and ("%s could not fire the deadline '%s' of '%s': %s"):format(row.saga_type, row.name, row.saga_id,
     row.reason)
 end
@@ -358,15 +338,19 @@ end
 
 local FILTER = { "consumer", "type", "key", "error", "status", "older_than", "newer_than", "id", "position", "all" }
 
--- A filter of dead letters as the core takes it: ages as text.
 local function filter_of(filter)
   if type(filter) ~= "table" then error("dead letters are named by a table, such as { consumer = NAME }", 3) end
-  check_words(filter, FILTER, "dead letters")
-  local flat = copy(filter)
-  for _, name in ipairs { "older_than", "newer_than" } do
-    if type(flat[name]) == "number" then flat[name] = ("%.6fs"):format(flat[name]) end
-  end
-  return flat
+  return copy(check_words(filter, FILTER, "dead letters"))
+end
+
+--- call(name[, args]): runs an operation, such as "deadlines.fire", and returns
+-- its JSON result as a table.
+function Host:call(name, args)
+  return answer(at_spec(self.core.call, self.core, name, args or {}))
+end
+
+local function operate(host, action, consumer, options, known)
+  return host:call("consumers." .. action, merge({ consumer = consumer }, check_words(options or {}, known, action)))
 end
 
 --- command(aggregate, id, name[, args[, { id, metadata }]]): lets an aggregate
@@ -388,23 +372,23 @@ end
 --- pause(consumer): it applies nothing until it is resumed. This verb and the
 -- ones below give what `moontide VERB --json` prints, as a table.
 function Host:pause(consumer)
-  return answer(self.core:pause(consumer))
+  return operate(self, "pause", consumer)
 end
 
 --- resume(consumer[, { past, every_key, accept }])
 function Host:resume(consumer, options)
-  return answer(self.core:resume(consumer, check_words(options or {}, { "past", "every_key", "accept" }, "resume")))
+  return operate(self, "resume", consumer, options, { "past", "every_key", "accept" })
 end
 
 --- rebuild(consumer[, { key, cancel, restart }]): resets its progress, or makes one read
 -- model anew; the next run replays.
 function Host:rebuild(consumer, options)
-  return answer(self.core:rebuild(consumer, check_words(options or {}, { "key", "cancel", "restart" }, "rebuild")))
+  return operate(self, "rebuild", consumer, options, { "key", "cancel", "restart" })
 end
 
 --- unsubscribe(consumer[, { source, force }])
 function Host:unsubscribe(consumer, options)
-  return answer(self.core:unsubscribe(consumer, check_words(options or {}, { "source", "force" }, "unsubscribe")))
+  return operate(self, "unsubscribe", consumer, options, { "source", "force" })
 end
 
 --- dead_letters([filter]): the messages that could not be applied, each with
@@ -412,18 +396,19 @@ end
 -- newer_than, id, position; all that is there must hold. Without status, id
 -- and position only messages that failed themselves are given.
 function Host:dead_letters(filter)
-  return answer(self.core:dead_letters(filter_of(filter or {}))).messages
+  local args = merge(filter_of(filter or {}), { payloads = true, limit = stored.ALL })
+  return self:call("dead-letters.list", args).messages
 end
 
 --- retry(filter): gives dead letters a fresh budget; the next run tries them.
 -- { all = true } for all of them.
 function Host:retry(filter)
-  return answer(self.core:retry(filter_of(filter)))
+  return self:call("dead-letters.retry", filter_of(filter))
 end
 
 --- delete(filter): skips dead letters for good.
 function Host:delete(filter)
-  return answer(self.core:delete(filter_of(filter)))
+  return self:call("dead-letters.delete", filter_of(filter))
 end
 
 function Host:close()
@@ -564,7 +549,7 @@ testing.given = require "moontide.given" {
 -- where the start event has none; host, one that is open; all others are
 -- configuration keys.
 testing.saga = require "moontide.testing_saga" {
-  check_words = check_words, decode = moontide.json.decode, event_of = event_of, flatten = flatten, folders = folders,
+  check_words = check_words, event_of = event_of, flatten = flatten, folders = folders,
   host = testing.host, keys_of = keys_of,
 }
 

@@ -8,6 +8,7 @@
 --   assert.ended(saga)
 --   saga:close()
 local microseconds = require "moontide.testing_time"
+local stored = require "moontide.testing_rows"
 
 local AGGREGATE = "testing.saga" -- of events whose saga names none
 
@@ -159,8 +160,8 @@ end
 function Saga:relay()
   local pending = self:published(nil, "pending")
   if #pending > 0 then
-    self.host:query(("UPDATE %sOUTBOX SET status = 'published', published_at = created_at WHERE status = 'pending'")
-      :format(self.host.prefix))
+    self.host:query(self.host.core:fill [[
+      UPDATE ${outbox_table} SET status = 'published', published_at = created_at WHERE status = 'pending']])
   end
   return pending
 end
@@ -174,9 +175,17 @@ function Saga:duplicate()
   return act(self)
 end
 
-local function rows_of(self, sql, order)
-  return self.host:query(("SELECT %s FROM %s%s WHERE saga_type = ? AND saga_id = ?%s"):format(
-    sql.columns, self.host.prefix, sql.table, order or ""), self.declaration.name, self.id)
+local function shown(self)
+  return self.id and stored.call(self.host, "sagas.show", { type = self.declaration.name, id = self.id })
+end
+
+-- By due time, then by name.
+local function deadlines_of(self, fields)
+  if self.id == nil then return {} end
+  local list = stored.call(self.host, "deadlines.list",
+    { type = self.declaration.name, saga = self.id, payloads = true, limit = stored.ALL }).deadlines
+  table.sort(list, function(a, b) return a.due_at .. a.name < b.due_at .. b.name end)
+  return stored.pick(list, fields)
 end
 
 -- What happens first behind the host's time, as RFC 3339 text: a deadline of the
@@ -190,7 +199,7 @@ local function next_time(self)
     end
   end
   may_be(self.host:next_retry(self.declaration.name))
-  for _, deadline in ipairs(rows_of(self, { columns = "next_retry_at, status", table = "SAGA_DEADLINES" })) do
+  for _, deadline in ipairs(deadlines_of(self, "next_retry_at status")) do
     if deadline.status ~= "DEAD_LETTER" then may_be(deadline.next_retry_at) end
   end
   return first
@@ -199,7 +208,7 @@ end
 -- What tells the settings that stand from later ones.
 local function settings_of(self)
   local list = {}
-  for i, row in ipairs(rows_of(self, { columns = "id, due_at", table = "SAGA_DEADLINES" }, " ORDER BY id")) do
+  for i, row in ipairs(deadlines_of(self, "id due_at")) do
     list[i] = row.id .. " " .. row.due_at
   end
   return table.concat(list, ",")
@@ -294,13 +303,13 @@ end
 
 --- state(): what the saga remembers; nil when there is none.
 function Saga:state()
-  local row = rows_of(self, { columns = "state_json AS state", table = "SAGA_INSTANCES" })[1]
-  return row and self.kit.decode(row.state)
+  local row = shown(self)
+  return row and row.data
 end
 
 --- ended(): whether it is completed.
 function Saga:ended()
-  local row = rows_of(self, { columns = "completed_at", table = "SAGA_INSTANCES" })[1]
+  local row = shown(self)
   return row ~= nil and row.completed_at ~= nil
 end
 
@@ -309,10 +318,7 @@ end
 -- the timeout of a step.
 function Saga:deadlines(all)
   local list = {}
-  for _, deadline in ipairs(rows_of(self, { table = "SAGA_DEADLINES",
-    columns = "name, due_at, payload_json AS payload, status, attempts, failure_reason AS reason",
-  }, " ORDER BY due_at, name")) do
-    deadline.payload = deadline.payload and self.kit.decode(deadline.payload)
+  for _, deadline in ipairs(deadlines_of(self, "name due_at payload status attempts reason=failure_reason")) do
     if all or not deadline.name:find(OF_HOST, 1, true) then list[#list + 1] = deadline end
   end
   return list
@@ -321,8 +327,9 @@ end
 --- history(): the steps of an orchestrated saga, one per step and round, in the
 -- order of the declaration.
 function Saga:history()
-  return rows_of(self, { columns = "step_name AS step, round, state, command_id, compensation_id, sends, "
-    .. "compensation_sends, deadline_at, failure_reason AS reason", table = "SAGA_STEPS" }, " ORDER BY step_no, round")
+  local saga = shown(self)
+  return stored.pick(saga and saga.steps or {},
+    "step round state command_id compensation_id sends compensation_sends deadline_at reason=failure_reason")
 end
 
 --- next_due(): when its next deadline or the next timeout of a step is, as RFC

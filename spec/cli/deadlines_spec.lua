@@ -75,15 +75,15 @@ dialect.each(function(database)
       assert.equal(one.due_at, one.next_retry_at)
       assert.equal("O-1", one.metadata.saga_id)
       assert.same({ "O-1 payment" }, listed(one.id))
-      assert.matches("no deadline is meant", app:fails(1, "deadlines", "show", "order", "O-9"))
+      assert.matches("no deadline matches", app:fails(1, "deadlines", "show", "order", "O-9"))
     end)
 
     it("changes nothing that nobody asked for", function()
       start { ["O-1"] = '"within":"1h"' }
       for _, verb in ipairs { "fire", "retry", "delete", "show" } do
-        assert.matches("needs to know which deadlines", app:fails(64, "deadlines", verb))
+        assert.matches("specify which deadlines", app:fails(64, "deadlines", verb))
       end
-      assert.matches("do not go together", app:fails(64, "deadlines", "fire", "order", "--type", "order"))
+      assert.matches("cannot be combined", app:fails(64, "deadlines", "fire", "order", "--type", "order"))
       assert.matches("%-%-due%-before takes a time", app:fails(64, "deadlines", "list", "--due-before", "soon"))
       assert.matches("no deadline matches", app:ok("deadlines", "delete", "order", "O-9"))
       assert.equal(2, #listed())

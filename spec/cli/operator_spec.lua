@@ -347,7 +347,7 @@ dialect.each(function(database)
       assert.matches("\nerror         error: handlers/notes.lua:%d+: no good:\\nB\n", shown)
       local message = world.app:json("dead-letters", "show", found.messages[1].id).messages[1]
       assert.same({ 3, "WAITING", "B" }, { message.position, message.status, message.message.key })
-      assert.matches("no undelivered message is meant", world.app:fails(1, "dead-letters", "show", "1"), 1, true)
+      assert.matches("no undelivered message matches", world.app:fails(1, "dead-letters", "show", "1"), 1, true)
       assert.equal("no undelivered message\n", world.app:moontide("dead-letters", "--key", "A").err)
     end)
 

@@ -88,7 +88,7 @@ dialect.each(function(database)
       assert.same({ "other", "other" }, { rig:query("SELECT saga_type AS t FROM SAGA_DEADLINES")[1].t,
         rig:query("SELECT saga_type AS t FROM SAGA_DEADLINES")[2].t })
       assert.matches("there is no saga 'A' of type 'order'", rig.app:fails(1, "sagas", "delete", "order", "A"))
-      assert.matches("sagas delete needs to know which: TYPE ID",
+      assert.matches("missing argument 'id'",
         rig.app:fails(64, "sagas", "delete", "order"), 1, true)
       assert.matches("--force is for sagas delete",
         rig.app:fails(64, "sagas", "show", "order", "A", "--force"), 1, true)
@@ -111,8 +111,8 @@ dialect.each(function(database)
     it("refuse what is not there", function()
       assert.matches("there is no saga 'C' of type 'order'; moontide sagas lists them",
         rig.app:fails(1, "sagas", "show", "order", "C"), 1, true)
-      assert.matches("sagas show needs to know which: TYPE ID", rig.app:fails(64, "sagas", "show", "order"), 1, true)
-      assert.matches("'order' and --type do not go together",
+      assert.matches("missing argument 'id'", rig.app:fails(64, "sagas", "show", "order"), 1, true)
+      assert.matches("'order' and --type cannot be combined",
         rig.app:fails(64, "sagas", "list", "order", "--type", "order"), 1, true)
       assert.matches("active", rig.app:fails(64, "sagas", "--state", "activ"))
     end)

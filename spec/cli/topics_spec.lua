@@ -139,7 +139,7 @@ dialect.each(function(database)
 
     it("off is refused while somebody reads it, or would again", function()
       start(BOTH)
-      assert.matches("projection 'seen' of the scripts reads", app:fails(3, "topics", "off", TOPIC), 1, true)
+      assert.matches("projection 'seen' reads", app:fails(3, "topics", "off", TOPIC), 1, true)
       app:write("handlers/spec.lua", ALONE)
       assert.matches("`moontide unsubscribe seen --source read-model:totals`",
         app:fails(3, "topics", "off", TOPIC), 1, true)
@@ -152,7 +152,7 @@ dialect.each(function(database)
       app:write("handlers/spec.lua", ALONE)
       app:ok("topics", "off", TOPIC)
       assert.matches("did you mean 'totals'", app:fails(64, "topics", "off", "read-model:total"), 1, true)
-      assert.matches("takes the name of a topic", app:fails(64, "topics", "off"), 1, true)
+      assert.matches("missing argument 'topic'", app:fails(64, "topics", "off"), 1, true)
     end)
 
     it("that a consumer reads no more, which reads another now, are let go of without it", function()

@@ -560,7 +560,7 @@ dialect.each(function(database)
         start_all()
         for _, verb in ipairs { "retry", "delete" } do
           assert.has_error(function() rig.host[verb](rig.host, {}) end,
-            "say which messages: an id, a filter, or all = true")
+            "specify which messages: an id, a filter such as 'consumer', or 'all'")
         end
         assert.same(ALL, rig:waiting())
       end)

@@ -305,9 +305,9 @@ dialect.each(function(database)
       rig:query([[INSERT INTO SAGA_DEADLINES (id, saga_type, saga_id, name, instance_id, due_at, next_retry_at,
         partition_no) SELECT 'ffffffff-0000-7000-8000-000000000001', saga_type, saga_id, 'moontide', instance_id,
         due_at, next_retry_at, partition_no FROM SAGA_DEADLINES]])
-      assert.matches("'moontide:step' is a deadline of the host and is not deleted: .*`moontide sagas retry TYPE ID`",
+      assert.matches("'moontide:step' is an internal deadline and cannot be deleted: .*`moontide sagas retry TYPE ID`",
         rig.app:fails(64, "deadlines", "delete", "order", "O-1", "moontide:step"))
-      assert.matches("is a deadline of the host and is not deleted", rig.app:fails(1, "deadlines", "delete", id))
+      assert.matches("is an internal deadline and cannot be deleted", rig.app:fails(1, "deadlines", "delete", id))
       local told = rig.app:ok("deadlines", "delete", "order", "O-1")
       assert.matches("1 deadline deleted\n", told)
       assert.matches("1 deadline of the host left alone: .*`moontide sagas confirm TYPE ID STEP`", told)
@@ -469,7 +469,7 @@ dialect.each(function(database)
       assert.matches("awaits the answer of step 'payment', not of 'stock'",
         rig.app:fails(1, "sagas", "confirm", "order", "O-1", "stock"))
       assert.matches("no saga 'O%-2' of type 'order'", rig.app:fails(1, "sagas", "retry", "order", "O-2"))
-      assert.matches("takes TYPE, ID and STEP", rig.app:fails(64, "sagas", "confirm", "order", "O-1"))
+      assert.matches("missing argument 'step'", rig.app:fails(64, "sagas", "confirm", "order", "O-1"))
       assert.same({ step = "payment", round = 1, compensation = true },
         rig.app:json("sagas", "confirm", "order", "O-1", "payment"))
       run_until(function() return #ended() > 0 end)

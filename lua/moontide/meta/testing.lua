@@ -221,6 +221,12 @@ function Host:retry(filter) end
 ---@return table
 function Host:delete(filter) end
 
+--- Runs an operation, such as "deadlines.fire", and returns its JSON result.
+---@param name string
+---@param args? table<string, string|number|boolean|string[]>
+---@return table
+function Host:call(name, args) end
+
 ---@param consumer string
 ---@return table
 function Host:pause(consumer) end

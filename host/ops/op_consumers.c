@@ -1,0 +1,197 @@
+#include "ops/op_consumers.h"
+
+#include "ops/operate_json.h"
+#include "ops/status/status_json.h"
+
+#define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
+
+static const struct op_param consumer_params[] = {CONSUMER, {.name = NULL}};
+
+static const struct op_param resume_params[] = {
+    CONSUMER,
+    {.name = "past",
+     .type = OP_FLAG,
+     .doc = "skip the messages that halted the consumer"},
+    {.name = "every_key",
+     .type = OP_FLAG,
+     .doc = "skip those messages for every key, not only the failed key"},
+    {.name = "accept",
+     .type = OP_FLAG,
+     .doc = "accept a changed declaration or missing history"},
+    {.name = NULL},
+};
+
+static const struct op_param unsubscribe_params[] = {
+    CONSUMER,
+    {.name = "source",
+     .argument = "TOPIC",
+     .doc = "only from this topic (default: all topics)"},
+    {.name = "force",
+     .type = OP_FLAG,
+     .doc = "even if the consumer is declared and not paused"},
+    {.name = NULL},
+};
+
+static const struct op_param rebuild_params[] = {
+    CONSUMER,
+    {.name = "key",
+     .argument = "K",
+     .doc = "rebuild only this read model, immediately"},
+    {.name = "cancel",
+     .type = OP_FLAG,
+     .doc = "cancel a rebuild that has not reset the checkpoints yet"},
+    {.name = "restart",
+     .type = OP_FLAG,
+     .doc = "start again even if a replay is in progress"},
+    {.name = NULL},
+};
+
+static enum status run_status(struct op_call *call, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct status_request request = {
+        .consumer = op_text(call, "consumer"),
+        .script_error = call->context.script_error,
+    };
+    struct status_report report;
+    enum status status;
+
+    if (app->script != NULL)
+        request.declarations = script_declarations(app->script,
+                                                   &request.ndeclarations);
+    status = status_read(app, &request, &report, diag);
+    call->missing = status == STATUS_USAGE;
+    if (status != STATUS_OK)
+        return status;
+    status_json_write(&report, request.consumer != NULL, &call->json);
+    status_report_free(&report);
+    return STATUS_OK;
+}
+
+static enum status finish(struct op_call *call, enum status status)
+{
+    const struct operate_result *result = call->data;
+
+    call->missing = status == STATUS_USAGE;
+    if (status != STATUS_OK)
+        return status;
+    call->adopted = result->arena;
+    operate_json_result(&call->json, result);
+    return STATUS_OK;
+}
+
+static enum status run_pause(struct op_call *call, struct diag *diag)
+{
+    struct operate_result *result = op_data(call, sizeof(*result));
+
+    return finish(call, operate_pause(&call->env, op_text(call, "consumer"),
+                                      result, diag));
+}
+
+static enum status check_resume(struct op_call *call, struct diag *diag)
+{
+    if (op_flag(call, "every_key") && !op_flag(call, "past"))
+        return diag_set(diag, STATUS_USAGE, "--every-key requires --past");
+    if (op_flag(call, "past") && op_flag(call, "accept"))
+        return diag_set(diag, STATUS_USAGE,
+                        "--past and --accept cannot be combined; use --past if "
+                        "a message halted the consumer");
+    return STATUS_OK;
+}
+
+static enum status run_resume(struct op_call *call, struct diag *diag)
+{
+    const struct operate_resume how = {
+        .past = op_flag(call, "past"),
+        .every_key = op_flag(call, "every_key"),
+        .accept = op_flag(call, "accept"),
+    };
+    struct operate_result *result = op_data(call, sizeof(*result));
+
+    return finish(call, operate_resume(&call->env, op_text(call, "consumer"),
+                                       &how, result, diag));
+}
+
+static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
+{
+    const struct operate_unsubscribe how = {
+        .source = op_text(call, "source"),
+        .force = op_flag(call, "force"),
+    };
+    struct operate_result *result = op_data(call, sizeof(*result));
+
+    return finish(call,
+                  operate_unsubscribe(&call->env, op_text(call, "consumer"),
+                                      &how, result, diag));
+}
+
+static enum status check_rebuild(struct op_call *call, struct diag *diag)
+{
+    const char *key = op_text(call, "key");
+
+    if (key != NULL && key[0] == '\0')
+        return diag_set(diag, STATUS_USAGE, "--key must not be empty");
+    if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "restart") > 1)
+        return diag_set(diag, STATUS_USAGE,
+                        "--key, --cancel and --restart cannot be combined");
+    return STATUS_OK;
+}
+
+static enum status run_rebuild(struct op_call *call, struct diag *diag)
+{
+    struct op_rebuilt *result = op_data(call, sizeof(*result));
+    enum status status;
+
+    result->order = (struct rebuild_order){
+        .consumer = op_text(call, "consumer"),
+        .key = op_text(call, "key"),
+        .cancel = op_flag(call, "cancel"),
+        .restart = op_flag(call, "restart"),
+    };
+    status = rebuild_run(call->context.app, &result->order, &result->report,
+                         diag);
+    if (status == STATUS_OK)
+        operate_json_rebuild(&call->json, &result->order, &result->report);
+    return status;
+}
+
+const struct op op_consumers[] = {
+    {.name = "status",
+     .doc = "Report problems, topics and consumers",
+     .params = op_no_params,
+     .needs = OP_DECLARATIONS,
+     .run = run_status},
+    {.name = "consumers.show",
+     .doc = "Report the status of one consumer",
+     .path = "/v1/consumers/{consumer}",
+     .params = consumer_params,
+     .needs = OP_DECLARATIONS,
+     .run = run_status},
+    {.name = "consumers.pause",
+     .doc = "Pause a consumer",
+     .path = "/v1/consumers/{consumer}/pause",
+     .params = consumer_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_pause},
+    {.name = "consumers.resume",
+     .doc = "Resume a paused or halted consumer",
+     .path = "/v1/consumers/{consumer}/resume",
+     .params = resume_params,
+     .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
+     .check = check_resume,
+     .run = run_resume},
+    {.name = "consumers.rebuild",
+     .doc = "Rebuild a projection by replaying its events",
+     .path = "/v1/consumers/{consumer}/rebuild",
+     .params = rebuild_params,
+     .needs = OP_WRITES | OP_SCRIPTS,
+     .check = check_rebuild,
+     .run = run_rebuild},
+    {.name = "consumers.unsubscribe",
+     .doc = "Remove a consumer's progress",
+     .path = "/v1/consumers/{consumer}/unsubscribe",
+     .params = unsubscribe_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_unsubscribe},
+    {.name = NULL},
+};

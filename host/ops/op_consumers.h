@@ -1,0 +1,19 @@
+/*
+ * Operations on consumers. The data of pause, resume and unsubscribe is a
+ * struct operate_result.
+ */
+#ifndef HOST_OPS_OP_CONSUMERS_H
+#define HOST_OPS_OP_CONSUMERS_H
+
+#include "app/rebuild_run.h"
+#include "ops/ops.h"
+
+extern const struct op op_consumers[];
+
+/** The data of consumers.rebuild. */
+struct op_rebuilt {
+    struct rebuild_order order;
+    struct rebuild_report report;
+};
+
+#endif

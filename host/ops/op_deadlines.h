@@ -1,0 +1,24 @@
+/*
+ * Operations on saga deadlines. The data of fire, retry and delete is a struct
+ * deadline_changed.
+ */
+#ifndef HOST_OPS_OP_DEADLINES_H
+#define HOST_OPS_OP_DEADLINES_H
+
+#include "consumer/operate/operate_deadlines.h"
+#include "ops/ops.h"
+
+extern const struct op op_deadlines[];
+
+#define OP_DEADLINE_ADVICE                                                     \
+    "the saga would wait forever without it; use `moontide sagas retry TYPE "  \
+    "ID` to resend the pending command, or `moontide sagas confirm TYPE ID "   \
+    "STEP` to mark it as done"
+
+/** The data of deadlines.list and deadlines.show. */
+struct op_deadline_list {
+    struct deadline_list list;
+    int64_t now; /* by the clock that fires them */
+};
+
+#endif

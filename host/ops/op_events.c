@@ -1,0 +1,215 @@
+#include "ops/op_events.h"
+
+#include "base/json.h"
+#include "base/json_member.h"
+#include "topic/high_water_mark.h"
+#include "topic/read_model_switch.h"
+
+#include <inttypes.h>
+
+#define PAGE_MESSAGES 500
+#define PAGE_BYTES    ((size_t)8 * 1024 * 1024)
+
+static const struct op_param params[] = {
+    {.name = "topic",
+     .argument = "T",
+     .doc = "topic to read (default event-store)"},
+    {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},
+    {.name = "key",
+     .argument = "K",
+     .doc = "only this key (event-store: the aggregate id)"},
+    {.name = "type",
+     .argument = "T",
+     .repeated = true,
+     .doc = "only events of this type"},
+    {.name = "after",
+     .type = OP_INTEGER,
+     .argument = "P",
+     .max = INT64_MAX,
+     .doc = "start after this position"},
+    {.name = "limit",
+     .type = OP_INTEGER,
+     .argument = "N",
+     .min = 1,
+     .max = INT64_MAX,
+     .fallback = 100,
+     .doc = "at most N events"},
+    {.name = NULL},
+};
+
+/* Byte for byte, but a line break between tokens must not end the line. */
+void op_events_document(struct buffer *out, bool *first, const char *key,
+                        struct text json)
+{
+    size_t start;
+
+    json_write_key(out, first, key);
+    if (json.data == NULL) {
+        buffer_append_string(out, "null");
+        return;
+    }
+    start = out->len;
+    buffer_append_text(out, json);
+    for (size_t i = start; i < out->len; i++) {
+        if (out->data[i] == '\n' || out->data[i] == '\r')
+            out->data[i] = ' ';
+    }
+}
+
+void op_events_json(struct buffer *out, const struct message *message)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_int64(out, &first, "position", message->position);
+    json_member_id(out, &first, "id", &message->id);
+    json_member_text(out, &first, "type", message->type);
+    json_member_int64(out, &first, "revision", message->revision);
+    json_member_text(out, &first, "key", message->key);
+    json_member_int64(out, &first, "partition", message->partition);
+    if (message->aggregate_type.data != NULL) {
+        json_member_text(out, &first, "aggregate_type",
+                         message->aggregate_type);
+        json_member_text(out, &first, "aggregate_id", message->aggregate_id);
+        json_member_int64(out, &first, "sequence", message->sequence);
+    }
+    op_events_document(out, &first, "payload", message->payload);
+    op_events_document(out, &first, "metadata", message->metadata);
+    json_member_time(out, &first, "occurred_at", message->occurred_at);
+    buffer_append_char(out, '}');
+}
+
+static const char *topic_of(const struct op_call *call)
+{
+    const char *topic = op_text(call, "topic");
+
+    return topic != NULL ? topic : TOPIC_EVENT_STORE;
+}
+
+static enum status check_list(struct op_call *call, struct diag *diag)
+{
+    const char *topic = topic_of(call);
+    bool store = strcmp(topic, TOPIC_EVENT_STORE) == 0;
+
+    if (!store && strcmp(topic, TOPIC_EVENT_CAPTURE) != 0 &&
+        read_model_topic_projection(topic) == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "there is no topic '%.200s' to read; known: %s, %s, "
+                        "and " TOPIC_READ_MODEL "PROJECTION",
+                        topic, TOPIC_EVENT_STORE, TOPIC_EVENT_CAPTURE);
+    if (op_text(call, "aggregate") == NULL)
+        return STATUS_OK;
+    if (!store)
+        return diag_set(diag, STATUS_USAGE,
+                        "the topic %.200s has no aggregates; use --key", topic);
+    if (op_text(call, "key") != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "--aggregate and --key cannot be combined: the key of "
+                        "an event is its aggregate id");
+    return STATUS_OK;
+}
+
+/* Nothing is in a topic of read models that was never switched on. */
+static enum status check_topic(struct application *app, const char *topic,
+                               struct diag *diag)
+{
+    const char *projection = read_model_topic_projection(topic);
+    struct arena arena = ARENA_EMPTY;
+    struct read_model_switch state = {.on = true};
+    enum status status = STATUS_OK;
+
+    if (projection != NULL)
+        status = read_model_switch_read(app->db, app->catalog, projection,
+                                        &arena, &state, diag);
+    arena_free(&arena);
+    if (status != STATUS_OK || state.on)
+        return status;
+    return diag_set(diag, STATUS_USAGE,
+                    "the topic '%s' is not on: it is switched on by the "
+                    "first consumer with that source, or by topic = true of "
+                    "the projection, when a host runs it",
+                    topic);
+}
+
+enum status op_events_open(struct op_call *call, struct application *app,
+                           struct op_event_reader *reader, struct diag *diag)
+{
+    struct text *types = arena_alloc(&call->arena,
+                                     (call->nargs + 1) * sizeof(*types));
+    const char *key = op_text(call, "key");
+    const char *type;
+
+    *reader = (struct op_event_reader){
+        .topic = topic_of(call),
+        .filter.types = types,
+        .filter.key = text_of(key != NULL ? key : op_text(call, "aggregate")),
+        .after = op_integer(call, "after"),
+        .limit = op_integer(call, "limit"),
+    };
+    while ((type = op_text_at(call, "type", reader->filter.ntypes)) != NULL)
+        types[reader->filter.ntypes++] = text_of(type);
+    return check_topic(app, reader->topic, diag);
+}
+
+enum status op_events_refresh(struct op_event_reader *reader,
+                              struct application *app, struct diag *diag)
+{
+    return high_water_mark_look(app->db, app->catalog, reader->topic,
+                                &reader->upto, diag);
+}
+
+enum status op_events_next(struct op_event_reader *reader,
+                           struct application *app, struct event_page *page,
+                           struct diag *diag)
+{
+    const struct event_range range = {
+        .after = reader->after,
+        .upto = reader->upto,
+        .limit = reader->limit < PAGE_MESSAGES ? (size_t)reader->limit
+                                               : PAGE_MESSAGES,
+        .byte_limit = PAGE_BYTES,
+    };
+    enum status status = event_page_read(
+        topics_find(&app->topics, reader->topic), app->db, &reader->filter,
+        &range, page, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    reader->limit -= (int64_t)page->count;
+    reader->after = page->through;
+    return STATUS_OK;
+}
+
+static enum status run_list(struct op_call *call, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct event_page page = {.arena = ARENA_EMPTY};
+    struct op_event_reader reader;
+    size_t count = 0;
+    enum status status = op_events_open(call, app, &reader, diag);
+
+    if (status == STATUS_OK)
+        status = op_events_refresh(&reader, app, diag);
+    buffer_append_string(&call->json, "{\"events\":[");
+    while (status == STATUS_OK && reader.after < reader.upto &&
+           reader.limit > 0 && call->json.len < PAGE_BYTES) {
+        status = op_events_next(&reader, app, &page, diag);
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++) {
+            buffer_append_string(&call->json, count++ > 0 ? ",\n" : "");
+            op_events_json(&call->json, &page.messages[i]);
+        }
+    }
+    buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
+                  reader.after, reader.after < reader.upto ? "true" : "false");
+    event_page_free(&page);
+    return status;
+}
+
+const struct op op_events[] = {
+    {.name = "events.list",
+     .doc = "List the messages of a topic",
+     .params = params,
+     .check = check_list,
+     .run = run_list},
+    {.name = NULL},
+};

@@ -1,0 +1,39 @@
+/*
+ * Operations that read topics.
+ */
+#ifndef HOST_OPS_OP_EVENTS_H
+#define HOST_OPS_OP_EVENTS_H
+
+#include "ops/ops.h"
+#include "topic/event_page.h"
+
+extern const struct op op_events[];
+
+/** Reads the messages that a checked call of events.list selects. */
+struct op_event_reader {
+    const char *topic;
+    struct event_filter filter;
+    int64_t after;
+    int64_t upto;  /* the readable end of the topic at the last refresh */
+    int64_t limit; /* messages still wanted */
+};
+
+/** The reader borrows from `call`. USAGE if the topic is not on. */
+enum status op_events_open(struct op_call *call, struct application *app,
+                           struct op_event_reader *reader,
+                           struct diag *diag) MUST_CHECK;
+enum status op_events_refresh(struct op_event_reader *reader,
+                              struct application *app,
+                              struct diag *diag) MUST_CHECK;
+/** Reads the next page, while after < upto and limit > 0. */
+enum status op_events_next(struct op_event_reader *reader,
+                           struct application *app, struct event_page *page,
+                           struct diag *diag) MUST_CHECK;
+
+/** Appends a message as a JSON object on one line. */
+void op_events_json(struct buffer *out, const struct message *message);
+/** Like json_member_raw, with line breaks replaced by spaces. */
+void op_events_document(struct buffer *out, bool *first, const char *key,
+                        struct text json);
+
+#endif

@@ -1,0 +1,163 @@
+#include "ops/op_outbox.h"
+
+#include "base/json_member.h"
+#include "outbox/outbox_retry.h"
+
+#include <inttypes.h>
+
+static const char *const statuses[] = {"pending", "processing", "published",
+                                       "parked", NULL};
+
+/* clang-format off */
+#define FILTER_PARAMS                                                          \
+    {.name = "id", .type = OP_UUID, .no_option = true,                         \
+     .doc = "the id of a message or of its row"},                              \
+    {.name = "publisher", .argument = "NAME",                                  \
+     .doc = "only messages for this publisher"},                               \
+    {.name = "type", .argument = "T", .doc = "only messages of this type"},    \
+    {.name = "status", .argument = "S", .choices = statuses,                   \
+     .doc = "only this status"}
+/* clang-format on */
+
+static const struct op_param list_params[] = {
+    OP_PARAM_PAYLOADS,
+    FILTER_PARAMS,
+    OP_PARAM_LIMIT,
+    {.name = NULL},
+};
+
+static const struct op_param retry_params[] = {
+    FILTER_PARAMS,
+    {.name = "all", .type = OP_FLAG, .doc = "select all parked messages"},
+    {.name = NULL},
+};
+
+static struct outbox_filter filter_of(const struct op_call *call)
+{
+    return (struct outbox_filter){
+        .id = op_text(call, "id"),
+        .route = op_text(call, "publisher"),
+        .status = op_text(call, "status"),
+        .type = op_text(call, "type"),
+    };
+}
+
+static void write_row(struct buffer *out, const struct outbox_row *row)
+{
+    bool first = true;
+
+    buffer_append_char(out, '{');
+    json_member_string(out, &first, "id", row->id);
+    json_member_string(out, &first, "publisher", row->route);
+    json_member_string(out, &first, "event_id", row->event_id);
+    json_member_string(out, &first, "type", row->type);
+    json_member_string(out, &first, "status", row->status);
+    json_member_string(out, &first, "ordering_key", row->ordering_key);
+    json_member_string(out, &first, "tenant_id", row->tenant_id);
+    json_member_string(out, &first, "execution_id", row->execution_id);
+    json_member_string(out, &first, "correlation_id", row->correlation_id);
+    json_member_string(out, &first, "causation_id", row->causation_id);
+    json_member_raw(out, &first, "metadata", text_of(row->metadata));
+    if (row->payload != NULL)
+        json_member_raw(out, &first, "payload", text_of(row->payload));
+    json_member_int64(out, &first, "attempts", row->attempts);
+    json_member_string(out, &first, "last_error", row->last_error);
+    json_member_time_or_null(out, &first, "occurred_at", row->occurred_at);
+    json_member_time_or_null(out, &first, "created_at", row->created_at);
+    json_member_time_or_null(out, &first, "available_at", row->available_at);
+    json_member_time_or_null(out, &first, "published_at", row->published_at);
+    buffer_append_char(out, '}');
+}
+
+static enum status list(struct op_call *call, bool whole, struct diag *diag)
+{
+    const struct outbox_filter filter = filter_of(call);
+    struct outbox_rows *rows = op_data(call, sizeof(*rows));
+    enum status status = outbox_list(call->env.db, call->env.catalog, &filter,
+                                     (size_t)op_integer(call, "limit"), whole,
+                                     &call->arena, rows, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    buffer_append_string(&call->json, "{\"messages\":[");
+    for (size_t i = 0; i < rows->count; i++) {
+        buffer_append_string(&call->json, i > 0 ? "," : "");
+        write_row(&call->json, &rows->items[i]);
+    }
+    buffer_printf(&call->json, "],\"more\":%s}", rows->more ? "true" : "false");
+    return STATUS_OK;
+}
+
+static enum status run_list(struct op_call *call, struct diag *diag)
+{
+    return list(call, op_flag(call, "payloads"), diag);
+}
+
+static enum status check_show(struct op_call *call, struct diag *diag)
+{
+    if (op_text(call, "id") == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "outbox show takes the id of a message; moontide "
+                        "outbox lists them");
+    return STATUS_OK;
+}
+
+static enum status run_show(struct op_call *call, struct diag *diag)
+{
+    enum status status = list(call, true, diag);
+    const struct outbox_rows *rows = call->data;
+
+    if (status != STATUS_OK || rows->count > 0)
+        return status;
+    call->missing = true;
+    return diag_set(diag, STATUS_FAILED,
+                    "the outbox has no message %s; moontide outbox lists them",
+                    op_text(call, "id"));
+}
+
+static enum status check_retry(struct op_call *call, struct diag *diag)
+{
+    const struct outbox_filter f = filter_of(call);
+    bool all = op_flag(call, "all");
+
+    if (f.status != NULL && strcmp(f.status, "parked") != 0)
+        return diag_set(diag, STATUS_USAGE,
+                        "only parked messages can be retried; omit --status");
+    if (all && f.id != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "--all and a single message cannot be combined");
+    if (all || f.id != NULL || f.route != NULL || f.type != NULL)
+        return STATUS_OK;
+    return diag_set(
+        diag, STATUS_USAGE,
+        "specify which messages: an id, --publisher, --type, or --all");
+}
+
+static enum status run_retry(struct op_call *call, struct diag *diag)
+{
+    const struct outbox_filter filter = filter_of(call);
+    int64_t *changed = op_data(call, sizeof(*changed));
+    enum status status = outbox_retry(&call->env, &filter, changed, diag);
+
+    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
+    return status;
+}
+
+const struct op op_outbox[] = {
+    {.name = "outbox.list",
+     .doc = "List outbox messages in staging order",
+     .params = list_params,
+     .run = run_list},
+    {.name = "outbox.show",
+     .doc = "Show an outbox message with its payload",
+     .params = list_params + 1,
+     .check = check_show,
+     .run = run_show},
+    {.name = "outbox.retry",
+     .doc = "Make parked messages pending again",
+     .params = retry_params,
+     .needs = OP_WRITES | OP_STOPPABLE,
+     .check = check_retry,
+     .run = run_retry},
+    {.name = NULL},
+};

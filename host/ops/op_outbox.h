@@ -1,0 +1,13 @@
+/*
+ * Operations on the outbox. The data of list and show is a struct outbox_rows,
+ * and that of retry an int64_t count.
+ */
+#ifndef HOST_OPS_OP_OUTBOX_H
+#define HOST_OPS_OP_OUTBOX_H
+
+#include "ops/ops.h"
+#include "outbox/outbox_list.h"
+
+extern const struct op op_outbox[];
+
+#endif

@@ -1,0 +1,24 @@
+/*
+ * Operations on sagas. The data of list is a struct saga_list, that of retry
+ * and confirm a struct saga_step_row, and that of delete a struct
+ * saga_deletion.
+ */
+#ifndef HOST_OPS_OP_SAGAS_H
+#define HOST_OPS_OP_SAGAS_H
+
+#include "consumer/operate/operate_deadlines.h"
+#include "model/saga/saga_delete.h"
+#include "model/saga/saga_list.h"
+#include "ops/ops.h"
+
+extern const struct op op_sagas[];
+
+/** The data of sagas.show. */
+struct op_saga {
+    const char *type;
+    struct saga_instance saga;
+    struct deadline_list deadlines;
+    struct saga_steps steps; /* none: it is not orchestrated */
+};
+
+#endif

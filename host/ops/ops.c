@@ -1,0 +1,110 @@
+#include "ops/ops.h"
+
+#include "ops/op_consumers.h"
+#include "ops/op_dead_letters.h"
+#include "ops/op_deadlines.h"
+#include "ops/op_events.h"
+#include "ops/op_outbox.h"
+#include "ops/op_sagas.h"
+#include "ops/op_topics.h"
+
+#include <assert.h>
+
+/* Each list ends with a NULL name. */
+/* clang-format off */
+static const struct op *const subjects[] = {
+    op_consumers,
+    op_dead_letters,
+    op_deadlines,
+    op_events,
+    op_outbox,
+    op_sagas,
+    op_topics,
+    NULL,
+};
+/* clang-format on */
+
+const struct op_param op_no_params[] = {{.name = NULL}};
+
+const struct op *op_at(size_t index)
+{
+    for (size_t i = 0; subjects[i] != NULL; i++)
+        for (const struct op *op = subjects[i]; op->name != NULL; op++)
+            if (index-- == 0)
+                return op;
+    return NULL;
+}
+
+const struct op *op_find(const char *name)
+{
+    for (size_t i = 0; subjects[i] != NULL; i++)
+        for (const struct op *op = subjects[i]; op->name != NULL; op++)
+            if (strcmp(op->name, name) == 0)
+                return op;
+    return NULL;
+}
+
+void op_begin(struct op_call *call, const struct op *op)
+{
+    assert(op != NULL);
+    *call = (struct op_call){.op = op};
+}
+
+static void add_declarations(struct op_call *call, const struct script *script)
+{
+    size_t count = 0;
+    const struct declaration *list = script_declarations(script, &count);
+    size_t size = (count + 1) * sizeof(void *);
+    const char **names = arena_alloc_zero(&call->arena, size);
+    const char **types = arena_alloc_zero(&call->arena, size);
+    const char **sources = arena_alloc_zero(&call->arena, size);
+    const struct fingerprint **prints = arena_alloc_zero(&call->arena, size);
+
+    for (size_t i = 0; i < count; i++) {
+        names[i] = list[i].name;
+        types[i] = declaration_consumer_type(&list[i]);
+        sources[i] = list[i].source;
+        if (declaration_is_projection(&list[i]))
+            prints[i] = &list[i].fingerprint;
+    }
+    call->env.declared = names;
+    call->env.types = types;
+    call->env.sources = sources;
+    call->env.fingerprints = prints;
+}
+
+enum status op_run(struct op_call *call, const struct op_context *context,
+                   struct diag *diag)
+{
+    const struct application *app = context->app;
+
+    assert(app->script != NULL || (call->op->needs & OP_SCRIPTS) == 0);
+    call->context = *context;
+    call->env = (struct operate_env){
+        .db = app->db,
+        .catalog = app->catalog,
+        .names = &app->settings->names,
+        .clock = &app->clock,
+        .notify = app->settings->notify,
+        .stop = context->stop,
+    };
+    if (app->script != NULL)
+        add_declarations(call, app->script);
+    buffer_clear(&call->json);
+    return call->op->run(call, diag);
+}
+
+void *op_data(struct op_call *call, size_t size)
+{
+    void *data = arena_alloc_zero(&call->arena, size);
+
+    call->data = data;
+    return data;
+}
+
+void op_end(struct op_call *call)
+{
+    buffer_free(&call->json);
+    arena_free(&call->adopted);
+    arena_free(&call->arena);
+}

@@ -1,0 +1,130 @@
+/*
+ * Operations -- the one table behind the command line, the testing kit and the
+ * HTTP API. Options, completion, routes and OpenAPI are derived from it.
+ *
+ * A caller uses op_begin, op_set, op_check, op_run and op_end in that order.
+ * An operation never prints and never installs signal handlers.
+ */
+#ifndef HOST_OPS_OPS_H
+#define HOST_OPS_OPS_H
+
+#include "app/application.h"
+#include "consumer/operate/operate.h"
+
+enum op_type { OP_TEXT, OP_FLAG, OP_INTEGER, OP_DURATION, OP_UUID };
+
+/** A list of parameters ends with a NULL name. */
+struct op_param {
+    const char *name;     /* "older_than"; the option is --older-than */
+    const char *argument; /* the value's name in help: "AGE" */
+    const char *doc;
+    const char *const *choices;
+    int64_t min, max; /* OP_INTEGER */
+    int64_t fallback; /* OP_INTEGER, OP_DURATION */
+    enum op_type type;
+    bool required;
+    bool repeated;
+    bool no_option; /* positional or absent on the command line */
+};
+
+#define OP_PARAM_LIMIT                                                         \
+    {                                                                          \
+        .name = "limit", .type = OP_INTEGER, .argument = "N", .min = 1,        \
+        .max = INT32_MAX, .fallback = 100,                                     \
+        .doc = "list at most N (default 100)"                                  \
+    }
+#define OP_PARAM_PAYLOADS                                                      \
+    {                                                                          \
+        .name = "payloads", .type = OP_FLAG, .no_option = true,                \
+        .doc = "include payloads"                                              \
+    }
+#define OP_PARAM_REQUIRED(name_, doc_)                                         \
+    {                                                                          \
+        .name = (name_), .required = true, .no_option = true, .doc = (doc_)    \
+    }
+
+enum op_need {
+    OP_WRITES = 1 << 0,       /* over HTTP: POST, with the scope `operate` */
+    OP_DECLARATIONS = 1 << 1, /* uses the scripts if they load */
+    OP_SCRIPTS = 1 << 2,      /* fails if the scripts do not load */
+    OP_STOPPABLE = 1 << 3,    /* checks the stop flag between transactions */
+};
+
+struct op_call;
+
+struct op {
+    const char *name; /* "dead-letters.retry" */
+    const char *doc;
+    /** HTTP path; {name} is a parameter. NULL: "a.list" is at /v1/a, and any
+     * other "a.b" at /v1/a/b. */
+    const char *path;
+    const struct op_param *params; /* never NULL */
+    unsigned needs;
+    /** Checks combinations of arguments without a database; may be NULL.
+     * Messages name arguments as options ("--all"). */
+    enum status (*check)(struct op_call *call, struct diag *diag);
+    /** Writes call->json, and sets call->data for text output. */
+    enum status (*run)(struct op_call *call, struct diag *diag);
+};
+
+/** Borrowed. */
+struct op_context {
+    struct application *app;
+    const char *script_error;                  /* why app->script is NULL */
+    const volatile sig_atomic_t *stop;         /* may be NULL */
+    void (*progress)(void *arg, int64_t done); /* may be NULL */
+    void *arg;
+};
+
+struct op_arg;
+
+struct op_call {
+    const struct op *op;
+    bool command_line; /* errors say --older-than, not 'older_than' */
+    struct op_arg *args;
+    size_t nargs;
+    struct arena arena;   /* arguments and results */
+    struct arena adopted; /* the arena of a result that has its own */
+    /* set by op_run */
+    struct op_context context;
+    struct operate_env env;
+    /* set by the operation */
+    struct buffer json; /* without a line end */
+    const void *data;   /* its type is stated in the subject's header */
+    bool missing;       /* it failed because its subject does not exist */
+};
+
+extern const struct op_param op_no_params[];
+
+/** NULL after the last one. */
+const struct op *op_at(size_t index);
+/** Both return NULL for an unknown name. */
+const struct op *op_find(const char *name);
+const struct op_param *op_param_find(const struct op *op, const char *name);
+
+/** op_end is owed. */
+void op_begin(struct op_call *call, const struct op *op);
+/** Copies one argument; a flag is "true" or "false". USAGE for an unknown name
+ * or an invalid value. */
+enum status op_set(struct op_call *call, const char *name, struct text value,
+                   struct diag *diag) MUST_CHECK;
+/** USAGE for missing or conflicting arguments. */
+enum status op_check(struct op_call *call, struct diag *diag) MUST_CHECK;
+enum status op_run(struct op_call *call, const struct op_context *context,
+                   struct diag *diag) MUST_CHECK;
+void op_end(struct op_call *call);
+
+/** NULL if the argument is absent. A UUID is in lower case. */
+const char *op_text(const struct op_call *call, const char *name);
+const char *op_text_at(const struct op_call *call, const char *name, size_t n);
+bool op_flag(const struct op_call *call, const char *name);
+/** An integer, or a duration in microseconds; the fallback if it is absent. */
+int64_t op_integer(const struct op_call *call, const char *name);
+/** Allocates call->data, zeroed. */
+void *op_data(struct op_call *call, size_t size);
+
+#define OP_OPTION_SIZE 32
+/** The parameter's option name without leading dashes. */
+void op_option_name(const struct op_param *param, char out[OP_OPTION_SIZE]);
+
+#endif
