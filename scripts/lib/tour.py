@@ -1,9 +1,9 @@
-"""The tour of the README, followed to the letter on one database.
+"""Runs docs/tutorial.md step by step on one database.
 
     tour.py MOONTIDE URL CLIENT...
 
-Commands are those of the section "Five minutes"; what they print must be what
-stands there, but for times, rates and ids. CLIENT are the words of the
+Each command must print the output that the tutorial shows,
+except for times, rates and ids. CLIENT are the words of the
 database's own client, which takes the place of `sqlite3 moontide.db`. Ends
 with `N passed, N failed`.
 """
@@ -23,9 +23,9 @@ WAIT = 20  # seconds
 
 # What a reader is told to change in the handler, by words of that sentence.
 EDITS = [
-    ("let a book be returned only if it was lent", None),  # the code follows
-    ("Replace `error(...)` by", ('error("returned, but never lent")',
-                                 "return moontide.delete")),
+    ("reject the return of a book that was never lent", None),  # the code follows
+    ("Replace `error(...)` with", ('error("returned, but never lent")',
+                                   "return moontide.delete")),
     ("Add `branch = t.text", ("since = t.date() }",
                               "since = t.date(), branch = t.text { optional = true } }")),
     ("`loan.branch =", ("loan.reader = event.payload.reader\n",
@@ -126,8 +126,7 @@ class Tour:
 
 def main():
     moontide, url, *client = sys.argv[1:]
-    readme = (ROOT / "README.md").read_text()
-    section = readme.split("\n## Five minutes\n")[1].split("\n## ")[0]
+    section = (ROOT / "docs/tutorial.md").read_text()
     with tempfile.TemporaryDirectory(prefix="moontide-tour-") as folder:
         tour = Tour(pathlib.Path(folder), moontide, url, client)
         told = set()
