@@ -5,6 +5,7 @@
 #include "base/json.h"
 
 #include <math.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -55,48 +56,33 @@ static bool normalise_decimal(struct text text, int precision, int scale,
     return true;
 }
 
-static int base64_digit(char c)
-{
-    if (c >= 'A' && c <= 'Z')
-        return c - 'A';
-    if (c >= 'a' && c <= 'z')
-        return c - 'a' + 26;
-    if (c >= '0' && c <= '9')
-        return c - '0' + 52;
-    if (c == '+')
-        return 62;
-    return c == '/' ? 63 : -1;
-}
-
-/* Padded base64 of RFC 4648, nothing else. */
+/* Padded base64 of RFC 4648. Unused bits before the padding may be set, which
+ * libsodium rejects, so the padding is decoded as zero digits and dropped. */
 static bool decode_base64(struct text text, struct arena *arena,
                           struct text *out)
 {
+    unsigned char *bytes = arena_alloc(arena, text.len + 1);
     size_t padding = 0;
-    char *bytes = arena_alloc(arena, text.len + 1);
     size_t len = 0;
+    char last[4];
 
-    if (text.len % 4 != 0)
+    *out = (struct text){(const char *)bytes, 0};
+    if (text.len == 0 || text.len % 4 != 0)
+        return text.len == 0;
+    /* libsodium 1.0.18 reads bytes above 127 as the digit '/' */
+    for (size_t i = 0; i < text.len; i++)
+        if ((unsigned char)text.data[i] > 127)
+            return false;
+    memcpy(last, text.data + text.len - 4, 4);
+    for (; padding < 2 && last[3 - padding] == '='; padding++)
+        last[3 - padding] = 'A';
+    if (sodium_base642bin(bytes, text.len, text.data, text.len - 4, NULL, &len,
+                          NULL,
+                          sodium_base64_VARIANT_ORIGINAL_NO_PADDING) != 0 ||
+        sodium_base642bin(bytes + len, 3, last, 4, NULL, NULL, NULL,
+                          sodium_base64_VARIANT_ORIGINAL_NO_PADDING) != 0)
         return false;
-    while (padding < 2 && padding < text.len &&
-           text.data[text.len - 1 - padding] == '=')
-        padding++;
-    for (size_t i = 0; i < text.len; i += 4) {
-        unsigned long group = 0;
-
-        for (size_t j = i; j < i + 4; j++) {
-            int digit = j >= text.len - padding ? 0
-                                                : base64_digit(text.data[j]);
-
-            if (digit < 0)
-                return false;
-            group = group << 6 | (unsigned long)digit;
-        }
-        bytes[len++] = (char)(group >> 16 & 0xff);
-        bytes[len++] = (char)(group >> 8 & 0xff);
-        bytes[len++] = (char)(group & 0xff);
-    }
-    *out = (struct text){bytes, len - padding};
+    out->len = len + 3 - padding;
     return true;
 }
 
