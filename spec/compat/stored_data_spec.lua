@@ -1,0 +1,109 @@
+-- A database written by version 1 opens whole and continues. See README.md.
+local dialect = require "spec.support.dialect"
+local json = require("moontide").json
+local process = require "spec.support.process"
+local scenario = require "spec.compat.scenario"
+
+local DAY = 86400
+
+-- Values that depend on the time of the run, or are prose. Only their keys must remain.
+local VOLATILE = { seconds = true, behind_seconds = true, notes = true, problems = true }
+
+-- Objects may gain keys. Everything else must be equal.
+local function assert_includes(old, new, path)
+  if type(old) ~= "table" or type(new) ~= "table" then return assert.equal(old, new, path) end
+  assert.equal(#old, #new, path)
+  for key, value in pairs(old) do
+    assert.is_not_nil(new[key], path .. "." .. key)
+    if not VOLATILE[key] then assert_includes(value, new[key], path .. "." .. key) end
+  end
+end
+
+dialect.each(function(database)
+  local app
+
+  before_each(function()
+    app = scenario.new(database)
+    local dump = process.read_file(scenario.FIXTURES .. database.name .. ".sql")
+    app.db:client((dump:gsub("@schema@", app.db.schema or "")))
+    scenario.configure(app, 60, false)
+  end)
+
+  after_each(function() app:close() end)
+
+  -- Exits with 75 while the stored retry is not due.
+  local function run() app:expect(75, "run", "--until-idle") end
+  local function state(projection, key) return app:json("read", projection, key)[1].state end
+
+  local function declarations()
+    return app.db:query "SELECT consumer_name, epoch, declaration_fingerprint FROM CONSUMERS ORDER BY consumer_name"
+  end
+
+  local function continue_consumers()
+    app.db:execute "INSERT INTO seen VALUES ('fixed', 1)"
+    app:ok("resume", "paused")
+    app:ok("resume", "halted")
+    app:ok("dead-letters", "retry", "--consumer", "blocked")
+    app:ok("dead-letters", "retry", "--consumer", "buried")
+    run()
+    app:ok("command", "bank.account", "A-1", "deposit", '{"amount":3000000}', "--id", scenario.COMMAND_ID)
+    app:ok("emit", { stdin = '{"type":"sample.Taken","payload":{"n":2,"unit":"g"}}\n' })
+    -- Altered, to tell a snapshot that is used from one that is rebuilt.
+    app.db:execute [[UPDATE meter_snapshots SET payload = '{"total":1025}']]
+    app:ok("command", "meter", "M-1", "read", '{"n":15}')
+    run()
+    assert.equal('{"before":1039,"n":15}', app.db:value "SELECT payload FROM meter_events WHERE sequence_no = 3")
+    assert.equal(2000005, state("mirror", "A-1").balance)
+    assert.equal("4000005", app.db:value "SELECT cents FROM daily_turnover")
+    assert.equal(42, state("samples", "g").total)
+    assert.equal(54, state("groups", "all").total)
+    assert.equal(54, state("paused", "M-1").total)
+    assert.equal(1, app:count "EVENT_CAPTURE_RECORDS WHERE event_type = 'watch.LargeWithdrawal'")
+  end
+
+  local function continue_sagas()
+    scenario.reply(app, "O-2", "stock.Reserved", "shipment.Accepted")
+    scenario.reply(app, "O-3", "payment.Voided")
+    run()
+    assert.equal("completed", state("order-status", "O-2").status)
+    assert.equal("cancelled", state("order-status", "O-3").status)
+    assert.equal(9 + 2, app:count "OUTBOX")
+  end
+
+  it("gives the answers that version 1 gave", function()
+    for line in io.lines(scenario.FIXTURES .. database.name .. ".ndjson") do
+      local old = json.decode(line)
+      assert_includes(old, scenario.ask(app, old.line), old.line)
+    end
+  end)
+
+  for _, case in ipairs {
+    { name = "with schema.create off, and adds no table", create = false },
+    { name = "with schema.create on, and after schema upgrade", create = true },
+  } do
+    it("continues " .. case.name, function()
+      local tables, declared = app.db:tables(), declarations()
+      scenario.configure(app, 60, case.create)
+      continue_consumers()
+      if case.create then app:ok("schema", "upgrade") end
+      continue_sagas()
+
+      scenario.configure(app, 8 * DAY, case.create) -- the stored retry and deadline are due
+      app:ok("run", "--until-idle")
+      assert.equal(1, app:count "OUTBOX WHERE event_type = 'parcel.Trace' AND ordering_key = 'O-1'")
+      assert.equal("blocked|12131415\nburied|12141315\nhalted|12131415\nretrying|12131415\nskipping|121415",
+        app.db:value "SELECT name, digits FROM seen WHERE name <> 'fixed' ORDER BY name")
+      assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+      assert.same(declared, declarations())
+      app:ok "status"
+      if not case.create then assert.same(tables, app.db:tables()) end
+    end)
+  end
+
+  it("halts a projection whose declaration did change", function()
+    app:write("handlers/variety.lua", (app:read "handlers/variety.lua":gsub('by "unit"', 'by "n"')))
+    app:moontide("run", "--until-idle")
+    assert.equal("halted\nsamples",
+      app.db:value "SELECT consumer_name FROM CONSUMERS WHERE state = 'HALTED' ORDER BY 1")
+  end)
+end)
