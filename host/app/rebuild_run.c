@@ -23,16 +23,15 @@ static enum status check(const struct declaration *declaration,
         return STATUS_OK;
     if (sql && order->key != NULL)
         return diag_set(diag, STATUS_REFUSED,
-                        "sql_projection '%s' keeps no state per key: only the "
-                        "whole of it can be rebuilt",
+                        "sql_projection '%s' keeps no state per key: rebuild "
+                        "it without --key",
                         declaration->name);
     if (sql && !declaration->resettable)
-        return diag_set(diag, STATUS_REFUSED,
-                        "sql_projection '%s' (%s:%d) has no reset: give it "
-                        "reset = function(ctx) ... end, which empties its "
-                        "tables, so that a rebuild can fill them anew",
-                        declaration->name, declaration->file,
-                        declaration->line);
+        return diag_set(
+            diag, STATUS_REFUSED,
+            "sql_projection '%s' (%s:%d) has no reset: add reset = "
+            "function(ctx) ... end to empty its tables before a rebuild",
+            declaration->name, declaration->file, declaration->line);
     return STATUS_OK;
 }
 
@@ -89,7 +88,7 @@ enum status rebuild_changed(struct application *app,
     }
     if (status == STATUS_OK && !report->reset.changed)
         return diag_set(diag, STATUS_CONFLICT,
-                        "the state of %s '%s' was changed at the same time",
+                        "the state of %s '%s' was changed concurrently",
                         c->name.type, c->name.name);
     return status;
 }

@@ -266,8 +266,7 @@ enum status script_version_read(struct text json,
     if (status == STATUS_OK &&
         !take_all(version, json_first(json), take_member))
         status = diag_set(diag, STATUS_INVALID,
-                          "the description of a version of the scripts is "
-                          "damaged");
+                          "the script version description is damaged");
     if (status != STATUS_OK)
         script_version_free(version);
     return status;

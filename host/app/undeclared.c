@@ -31,21 +31,19 @@ void undeclared_remedy(const char *type, const char *name, int64_t sagas,
 {
     if (sagas > 0)
         buffer_printf(sentence,
-                      ", and %" PRId64
-                      " %s under way wait%s for ever (`moontide sagas list %s` "
-                      "shows %s)",
+                      ", and %" PRId64 " %s in progress wait%s forever "
+                      "(`moontide sagas list %s` shows %s)",
                       sagas, sagas == 1 ? "saga" : "sagas",
                       sagas == 1 ? "s" : "", name, sagas == 1 ? "it" : "them");
     buffer_printf(sentence,
-                  "; if it was renamed, give it its former name back, for "
-                  "under another one it begins anew; if it is to go, `moontide "
-                  "unsubscribe %s` forgets how far it has read",
+                  "; if it was renamed, restore the old name, because a new "
+                  "name starts a new consumer; to remove its checkpoints, run "
+                  "`moontide unsubscribe %s`",
                   name);
     if (strcmp(type, CONSUMER_TYPE_SAGA) == 0 && sagas > 0)
-        buffer_printf(sentence,
-                      ", and `moontide sagas delete %s ID --force` takes a "
-                      "saga away",
-                      name);
+        buffer_printf(
+            sentence,
+            ", and `moontide sagas delete %s ID --force` deletes a saga", name);
 }
 
 void undeclared_add(struct buffer *declared, const char *name)
@@ -126,8 +124,8 @@ enum status undeclared_tell(struct application *app, struct text declared,
         undeclared_remedy(one->type, one->name, one->sagas, &remedy);
         log_write(&app->log, LOG_WARN,
                   &(struct log_about){.consumer = one->name},
-                  "the database knows the %s, but no script of this host "
-                  "declares it: it does not run here" TEXT_FORMAT,
+                  "the %s is registered in the database, but no script of this "
+                  "host declares it: it does not run here" TEXT_FORMAT,
                   one->type, TEXT_ARGS(buffer_text(&remedy)));
     }
     buffer_free(&remedy);

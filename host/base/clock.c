@@ -196,13 +196,13 @@ static bool read_time(struct reader *r, int64_t *seconds)
         !read_digits(r, 2, &second))
         return false;
     if (hour > 23)
-        return refuse(r, "the hour goes from 00 to 23");
+        return refuse(r, "the hour must be from 00 to 23");
     if (minute > 59)
-        return refuse(r, "the minute goes from 00 to 59");
+        return refuse(r, "the minute must be from 00 to 59");
     if (second == 60)
-        return refuse(r, "a leap second has no place in this count of time");
+        return refuse(r, "leap seconds are not supported");
     if (second > 59)
-        return refuse(r, "the second goes from 00 to 59");
+        return refuse(r, "the second must be from 00 to 59");
     *seconds = hour * INT64_C(3600) + minute * 60 + second;
     return true;
 }
@@ -280,7 +280,7 @@ static bool read_timestamp(struct reader *r, int64_t *time_us)
         !read_offset(r, &offset))
         return false;
     if (r->at != r->end)
-        return refuse(r, "something follows the offset from UTC");
+        return refuse(r, "unexpected text after the offset from UTC");
     result = (days * DAY_SECONDS + seconds - offset) * CLOCK_SECOND + micros;
     if (result < CLOCK_MIN || result > CLOCK_MAX)
         return refuse(r, "in UTC its year is not within 0000 to 9999");

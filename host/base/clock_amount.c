@@ -48,7 +48,7 @@ static const struct amount_kind size_kind = {
     .what = "size",
     .examples =
         "\"512KiB\", \"64MiB\", \"1GiB\", \"10MB\" or a number of bytes",
-    .too_fine = "it is no whole number of bytes",
+    .too_fine = "it is not a whole number of bytes",
     .bare = 1,
     .units = size_units,
 };

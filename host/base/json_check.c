@@ -120,7 +120,7 @@ static const char *check_escape(struct checker *c)
         if (end - at >= 12 && at[6] == '\\' && at[7] == 'u')
             low = read_hex4(at + 8, end);
         if (low < 0xDC00 || low > 0xDFFF)
-            return "a high surrogate without a low one behind it";
+            return "a high surrogate without a low one after it";
         c->at += 6;
     }
     c->at += 6;
@@ -157,7 +157,7 @@ static inline bool check_string(struct checker *c)
         do {
             len = utf8_char(c->at, c->end);
             if (len == 0) {
-                c->why = "no valid UTF-8";
+                c->why = "invalid UTF-8";
                 return false;
             }
             c->at += len;

@@ -12,7 +12,8 @@
 
 static void fill_pool(struct uuid_source *source)
 {
-    static const char line[] = "moontide: the system gives no random numbers\n";
+    static const char line[] =
+        "moontide: cannot get random numbers from the system\n";
     ssize_t got;
 
     /* Up to 256 bytes come whole once the system's pool is ready. */

@@ -77,14 +77,15 @@ static enum status say_what_was_kept(const struct run *run, struct diag *diag)
     int64_t line = place.last_line, kept = totals->place.last_line;
 
     if (run->batch.unknown)
-        return diag_set(diag, cause.status,
-                        "%s (whether %s %" PRId64 " to %" PRId64
-                        " are committed is not known: look with `%s --after "
-                        "%" PRId64 "` before going on)",
-                        cause.message, place.by_line ? "lines" : "records",
-                        (place.by_line ? kept : totals->place.record) + 1,
-                        place.by_line ? line : place.record,
-                        words[run->kind].look, totals->last_position);
+        return diag_set(
+            diag, cause.status,
+            "%s (%s %" PRId64 " to %" PRId64
+            " may or may not be committed: check with `%s --after %" PRId64
+            "` before continuing)",
+            cause.message, place.by_line ? "lines" : "records",
+            (place.by_line ? kept : totals->place.record) + 1,
+            place.by_line ? line : place.record, words[run->kind].look,
+            totals->last_position);
     if (kept == 0)
         return diag_set(diag, cause.status, "%s (nothing was %s)",
                         cause.message, words[run->kind].done);
@@ -98,10 +99,10 @@ static enum status say_what_was_kept(const struct run *run, struct diag *diag)
     if (line <= kept)
         line = kept + 1;
     return diag_set(diag, cause.status,
-                    "%s (nothing of lines %" PRId64 " to %" PRId64
-                    " was kept; up to line %" PRId64 " all is committed, "
-                    "%" PRId64 " %s and %" PRId64
-                    " there already: go on with line %" PRId64 ")",
+                    "%s (lines %" PRId64 " to %" PRId64
+                    " were rolled back; input is committed up to line %" PRId64
+                    ", with %" PRId64 " %s and %" PRId64
+                    " already stored: continue from line %" PRId64 ")",
                     cause.message, kept + 1, line, kept, totals->written,
                     words[run->kind].done, totals->repeated, kept + 1);
 }
@@ -172,8 +173,8 @@ static void print_text(const struct run *run, struct buffer *out)
         buffer_append_string(out, "; ");
         output_grouped(out, totals->repeated);
         buffer_append_string(out, totals->repeated == 1
-                                      ? " was there already"
-                                      : " were there already");
+                                      ? " was already stored"
+                                      : " were already stored");
     }
     buffer_append_char(out, '\n');
 }
@@ -203,7 +204,7 @@ static enum status open_input(const struct cli *cli, const char **name, int *fd,
     *fd = open(cli->args[0], O_RDONLY | O_CLOEXEC);
     if (*fd >= 0 && fstat(*fd, &about) == 0 && S_ISDIR(about.st_mode)) {
         close(*fd);
-        return diag_set(diag, STATUS_USAGE, "%s is a folder; give a file",
+        return diag_set(diag, STATUS_USAGE, "%s is a folder; specify a file",
                         *name);
     }
     if (*fd < 0)

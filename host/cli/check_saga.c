@@ -12,7 +12,7 @@ void check_saga_print(struct buffer *out, const struct declaration *saga)
         [SAGA_UNKNOWN_DEAD_LETTER] = "a dead letter",
         [SAGA_UNKNOWN_ERROR] = "an error",
     };
-    const char *before = "    begun by ";
+    const char *before = "    started by ";
 
     for (size_t i = 0; i < saga->ntypes; i++) {
         if (!saga->starts[i])
@@ -21,7 +21,9 @@ void check_saga_print(struct buffer *out, const struct declaration *saga)
         output_safe(out, saga->types[i]);
         before = ", ";
     }
-    buffer_printf(out, "\n    an event that finds none is %s\n",
+    buffer_printf(out,
+                  "\n"
+                  "    an event without a saga is %s\n",
                   fates[saga->unknown]);
     for (size_t i = 0; i < saga->ndeadlines; i++) {
         buffer_append_string(out, i == 0 ? "    deadlines " : ", ");

@@ -164,7 +164,8 @@ enum status cli_console(struct cli *cli, struct diag *diag)
         return status;
     here = getcwd(NULL, 0);
     if (here == NULL)
-        return diag_set(diag, STATUS_FAILED, "no working folder: %s",
+        return diag_set(diag, STATUS_FAILED,
+                        "cannot determine the working folder: %s",
                         strerror(errno));
     db_url_resolve(console.settings->database, here, &console.database);
     free(here);

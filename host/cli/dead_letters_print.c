@@ -49,7 +49,7 @@ void dead_letters_print_list(struct cli *cli, const struct letters *letters,
 
     if (letters->count == 0) {
         if (!cli->quiet)
-            fputs("no undelivered message\n", cli->err);
+            fputs("no undelivered messages\n", cli->err);
         return;
     }
     output_table_begin(&table, headings, cli->color_out);
@@ -67,7 +67,7 @@ static void print_message(struct cli *cli, const struct message *m)
 
     if (m->position == 0) {
         output_field(cli->out, OUTPUT_FIELD_WIDTH, "message",
-                     TEXT_LITERAL("no copy that can be read"));
+                     TEXT_LITERAL("the stored copy is unreadable"));
         return;
     }
     buffer_append_text(&line, m->aggregate_type);
@@ -93,7 +93,7 @@ static void print_letter(struct cli *cli, const struct letter *l)
     buffer_printf(&line, "%" PRId64 " of topic '%s'", l->position, l->source);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "position", buffer_text(&line));
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "key",
-                 l->unresolved ? TEXT_LITERAL("(its keys could not be told)")
+                 l->unresolved ? TEXT_LITERAL("(its keys are unknown)")
                                : l->key);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "type", text_of(l->type));
     buffer_clear(&line);
@@ -103,10 +103,11 @@ static void print_letter(struct cli *cli, const struct letter *l)
     if (l->next_retry_at != 0)
         output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "next retry",
                           l->next_retry_at);
-    output_field(cli->out, OUTPUT_FIELD_WIDTH, "error",
-                 l->reason != NULL
-                     ? text_of(l->reason)
-                     : TEXT_LITERAL("none: it waits behind another message"));
+    output_field(
+        cli->out, OUTPUT_FIELD_WIDTH, "error",
+        l->reason != NULL
+            ? text_of(l->reason)
+            : TEXT_LITERAL("none: it is waiting for an earlier message"));
     output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "recorded at",
                       l->recorded_at);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "row", text_of(l->rows[0].id));
@@ -132,16 +133,16 @@ static void tell_consumer(struct buffer *out, const struct letters_consumer *c,
     buffer_printf(out, "%s '%s': ", c->type, c->name);
     operator_count(out, c->changed, "message");
     buffer_append_string(out, deleted           ? " deleted and skipped"
-                              : c->changed == 1 ? " is tried again"
-                                                : " are tried again");
+                              : c->changed == 1 ? " will be retried"
+                                                : " will be retried");
     if (c->due > 0)
-        buffer_printf(out, ", %" PRId64 " %s tried at once already", c->due,
+        buffer_printf(out, ", %" PRId64 " %s already due", c->due,
                       c->due == 1 ? "is" : "are");
     if (c->waiting > 0)
-        buffer_printf(out, ", %" PRId64 " only %s behind another one",
+        buffer_printf(out, ", %" PRId64 " only %s for an earlier message",
                       c->waiting, c->waiting == 1 ? "waits" : "wait");
     if (c->state == CONSUMER_PAUSED || c->state == CONSUMER_HALTED)
-        buffer_printf(out, "; it is %s, and moontide resume lets it go on",
+        buffer_printf(out, "; it is %s, so run moontide resume to continue",
                       c->state == CONSUMER_PAUSED ? "paused" : "halted");
 }
 

@@ -58,7 +58,7 @@ static void print_list(struct cli *cli, const struct deadline_list *list,
 
     if (list->count == 0) {
         if (!cli->quiet)
-            fputs("no deadline\n", cli->err);
+            fputs("no deadlines\n", cli->err);
         return;
     }
     output_table_begin(&table, headings, cli->color_out);
@@ -117,8 +117,7 @@ static void print_changed(struct cli *cli,
         return;
     if (changed->changed == 0 && changed->dead == 0 && changed->of_host == 0) {
         fputs(operator_is(cli, "fire")
-                  ? "no deadline matches that is not due already: nothing "
-                    "changed\n"
+                  ? "no future deadline matches: nothing changed\n"
                   : "no deadline matches: nothing changed\n",
               cli->out);
         return;
@@ -129,24 +128,21 @@ static void print_changed(struct cli *cli,
             buffer_append_string(&line, " deleted");
         else
             buffer_printf(&line,
-                          "%s; whoever holds the saga fires, or the next host "
-                          "that starts",
-                          operator_is(cli, "retry") ? " with a fresh budget"
-                                                    : now);
+                          "%s; the host that owns the saga, or the next host "
+                          "to start, does the firing",
+                          operator_is(cli, "retry") ? " reset for retry" : now);
         fprintf(cli->out, "%s\n", line.data);
     }
     if (changed->dead > 0) {
         buffer_clear(&line);
         operator_count(&line, changed->dead, "dead letter");
-        fprintf(cli->out,
-                "%s left alone; moontide deadlines retry gives a fresh "
-                "budget\n",
+        fprintf(cli->out, "%s skipped; use moontide deadlines retry\n",
                 line.data);
     }
     if (changed->of_host > 0) {
         buffer_clear(&line);
         operator_count(&line, changed->of_host, "deadline");
-        fprintf(cli->out, "%s of the host left alone: " OP_DEADLINE_ADVICE "\n",
+        fprintf(cli->out, "%s skipped (internal): " OP_DEADLINE_ADVICE "\n",
                 line.data);
     }
     buffer_free(&line);

@@ -81,11 +81,13 @@ static void print_verb(const struct cli *cli, const struct cli_verb *verb,
 
 static void print_program(const struct cli *cli, FILE *out)
 {
-    fputs("Usage: moontide [OPTIONS] VERB [ARGUMENTS]\n\n"
-          "A host for events: projections written in Lua, applied inside the "
-          "database\ntransaction.\n",
+    fputs("Usage: moontide [OPTIONS] SUBCOMMAND [ARGUMENTS]\n"
+          "\n"
+          "An event processing host: runs Lua projections, listeners and sagas "
+          "inside\n"
+          "database transactions.\n",
           out);
-    print_heading(cli, out, "Verbs");
+    print_heading(cli, out, "Subcommands");
     for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
         char left[80];
 
@@ -106,12 +108,14 @@ void help_print(const struct cli *cli, const struct cli_verb *verb, FILE *out)
     print_heading(cli, out, "Global options");
     print_options(out, cli_global_options);
     print_heading(cli, out, "Exit codes");
-    fputs("  0 done, 1 failed, 3 refused, 64 bad command line, 69 database "
-          "unreachable,\n  75 try again later, 78 configuration or script "
-          "error\n",
+    fputs("  0 success, 1 failed, 3 refused, 64 usage error, 69 database "
+          "unreachable,\n"
+          "  75 try again later, 78 configuration or script error\n",
           out);
     if (verb == NULL)
-        fputs("\nmoontide help VERB says more about a verb.\n", out);
+        fputs("\n"
+              "Run moontide help SUBCOMMAND for details.\n",
+              out);
 }
 
 void help_version(const struct cli *cli)

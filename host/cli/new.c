@@ -15,8 +15,8 @@ static enum status make_folder(const char *path, struct diag *diag)
 {
     if (mkdir(path, 0777) == 0 || errno == EEXIST)
         return STATUS_OK;
-    return diag_set(diag, STATUS_FAILED, "cannot make the folder %s: %s", path,
-                    strerror(errno));
+    return diag_set(diag, STATUS_FAILED, "cannot create the folder %s: %s",
+                    path, strerror(errno));
 }
 
 /* OK when the folder is there and empty. */
@@ -34,10 +34,9 @@ static enum status check_empty(const char *path, struct diag *diag)
                           strcmp(entry->d_name, "..") == 0);
     closedir(folder);
     if (!empty)
-        return diag_set(diag, STATUS_REFUSED,
-                        "%s is not empty; nothing was written, give a new "
-                        "folder",
-                        path);
+        return diag_set(
+            diag, STATUS_REFUSED,
+            "%s is not empty; nothing was written; specify a new folder", path);
     return STATUS_OK;
 }
 

@@ -13,7 +13,7 @@ static void print_table(struct cli *cli, const struct outbox_rows *rows,
 
     if (rows->count == 0) {
         if (!cli->quiet)
-            fputs("nothing is staged\n", cli->err);
+            fputs("no staged messages\n", cli->err);
         return;
     }
     output_table_begin(&table, headings, cli->color_out);

@@ -190,10 +190,10 @@ enum status parse_verb(const char *name, const struct cli_verb **verb,
     near = text_nearest(name, names);
     if (near != NULL)
         return diag_set(diag, STATUS_USAGE,
-                        "there is no verb '%.100s'; did you mean '%s'?", name,
+                        "unknown subcommand '%.100s'; did you mean '%s'?", name,
                         near);
     return diag_set(diag, STATUS_USAGE,
-                    "there is no verb '%.100s'; moontide --help lists them",
+                    "unknown subcommand '%.100s'; moontide --help lists them",
                     name);
 }
 
@@ -293,11 +293,11 @@ static enum status check_arguments(const struct cli *cli, struct diag *diag)
         near = text_nearest(cli->args[0], verb->words);
         if (near != NULL)
             return diag_set(diag, STATUS_USAGE,
-                            "%s does not know '%.200s'; did you mean '%s'?",
+                            "%s does not accept '%.200s'; did you mean '%s'?",
                             verb->name, cli->args[0], near);
         return diag_set(diag, STATUS_USAGE,
-                        "%s does not know '%.200s': moontide %s %s", verb->name,
-                        cli->args[0], verb->name, verb->arguments);
+                        "%s does not accept '%.200s': moontide %s %s",
+                        verb->name, cli->args[0], verb->name, verb->arguments);
     }
     return STATUS_OK;
 }

@@ -39,7 +39,7 @@ void progress_show(struct progress *progress, int64_t done)
         buffer_append_string(&line, ", ");
         output_grouped(&line, (int64_t)((double)done * (double)CLOCK_SECOND /
                                         (double)elapsed));
-        buffer_append_string(&line, " a second");
+        buffer_append_string(&line, " per second");
     }
     fwrite(line.data, 1, line.len, progress->out);
     fflush(progress->out);

@@ -224,13 +224,14 @@ static enum status read_projection(struct cli *cli, struct application *app,
 static enum status check_materialize(const struct cli *cli, struct diag *diag)
 {
     if (cli->nargs < 2)
-        return diag_set(diag, STATUS_USAGE,
-                        "--materialize computes one read model: give its key");
+        return diag_set(
+            diag, STATUS_USAGE,
+            "--materialize computes one read model: specify its key");
     if (cli_given(cli, "where") || cli_given(cli, "order") ||
         cli_given(cli, "limit"))
         return diag_set(diag, STATUS_USAGE,
                         "--materialize computes one read model: --where, "
-                        "--order and --limit do not go with it");
+                        "--order and --limit cannot be combined with it");
     return STATUS_OK;
 }
 

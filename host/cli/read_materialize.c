@@ -68,7 +68,7 @@ static void add_difference(void *arg, struct text path, struct text stored,
 {
     struct output_table *table = arg;
 
-    output_cell(table, path.len > 0 ? path : text_of("(all of it)"));
+    output_cell(table, path.len > 0 ? path : text_of("(whole state)"));
     output_cell(table, stored.data != NULL ? stored : text_of("(absent)"));
     output_cell(table, computed.data != NULL ? computed : text_of("(absent)"));
 }
@@ -106,11 +106,11 @@ static void print_text(struct cli *cli, const struct declaration *declaration,
             result->messages, result->messages == 1 ? "message" : "messages",
             result->position);
     if (result->incomparable != NULL)
-        fprintf(cli->err, "not compared with the stored one: %s\n",
+        fprintf(cli->err, "not compared with the stored state: %s\n",
                 result->incomparable);
     else
-        fprintf(cli->err, "the stored one %s at position %" PRId64 "\n",
-                fits ? "is the same" : "was another", result->stored_position);
+        fprintf(cli->err, "the stored state %s at position %" PRId64 "\n",
+                fits ? "is the same" : "differs", result->stored_position);
 }
 
 static enum status verdict(const struct declaration *declaration,
@@ -119,14 +119,14 @@ static enum status verdict(const struct declaration *declaration,
 {
     if (!materialized_fits(result))
         return diag_set(diag, STATUS_REFUSED,
-                        "the read model '%.255s' of projection '%s' is not "
-                        "what its messages up to position %" PRId64
-                        " give; `moontide rebuild %s --key` makes it anew",
+                        "the read model '%.255s' of projection '%s' does not "
+                        "match its messages up to position %" PRId64
+                        "; rebuild it with `moontide rebuild %s --key`",
                         key, declaration->name, result->stored_position,
                         declaration->name);
     if (result->state.data == NULL)
         return diag_set(diag, STATUS_FAILED,
-                        "the messages of projection '%s' give no read model "
+                        "the messages of projection '%s' produce no read model "
                         "with the key '%.255s'",
                         declaration->name, key);
     return STATUS_OK;

@@ -19,20 +19,21 @@ static void print_sentence(struct buffer *out,
 {
     buffer_printf(out, "projection '%s' ", order->consumer);
     if (order->key != NULL && report->applied == 0)
-        buffer_printf(out,
-                      "has no message of the key '%s', and so no read model",
-                      order->key);
+        buffer_printf(
+            out, "has no messages with the key '%s', so there is no read model",
+            order->key);
     else if (order->key != NULL)
-        buffer_printf(out, "has made '%s' anew from %" PRId64 " %s", order->key,
+        buffer_printf(out, "rebuilt '%s' from %" PRId64 " %s", order->key,
                       report->applied,
                       report->applied == 1 ? "message" : "messages");
     else if (order->cancel && report->asked.changed)
-        buffer_append_string(out, "is not rebuilt; it runs on as it was");
+        buffer_append_string(out,
+                             "continues unchanged; the rebuild was cancelled");
     else if (order->cancel || !report->reset.changed)
         buffer_printf(out, "%s: nothing changed",
                       report->asked.unchanged != NULL
                           ? report->asked.unchanged
-                          : "was reset by somebody else at this moment");
+                          : "was just reset by another process");
     else if (report->reset.replay_through == CHECKPOINT_NONE)
         buffer_printf(out,
                       "had read nothing: there is nothing to replay (epoch "
@@ -40,8 +41,8 @@ static void print_sentence(struct buffer *out,
                       report->reset.epoch);
     else
         buffer_printf(out,
-                      "is reset and replays up to position %" PRId64
-                      " (epoch %" PRId64 "); a host with these scripts does it",
+                      "is reset and will replay up to position %" PRId64
+                      " (epoch %" PRId64 ") on a host that runs these scripts",
                       report->reset.replay_through, report->reset.epoch);
 }
 
@@ -88,12 +89,12 @@ static void tell_no_host(struct cli *cli, struct waiting *waiting,
         return;
     waiting->told_host = true;
     progress_end(shown);
-    fprintf(cli->err,
-            "no host runs projection '%s': its replay stands at position "
-            "%" PRId64 " of %" PRId64
-            " until one does with these scripts (`moontide run`, or `moontide "
-            "reload` where one goes by older ones); still waiting\n",
-            consumer, now->done, now->through);
+    fprintf(
+        cli->err,
+        "no host runs projection '%s': its replay stays at position %" PRId64
+        " of %" PRId64 " until a host loads these scripts (`moontide run` or "
+        "`moontide reload`); still waiting\n",
+        consumer, now->done, now->through);
 }
 
 static void tell_no_move(struct cli *cli, struct waiting *waiting,
@@ -114,8 +115,7 @@ static void tell_no_move(struct cli *cli, struct waiting *waiting,
     progress_end(shown);
     fprintf(cli->err,
             "projection '%s' has not moved from position %" PRId64
-            " for %d s; `moontide status %s` says what it is at; still "
-            "waiting\n",
+            " for %d s; `moontide status %s` shows its state; still waiting\n",
             consumer, now->done, (int)(PATIENCE_US / CLOCK_SECOND), consumer);
 }
 
@@ -140,8 +140,8 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
         if (status == STATUS_OK &&
             (now.state == CONSUMER_HALTED || now.state == CONSUMER_PAUSED))
             status = diag_set(diag, STATUS_FAILED,
-                              "projection '%s' is %s and replays no further; "
-                              "`moontide status %s` says why",
+                              "projection '%s' is %s and its replay has "
+                              "stopped; `moontide status %s` shows why",
                               consumer, consumer_state_word(now.state),
                               consumer);
         progress_part(&shown, now.done, now.through);
@@ -153,13 +153,14 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
     }
     progress_end(&shown);
     if (status == STATUS_OK && !*stop && !cli->quiet && !cli->json)
-        fprintf(cli->out, "projection '%s' is rebuilt: its replay is over\n",
+        fprintf(cli->out,
+                "projection '%s' is rebuilt: its replay is complete\n",
                 consumer);
     if (status != STATUS_OK || !*stop)
         return status;
     return diag_set(diag, STATUS_BUSY,
                     "stopped waiting at position %" PRId64 " of %" PRId64
-                    "; the replay goes on in the hosts",
+                    "; the replay continues on the hosts",
                     now.done, now.through);
 }
 

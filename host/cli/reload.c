@@ -60,8 +60,8 @@ static enum status take_apart(struct text line, struct said *said,
     *said = (struct said){.changed = false};
     if (status != STATUS_OK || json_first(line).kind != JSON_OBJECT)
         return diag_set(diag, STATUS_FAILED,
-                        "the host's answer is not understood: is it of "
-                        "another version?");
+                        "cannot parse the host's response; it may be a "
+                        "different Moontide version");
     members = json_members_of(json_first(line));
     while (json_members_next(&members, &scratch, &key, &value))
         take_member(said, key, value);
@@ -101,7 +101,8 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
                 buffer_text(&said.version).data,
                 buffer_text(&said.changes).data);
     else if (!cli->json && !cli->quiet)
-        fprintf(cli->out, "version %.8s runs already: nothing has changed\n",
+        fprintf(cli->out,
+                "version %.8s is already running: nothing has changed\n",
                 buffer_text(&said.version).data);
     said_free(&said);
     return status;

@@ -12,8 +12,8 @@ static void print_result(struct cli *cli, const struct op_call *call)
         buffer_append_string(&sentence, "; ");
         operator_count(&sentence, result->retried, "message");
         buffer_append_string(&sentence, result->retried == 1
-                                            ? " is tried again"
-                                            : " are tried again");
+                                            ? " will be retried"
+                                            : " will be retried");
     }
     if (result->skipped > 0) {
         buffer_append_string(&sentence, "; ");
@@ -23,13 +23,13 @@ static void print_result(struct cli *cli, const struct op_call *call)
                       op_flag(call, "every_key") ? "every key" : "its key");
     }
     if (result->declaration_accepted)
-        buffer_append_string(&sentence,
-                             ", as it is declared now: its read models stay "
-                             "as they are");
+        buffer_append_string(
+            &sentence,
+            " with the current declaration; its read models are unchanged");
     if (result->incomplete_through > 0)
         buffer_printf(&sentence,
-                      " behind position %" PRId64
-                      ", and what it derives stays marked as incomplete",
+                      " after position %" PRId64
+                      ", and remains marked as incomplete",
                       result->incomplete_through);
     operator_print(cli, result, sentence.data);
     buffer_free(&sentence);

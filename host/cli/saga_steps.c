@@ -50,7 +50,7 @@ void cli_saga_steps_print(struct cli *cli, const struct saga_steps *steps)
 {
     static const char *const headings[] = {
         "step",     ">round",      "state",        ">sends", "sent at",
-        "answered", "compensated", "awaited till", "reason", NULL};
+        "answered", "compensated", "reply due at", "reason", NULL};
     struct output_table table;
 
     if (steps->nrows == 0)
@@ -84,10 +84,10 @@ void cli_saga_steps_print_ordered(struct cli *cli, bool confirm,
     if (!cli->quiet) {
         output_safe(&safe, row->name);
         fprintf(cli->out,
-                "the %s of step '%s' %s by the host that holds the saga, or "
-                "the next that starts\n",
+                "the %s of step '%s' %s by the host that owns the saga, or the "
+                "next host to start\n",
                 back ? "compensation" : "command", safe.data,
-                confirm ? "is taken as done" : "is sent again");
+                confirm ? "will be marked as done" : "will be resent");
     }
     buffer_free(&safe);
 }

@@ -7,15 +7,15 @@
 
 static void print_list(struct cli *cli, const struct saga_list *list)
 {
-    static const char *const headings[] = {"saga",     "id",           "state",
-                                           "begun at", "completed at", NULL};
+    static const char *const headings[] = {
+        "saga", "id", "state", "started at", "completed at", NULL};
     struct buffer line = BUFFER_EMPTY;
     struct output_table table;
     char at[CLOCK_TEXT_SIZE];
 
     if (list->count == 0) {
         if (!cli->quiet)
-            fputs("no saga\n", cli->err);
+            fputs("no sagas\n", cli->err);
         return;
     }
     output_table_begin(&table, headings, cli->color_out);
@@ -52,7 +52,7 @@ static void print_shown(struct cli *cli, const struct op_saga *shown)
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "id", saga->saga_id);
     output_field(cli->out, OUTPUT_FIELD_WIDTH, "state",
                  text_of(saga->completed ? "completed" : "active"));
-    output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "begun at",
+    output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "started at",
                       saga_begun_at(&saga->id));
     if (saga->completed)
         output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "completed at",
@@ -93,14 +93,15 @@ static void print_deleted(struct cli *cli, const struct saga_deletion *d)
     operator_count(&line, d->deadlines, "deadline");
     buffer_append_string(&line, " and ");
     operator_count(&line, d->steps, "row");
-    buffer_append_string(&line, " of steps\n");
+    buffer_append_string(&line, " of step history\n");
     if (d->outbox < 0)
-        buffer_append_string(&line, "what it has staged in the outbox stays\n");
+        buffer_append_string(&line, "its staged messages stay in the outbox\n");
     if (d->outbox > 0) {
         operator_count(&line, d->outbox, "message");
-        buffer_append_string(&line, " of it in the outbox, not sent yet, ");
+        buffer_append_string(&line, " in the outbox, not sent yet, ");
         buffer_append_string(&line, d->outbox > 1 ? "stay" : "stays");
-        buffer_append_string(&line, "; moontide outbox lists what is staged\n");
+        buffer_append_string(&line,
+                             "; moontide outbox lists staged messages\n");
     }
     fwrite(line.data, 1, line.len, cli->out);
     buffer_free(&line);

@@ -96,8 +96,8 @@ enum status cli_schema(struct cli *cli, struct diag *diag)
     if (strcmp(word, "print") != 0) {
         if (dialect != NULL || raw)
             return diag_set(diag, STATUS_USAGE,
-                            "schema %s takes no --dialect and no --raw; "
-                            "they belong to schema print",
+                            "schema %s does not accept --dialect or --raw; "
+                            "they apply only to schema print",
                             word);
         status = cli_settings(cli, &settings, diag);
         if (status != STATUS_OK)

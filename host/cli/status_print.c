@@ -91,7 +91,7 @@ static void print_undelivered(struct output_table *table,
         buffer_printf(&cell, "%s%" PRId64 " %s", i > 0 ? ", " : "",
                       dead ? u->failed : u->count, u->status);
         if (dead && u->count > u->failed)
-            buffer_printf(&cell, " and %" PRId64 " behind",
+            buffer_printf(&cell, " and %" PRId64 " blocked",
                           u->count - u->failed);
         buffer_append_string(&cell, " (");
         output_duration(&cell, report->now_us - u->oldest_at);
@@ -110,7 +110,7 @@ static void print_state(struct output_table *table,
 
     buffer_append_string(&cell, consumer->state);
     if (consumer->replay_through != 0)
-        buffer_printf(&cell, ", replays %" PRId64 " %%",
+        buffer_printf(&cell, ", replayed %" PRId64 " %%",
                       status_replay_percent(consumer));
     output_cell(table, buffer_text(&cell));
     buffer_free(&cell);
@@ -270,7 +270,7 @@ static void print_owners(FILE *out, bool color,
             buffer_printf(&which, "%s%" PRId64, p > 0 ? " " : "",
                           owner->partitions[p]);
         output_cell_string(&table, owner->instance);
-        output_cell_string(&table, owner->live ? owner->host : "has lapsed");
+        output_cell_string(&table, owner->live ? owner->host : "lease expired");
         output_cell_int64(&table, (int64_t)owner->npartitions);
         output_cell(&table, buffer_text(&which));
         buffer_free(&which);
@@ -305,8 +305,7 @@ static void print_failed(FILE *out, bool color,
         undelivered += consumer->undelivered[i].count;
     if (consumer->nfailed == STATUS_FAILED_LIMIT &&
         undelivered > STATUS_FAILED_LIMIT)
-        fprintf(out, "the first %d of those that failed\n",
-                STATUS_FAILED_LIMIT);
+        fprintf(out, "the first %d failed messages\n", STATUS_FAILED_LIMIT);
 }
 
 static void add_compaction(struct output_table *table,
@@ -361,7 +360,7 @@ static void print_scripts(FILE *out, const struct status_report *report)
         struct buffer line = BUFFER_EMPTY;
 
         output_safe(&line, text_of(script->host));
-        fprintf(out, "%sscripts %.*s run on %s since ", i == 0 ? "\n" : "",
+        fprintf(out, "%sscripts %.*s running on %s since ", i == 0 ? "\n" : "",
                 SCRIPT_VERSION_SHOWN, script->version, line.data);
         clock_format(script->since, since);
         fprintf(out, "%.19s\n", since);
@@ -381,7 +380,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
     if (report->nconsumers > 0)
         print_consumers(out, color, report);
     else
-        fputs("no consumer\n", out);
+        fputs("no consumers\n", out);
     print_deadlines(out, color, report);
     if (!alone) {
         print_pending(out, color, report);

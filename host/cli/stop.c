@@ -24,9 +24,8 @@ static void on_signal(int number)
  * tell. */
 static void on_alarm(int number)
 {
-    static const char text[] =
-        "moontide: the batch in hand did not end within stop_timeout and is "
-        "rolled back\n";
+    static const char text[] = "moontide: the current batch did not finish "
+                               "within stop_timeout and is rolled back\n";
     ssize_t written = write(STDERR_FILENO, text, sizeof(text) - 1);
 
     (void)number;

@@ -54,7 +54,7 @@ static void print_list(struct cli *cli, const struct op_topic_list *list)
 
     if (list->count == 0) {
         if (!cli->quiet)
-            fputs("no topic of read models is on\n", cli->err);
+            fputs("no read model topic is on\n", cli->err);
         return;
     }
     output_table_begin(&table, headings, cli->color_out);

@@ -16,12 +16,12 @@ static void print_result(struct cli *cli, const struct op_call *call)
     operator_count(&sentence, result->checkpoints, "checkpoint");
     if (result->gone)
         buffer_append_string(&sentence,
-                             " and its row. What it derived stays; remove that "
-                             "before a host runs it from the start again");
+                             " and its registration. Its derived data remains; "
+                             "remove it before running the consumer again");
     if (result->unread != NULL)
         buffer_printf(&sentence,
-                      ". Nobody reads the topic %s now; `moontide topics off "
-                      "%s` deletes it, if it is on",
+                      ". No consumer reads the topic %s now; `moontide topics "
+                      "off %s` deletes it, if it is on",
                       result->unread, result->unread);
     operator_print(cli, result, sentence.data);
     buffer_free(&sentence);

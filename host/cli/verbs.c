@@ -3,16 +3,18 @@
 const struct cli_option cli_global_options[] = {
     {.name = "config",
      .argument = "FILE",
-     .doc = "configuration (default moontide.conf.lua)"},
+     .doc = "configuration file (default moontide.conf.lua)"},
     {.name = "database",
      .argument = "URL",
-     .doc = "database, before DATABASE_URL and the file"},
-    {.name = "json", .doc = "results as JSON"},
+     .doc = "database URL; overrides DATABASE_URL and the configuration"},
+    {.name = "json", .doc = "print results as JSON"},
     {.name = "quiet",
      .letter = 'q',
-     .doc = "no progress and no summaries; of check only the warnings"},
-    {.name = "no-color", .doc = "no colours, like NO_COLOR=1"},
-    {.name = "help", .letter = 'h', .doc = "help for the program or a verb"},
+     .doc = "omit progress and summaries; check prints only warnings"},
+    {.name = "no-color", .doc = "disable colours, like NO_COLOR=1"},
+    {.name = "help",
+     .letter = 'h',
+     .doc = "show help for the program or a subcommand"},
     {.name = "version", .letter = 'V', .doc = "print the version"},
     {.name = NULL},
 };
@@ -30,30 +32,35 @@ static const struct cli_option schema_options[] = {
 };
 
 static const struct cli_option run_options[] = {
-    {.name = "until-idle", .doc = "process what is there, then exit"},
+    {.name = "until-idle", .doc = "process the available messages, then exit"},
     {.name = "workers",
      .argument = "N",
-     .doc = "worker processes; 0: none, all in this process"},
+     .doc = "number of worker processes; 0 uses a single process"},
     {.name = NULL},
 };
 
 static const struct cli_option worker_options[] = {
-    {.name = "instance", .argument = "ID", .doc = "the instance that it is"},
-    {.name = "supervisor", .argument = "PID", .doc = "who has started it"},
-    {.name = "scripts", .argument = "PLACE", .doc = "what it is to load"},
-    {.name = "replaces", .doc = "it does not begin a run of the host"},
+    {.name = "instance", .argument = "ID", .doc = "the instance id"},
+    {.name = "supervisor",
+     .argument = "PID",
+     .doc = "the supervisor's process id"},
+    {.name = "scripts",
+     .argument = "PLACE",
+     .doc = "the location of the scripts"},
+    {.name = "replaces", .doc = "join a host that is already running"},
     {.name = NULL},
 };
 
 static const struct cli_option load_options[] = {
-    {.name = "supervisor", .argument = "PID", .doc = "who has started it"},
+    {.name = "supervisor",
+     .argument = "PID",
+     .doc = "the supervisor's process id"},
     {.name = NULL},
 };
 
 static const struct cli_option reload_options[] = {
     {.name = "accept",
-     .doc = "also when it changes declarations of consumers that run: they go "
-            "on with the read models that they have"},
+     .doc = "accept changed declarations and keep the existing read models"},
     {.name = NULL},
 };
 
@@ -75,36 +82,34 @@ static const struct cli_option append_options[] = {
      .doc = "skip the first N records, to resume an import"},
     {.name = "batch",
      .argument = "N",
-     .doc = "events per transaction (default: batch of the configuration, up "
-            "to 500)"},
+     .doc = "events per transaction (default: the batch setting, up to 500)"},
     {.name = NULL},
 };
 
 static const struct cli_option command_options[] = {
     {.name = "id",
      .argument = "UUID",
-     .doc = "the command's own id, under which it is done once"},
+     .doc = "idempotency id: the command runs only once"},
     {.name = "metadata",
      .argument = "JSON",
-     .doc = "an object that the command and its events get"},
+     .doc = "metadata object for the command and its events"},
     {.name = NULL},
 };
 
 static const struct cli_option events_options[] = {
-    {.name = "follow", .doc = "wait for more until a signal comes"},
-    {.name = "export",
-     .doc = "one JSON object per line, as append and emit take it"},
+    {.name = "follow", .doc = "wait for new events until interrupted"},
+    {.name = "export", .doc = "print the input format of append and emit"},
     {.name = NULL},
 };
 
 static const struct cli_option read_options[] = {
     {.name = "where",
      .argument = "F=V",
-     .doc = "only where field F has the value V; F= and F=null: none",
+     .doc = "only where field F equals V; F= and F=null match a missing value",
      .repeated = true},
     {.name = "order",
      .argument = "F",
-     .doc = "order by a field or by key; F:desc or -F: falling"},
+     .doc = "sort by a field or by key; F:desc or -F sorts descending"},
     {.name = "limit", .argument = "N", .doc = "at most N read models"},
     {.name = "materialize",
      .doc = "compute the read model of KEY from its messages, and compare"},
@@ -115,13 +120,12 @@ static const struct cli_option status_options[] = {
     {.name = "watch",
      .argument = "SECONDS",
      .optional = true,
-     .doc = "show it again every two seconds, or so many"},
+     .doc = "refresh every two seconds, or at the given interval"},
     {.name = NULL},
 };
 
 static const struct cli_option rebuild_options[] = {
-    {.name = "wait",
-     .doc = "show how the hosts get on, until the replay is over"},
+    {.name = "wait", .doc = "show progress until the replay is complete"},
     {.name = NULL},
 };
 
@@ -143,7 +147,7 @@ static const char *const shells[] = {"bash", "zsh", "fish", NULL};
 const struct cli_verb cli_verbs[] = {
     {.name = "new",
      .arguments = "DIR",
-     .doc = "write a small application that runs and whose specs pass",
+     .doc = "create a small application with specs",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -151,16 +155,16 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_new},
     {.name = "check",
      .arguments = "",
-     .doc = "check configuration and scripts, print what they declare",
-     .details = "Needs no database. Ends with 78 when something is wrong.",
+     .doc = "check configuration and scripts, print the declarations",
+     .details = "Needs no database. Exits with status 78 if there is an error.",
      .options = no_options,
      .run = cli_check},
     {.name = "schema",
      .arguments = "[print|names|upgrade]",
-     .doc = "show the tables' DDL, or bring the database up to date",
-     .details = "Without a word it prints. `names` gives what stands for the "
-                "placeholders of --raw. `upgrade` applies what is missing and "
-                "says what it did; nothing is ever dropped.",
+     .doc = "print the DDL or upgrade the database schema",
+     .details = "The default action is `print`. `names` prints the values of "
+                "the placeholders in --raw output. `upgrade` creates missing "
+                "objects and lists them; it drops nothing.",
      .options = schema_options,
      .max_args = 1,
      .words = schema_words,
@@ -168,18 +172,17 @@ const struct cli_verb cli_verbs[] = {
     {.name = "run",
      .arguments = "",
      .doc = "run the host",
-     .details = "SIGTERM and SIGINT finish the batch in hand and end with 0; "
-                "a second signal ends at once.",
+     .details = "On SIGTERM or SIGINT, the host finishes the current batch and "
+                "exits with status 0. A second signal exits immediately.",
      .options = run_options,
      .run = cli_run},
     {.name = "append",
      .arguments = "[FILE]",
      .doc = "append events from JSON, CloudEvents or CSV",
-     .details =
-         "Fields: aggregate_type, aggregate_id, type, payload and, if "
-         "wanted, id, metadata, revision, occurred_at, expected. Without FILE "
-         "(or with -) it reads standard input. A bad line stops it with its "
-         "number; nothing of its batch is kept.",
+     .details = "Fields: aggregate_type, aggregate_id, type, payload and "
+                "optionally id, metadata, revision, occurred_at, expected. "
+                "Without FILE (or with -) it reads standard input. An invalid "
+                "line stops the append and rolls back its batch.",
      .options = append_options,
      .max_args = 1,
      .flags = CLI_PATHS,
@@ -187,23 +190,21 @@ const struct cli_verb cli_verbs[] = {
     {.name = "emit",
      .arguments = "[FILE]",
      .doc = "emit domain events into the capture topic",
-     .details =
-         "Fields: type, payload and, if wanted, key, id, metadata, revision, "
-         "occurred_at. Otherwise as append: JSON, CloudEvents or CSV, from "
-         "FILE or standard input.",
+     .details = "Fields: type, payload and optionally key, id, metadata, "
+                "revision, occurred_at. Like append, it reads JSON, "
+                "CloudEvents or CSV, from FILE or standard input.",
      .options = append_options,
      .max_args = 1,
      .flags = CLI_PATHS,
      .run = cli_emit},
     {.name = "command",
      .arguments = "AGGREGATE ID NAME [JSON]",
-     .doc = "let an aggregate decide on a command",
+     .doc = "send a command to an aggregate",
      .details =
-         "JSON are the command's arguments ({} when left out, - reads them "
-         "from standard input). It is accepted "
-         "(0), with the events that it appended, or rejected (3) with a "
-         "reason. With --id the same command gives the first outcome again, "
-         "however often it is sent.",
+         "JSON holds the command's arguments (default {}; - reads standard "
+         "input). An accepted command prints its events and exits with status "
+         "0. A rejected command prints the reason and exits with status 3. "
+         "Repeating a command with the same --id returns the first outcome.",
      .options = command_options,
      .min_args = 3,
      .max_args = 4,
@@ -211,33 +212,32 @@ const struct cli_verb cli_verbs[] = {
     {.name = "events",
      .arguments = "",
      .doc = "show the messages of a topic",
-     .details = "Topics: event-store, event-capture for what was emitted, and "
+     .details = "Topics: event-store, event-capture for emitted events, and "
                 "read-model:NAME for the read models of a projection.",
      .options = events_options,
      .ops = "events.list",
      .run = cli_events},
     {.name = "read",
      .arguments = "PROJECTION [KEY]",
-     .doc = "read the read models of a projection",
-     .details =
-         "With KEY it ends with 1 when there is no such read model, and "
-         "with --materialize\nwith 3 when the stored one is not what its "
-         "messages give.",
+     .doc = "show the read models of a projection",
+     .details = "Exits with status 1 if KEY has no read model. With "
+                "--materialize, exits with status 3 if the stored read model "
+                "does not match its messages.",
      .options = read_options,
      .min_args = 1,
      .max_args = 2,
      .run = cli_read},
     {.name = "status",
      .arguments = "[CONSUMER]",
-     .doc = "topics and consumers, what is wrong first",
+     .doc = "show problems, topics and consumers",
      .options = status_options,
      .max_args = 1,
      .run = cli_status},
     {.name = "pause",
      .arguments = "CONSUMER",
-     .doc = "let a consumer apply nothing until it is resumed",
-     .details = "Hosts that run finish the batch in hand. A consumer that is "
-                "halted stays halted.",
+     .doc = "pause a consumer until it is resumed",
+     .details = "Running hosts finish the current batch. A halted consumer "
+                "stays halted.",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -245,9 +245,10 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_pause},
     {.name = "resume",
      .arguments = "CONSUMER",
-     .doc = "let a paused or halted consumer go on",
-     .details = "One that a message halted tries it again with a fresh "
-                "budget. What else halted it is refused (3) without --accept.",
+     .doc = "resume a paused or halted consumer",
+     .details = "If a message halted the consumer, it is retried with its "
+                "attempts reset. Other halt reasons require --accept (exit "
+                "status 3 without it).",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -255,14 +256,13 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_resume},
     {.name = "rebuild",
      .arguments = "CONSUMER",
-     .doc = "derive what a projection keeps anew, from the first event",
+     .doc = "rebuild a projection by replaying its events",
      .details =
-         "In place: its progress is reset, and the hosts replay the history "
-         "up to where it stood; what the replay does not make anew is deleted "
-         "at its end. An sql_projection needs `reset` for that; of its tables "
-         "those that are missing are made, and those that are there stay as "
-         "they are. --key does one read model in one transaction, without the "
-         "hosts.",
+         "Resets the checkpoints. Running hosts then replay the events in "
+         "place, up to the previous position, and delete read models that were "
+         "not recreated. A sql_projection needs `reset`; its missing tables "
+         "are created, and existing tables are not altered. --key rebuilds one "
+         "read model in one transaction and needs no host.",
      .options = rebuild_options,
      .min_args = 1,
      .max_args = 1,
@@ -270,11 +270,11 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_rebuild},
     {.name = "dead-letters",
      .arguments = "[list|show|retry|delete] [ID]",
-     .doc = "messages that could not be applied",
-     .details = "ID is the position of a message, its id or its row's. Without "
-                "ID and --status only messages that failed themselves are "
-                "meant. `retry` gives them a fresh budget, `delete` skips "
-                "them for good; both need ID, a filter or --all.",
+     .doc = "inspect, retry or delete failed messages",
+     .details = "ID is a position, message id or row id. Messages that only "
+                "wait for a failed message are selected only by ID or "
+                "--status. `retry` resets the attempts, and `delete` skips "
+                "messages permanently. Both need ID, a filter or --all.",
      .options = no_options,
      .max_args = 2,
      .words = dead_letters_words,
@@ -282,7 +282,7 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_dead_letters},
     {.name = "outbox",
      .arguments = "[list|show|retry] [ID]",
-     .doc = "messages that are staged for publishers",
+     .doc = "inspect or retry outbox messages",
      .details = "In the order of staging. ID is that of the message, or of its "
                 "row; `show` prints it with its payload. `retry` makes parked "
                 "messages pending again with a fresh budget; it needs ID, "
@@ -295,16 +295,15 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_outbox},
     {.name = "sagas",
      .arguments = "[list|show|retry|confirm|delete] [TYPE [ID [STEP]]]",
-     .doc = "sagas and what they remember",
-     .details = "TYPE is the name that the scripts give to a saga, ID the id "
-                "of one. `show` prints one with its state, its deadlines and "
-                "its steps. `retry` has the command or compensation whose "
-                "answer it awaits sent again now, under the same id; `confirm` "
-                "takes that of STEP as done. Both are carried out by the host "
-                "that holds the saga, or by the next one that starts. "
-                "`delete` removes one with its deadlines and steps, not what "
-                "it has staged; refused (3) while it is under way, unless "
-                "--force. A completed saga stays for sagas.keep.",
+     .doc = "inspect, repair or delete sagas",
+     .details =
+         "TYPE is the name of a saga declaration, and ID identifies one saga. "
+         "`show` prints its state, deadlines and steps. `retry` resends the "
+         "pending command or compensation with the same id. `confirm` marks it "
+         "as done for STEP. The host that owns the saga, or the next host to "
+         "start, executes both. `delete` removes a saga with its deadlines and "
+         "steps, but keeps its outbox messages; an active saga requires "
+         "--force. Completed sagas are kept for sagas.keep.",
      .options = no_options,
      .max_args = 4,
      .words = sagas_words,
@@ -312,16 +311,14 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_sagas},
     {.name = "deadlines",
      .arguments = "[list|show|fire|retry|delete] [SAGA [ID [NAME]]]",
-     .doc = "deadlines that sagas have set",
+     .doc = "inspect, fire, retry or delete saga deadlines",
      .details =
-         "SAGA is a saga type, or the id of one deadline's row; ID the "
-         "id of a saga. `fire` makes deadlines due now that are not yet: the "
-         "host that holds the saga fires them, or the next one that "
-         "starts. "
-         "`retry` gives those that failed, dead letters too, a fresh "
-         "budget, `delete` deletes them unfired; all three need a "
-         "filter or --all, and take a thousand at a time: one that was "
-         "stopped is done again and goes on with the rest.",
+         "SAGA is a saga type or a deadline's row id, and ID is a saga id. "
+         "`fire` makes deadlines due now; the host that owns the saga, or the "
+         "next host to start, fires them. `retry` resets the attempts of "
+         "failed and dead deadlines. `delete` removes deadlines without firing "
+         "them. All three need a filter or --all, and commit 1,000 rows at a "
+         "time. If interrupted, run the command again to finish.",
      .options = no_options,
      .max_args = 4,
      .words = deadlines_words,
@@ -329,10 +326,10 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_deadlines},
     {.name = "topics",
      .arguments = "[list|off] [TOPIC]",
-     .doc = "topics of read models that are on",
+     .doc = "list or switch off read model topics",
      .details = "TOPIC is read-model:NAME, or the projection's name. `off` "
-                "switches it off and deletes its messages, beside hosts that "
-                "run; it is refused (3) while a consumer is subscribed to it, "
+                "switches it off and deletes its messages, even while hosts "
+                "run. It is refused (3) while a consumer is subscribed to it, "
                 "or the scripts would switch it on again.",
      .options = no_options,
      .max_args = 2,
@@ -342,10 +339,10 @@ const struct cli_verb cli_verbs[] = {
     {.name = "unsubscribe",
      .arguments = "CONSUMER",
      .doc = "remove a consumer's progress from the database",
-     .details = "Removes its skips, undelivered messages, checkpoints and its "
-                "row, not what it derived. Refused (3) while the scripts "
-                "declare it (with --source: for that topic), unless it is "
-                "paused.",
+     .details = "Removes the consumer's skips, undelivered messages, "
+                "checkpoints and registration, but keeps its derived data. A "
+                "consumer that the scripts declare (with --source: for that "
+                "topic) must be paused first.",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
@@ -353,40 +350,40 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_unsubscribe},
     {.name = "reload",
      .arguments = "",
-     .doc = "ask the running host to take the saved scripts, and wait",
-     .details =
-         "A host takes saved scripts by itself, and on SIGHUP; this waits for "
-         "what becomes of it. Every host of the application on this machine is "
-         "asked. When they are not good, or would halt a consumer, the ones "
-         "before go on, and the exit code is 78 or 3; 69 when no host runs.",
+     .doc = "reload the scripts of the running hosts",
+     .details = "Hosts also reload when a script is saved and on SIGHUP. This "
+                "subcommand asks every host of the application on this machine "
+                "and waits for the result. If the scripts are invalid (exit "
+                "status 78) or would halt a consumer (3), the previous version "
+                "keeps running. Exits with status 69 if no host is running.",
      .options = reload_options,
      .run = cli_reload},
     {.name = "test",
      .arguments = "[ARGS]",
      .doc = "run the specs with busted and the host's Lua runtime",
-     .details = "ARGS go to busted as they are; without a path it runs spec/. "
-                "Global options stand before `test`. The exit code is "
-                "busted's; no test at all is a failure.",
+     .details = "ARGS are passed to busted; the default path is spec/. Put "
+                "global options before `test`. The exit status is busted's, "
+                "and finding no tests is a failure.",
      .options = no_options,
      .max_args = CLI_MANY,
      .flags = CLI_PASS_THROUGH,
      .run = cli_test},
     {.name = "console",
      .arguments = "",
-     .doc = "a Lua prompt with the application loaded",
+     .doc = "open a Lua prompt with the application loaded",
      .options = no_options,
      .run = cli_console},
     {.name = "completion",
      .arguments = "bash|zsh|fish",
-     .doc = "print the completion script of a shell",
+     .doc = "print a shell completion script",
      .options = no_options,
      .min_args = 1,
      .max_args = 1,
      .words = shells,
      .run = cli_completion},
     {.name = "help",
-     .arguments = "[VERB]",
-     .doc = "help for the program or a verb",
+     .arguments = "[SUBCOMMAND]",
+     .doc = "show help for the program or a subcommand",
      .options = no_options,
      .max_args = 1,
      .run = cli_help},
@@ -400,13 +397,13 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_lua},
     {.name = "worker",
      .arguments = "",
-     .doc = "what `run` starts",
+     .doc = "internal process started by `run`",
      .options = worker_options,
      .flags = CLI_HIDDEN,
      .run = cli_worker},
     {.name = "load",
      .arguments = "",
-     .doc = "what `run` starts",
+     .doc = "internal process started by `run`",
      .options = load_options,
      .flags = CLI_HIDDEN,
      .run = cli_load},

@@ -46,7 +46,7 @@ static enum status check_value(const struct catalog_name *name,
     if (len > 0 && len <= NAME_MAX_LEN && value[len] == '\0')
         return STATUS_OK;
     return diag_set(diag, STATUS_CONFIG,
-                    "\"%s\" cannot stand for ${%s}: use letters, digits and "
+                    "\"%s\" is not valid for ${%s}: use letters, digits and "
                     "underscores, at most %d of them",
                     value, name->placeholder, NAME_MAX_LEN);
 }
@@ -85,7 +85,7 @@ static enum status bad_placeholder(const char *at, const char *end,
         close++;
     if (close == end || *close != '}')
         return diag_set(diag, STATUS_CONFIG,
-                        "a placeholder that begins with ${ does not end");
+                        "a placeholder that begins with ${ is not closed");
     return diag_set(diag, STATUS_CONFIG, "unknown placeholder %.*s",
                     (int)(close + 1 - at), at);
 }

@@ -56,8 +56,7 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
     diag = db_core_diag(db, diag);
     if (db->flight.active)
         return diag_set(diag, STATUS_PERMANENT,
-                        "a transaction was committed whose end nobody asked "
-                        "for");
+                        "the result of an earlier commit was never read");
     if (!leave || !db->in_transaction) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_OK)
@@ -85,7 +84,7 @@ static void doom_follower(struct db *db)
         return;
     db->doomed = true;
     (void)diag_set(&db->failure, STATUS_CONFLICT,
-                   "the transaction before this one was not committed");
+                   "the previous transaction was not committed");
 }
 
 static void wait_for_answer(struct db *db)

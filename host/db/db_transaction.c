@@ -20,7 +20,7 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
     if (db->in_transaction)
         return db_core_settle(
             db,
-            diag_set(diag, STATUS_PERMANENT, "a transaction is open already"),
+            diag_set(diag, STATUS_PERMANENT, "a transaction is already open"),
             diag);
     db->missing[0] = '\0';
     status = db_core_ready(db, diag);

@@ -26,8 +26,9 @@ static enum status no_driver(const char *url, struct diag *diag)
     if (dialect != NULL)
         return diag_set(diag, STATUS_CONFIG,
                         "this build has no driver for %.*s: URLs", scheme, url);
-    return diag_set(diag, STATUS_CONFIG,
-                    "the database URL has an unknown form; use " DB_URL_FORMS);
+    return diag_set(
+        diag, STATUS_CONFIG,
+        "the database URL has an unknown format; use " DB_URL_FORMS);
 }
 
 enum status db_core_driver(const char *url, const struct db_driver **driver,

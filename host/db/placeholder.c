@@ -75,7 +75,7 @@ static enum status unterminated(const struct scanner *scan, const char *what,
                                 const char *opened)
 {
     return diag_set(scan->diag, STATUS_INVALID,
-                    "the SQL has %s that does not end, at byte %zu", what,
+                    "the SQL has %s that is not closed, at byte %zu", what,
                     (size_t)(opened - scan->start));
 }
 
@@ -218,11 +218,11 @@ static enum status write_parameter(struct scanner *scan, struct buffer *out,
         return STATUS_OK;
     }
     if (is_name(peek(scan, 0)))
-        return diag_set(scan->diag, STATUS_INVALID,
-                        "the SQL has a ? with a letter or digit behind it, at "
-                        "byte %zu; parameters are a plain ? (and ?? is a "
-                        "question mark)",
-                        (size_t)(sign - scan->start));
+        return diag_set(
+            scan->diag, STATUS_INVALID,
+            "the SQL has a ? with a letter or digit after it, at byte %zu; "
+            "parameters are a plain ? (and ?? is a question mark)",
+            (size_t)(sign - scan->start));
     ++*count;
     switch (scan->syntax->style) {
     case STYLE_QUESTION_NUMBER:

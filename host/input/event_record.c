@@ -97,7 +97,7 @@ static enum status read_integer(struct line_reader *r, enum field field,
                         ", not %.40s",
                         field_names[field], max,
                         value.raw.len <= 40 ? arena_string(r->arena, value.raw)
-                                            : "such a long one");
+                                            : "a number this long");
     *out = number;
     return STATUS_OK;
 }
@@ -278,9 +278,8 @@ static enum status unknown_field(struct line_reader *r, struct text key)
                         "unknown field \"%s\"; did you mean \"%s\"?", shown,
                         nearest);
     return diag_set(r->diag, STATUS_INVALID,
-                    "unknown field \"%s\"; what belongs to the event goes into "
-                    "its payload, what is about it into its metadata; use "
-                    "--map to convert other records",
+                    "unknown field \"%s\"; put custom fields in payload or "
+                    "metadata; use --map to convert other records",
                     shown);
 }
 
@@ -299,7 +298,7 @@ static enum status read_members(struct line_reader *r, struct json_value object)
             return unknown_field(r, key);
         if ((seen & BIT(field)) != 0)
             return diag_set(r->diag, STATUS_INVALID,
-                            "field \"%s\" is there twice", field_names[field]);
+                            "field \"%s\" appears twice", field_names[field]);
         seen |= BIT(field);
         status = read_field(r, field, value);
         if (status != STATUS_OK)

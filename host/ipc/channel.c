@@ -104,7 +104,7 @@ enum status channel_send(int fd, const struct channel_message *message,
             status = wait_for_room(fd, diag);
         else if (errno != EINTR)
             status = diag_set(diag, STATUS_LOST,
-                              "the other side of a channel is gone: %s",
+                              "the other side of a channel has closed: %s",
                               strerror(errno));
     }
     buffer_free(&frame);
@@ -137,11 +137,11 @@ static enum status read_body(const char *body, size_t len,
     const struct channel_rule *rule = rule_of(type);
 
     if (rule == NULL || rule->from != from)
-        return diag_set(diag, STATUS_INVALID,
-                        "a message of type %d, which nobody sends there", type);
+        return diag_set(diag, STATUS_INVALID, "a message of unexpected type %d",
+                        type);
     if (number < rule->min || number > rule->max)
         return diag_set(diag, STATUS_INVALID,
-                        "a message of type %d with the number %lld, which lies "
+                        "a message of type %d with the number %lld, which is "
                         "outside %lld to %lld",
                         type, (long long)number, (long long)rule->min,
                         (long long)rule->max);
@@ -153,7 +153,7 @@ static enum status read_body(const char *body, size_t len,
             type, text.len, rule->text_max);
     if (!text_utf8_valid(text))
         return diag_set(diag, STATUS_INVALID,
-                        "a message of type %d whose text is no UTF-8", type);
+                        "a message of type %d whose text is not UTF-8", type);
     *message = (struct channel_message){rule->type, number, text};
     return STATUS_OK;
 }

@@ -185,7 +185,8 @@ static int listen_on(const char *app_dir, struct diag *diag)
     if (fd >= 0 && number < CONTROL_HOSTS_MAX && listen(fd, BACKLOG) == 0)
         return fd;
     diag_set(diag, STATUS_FAILED,
-             "`moontide reload` will not find this host: no socket for it: %s",
+             "`moontide reload` will not find this host: cannot create its "
+             "socket: %s",
              number == CONTROL_HOSTS_MAX ? "too many hosts of this application"
                                          : strerror(errno));
     if (fd >= 0)
@@ -272,7 +273,7 @@ static enum status hear(int fd, struct buffer *answer, struct diag *diag)
     }
     if (answer->len == 0 || answer->data[answer->len - 1] != '\n')
         return diag_set(diag, STATUS_FAILED,
-                        "the host has ended without an answer");
+                        "the host exited without responding");
     answer->data[--answer->len] = '\0';
     return STATUS_OK;
 }

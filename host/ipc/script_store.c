@@ -24,7 +24,7 @@ enum status script_store_open(struct script_store *store, struct diag *diag)
     }
     if (store->read_fd >= 0)
         return STATUS_OK;
-    diag_set(diag, STATUS_FAILED, "cannot make memory for the scripts: %s",
+    diag_set(diag, STATUS_FAILED, "cannot allocate memory for the scripts: %s",
              strerror(errno));
     script_store_close(store);
     return STATUS_FAILED;
@@ -84,8 +84,8 @@ enum status script_store_read(int fd, const struct script_place *place,
             continue;
         if (n <= 0)
             return diag_set(diag, STATUS_INVALID,
-                            "the bytes of the scripts cannot be read: %s",
-                            n < 0 ? strerror(errno) : "they end too early");
+                            "the script data cannot be read: %s",
+                            n < 0 ? strerror(errno) : "it is truncated");
         done += n;
         out->len += (size_t)n;
     }
@@ -115,7 +115,7 @@ enum status script_place_read(const char *text, struct script_place *place,
     }
     if (!good)
         return diag_set(diag, STATUS_INVALID,
-                        "'%.80s' does not say where scripts lie", text);
+                        "'%.80s' is not a valid script location", text);
     memcpy(place->hash, end + 1, DIGEST_LEN + 1);
     return STATUS_OK;
 }

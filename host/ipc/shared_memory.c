@@ -32,8 +32,8 @@ enum status shared_memory_make(const char *name, size_t size, bool writable,
     *memory = (struct shared_memory){.size = size};
     memory->fd = memfd_create(name, MFD_CLOEXEC | MFD_ALLOW_SEALING);
     if (memory->fd < 0 || ftruncate(memory->fd, (off_t)size) != 0)
-        status = diag_set(diag, STATUS_FAILED, "cannot make shared memory: %s",
-                          strerror(errno));
+        status = diag_set(diag, STATUS_FAILED,
+                          "cannot create shared memory: %s", strerror(errno));
     if (status == STATUS_OK)
         status = map(memory, true, diag);
     /* our own mapping stays writable */
@@ -57,7 +57,7 @@ enum status shared_memory_open(int fd, size_t size, bool writable,
     if (seals < 0 || (seals & SIZE_SEALS) != SIZE_SEALS ||
         fstat(fd, &about) != 0 || about.st_size != (off_t)size)
         return diag_set(diag, STATUS_INVALID,
-                        "descriptor %d is no shared memory of %zu bytes", fd,
+                        "descriptor %d is not shared memory of %zu bytes", fd,
                         size);
     (void)fcntl(fd, F_SETFD, FD_CLOEXEC);
     *memory = (struct shared_memory){.fd = fd, .size = size};
@@ -86,10 +86,10 @@ enum status shared_memory_read(int fd, size_t limit, struct buffer *bytes,
 
     if (fstat(fd, &about) != 0 || about.st_size < 0 ||
         (size_t)about.st_size > limit)
-        return diag_set(diag, STATUS_INVALID,
-                        "descriptor %d is no shared memory of at most %zu "
-                        "bytes",
-                        fd, limit);
+        return diag_set(
+            diag, STATUS_INVALID,
+            "descriptor %d is not shared memory of at most %zu bytes", fd,
+            limit);
     status = shared_memory_open(fd, (size_t)about.st_size, false, &memory,
                                 diag);
     if (status != STATUS_OK)

@@ -100,8 +100,8 @@ static enum status decide(struct deciding *d, struct handler_decision *decision)
     if (status == STATUS_OK &&
         !text_equal(buffer_text(&before), buffer_text(&after))) {
         failure_set(&d->failure, false, "state",
-                    "command '%.*s' changes the state; only apply does, and "
-                    "a command says by events what is to change",
+                    "command '%.*s' changes the state; only apply may do that, "
+                    "so return events instead",
                     TEXT_ARGS(d->command->name));
         status = STATUS_FAILED;
     }

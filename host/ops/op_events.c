@@ -125,9 +125,9 @@ static enum status check_topic(struct application *app, const char *topic,
     if (status != STATUS_OK || state.on)
         return status;
     return diag_set(diag, STATUS_USAGE,
-                    "the topic '%s' is not on: it is switched on by the "
-                    "first consumer with that source, or by topic = true of "
-                    "the projection, when a host runs it",
+                    "the topic '%s' is not on: it is switched on by the first "
+                    "consumer with that source, or by topic = true in the "
+                    "projection, when a host runs it",
                     topic);
 }
 

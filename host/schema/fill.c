@@ -44,8 +44,8 @@ static enum status check_lengths(struct text filled, struct diag *diag)
                 at++;
             if (at - start > TABLE_NAME_MAX)
                 return diag_set(diag, STATUS_CONFIG,
-                                "the name %.*s, made from a table's name, has "
-                                "%d characters and may have %d: choose a "
+                                "the name %.*s, derived from a table name, has "
+                                "%d characters but the limit is %d: choose a "
                                 "shorter schema.prefix or table name",
                                 (int)(at - start), start, (int)(at - start),
                                 TABLE_NAME_MAX);

@@ -196,8 +196,8 @@ enum status names_identifier(const char *what, const char *name,
                         (name[i] >= '0' && name[i] <= '9') || name[i] == '_');
     if (!good)
         return diag_set(diag, STATUS_CONFIG,
-                        "%s \"%s\" is not a name: use letters, digits and _, "
-                        "and no digit at the start",
+                        "%s \"%s\" is not a valid name: use letters, digits "
+                        "and _, and no digit at the start",
                         what, shown);
     return STATUS_OK;
 }
@@ -225,9 +225,10 @@ static enum status check_table(const char *what, const char *name,
         return status;
     for (size_t i = 0; RESERVED[i] != NULL; i++)
         if (equal_ignoring_case(name, RESERVED[i]))
-            return diag_set(diag, STATUS_CONFIG,
-                            "%s \"%s\" is a word of SQL: choose another name",
-                            what, name);
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "%s \"%s\" is a reserved word in SQL: choose another name",
+                what, name);
     return STATUS_OK;
 }
 
@@ -339,7 +340,7 @@ enum status names_aggregate(struct names *names, const char *aggregate_type,
     for (size_t i = 0; i < names->naggregates; i++)
         if (strcmp(names->aggregates[i].aggregate_type, aggregate_type) == 0)
             return diag_set(diag, STATUS_CONFIG,
-                            "aggregate type \"%s\" is given its tables twice",
+                            "aggregate type \"%s\" has tables configured twice",
                             aggregate_type);
     status = check_table("event table", events, diag);
     if (status == STATUS_OK && snapshots != NULL)
@@ -426,7 +427,7 @@ enum status names_check(const struct names *names, struct diag *diag)
             describe(names, j, first, sizeof(first));
             describe(names, i, second, sizeof(second));
             return diag_set(diag, STATUS_CONFIG,
-                            "two tables have one name: %s and %s are both "
+                            "two tables have the same name: %s and %s are both "
                             "called \"%s\"",
                             first, second, name);
         }

@@ -58,7 +58,7 @@ static enum status check_field(const struct query_table *table, size_t index,
         if (strcasecmp(table->fields[i].name, name) == 0)
             return diag_set(diag, STATUS_CONFIG,
                             "projection \"%s\": the fields \"%s\" and \"%s\" "
-                            "would be one column",
+                            "would be the same column",
                             table->projection, table->fields[i].name, name);
     index_name = strlen("idx_") + strlen(table->name) + 1 + strlen(name);
     if (index_name > TABLE_NAME_MAX)
@@ -95,11 +95,11 @@ static enum status check_not_hosts(const struct query_table *table,
         const char *own = names_table(names, i, &like);
 
         if (own != NULL && strcasecmp(own, table->name) == 0)
-            return diag_set(diag, STATUS_CONFIG,
-                            "projection \"%s\": table \"%s\" is one of the "
-                            "host's own and no query table; give the "
-                            "projection a table of its own with `table`",
-                            table->projection, table->name);
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "projection \"%s\": table \"%s\" is a host table, not a query "
+                "table; give the projection a table of its own with `table`",
+                table->projection, table->name);
     }
     return STATUS_OK;
 }

@@ -83,9 +83,8 @@ static enum status wrong_shape(const struct query_table_fit *check,
                       "anew:",
                       check->table->projection);
     else
-        buffer_append_string(&remedy, "to let the projection start anew "
-                                      "(schema.create is off: create the "
-                                      "table then):");
+        buffer_append_string(&remedy, "schema.create is off, so run these "
+                                      "statements and then create the table:");
     query_table_fit_remedy(check->names, check->table, true, &remedy);
     status = diag_set(check->diag, STATUS_CONFIG,
                       "projection \"%s\", table \"%s\", column \"%s\": %s; %s",
@@ -98,11 +97,11 @@ static enum status wrong_shape(const struct query_table_fit *check,
 static enum status no_query_table(const struct query_table_fit *check,
                                   const char *lacking)
 {
-    return diag_set(check->diag, STATUS_CONFIG,
-                    "projection \"%s\": table \"%s\" has no column \"%s\" and "
-                    "is no query table; give the projection a table of its "
-                    "own with `table`",
-                    check->table->projection, check->table->name, lacking);
+    return diag_set(
+        check->diag, STATUS_CONFIG,
+        "projection \"%s\": table \"%s\" has no column \"%s\" and is not a "
+        "query table; give the projection a table of its own with `table`",
+        check->table->projection, check->table->name, lacking);
 }
 
 static enum status check_type(const struct query_table_fit *check,
@@ -150,8 +149,8 @@ static enum status check_key(const struct query_table_fit *check)
     if (status != STATUS_OK || is_own_key(check->actual, actual))
         return status;
     return wrong_shape(check, wanted->name,
-                       "declared as the primary key, in the table it is "
-                       "neither that nor unique");
+                       "declared as the primary key, but in the table it is "
+                       "neither a primary key nor unique");
 }
 
 static enum status check_unique(const struct query_table_fit *check,

@@ -51,8 +51,8 @@ static enum status ask(struct db *db, const struct rights_wanted *wanted,
 
             status = diag_set(
                 diag, STATUS_REFUSED,
-                "user %.*s lacks %.*s on %.*s, which a host needs: GRANT "
-                "%.*s ON %.*s TO %.*s, or give the host another user",
+                "user %.*s lacks %.*s on %.*s, which a host needs: GRANT %.*s "
+                "ON %.*s TO %.*s, or connect as another user",
                 TEXT_ARGS(user), TEXT_ARGS(verb), TEXT_ARGS(table),
                 TEXT_ARGS(verb), TEXT_ARGS(table), TEXT_ARGS(user));
         }
@@ -77,8 +77,8 @@ static enum status try_delete(struct db *db, const char *table,
     if (diag != NULL)
         diag->status = STATUS_REFUSED;
     (void)diag_wrap(diag,
-                    "a host deletes from %s, which is refused; where its user "
-                    "lacks the right, GRANT DELETE ON %s",
+                    "the host must delete from %s, but was refused; if its "
+                    "user lacks the privilege, GRANT DELETE ON %s",
                     table, table);
     return STATUS_REFUSED;
 }

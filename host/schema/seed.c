@@ -125,13 +125,12 @@ check_counter(struct db *db, const struct names *names, enum table_id table,
         status = fill_query(db, names, read_counter, &value, &found, diag);
     if (status != STATUS_OK || !found || last.position <= value)
         return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "the counter %s stands at %" PRId64 " but table %s holds "
-                    "position %" PRId64 ", which it would hand out again: "
-                    "restore both from one copy, or raise the counter to at "
-                    "least %" PRId64 " while no program writes",
-                    names->table[counter], value, last.table, last.position,
-                    last.position);
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "the counter %s is at %" PRId64 " but table %s holds position %" PRId64
+        ", which it would assign again: restore both from one copy, or raise "
+        "the counter to at least %" PRId64 " while no program writes",
+        names->table[counter], value, last.table, last.position, last.position);
 }
 
 /* A mark above the counter is told by whoever reads it. Read in the same order,
@@ -153,11 +152,11 @@ static enum status check_checkpoints(struct db *db, const struct names *names,
     if (status != STATUS_OK || !found || farthest <= value)
         return status;
     return diag_set(diag, STATUS_REFUSED,
-                    "a consumer has come to position %" PRId64
-                    " (table %s) and the counter %s stands at %" PRId64
-                    ": the events are an older copy, and consumers would pass "
-                    "over what is appended now; restore both from one copy, or "
-                    "start the consumers anew before anything is appended",
+                    "a consumer has reached position %" PRId64
+                    " (table %s) and the counter %s is at %" PRId64
+                    ": the events are an older copy, and consumers would skip "
+                    "new events; restore both from one copy, or reset the "
+                    "consumers before anything is appended",
                     farthest, names->table[TABLE_CHECKPOINTS],
                     names->table[TABLE_EVENT_STORE_POSITION], value);
 }
@@ -192,14 +191,14 @@ static enum status check_aggregate(struct db *db, const struct names *names,
 
     if (status != STATUS_OK || shared == 0)
         return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "table %s has events of '%s' already, and the "
-                    "configuration gives that aggregate the table %s of its "
-                    "own: its history would be split; take the aggregate out "
-                    "of schema.aggregates, or move its rows to %s while no "
-                    "program writes",
-                    names->table[TABLE_EVENT_STORE], own->aggregate_type,
-                    own->events, own->events);
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "table %s already has events of '%s', and the configuration gives that "
+        "aggregate its own table %s: its history would be split; remove the "
+        "aggregate from schema.aggregates, or move its rows to %s while no "
+        "program writes",
+        names->table[TABLE_EVENT_STORE], own->aggregate_type, own->events,
+        own->events);
 }
 
 enum status seed_check_aggregates(struct db *db, const struct names *names,

@@ -14,11 +14,11 @@ static enum status check_name(const char *field, struct text text,
 
     if (text.data == NULL || text.len == 0)
         return diag_set(diag, STATUS_INVALID,
-                        "%s is empty; it takes 1 to %zu characters", field,
+                        "%s is empty; it must have 1 to %zu characters", field,
                         max_chars);
     if (memchr(text.data, '\0', text.len) != NULL)
         return diag_set(diag, STATUS_INVALID,
-                        "%s contains a NUL character, which no key may have",
+                        "%s contains a NUL character, which is not allowed",
                         field);
     if (!text_utf8_valid(text))
         return diag_set(diag, STATUS_INVALID, "%s is not valid UTF-8", field);
@@ -101,7 +101,7 @@ static enum status check_event(const struct append_event *event,
     if (event->has_occurred_at &&
         (event->occurred_at < CLOCK_MIN || event->occurred_at > CLOCK_MAX))
         return diag_set(diag, STATUS_INVALID,
-                        "occurred_at lies outside of the years 0 to 9999");
+                        "occurred_at is outside the years 0 to 9999");
     return check_documents(event, payload_limit, diag);
 }
 

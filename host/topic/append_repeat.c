@@ -23,8 +23,8 @@ static enum status refuse(struct append_call *call, size_t event,
     *call->bad = event;
     uuid_format(&call->events[event].id, id);
     return diag_set(diag, STATUS_REFUSED,
-                    "event id %s is %s with another %s; give the new event an "
-                    "id of its own",
+                    "event id %s is %s with a different %s; give the new event "
+                    "a different id",
                     id, where, differs);
 }
 

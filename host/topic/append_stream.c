@@ -160,8 +160,7 @@ static enum status refuse(struct append_call *call, size_t index,
                  event->expected);
     return diag_set(diag, STATUS_REFUSED,
                     "stream " TEXT_FORMAT " \"" TEXT_FORMAT
-                    "\": expected %s, but %s; read the stream again and "
-                    "decide anew",
+                    "\": expected %s, but %s; read the stream again and retry",
                     TEXT_ARGS(type), TEXT_ARGS(id), expected, found);
 }
 

@@ -168,8 +168,8 @@ static enum status follow_counter(struct db *db, const struct catalog *catalog,
         }
     }
     return diag_set(diag, STATUS_CONFLICT,
-                    "the high-water mark of topic %s was moved by others at "
-                    "every try",
+                    "the high-water mark of topic %s was moved by another "
+                    "process on every attempt",
                     topic);
 }
 

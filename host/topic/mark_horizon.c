@@ -52,7 +52,7 @@ static enum status take_watch(struct db_rows *rows, const char *topic,
     if (!more)
         return no_row(topic, "high-water mark", diag);
     if (db_is_null(rows, 2))
-        return no_row(topic, "sequence of positions", diag);
+        return no_row(topic, "position sequence", diag);
     watch->mark.mark = db_get_int64(rows, 0);
     watch->mark.start = db_get_int64(rows, 1);
     watch->mark.end = db_get_int64(rows, 2);
@@ -171,8 +171,8 @@ static void blocked_by_holders(const struct watch *watch, const char *holders,
     buffer_printf(out,
                   "the high-water mark waits at %" PRId64
                   " (the end is %" PRId64
-                  ") for a transaction that has drawn a position and is still "
-                  "open: %s",
+                  ") for a transaction that has allocated a position and is "
+                  "still open: %s",
                   watch->mark.mark, watch->mark.end, holders);
 }
 
@@ -181,7 +181,7 @@ static void blocked_by_cache(const struct watch *watch, const char *topic,
 {
     buffer_printf(out,
                   "the sequence of topic %s has CACHE %" PRId64
-                  ", with which sessions hold positions back: the high-water "
+                  ", which lets sessions reserve positions: the high-water "
                   "mark stays at %" PRId64
                   ". Run ALTER SEQUENCE %s CACHE 1; then restart every program "
                   "that appends",
@@ -201,12 +201,12 @@ static enum status blocked_by_sessions(struct db *db,
                                   &count, &names, diag);
 
     if (status == STATUS_OK && count > 0)
-        buffer_printf(out,
-                      "the sequence of topic %s had a wider CACHE, and "
-                      "sessions from that time may hold positions back: the "
-                      "high-water mark stays at %" PRId64
-                      " until they have ended: %s",
-                      topic, watch->mark.mark, names.data);
+        buffer_printf(
+            out,
+            "the sequence of topic %s had a larger CACHE, and older sessions "
+            "may have reserved positions: the high-water mark stays at %" PRId64
+            " until they have ended: %s",
+            topic, watch->mark.mark, names.data);
     buffer_free(&names);
     return status;
 }

@@ -112,8 +112,9 @@ static enum status draw(const struct read_model_writer *w, struct db *db,
 
     if (status == STATUS_OK && !found)
         return diag_set(diag, STATUS_CONFIG,
-                        "topic " TOPIC_READ_MODEL "%s has no position counter "
-                        "in this database: a restart of the host makes it",
+                        "topic " TOPIC_READ_MODEL
+                        "%s has no position counter in this database: restart "
+                        "the host to create it",
                         w->topic);
     return status;
 }

@@ -20,14 +20,14 @@ static enum status check_readers(struct db *db, const struct catalog *catalog,
     status = compaction_slowest(db, catalog, buffer_text(&source), &reader,
                                 diag);
     if (status == STATUS_OK && reader.found)
-        status = diag_set(diag, STATUS_REFUSED,
-                          "%.40s '%.200s' reads the topic %.200s and stands at "
-                          "%" PRId64 " in it: `moontide unsubscribe %.200s "
-                          "--source %.200s` lets go of it",
-                          buffer_text(&reader.type).data,
-                          buffer_text(&reader.name).data, source.data,
-                          reader.position, buffer_text(&reader.name).data,
-                          source.data);
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "%.40s '%.200s' reads the topic %.200s and is at %" PRId64
+            ": `moontide unsubscribe %.200s --source %.200s` removes the "
+            "subscription",
+            buffer_text(&reader.type).data, buffer_text(&reader.name).data,
+            source.data, reader.position, buffer_text(&reader.name).data,
+            source.data);
     compaction_holder_free(&reader);
     buffer_free(&source);
     return status;

@@ -88,10 +88,11 @@ static enum status switch_locked(struct db *db, const struct catalog *catalog,
         status = db_execute(db, catalog_sql(catalog, SQL_READ_MODEL_TOPIC_ON),
                             params, 2, &count, diag);
     if (status == STATUS_OK && count == 0)
-        status = diag_set(diag, STATUS_CONFLICT,
-                          "the topic " TOPIC_READ_MODEL
-                          "%.200s is switched on or off by somebody else",
-                          projection);
+        status = diag_set(
+            diag, STATUS_CONFLICT,
+            "the topic " TOPIC_READ_MODEL
+            "%.200s is being switched on or off by another process",
+            projection);
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     return status;

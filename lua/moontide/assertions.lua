@@ -45,7 +45,7 @@ local function check_filter(filter, name)
   if type(filter) ~= "table" then error(("%s takes a table such as { key = \"A-1\" }"):format(name), 0) end
   for word in pairs(filter) do
     if not FIELDS[word] and word ~= "error" and word ~= "count" then
-      error(("%s: unknown word '%s'; known are %s"):format(name, tostring(word), WORDS), 0)
+      error(("%s: unknown option '%s'; expected one of: %s"):format(name, tostring(word), WORDS), 0)
     end
   end
   return filter
@@ -86,13 +86,13 @@ about_messages("dead_lettered", "dead letters", function(host, consumer)
   return list
 end)
 
-about_messages("retried", "messages that are tried again", function(host, consumer)
+about_messages("retried", "messages awaiting a retry", function(host, consumer)
   return host:dead_letters { consumer = consumer, status = "FAILED" }
 end)
 
 -- Also what lies dead behind a dead letter. Types stand in the messages only,
 -- which are read where a type is asked for.
-about_messages("waiting", "messages that wait behind another one", function(host, consumer, filter)
+about_messages("waiting", "messages waiting for an earlier one", function(host, consumer, filter)
   local list = {}
   for _, row in ipairs(host:undelivered(consumer)) do
     if row.reason == nil and (row.status == "WAITING" or row.status == "DEAD_LETTER_KEY") then
@@ -127,7 +127,7 @@ end
 -- What a command did, for the reader of a failed assertion.
 local function decided(outcome)
   if type(outcome) ~= "table" or outcome.outcome == nil then
-    error("the first argument is what host:command or testing.given():when() gives", 0)
+    error("the first argument must be the result of host:command or testing.given():when()", 0)
   end
   if outcome.outcome == "rejected" then return ("it was rejected: %s"):format(outcome.reason) end
   local types = {}
@@ -154,7 +154,7 @@ local EVENT_WORDS = { key = true, payload = true, count = true }
 local function has_event(state, name, list, event_type, filter)
   for word in pairs(filter or {}) do
     if not EVENT_WORDS[word] then
-      error(("%s: unknown word '%s'; known are key, payload, count"):format(name, tostring(word)), 0)
+      error(("%s: unknown option '%s'; expected one of: key, payload, count"):format(name, tostring(word)), 0)
     end
   end
   filter = filter or {}
@@ -211,7 +211,7 @@ end
 
 local function saga_of(value, name)
   if type(value) ~= "table" or type(value.deadlines) ~= "function" then
-    error(("%s takes what testing.saga gives first"):format(name), 0)
+    error(("%s takes the result of testing.saga as its first argument"):format(name), 0)
   end
   return value
 end
@@ -234,9 +234,9 @@ function assertions.scheduled_in(state, arguments)
   local wanted = type(duration) == "number" and duration * 1000000
     or duration ~= nil and require("moontide.core").duration(duration)
   if duration ~= nil and not wanted then
-    error(('scheduled_in: "%s" is no duration; it is seconds or text like "30m"'):format(tostring(duration)), 0)
+    error(('scheduled_in: "%s" is not a duration; use seconds or text like "30m"'):format(tostring(duration)), 0)
   end
-  state.failure_message = ("the saga has no deadline '%s'%s%s; it did something last at %s, and %s"):format(
+  state.failure_message = ("the saga has no deadline '%s'%s%s; its last action was at %s, and %s"):format(
     tostring(name), duration ~= nil and " in " .. tostring(duration) or "",
     filter and filter.payload ~= nil and " with that payload" or "", saga.acted and saga.acted.to or "no time",
     deadlines_of(saga))
@@ -255,7 +255,7 @@ end
 function assertions.saga_state(state, arguments)
   local saga, found = saga_of(arguments[1], "saga_state"), arguments[1]:state()
   local json = require("moontide").json
-  state.failure_message = ("the saga '%s' remembers %s, not %s"):format(tostring(saga.id),
+  state.failure_message = ("the saga '%s' has the state %s, not %s"):format(tostring(saga.id),
     found == nil and "nothing" or json.encode(found), json.encode(arguments[2]))
   return found ~= nil and same(found, arguments[2])
 end
@@ -265,7 +265,7 @@ function assertions.ended(state, arguments)
   local saga = saga_of(arguments[1], "ended")
   local found = saga:state()
   state.failure_message = found == nil and ("there is no saga '%s'"):format(tostring(saga.id))
-    or ("the saga '%s' goes on; it remembers %s, and %s"):format(tostring(saga.id),
+    or ("the saga '%s' is still active; its state is %s, and %s"):format(tostring(saga.id),
       require("moontide").json.encode(found), deadlines_of(saga))
   return saga:ended()
 end

@@ -78,7 +78,7 @@ end
 
 local function encode_event(moontide, aggregate_type, aggregate_id, event)
   if type(event) ~= "table" or type(event.type) ~= "string" then
-    error("an event is made by moontide.event(type, payload)", 3)
+    error("create events with moontide.event(type, payload)", 3)
   end
   local out = {}
   for key, value in pairs(event) do
@@ -193,7 +193,7 @@ return function(host, status, interactive)
     return good or report(problem)
   end
 
-  if interactive then print "Moontide console; help() lists what there is." end
+  if interactive then print "Moontide console; help() lists the functions." end
   prompt()
   for line in io.lines() do
     source = source and source .. "\n" .. line or line

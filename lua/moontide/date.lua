@@ -39,7 +39,7 @@ end
 local function parse(day, what)
   local instant = type(day) == "string" and #day == 10 and native.timestamp(day .. "T00:00:00Z")
   if not instant then
-    error(("%s: a day is text like 2024-05-31, not %s"):format(what, tostring(day)), 3)
+    error(("%s: a day must be text like 2024-05-31, not %s"):format(what, tostring(day)), 3)
   end
   return to_days(tonumber(day:sub(1, 4)), tonumber(day:sub(6, 7)), tonumber(day:sub(9, 10)))
 end
@@ -80,7 +80,7 @@ function date.add(day, days)
   end
   local year, month, of_month = from_days(from + days)
   if year < 0 or year > 9999 then
-    error("moontide.date.add: years go from 0000 to 9999", 2)
+    error("moontide.date.add: years must be from 0000 to 9999", 2)
   end
   return ("%04d-%02d-%02d"):format(year, month, of_month)
 end

@@ -18,9 +18,10 @@ local function take_commands(d, commands)
   local names, functions = take.sorted_keys(commands), {}
   for _, command in ipairs(names) do
     if not take.is_text(command, take.NAME_MAX) then
-      fail(d, "commands[%s]: a command's name is UTF-8 text of 1 to %d characters", tostring(command), take.NAME_MAX)
+      fail(d, "commands[%s]: a command's name must be UTF-8 text of 1 to %d "
+        .. "characters", tostring(command), take.NAME_MAX)
     elseif type(commands[command]) ~= "function" then
-      fail(d, 'commands["%s"] is %s; a command is a function', command, describe(commands[command]))
+      fail(d, 'commands["%s"] is %s; a command must be a function', command, describe(commands[command]))
     end
     functions[command] = commands[command]
   end
@@ -35,7 +36,7 @@ local function take_snapshot(d, snapshot)
   end
   take.only(d, snapshot, SNAPSHOT_KEYS, "snapshot: ")
   if snapshot.every == nil then
-    fail(d, "snapshot.every is missing: after how many events the state is stored")
+    fail(d, "snapshot.every is missing: set it to the number of events between snapshots")
   end
   local every = take.range(d, "snapshot.every", snapshot.every, 1, take.NUMBER_MAX, true)
   local version = snapshot.version == nil and 1
@@ -47,8 +48,8 @@ end
 return function(d, spec)
   for _, key in ipairs { "table", "tables", "events" } do
     if spec[key] ~= nil then
-      fail(d, '%s is no key of an aggregate: tables of its own are named by the configuration, as in schema = '
-        .. '{ aggregates = { ["%s"] = { events = "account_events" } } }', key, d.name)
+      fail(d, '%s is not an aggregate option: set its tables in the configuration, as in schema = { aggregates = { '
+        .. '["%s"] = { events = "account_events" } } }', key, d.name)
     end
   end
   take.only(d, spec, KEYS)

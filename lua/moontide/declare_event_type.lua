@@ -29,7 +29,7 @@ local function fields_of(d, fields, path)
     local t = fields[field]
     local here = path .. "." .. tostring(field)
     if type(field) ~= "string" then
-      fail(d, "%s: a field's name is a string", here)
+      fail(d, "%s: a field's name must be a string", here)
     elseif not types.is(t) then
       fail(d, "%s is %s, not a type of moontide.types%s", here, describe(t),
         type(t) == "function" and "; call the type, as in t.text()" or "")
@@ -66,11 +66,11 @@ local function check_step(d, key, step)
   end
   for field, value in pairs(step.default or {}) do
     if type(field) ~= "string" then
-      fail(d, "%s.default takes values by field's name", key)
+      fail(d, "%s.default takes values keyed by field name", key)
     end
     local good, problem = pcall(native.json_encode, value)
     if not good then
-      fail(d, "%s.default.%s is no JSON: %s", key, field, problem)
+      fail(d, "%s.default.%s is not JSON: %s", key, field, problem)
     end
   end
   return take.list(d, key .. ".remove", step.remove) or {}
@@ -155,7 +155,7 @@ end
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
   if d.name:sub(1, #RESERVED) == RESERVED then
-    fail(d, 'names that begin with "%s" are those of messages of read models', RESERVED)
+    fail(d, 'names that begin with "%s" are reserved for read model messages', RESERVED)
   end
   for _, key in ipairs(LATER) do
     if spec[key] ~= nil and not (key == "store" and spec[key] == "log") then

@@ -35,7 +35,7 @@ local function take_types(d, where, key, value)
   elseif type(value) == "string" then
     value = { value }
   elseif type(value) == "table" and next(value) == nil then
-    fail(d, "%s: %s is empty; it names at least one type", where, key)
+    fail(d, "%s: %s is empty; it must name at least one type", where, key)
   end
   return take.list(d, ("%s: %s"):format(where, key), value)
 end
@@ -75,13 +75,13 @@ local function take_forward(d, where, spec)
   }
   if #forward.succeeds > 0 then
     if spec.timeout == nil then
-      fail(d, '%s awaits an answer and has no timeout, as in timeout = "10m"', where)
+      fail(d, '%s awaits a reply but has no timeout, as in timeout = "10m"', where)
     end
     forward.timeout = take_timeout(d, where, spec.timeout)
   elseif spec.timeout ~= nil then
-    fail(d, "%s has a timeout and no succeeds: it awaits nothing, it is done when it is sent", where)
+    fail(d, "%s has a timeout but no succeeds: without a reply type, it is done once it is sent", where)
   elseif spec.fails ~= nil then
-    fail(d, "%s has fails and no succeeds: the type that says that it was done", where)
+    fail(d, "%s has fails but no succeeds: add the reply type that reports success", where)
   end
   return forward
 end
@@ -102,7 +102,7 @@ local function take_back(d, where, spec, forward)
     timeout = forward.timeout,
   }
   if #back.succeeds == 0 then
-    fail(d, "%s has no succeeds: it is sent again until that type says that it was done", where)
+    fail(d, "%s has no succeeds: add the reply type that confirms it", where)
   end
   if compensate.timeout ~= nil then
     back.timeout = take_timeout(d, where, compensate.timeout)
@@ -119,9 +119,10 @@ local function is_compensated(d, where, spec, step)
     end
     return false
   elseif spec.compensate == nil then
-    fail(d, "%s says nothing about compensate: what undoes it, or false if nothing has to", where)
+    fail(d, "%s has no compensate: specify how to undo it, or false if nothing needs undoing", where)
   elseif spec.compensate and #step.forward.succeeds == 0 then
-    fail(d, "%s has compensate and no succeeds: what may arrive behind its compensation must say that it was done",
+    fail(d, "%s has compensate but no succeeds: a success reply is needed because the command may arrive after its "
+      .. "compensation",
       where)
   end
   return spec.compensate ~= false
@@ -133,7 +134,7 @@ local function take_step(d, spec, index)
     fail(d, "%s is %s; it must be a table", where, describe(spec))
   end
   take.only(d, spec, STEP, where .. ": ")
-  local step = { name = take_text(d, where, "name", spec.name, "every step has one of its own") }
+  local step = { name = take_text(d, where, "name", spec.name, "every step needs a unique one") }
   where = ('step "%s"'):format(step.name)
   step.pivot = take_boolean(d, where, "pivot", spec.pivot)
   step.retriable = take_boolean(d, where, "retriable", spec.retriable)
@@ -150,14 +151,14 @@ local function check_pivot(d, list)
   local pivot
   for _, step in ipairs(list) do
     if step.pivot and pivot then
-      fail(d, 'steps "%s" and "%s" are both the pivot; there is one, behind which nothing is undone', pivot, step.name)
+      fail(d, 'steps "%s" and "%s" are both the pivot; only one step can be the pivot', pivot, step.name)
     elseif step.pivot and step.retriable then
       fail(d, 'step "%s" is the pivot and retriable; the pivot may fail', step.name)
     elseif pivot and not step.retriable then
-      fail(d, 'step "%s" is behind the pivot "%s" and must be retriable: it cannot be undone any more', step.name,
+      fail(d, 'step "%s" is after the pivot "%s" and must be retriable: it can no longer be undone', step.name,
         pivot)
     elseif step.retriable and not pivot then
-      fail(d, 'step "%s" is retriable and no pivot is before it; say pivot = true where nothing is undone any more',
+      fail(d, 'step "%s" is retriable but has no pivot before it; set pivot = true on the point of no return',
         step.name)
     end
     pivot = pivot or step.pivot and step.name
@@ -169,9 +170,9 @@ local function note_answers(d, answers, step, types, what)
   for _, event_type in ipairs(types) do
     local said = ('%s of step "%s"'):format(what, step.name)
     if answers[event_type] then
-      fail(d, '"%s" is %s and %s; each answer has a type of its own', event_type, answers[event_type], said)
+      fail(d, '"%s" is %s and %s; each reply needs a unique type', event_type, answers[event_type], said)
     elseif d.starts[event_type] then
-      fail(d, '"%s" begins the saga and is %s', event_type, said)
+      fail(d, '"%s" starts the saga and is %s', event_type, said)
     end
     answers[event_type] = said
   end
@@ -181,7 +182,7 @@ local function find_answers(d, list)
   local answers, names = {}, {}
   for _, step in ipairs(list) do
     if names[step.name] then
-      fail(d, 'two steps are called "%s"; every step has a name of its own', step.name)
+      fail(d, 'two steps are called "%s"; every step needs a unique name', step.name)
     end
     names[step.name] = true
     note_answers(d, answers, step, step.forward.succeeds, "succeeds")
@@ -209,7 +210,7 @@ function steps.build(d, spec)
   d.on_end = take.a_function(d, spec, "on_end")
   if spec.steps == nil then
     if d.on_end then
-      fail(d, "on_end is of sagas with steps")
+      fail(d, "on_end requires steps")
     end
     d.steps = {}
     return

@@ -28,7 +28,7 @@ local function id_of(self, event)
   local flat = kit.flatten(event, event.aggregate_type or "", event.aggregate_id or event.key or "")
   local keys = kit.keys_of(self.declaration, kit.event_of(self.declaration, flat, 1))
   if #keys ~= 1 then
-    error(("the id of saga '%s' gives %d ids for %s; this event is for one saga"):format(
+    error(("the id of saga '%s' returned %d ids for %s; this event must be for one saga"):format(
       self.declaration.name, #keys, event.type), 4)
   end
   return keys[1]
@@ -59,7 +59,7 @@ local function address(self, event)
   local good, id = pcall(id_of, self, event)
   if not good then error(id, 0) end
   if self.id ~= nil and id ~= self.id then
-    error(("%s is for the saga '%s', not for '%s'; give its payload what the saga's id is made of"):format(
+    error(("%s is for the saga '%s', not for '%s'; put the saga's id in its payload"):format(
       event.type, tostring(id), self.id), 4)
   end
   if nameless and id ~= event.key then event.key = nil end
@@ -77,7 +77,7 @@ local function feed(self, event)
     self.host:append(event.aggregate_type or aggregates and aggregates[1] or AGGREGATE,
       event.aggregate_id or event.key or self.id, { event })
   else
-    error(("saga '%s' reads %s; the kit gives events to event-store and event-capture"):format(
+    error(("saga '%s' reads %s; the kit can deliver events only to event-store and event-capture"):format(
       self.declaration.name, tostring(source)), 4)
   end
   self.given = event
@@ -168,7 +168,7 @@ end
 
 --- duplicate(): what was given last comes once more, with an id of its own.
 function Saga:duplicate()
-  if self.given == nil then error("nothing was given yet that could come twice", 2) end
+  if self.given == nil then error("there is no earlier event to duplicate", 2) end
   local event = copy_event(self.given)
   event.id = nil
   feed(self, event)
@@ -220,7 +220,7 @@ function Saga:advance(duration)
   local host, count = self.host, 0
   local target = microseconds(host:now()) + (type(duration) == "number" and duration * SECOND
     or require("moontide.core").duration(duration)
-    or error(('advance: "%s" is no duration; it is seconds or text like "30m"'):format(tostring(duration)), 2))
+    or error(('advance: "%s" is not a duration; use seconds or text like "30m"'):format(tostring(duration)), 2))
   local due = next_time(self)
   while due and microseconds(due) <= target do
     count = count + 1

@@ -108,13 +108,13 @@ function types.enum(values, options)
   for key in pairs(values) do
     count = count + 1
     if type(key) ~= "number" then
-      fail("t.enum takes a list of words; options follow as a table of their own")
+      fail("t.enum takes a list of words; pass options as a second table")
     end
   end
   for index, word in ipairs(values) do
     local characters = type(word) == "string" and native.characters(word)
     if not characters or characters < 1 or characters > TEXT_MAX or word:find("%z") then
-      fail("t.enum: word %d is no UTF-8 text of 1 to %d characters", index, TEXT_MAX)
+      fail("t.enum: word %d is not UTF-8 text of 1 to %d characters", index, TEXT_MAX)
     end
     if seen[word] then
       fail('t.enum: "%s" is there twice', word)
@@ -144,7 +144,7 @@ function types.record(fields, options)
   local copy = {}
   for key, value in pairs(fields) do
     if type(key) ~= "string" then
-      fail("t.record: a field's name is a string, not a %s", type(key))
+      fail("t.record: a field's name must be a string, not a %s", type(key))
     end
     check_type("record", "field " .. key, value)
     copy[key] = value

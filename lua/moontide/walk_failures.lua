@@ -115,7 +115,7 @@ end
 -- has committed, and its memory is gone.
 function Walk:give(event, kill)
   local saga = self.saga
-  self:note("%s comes%s", event.type, kill and ", and the worker is killed after it" or "")
+  self:note("%s arrives%s", event.type, kill and ", and the worker is killed after it" or "")
   if saga.given == nil then
     saga:start(event, kill and REDELIVER)
   else
@@ -127,7 +127,7 @@ end
 --- A deadline whose handler fails is no message, so host:run says nothing.
 function Walk:check_failed()
   for _, deadline in ipairs(self.saga:deadlines(true)) do
-    if deadline.reason then fail("what was due at %s failed: %s", deadline.due_at, deadline.reason) end
+    if deadline.reason then fail("the deadline due at %s failed: %s", deadline.due_at, deadline.reason) end
   end
 end
 
@@ -150,8 +150,8 @@ function Walk:answer(message, step, back, seen, declined)
   if receiver and not declined then
     local event, changed = receiver(message, seen.deliveries)
     if event ~= nil and (type(event) ~= "table" or type(event.type) ~= "string") then
-      fail("the receiver '%s' answers %s with a %s; it returns moontide.event(type, payload) and whether it has done "
-        .. "something", message.publisher, message.type, type(event))
+      fail("the receiver '%s' answers %s with a %s; it must return moontide.event(type, payload) and whether it did "
+        .. "any work", message.publisher, message.type, type(event))
     end
     if changed == nil then changed = not seen.changed and event ~= nil and not declines(step, event) end
     return event, changed
@@ -176,8 +176,8 @@ function Walk:receive(message, i, back, round, declined)
   local event, changed = self:answer(message, step, back, seen, declined)
   if changed then
     if seen.changed then
-      fail("%s took effect twice: %s %s was delivered again under the same id, and the receiver '%s' did it again; "
-        .. "a receiver has to know a command by its id", effect_of(step, back, round), message.type, message.id,
+      fail("%s took effect twice: %s %s was delivered again under the same id, and the receiver '%s' did it again; a "
+        .. "receiver must deduplicate commands by id", effect_of(step, back, round), message.type, message.id,
         message.publisher)
     end
     seen.changed = true
@@ -226,11 +226,11 @@ function Walk:why_it_waits()
   for _, row in ipairs(self.saga:history()) do
     if not AT_REST[row.state] then
       local back = row.state == "COMPENSATING" or row.state == "STUCK"
-      return ("the saga does not come to an end: %s of step %q was sent %d times, and no answer came that it takes")
+      return ("the saga never ends: %s of step %q was sent %d times without an accepted reply")
         :format(back and "the compensation" or "the command", row.step, back and row.compensation_sends or row.sends)
     end
   end
-  return "the saga does not come to an end: no step awaits an answer, and no timeout stands"
+  return "the saga never ends: no step awaits a reply, and no timeout is set"
 end
 
 --- What was delayed comes now: answers, or at the end the messages.
@@ -269,7 +269,7 @@ function Walk:turn()
     if self.saga:next_due() == nil then fail("%s", self:why_it_waits()) end
     local kill = self.kill_at_timeout
     self.kill_at_timeout = nil
-    self:note("time passes%s", kill and ", and the worker is killed after what it did then" or "")
+    self:note("time passes%s", kill and ", and the worker is killed after the timeout" or "")
     self.saga:advance_to_deadline(kill and REDELIVER)
     if kill then self.saga:restart() end
     self:check_failed()
@@ -317,7 +317,8 @@ function Walk:check_cancelled(done, undone)
     local step = self.declaration.steps[i]
     local forward, back = done[i], undone[i]
     if forward and not back and step.back then fail("step %q was done and never undone", step.name) end
-    if forward and (step.pivot or step.retriable) then fail("the saga was cancelled, and step %q done", step.name) end
+    if forward and (step.pivot or step.retriable) then fail("the saga was cancelled, but step %q was "
+      .. "done", step.name) end
     if back and forward and back[#back].at < forward[#forward].at then
       fail("step %q was done after it was undone, and not undone again", step.name)
     end
@@ -361,7 +362,7 @@ function Walk:run()
   local start = self:fault(nil)
   self:give(self.options.start, start == "killed")
   if start == "twice" then
-    self:note("%s comes again", self.options.start.type)
+    self:note("%s arrives again", self.options.start.type)
     self.saga:duplicate()
   end
   local turns = 0
@@ -378,9 +379,9 @@ local function check_arguments(declaration, options)
   if type(declaration) ~= "table" or declaration.kind ~= "saga" or #(declaration.steps or {}) == 0 then
     error("walk_failures takes a declaration of moontide.saga with steps", 3)
   elseif type(options) ~= "table" or type(options.start) ~= "table" then
-    error("walk_failures takes the event that begins the saga: { start = moontide.event(type, payload) }", 3)
+    error("walk_failures takes the event that starts the saga: { start = moontide.event(type, payload) }", 3)
   elseif options.database ~= nil then
-    error("walk_failures makes its databases itself; DATABASE_URL names the server for them", 3)
+    error("walk_failures creates its own databases; DATABASE_URL names the server for them", 3)
   end
 end
 
@@ -402,7 +403,8 @@ return function(kit)
     local good, why = pcall(self.run, self)
     if good then return end
     local from = math.max(1, #self.trace - SHOWN + 1)
-    return ("walk_failures of saga '%s', when %s: %s\nwhat happened:\n  %s\nthis walk alone: only = '%s'"):format(
+    return ("walk_failures of saga '%s', when %s: %s\nwhat happened:\n  %s\nto repeat this scenario: only = "
+      .. "'%s'"):format(
       self.declaration.name, scenario.name, tostring(why), table.concat(self.trace, "\n  ", from), scenario.name)
   end
 
@@ -425,7 +427,7 @@ return function(kit)
     end
     if first then first:close() end
     if why then error(why, 2) end
-    if #names == 0 then error(("walk_failures: no scenario's name has %q"):format(options.only), 2) end
+    if #names == 0 then error(("walk_failures: no scenario name contains %q"):format(options.only), 2) end
     return names
   end
 end

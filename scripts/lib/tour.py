@@ -39,7 +39,7 @@ VARIABLE = [
     (r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z", "MOMENT"),
     (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "ID"),
     (r"declared as [^,]+, missing", "declared as TYPE, missing"),
-    (r"next one in \d+\.\d+ s", "next one in TIME"),
+    (r" in \d+\.\d+ s", " in TIME"),
     (r"the oldest \d+ s old", "the oldest AGE old"),
     (r"next attempt is (at MOMENT, in \d+ s|due: a host does it)",
      "next attempt is at MOMENT"),

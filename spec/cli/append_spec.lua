@@ -58,7 +58,7 @@ local BAD_LINES = {
   { "has an unknown field", with("extra", "1"), 'unknown field "extra"' },
   { "has a misspelt field", without("payload"):gsub("}$", ',"paylod":1}'), 'did you mean "payload"?' },
   { "has a field in another case", without("type"):gsub("}$", ',"Type":"t"}'), 'unknown field "Type"' },
-  { "has a field twice", event():gsub("}$", ',"type":"u"}'), 'field "type" is there twice' },
+  { "has a field twice", event():gsub("}$", ',"type":"u"}'), 'field "type" appears twice' },
   { "has a number as its type", with("type", "1"), "type must be a string, not a number" },
   { "has null as its type", with("type", "null"), "type must be a string, not null" },
   { "has an empty type", with("type", '""'), "type is empty" },
@@ -134,9 +134,9 @@ dialect.each(function(database)
       lines[8] = "oops"
       local err = app:refuses(lines, 1, "--batch", "3")
       assert.matches("standard input:8: not JSON", err, 1, true)
-      assert.matches("nothing of lines 7 to 8 was kept", err, 1, true)
-      assert.matches("up to line 6 all is committed", err, 1, true)
-      assert.matches("go on with line 7", err, 1, true)
+      assert.matches("lines 7 to 8 were rolled back", err, 1, true)
+      assert.matches("input is committed up to line 6,", err, 1, true)
+      assert.matches("continue from line 7", err, 1, true)
       assert.same({ "1", "2", "3", "4", "5", "6" }, app:payloads())
     end)
 
@@ -145,7 +145,7 @@ dialect.each(function(database)
       for i = 1, 9 do lines[i] = event { payload = tostring(i) } end
       lines[6] = "oops"
       local err = app:refuses(lines, 1, "--batch", "2")
-      local from = tonumber(err:match "go on with line (%d+)")
+      local from = tonumber(err:match "continue from line (%d+)")
       lines[6] = event { payload = "6" }
       local rest = {}
       for i = from, 9 do rest[#rest + 1] = lines[i] end
@@ -172,7 +172,7 @@ dialect.each(function(database)
       assert.matches("cannot open missing.ndjson: No such file or directory",
         app:fails(64, "append", "missing.ndjson"), 1, true)
       app:exec("mkdir", "folder")
-      assert.matches("folder is a folder; give a file", app:fails(64, "append", "folder"), 1, true)
+      assert.matches("folder is a folder; specify a file", app:fails(64, "append", "folder"), 1, true)
     end)
   end)
 
@@ -295,7 +295,7 @@ dialect.each(function(database)
     it("how many were there already", function()
       local line = event { id = "01890a5d-ac96-774b-bcce-b302099a8057" }
       app:ok("append", { stdin = line })
-      assert.equal("appended 0 events; 1 was there already\n", app:ok("append", { stdin = line }))
+      assert.equal("appended 0 events; 1 was already stored\n", app:ok("append", { stdin = line }))
     end)
 
     it("nothing with --quiet, and the JSON all the same", function()
@@ -326,7 +326,7 @@ dialect.each(function(database)
       append:signal "TERM"
       local result = append:wait(20)
       assert.is_true(result.code ~= 0 and result.code < 128)
-      local line = tonumber(result.err:match "up to line (%d+) all is committed")
+      local line = tonumber(result.err:match "input is committed up to line (%d+),")
       assert.equal(app:count(), line)
       assert.is_true(line < 40000 and line % 10 == 0)
     end)

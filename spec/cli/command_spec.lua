@@ -43,7 +43,7 @@ dialect.servers(function(database)
           assert.same(application.json.decode(first.out).events, again.events)
         else
           assert.equal(69, first.code, first.err)
-          assert.matches("doing it again is safe", first.err, 1, true)
+          assert.matches("it is safe to run the command again", first.err, 1, true)
           assert.equal(cut == "after", again.repeated)
         end
         assert.equal(1, app:count())
@@ -101,7 +101,7 @@ dialect.each(function(database)
       assert.same(first.events, second.events)
       assert.matches("^accepted before, 1 event\n", app:ok(unpack(words)))
       assert.equal(1, app:count())
-      assert.matches("stands for 'deposit' of bank.account \"A-1\" already",
+      assert.matches("was used for 'deposit' of bank.account \"A-1\" already",
         app:fails(3, "command", "bank.account", "A-1", "look", "--id", ID), 1, true)
     end)
 

@@ -44,8 +44,8 @@ dialect.each(function(database)
       start { ["counts.lua"] = KEYED }
       app:ok("pause", "others")
       app.db:execute "DROP TABLE counts"
-      local said = "projection 'counts' stands still, or will with the next message: its table 'counts' is missing; "
-        .. "`moontide rebuild counts` makes it anew and a running host fills it from the topic, or bring it back"
+      local said = "projection 'counts' is stalled, or will be at the next message: its table 'counts' is missing; "
+        .. "`moontide rebuild counts` recreates it and a running host fills it from the topic, or restore it"
       assert.equal(said, first_problem())
       append()
       assert.equal(said, first_problem())
@@ -60,15 +60,15 @@ dialect.each(function(database)
       app.db:execute(database.name == "mysql" and "DROP INDEX idx_counts_n ON counts" or "DROP INDEX idx_counts_n")
       app.db:execute "ALTER TABLE counts DROP COLUMN n"
       append()
-      assert.matches("^projection 'counts' stands still, or will with the next message: .*\"counts\".*\"n\"",
+      assert.matches("^projection 'counts' is stalled, or will be at the next message: .*\"counts\".*\"n\"",
         first_problem())
     end)
 
     it("tells of the first table that is missing of those that the file of an SQL projection creates", function()
       start({ ["notes.lua"] = SQL:format "reset = function(ctx) ctx:execute 'DELETE FROM Notes' end," }, DDL)
       app.db:execute "DROP TABLE seen"
-      assert.equal("projection 'notes' stands still, or will with the next message: its table 'seen' is missing; bring "
-        .. "it back, or `moontide rebuild notes` makes it anew by sql/notes.sql and derives it from the topic",
+      assert.equal("projection 'notes' is stalled, or will be at the next message: its table 'seen' is missing; "
+        .. "restore it, or run `moontide rebuild notes` to recreate it from sql/notes.sql and replay the topic",
         first_problem())
       app:ok("rebuild", "notes")
       app:ok("run", "--until-idle")
@@ -78,8 +78,8 @@ dialect.each(function(database)
     it("tells that a table of an SQL projection without a reset cannot be derived anew", function()
       start({ ["notes.lua"] = SQL:format "" }, DDL)
       app.db:execute "DROP TABLE Notes"
-      assert.matches("its table 'Notes' is missing; bring it back: made anew by sql/notes.sql it lacks what was "
-        .. "applied before", first_problem(), 1, true)
+      assert.matches("its table 'Notes' is missing; restore it: if recreated from sql/notes.sql, it would lack the "
+        .. "earlier data", first_problem(), 1, true)
     end)
   end)
 end)

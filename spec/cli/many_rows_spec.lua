@@ -74,7 +74,7 @@ dialect.each(function(database)
     local function fails_behind(done, ...)
       local err = app:fails(1, ...)
       assert.matches("stuck here", err)
-      assert.matches(("%%(%s before that; doing it again goes on with the rest%%)"):format(done), err)
+      assert.matches(("%%(%s before that; run the command again to finish%%)"):format(done), err)
     end
 
     it("are made due by `deadlines fire`, each once, by one that is stopped and asked for again", function()
@@ -86,7 +86,7 @@ dialect.each(function(database)
       assert.same({ 500, 0, 0 }, (function(r) return { r.changed, r.dead_letters, r.of_host } end)(
         app:json("deadlines", "fire", "--all")))
       assert.equal(MANY, count "SAGA_DEADLINES WHERE due_at = next_retry_at")
-      assert.matches("no deadline matches that is not due already: nothing changed",
+      assert.matches("no future deadline matches: nothing changed",
         app:ok("deadlines", "fire", "--all"))
     end)
 
@@ -177,7 +177,7 @@ dialect.each(function(database)
     end
 
     local HALTED = "CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'HALTED'"
-    local MORE = " before that; doing it again goes on with the rest)"
+    local MORE = " before that; run the command again to finish)"
 
     -- The verb is stopped while it has something left to do: how many rows of
     -- that, and what it said. One that was faster than the signal did it all.

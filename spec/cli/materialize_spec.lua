@@ -110,7 +110,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       local model, result = materialize(1, "totals", "a")
       assert.same({ null, {}, 2 }, { model.state, model.differences, model.messages })
-      assert.matches("give no read model", result.err, 1, true)
+      assert.matches("produce no read model", result.err, 1, true)
       materialize(1, "totals", "nobody")
     end)
 
@@ -153,8 +153,9 @@ dialect.each(function(database)
     end)
 
     it("is asked for by key, and by nothing else", function()
-      assert.matches("give its key", app:fails(64, "read", "totals", "--materialize"), 1, true)
-      assert.matches("do not go with it", app:fails(64, "read", "totals", "a", "--materialize", "--limit", "1"), 1,
+      assert.matches("specify its key", app:fails(64, "read", "totals", "--materialize"), 1, true)
+      assert.matches("cannot be combined with "
+        .. "it", app:fails(64, "read", "totals", "a", "--materialize", "--limit", "1"), 1,
         true)
     end)
   end)

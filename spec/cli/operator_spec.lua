@@ -108,7 +108,7 @@ dialect.each(function(database)
       end
       assert.equal(count, world.value(APPLIED))
       assert.equal("PAUSED", world.state())
-      assert.equal("projection 'notes' runs again\n", world.app:ok("resume", "notes"))
+      assert.equal("projection 'notes' is running again\n", world.app:ok("resume", "notes"))
       world.until_value(APPLIED, "803", host)
       assert.equal("803", world.value "SELECT count(DISTINCT position) FROM ledger")
       stop_host()
@@ -170,7 +170,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", world.state())
       local result = world.app:json("unsubscribe", "notes", "--force")
       assert.same({ true, PARTITIONS }, { result.gone, result.checkpoints_removed })
-      process.wait_until(function() return host:err():find("stands still", 1, true) end, 30,
+      process.wait_until(function() return host:err():find("is stalled", 1, true) end, 30,
         function() return host:err() end)
       assert.matches("unsubscribed while it ran", host:err(), 1, true)
       world.append { { "A" } }
@@ -238,22 +238,22 @@ dialect.each(function(database)
     it("say what they changed, and that nothing changed, in sentences and with 0", function()
       halt()
       local function says(text, ...) assert.equal(text .. "\n", world.app:ok(...)) end
-      says("projection 'notes' is halted and stays so, with its reason: it applies nothing until it is resumed: "
+      says("projection 'notes' is already halted and keeps its halt reason: it applies nothing until it is resumed: "
         .. "nothing changed", "pause", "notes")
-      says("projection 'notes' runs again; 1 message is tried again", "resume", "notes")
-      says("projection 'notes' runs already: nothing changed", "resume", "notes")
+      says("projection 'notes' is running again; 1 message will be retried", "resume", "notes")
+      says("projection 'notes' is already running: nothing changed", "resume", "notes")
       world.app:expect(1, "run", "--until-idle")
-      says("projection 'notes': 1 message is tried again; it is halted, and moontide resume lets it go on",
+      says("projection 'notes': 1 message will be retried; it is halted, so run moontide resume to continue",
         "dead-letters", "retry", "2")
-      says("projection 'notes': 0 messages are tried again, 1 is tried at once already; it is halted, and moontide "
-        .. "resume lets it go on", "dead-letters", "retry", "2")
-      says("projection 'notes': 1 message deleted and skipped; it is halted, and moontide resume lets it go on",
+      says("projection 'notes': 0 messages will be retried, 1 is already due; it is halted, so run moontide resume to "
+        .. "continue", "dead-letters", "retry", "2")
+      says("projection 'notes': 1 message deleted and skipped; it is halted, so run moontide resume to continue",
         "dead-letters", "delete", "2")
       says("no message matches: nothing changed", "dead-letters", "delete", "2")
-      says("projection 'notes' runs again", "resume", "notes")
+      says("projection 'notes' is running again", "resume", "notes")
       world.app:ok("pause", "notes")
-      says(("projection 'notes' is unsubscribed; removed: 1 skip, 1 undelivered message, %d checkpoints and its row. "
-        .. "What it derived stays; remove that before a host runs it from the start again"):format(PARTITIONS),
+      says(("projection 'notes' is unsubscribed; removed: 1 skip, 1 undelivered message, %d checkpoints and its "
+        .. "registration. Its derived data remains; remove it before running the consumer again"):format(PARTITIONS),
         "unsubscribe", "notes")
       says("projection 'notes' is declared, but no host has run it yet, or not since it was unsubscribed: nothing "
         .. "changed", "unsubscribe", "notes")
@@ -329,7 +329,7 @@ dialect.each(function(database)
       world.app:write("handlers/broken.lua", "this is no Lua")
       world.app:ok("dead-letters", "delete", "2")
       world.app:ok("resume", "notes")
-      assert.matches("give --force", world.app:fails(3, "unsubscribe", "notes"), 1, true)
+      assert.matches("use --force", world.app:fails(3, "unsubscribe", "notes"), 1, true)
       world.app:ok("unsubscribe", "notes", "--force")
       assert.equal("0", world.value "SELECT count(*) FROM CONSUMERS")
     end)
@@ -348,7 +348,7 @@ dialect.each(function(database)
       local message = world.app:json("dead-letters", "show", found.messages[1].id).messages[1]
       assert.same({ 3, "WAITING", "B" }, { message.position, message.status, message.message.key })
       assert.matches("no undelivered message matches", world.app:fails(1, "dead-letters", "show", "1"), 1, true)
-      assert.equal("no undelivered message\n", world.app:moontide("dead-letters", "--key", "A").err)
+      assert.equal("no undelivered messages\n", world.app:moontide("dead-letters", "--key", "A").err)
     end)
 
     it("tell type and id of messages without reading their payloads, whatever their keys hold", function()
@@ -418,12 +418,12 @@ dialect.each(function(database)
       world.app:ok("run", "--until-idle")
       local verb = world.app:start("rebuild", "notes", "--wait")
       process.wait_until(function()
-        return verb:err():find("no host runs projection 'notes': its replay stands at position 0 of 2", 1, true)
+        return verb:err():find("no host runs projection 'notes': its replay stays at position 0 of 2", 1, true)
       end, 30, function() return verb:err() end)
       world.app:ok("run", "--until-idle")
       local ended = verb:wait(30)
       assert.equal(0, ended.code)
-      assert.matches("projection 'notes' is rebuilt: its replay is over\n$", ended.out)
+      assert.matches("projection 'notes' is rebuilt: its replay is complete\n$", ended.out)
       assert.same({ "A:1", "B:2" }, world.ledger())
     end)
 
@@ -463,8 +463,8 @@ dialect.each(function(database)
 
       world.app:write("sql/ledger.sql", world.app.db:ddl(kit.LEDGER_SQL)
         .. "CREATE TABLE IF NOT EXISTS further (n INTEGER NOT NULL);")
-      assert.matches("sql/ledger.sql makes what is missing and leaves a table that is there as it is: drop or alter "
-        .. "one that is to change before `moontide rebuild notes`", world.app:ok "status", 1, true)
+      assert.matches("sql/ledger.sql only creates missing tables: drop or alter a changed table before `moontide "
+        .. "rebuild notes`", world.app:ok "status", 1, true)
       world.app:write("handlers/notes.lua", NOTES:format(
         'reset = function(ctx) ctx:execute "DELETE FROM ledger" ctx:execute "DELETE FROM further" end,', ""))
       world.app:ok("rebuild", "notes")
@@ -580,7 +580,7 @@ dialect.servers(function(database)
           local proxied = proxy.start(world.app, { cut = cut })
           local text = world.app:fails(69, "--database", proxied.url, unpack(words))
           assert.is_true(proxied:has_cut())
-          assert.matches("doing it again is safe", text, 1, true)
+          assert.matches("it is safe to run the command again", text, 1, true)
           local again = world.app:json(unpack(words))
           local done = again.deleted or again.retried
           if words[1] == "pause" then done = again.changed end

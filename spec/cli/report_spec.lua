@@ -434,7 +434,7 @@ return moontide.projection "doors" {
       local before = app:json("read", "orders")
       app.db:execute "DROP TABLE orders"
       assert.matches("the table orders of projection 'orders' is missing, although its messages were applied: "
-        .. "`moontide rebuild orders` makes it anew and a running host fills it",
+        .. "`moontide rebuild orders` recreates it and a running host fills it",
         app:fails(1, "read", "orders"), 1, true)
       app:ok("rebuild", "orders")
       app:ok("run", "--until-idle")
@@ -589,7 +589,7 @@ return moontide.projection "doors" {
       app:append(lines)
       app:moontide("run", "--until-idle")
       assert.equal(20, #app:json("status", "orders").consumers[1].failed)
-      assert.matches("the first 20 of those that failed\n$", app:ok("status", "orders"))
+      assert.matches("the first 20 failed messages\n$", app:ok("status", "orders"))
     end)
 
     it("shows a consumer that no script declares any more", function()

@@ -74,7 +74,7 @@ dialect.each(function(database)
       host:signal "TERM"
       local result = host:wait(20)
       assert.equal(1, result.code)
-      assert.matches("did not end within stop_timeout", host:err(), 1, true)
+      assert.matches("did not stop within stop_timeout", host:err(), 1, true)
       assert.equal(0, applied())
     end)
 

@@ -50,7 +50,7 @@ dialect.each(function(database)
       assert.equal(3, #some.sagas)
       assert.equal(4, some.total)
       local text = rig.app:ok("sagas", "--limit", "3")
-      assert.matches("saga +id +state +begun at +completed at", text)
+      assert.matches("saga +id +state +started at +completed at", text)
       assert.matches("order +A +active +%d%d%d%d%-", text)
       assert.matches("order +B +completed +%d%d%d%d%-.* %d%d%d%d%-", text)
     end)
@@ -79,10 +79,10 @@ dialect.each(function(database)
       assert.same({ type = "order", id = "B", state = "completed", deadlines = 0, steps = 0, outbox = 0,
         instance = rig:value "SELECT id AS value FROM SAGA_INSTANCES WHERE saga_type = 'order' AND saga_id = 'B'" },
         rig.app:json("sagas", "delete", "order", "B"))
-      assert.matches("saga 'A' of type 'order' is under way, and what it has done stays as it is: nothing was deleted; "
-        .. "with %-%-force it is", rig.app:fails(3, "sagas", "delete", "order", "A"))
+      assert.matches("saga 'A' of type 'order' is still active, and deleting it would not undo its effects: nothing "
+        .. "was deleted; use %-%-force to delete it", rig.app:fails(3, "sagas", "delete", "order", "A"))
       assert.same({ "order A active", "other A active", "other B active" }, listed())
-      assert.matches("saga 'A' of type 'order' deleted, with 1 deadline and 0 rows of steps\n",
+      assert.matches("saga 'A' of type 'order' deleted, with 1 deadline and 0 rows of step history\n",
         rig.app:ok("sagas", "delete", "order", "A", "--force"))
       assert.same({ "other A active", "other B active" }, listed())
       assert.same({ "other", "other" }, { rig:query("SELECT saga_type AS t FROM SAGA_DEADLINES")[1].t,
@@ -125,8 +125,8 @@ dialect.each(function(database)
       assert.equal("now", declared.start)
       local text = rig.app:ok "check"
       assert.matches("saga order %(handlers/spec.lua:%d+%)", text)
-      assert.matches("    begun by spec.Placed\n", text, 1, true)
-      assert.matches("    an event that finds none is a dead letter\n", text, 1, true)
+      assert.matches("    started by spec.Placed\n", text, 1, true)
+      assert.matches("    an event without a saga is a dead letter\n", text, 1, true)
       assert.matches("    deadlines late\n    starts now\n", text, 1, true)
     end)
   end)

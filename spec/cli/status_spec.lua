@@ -149,8 +149,8 @@ dialect.each(function(database)
       assert.same({ position = 0, through = 3, percent = 0, seconds_left = NULL },
         found.consumers[1].replay)
       assert.equal(0, found.consumers[1].rate)
-      assert.equal("projection 'notes' replays its history: 0 %, position 0 of 3; it did not move while this was "
-        .. "looked at", found.notes[1])
+      assert.equal("projection 'notes' is replaying its history: 0 %, position 0 of 3; it made no progress during "
+        .. "this check", found.notes[1])
       assert.matches("\nnotes     RUNNING, replays 0 %  ", app:ok "status", 1, true)
       app:ok("pause", "notes")
       assert.matches("position 0 of 3; it waits while it is PAUSED", app:json("status").notes[1], 1, true)

@@ -32,10 +32,10 @@ dialect.each(function(database)
       app:write("handlers/counts.lua", COUNTS:format "totals")
     end
 
-    local RENAMED = "; if it was renamed, give it its former name back, for under another one it begins anew; if it is "
-      .. "to go, `moontide unsubscribe %s` forgets how far it has read"
-    local SAGA_REST = ", and 2 sagas under way wait for ever (`moontide sagas list order` shows them)"
-      .. RENAMED:format "order" .. ", and `moontide sagas delete order ID --force` takes a saga away"
+    local RENAMED = "; if it was renamed, restore the old name, because a new name starts a new consumer; to remove "
+      .. "its checkpoints, run `moontide unsubscribe %s`"
+    local SAGA_REST = ", and 2 sagas in progress wait forever (`moontide sagas list order` shows them)"
+      .. RENAMED:format "order, and `moontide sagas delete order ID --force` deletes a saga"
     local COUNTS_REST = RENAMED:format "counts"
 
     it("is told by the status, with its sagas that are under way, and by what it says all can be mended", function()
@@ -69,7 +69,7 @@ dialect.each(function(database)
       assert.is_nil(app:moontide("run", "--until-idle").err:find("no script", 1, true))
       rename()
       local err = app:moontide("run", "--until-idle").err
-      local known = "the database knows the %s, but no script of this host declares it: it does not run here"
+      local known = "the %s is registered in the database, but no script of this host declares it: it does not run here"
       assert.matches(known:format "saga" .. SAGA_REST, err, 1, true)
       assert.matches(known:format "projection" .. COUNTS_REST, err, 1, true)
       assert.equal(2, select(2, err:gsub("no script of this host", "")))

@@ -22,7 +22,7 @@ describe("the command line", function()
         if verb ~= "help" then assert.matches("\n  " .. verb, out, 1, true) end
       end
       for _, option in ipairs(GLOBAL_OPTIONS) do assert.matches(option, out, 1, true) end
-      for _, code in ipairs { "0 done", "1 failed", "3 refused", "64 ", "69 ", "75 ", "78 " } do
+      for _, code in ipairs { "0 success", "1 failed", "3 refused", "64 ", "69 ", "75 ", "78 " } do
         assert.matches(code, out, 1, true)
       end
     end)
@@ -94,11 +94,11 @@ describe("the command line", function()
     end
 
     it("in a verb is told with the nearest one", function()
-      mistake({ "apend" }, "there is no verb 'apend'", "did you mean 'append'")
+      mistake({ "apend" }, "unknown subcommand 'apend'", "did you mean 'append'")
       mistake({ "stauts" }, "did you mean 'status'")
       mistake({ "help", "evnts" }, "did you mean 'events'")
-      mistake({ "frobnicate" }, "there is no verb 'frobnicate'", "moontide --help")
-      mistake({ "" }, "there is no verb ''")
+      mistake({ "frobnicate" }, "unknown subcommand 'frobnicate'", "moontide --help")
+      mistake({ "" }, "unknown subcommand ''")
     end)
 
     it("in an option is told with the nearest one", function()
@@ -328,7 +328,7 @@ describe("the command line", function()
     end)
 
     it("fails where no folder can be made", function()
-      assert.matches("cannot make the folder", app:fails(1, "new", "no/such/parent"), 1, true)
+      assert.matches("cannot create the folder", app:fails(1, "new", "no/such/parent"), 1, true)
       app:write("file", "x")
       assert.matches("file", app:fails(1, "new", "file"), 1, true)
       app:fails(64, "new", "")

@@ -147,7 +147,7 @@ dialect.each(function(database)
         app.db:execute "UPDATE PARTITION_OWNERSHIP SET instance_id = NULL"
         local died, said = run()
         assert.equal(0, died)
-        assert.is_nil(said:find("ended without a word", 1, true), said)
+        assert.is_nil(said:find("from a crashed instance", 1, true), said)
         assert.equal("0|0|0", undelivered())
         applied(20)
       end)
@@ -183,7 +183,7 @@ dialect.each(function(database)
         host:signal "TERM"
         local result = host:wait(30)
         assert.equal(0, result.code, result.err)
-        assert.matches("each batch up to position 20 is counted before it is applied", result.err, 1, true)
+        assert.matches("each batch up to position 20 is recorded before it is applied", result.err, 1, true)
         assert.is_nil(result.err:find("one message at a time", 1, true), result.err)
         assert.equal(("%d|1|DEAD_LETTER|%d"):format(number, rows), app.db:value [[SELECT max(message_position),
           max(failure_count), max(status), count(*) FROM CONSUMER_UNDELIVERED_MESSAGES]])

@@ -243,7 +243,7 @@ dialect.servers(function(database)
       return applying, counting
     end
 
-    local function told() return select(2, host:err():gsub("partitions over from an instance", "")) end
+    local function told() return select(2, host:err():gsub("partitions from a crashed instance", "")) end
 
     local function stop()
       host:signal "TERM"
@@ -257,8 +257,8 @@ dialect.servers(function(database)
       local applying, counting = transactions()
       assert.equal(1, applying)
       assert.equal(1, counting)
-      assert.matches("took 12 partitions over from an instance that ended without a word: "
-        .. "each batch up to position 20 is counted", host:err(), 1, true)
+      assert.matches("took 12 partitions from a crashed instance: each batch up to position 20 is "
+        .. "recorded", host:err(), 1, true)
       -- until the dead one's page is passed
       app:append(events(40), "--batch", "100")
       applied(60)
@@ -273,8 +273,8 @@ dialect.servers(function(database)
       assert.equal(20, applying)
       -- the count of a step's first message needs a commit of its own
       assert.is_true(counting <= 5, counting .. " transactions that only count")
-      assert.matches("took 12 partitions over from an instance that ended without a word, as one before it had: "
-        .. "one message at a time up to position 20,", host:err(), 1, true)
+      assert.matches("took 12 partitions from a crashed instance after two consecutive crashes: applying one message "
+        .. "at a time up to position 20,", host:err(), 1, true)
       -- until the dead one's page is passed
       app:append(events(40), "--batch", "100")
       applied(60)

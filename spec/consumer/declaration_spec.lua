@@ -169,7 +169,7 @@ dialect.each(function(database)
         declare()
         consumer, report = status()
         assert.equal("HALTED", consumer.state)
-        assert.matches("it is declared as before again: start the host", report.problems[1], 1, true)
+        assert.matches("its previous declaration is restored: restart the host", report.problems[1], 1, true)
         run()
         assert.equal("RUNNING", status().state)
         assert.is_nil(status().halt_reason)
@@ -205,8 +205,8 @@ dialect.each(function(database)
         assert.is_false(consumer.rebuild_due)
         assert.same({}, report.problems)
         assert.equal(3, #report.notes) -- all three are declared in one file
-        assert.matches("projection 'models' holds history that was derived by older code", report.notes[2], 1, true)
-        assert.matches("note: projection 'models' holds history", app:ok "status", 1, true)
+        assert.matches("projection 'models' has data derived by older code", report.notes[2], 1, true)
+        assert.matches("note: projection 'models' has data", app:ok "status", 1, true)
       end
       assert.equal("two!", read "A")
       assert.equal(before, stored())
@@ -228,7 +228,7 @@ dialect.each(function(database)
       assert.is_false(status("others").rebuild_due)
       assert.same({}, report.problems)
       local notes = table.concat(report.notes, "\n")
-      assert.matches("projection 'models' asks for a rebuild, its revision was raised", notes, 1, true)
+      assert.matches("projection 'models' needs a rebuild because its revision was raised", notes, 1, true)
       assert.equal("two", read "A")
     end)
 
@@ -254,7 +254,8 @@ dialect.each(function(database)
       process.wait_until(function() return status().halt_reason == "DECLARATION_CHANGED" end, 20,
         function() return host:err() end)
       assert.equal(1, status().position)
-      assert.matches("projection 'models' runs again, as it is declared now", app:ok("resume", "models", "--accept"), 1,
+      assert.matches("projection 'models' is running again with the current "
+        .. "declaration;", app:ok("resume", "models", "--accept"), 1,
         true)
       process.wait_until(function() return status().position == 2 end, 20, "the message behind the halt")
       host:signal "TERM"
@@ -268,7 +269,7 @@ dialect.each(function(database)
       append "two"
       app:fails(1, "run", "--until-idle")
       local before = stored()
-      assert.matches("rebuild it, or go on with what is there by --accept", app:fails(3, "resume", "models"), 1, true)
+      assert.matches("rebuild it, or keep the existing data with --accept", app:fails(3, "resume", "models"), 1, true)
       assert.same({ "HALTED", before }, { status().state, stored() })
       local result = app:json("resume", "models", "--accept")
       assert.is_true(result.changed)
@@ -346,7 +347,7 @@ dialect.each(function(database)
       assert.equal("one", read "a")
       declare()
       app:fails(1, "run", "--until-idle")
-      assert.matches("to what was declared before the last rebuild", select(2, status()).problems[1], 1, true)
+      assert.matches("back to the declaration before the last rebuild", select(2, status()).problems[1], 1, true)
       before = stored()
       app:ok("rebuild", "models")
       run()
@@ -369,7 +370,7 @@ dialect.each(function(database)
       end, 20, function() return older:err() end)
       declare()
       local _, report = status()
-      assert.matches("start the host anew, or `moontide resume models --accept`", report.problems[1], 1, true)
+      assert.matches("restart the host or run `moontide resume models --accept`", report.problems[1], 1, true)
       app:ok("resume", "models", "--accept")
       append "two"
       process.wait_until(function() return read "A" == "two" end, 20, function() return older:err() end)
@@ -389,11 +390,11 @@ dialect.each(function(database)
           declare(ON_CHANGE, part)
           local _, report = status()
           assert.same({}, report.problems)
-          assert.matches("'models' will be rebuilt by the next start of the host, as on_change says: " .. part.said,
+          assert.matches("'models' will be rebuilt by the next start of the host because of on_change: " .. part.said,
             table.concat(report.notes, "\n"), 1, true)
           append "two"
           local err = app:expect(0, "run", "--until-idle").err
-          assert.matches("is rebuilt, as on_change says: " .. part.said, err, 1, true)
+          assert.matches("is being rebuilt because of on_change: " .. part.said, err, 1, true)
           rebuilt(before, 1)
           assert.equal("two", read(part.word == "key" and "a" or "A"))
           for _ = 1, 3 do
@@ -432,9 +433,9 @@ dialect.each(function(database)
         local before = stored()
         declare(ON_CHANGE, PARTS[2])
         run()
-        process.wait_until(function() return older:err():find("start this host again", 1, true) end, 20,
+        process.wait_until(function() return older:err():find("restart this host", 1, true) end, 20,
           function() return older:err() end)
-        assert.matches("goes by another declaration now than this host has loaded", older:err(), 1, true)
+        assert.matches("now has a different declaration than this host loaded", older:err(), 1, true)
         append "two"
         run()
         rebuilt(before, 1)
@@ -530,7 +531,7 @@ dialect.each(function(database)
         append "one"
         run()
         declare { from = '"models" {', to = '"models" { table = "days",' }
-        assert.matches("is no query table", app:fails(78, "rebuild", "models"), 1, true)
+        assert.matches("is not a query table", app:fails(78, "rebuild", "models"), 1, true)
         assert.equal("RUNNING", status().state)
         app:configure "partitions = 6, schema = { create = false }"
         declare(MORE, SET)

@@ -49,7 +49,7 @@ dialect.each(function(database)
       rig:append("A", "spec.Put")
       pcall(rig.run, rig)
       assert.same({ "2 A HALTED" }, rig:waiting())
-      assert.matches("on a table of the host", rig:undelivered()[1].reason, 1, true)
+      assert.matches("on a host table", rig:undelivered()[1].reason, 1, true)
     end)
 
     it("is refused when its checkpoint lies behind the end of its topic", function()

@@ -350,7 +350,7 @@ dialect.each(function(database)
       local rows = rig.host:undelivered "relay"
       assert.equal(1, #rows)
       assert.equal("B", rows[1].key)
-      assert.matches("with another", rows[1].reason)
+      assert.matches("with a different", rows[1].reason)
     end)
 
     it("gives commands to aggregates in its own transaction, and is told when one is rejected", function()

@@ -43,7 +43,7 @@ dialect.each(function(database)
       rig:run()
       assert.equal("HALTED MISSING_HISTORY", rig:state "seen")
       assert.is_nil(at "A")
-      assert.matches("no longer holds positions up to 1 ", rig:log())
+      assert.matches("unread messages up to position 1 ", rig:log())
       rig:restart()
       rig:run()
       assert.equal("HALTED MISSING_HISTORY", rig:state "seen") -- a start mends nothing

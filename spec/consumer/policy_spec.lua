@@ -255,7 +255,7 @@ dialect.each(function(database)
         rig:run()
         assert.same({ "2 B HALTED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
         assert.equal("HALTED APPLY_ERROR", rig:state "notes")
-        assert.matches("on_error does not say what to do", rig:log())
+        assert.matches("on_error returned no valid policy", rig:log())
       end)
     end
 

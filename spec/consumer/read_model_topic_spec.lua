@@ -361,7 +361,7 @@ describe("what reads a topic of read models", function()
   end)
 
   it("is no event type of the script's own", function()
-    assert.matches('names that begin with "read-model." are those of messages of read models',
+    assert.matches('names that begin with "read-model." are reserved for read model messages',
       refused 'return moontide.event_type "read-model.Changed" { revision = 1 }', 1, true)
   end)
 end)

@@ -150,9 +150,9 @@ dialect.each(function(database)
         rig.host:rebuild "sums"
         rig.host:pause "sums"
         local said = rig.app:ok("rebuild", "sums")
-        assert.matches("is paused in the middle of a rebuild: resumed it replays the rest", said, 1, true)
+        assert.matches("is paused during a rebuild: resume it to finish the replay", said, 1, true)
         assert.equal("PAUSED", rig:state "sums")
-        assert.matches("is PAUSED and replays no further", rig.app:fails(1, "rebuild", "sums", "--wait"), 1, true)
+        assert.matches("is PAUSED and its replay has stopped", rig.app:fails(1, "rebuild", "sums", "--wait"), 1, true)
         assert.equal("PAUSED", rig:state "sums")
         rig.app:ok("rebuild", "sums", "--restart")
         assert.equal("RUNNING", rig:state "sums")

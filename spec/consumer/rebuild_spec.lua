@@ -164,7 +164,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "sums")
       assert.is_false(rig.host:rebuild("sums", { cancel = true }).changed)
       rig.host:rebuild "sums"
-      assert.error_matches(function() rig.host:rebuild("sums", { cancel = true }) end, "has begun to replay")
+      assert.error_matches(function() rig.host:rebuild("sums", { cancel = true }) end, "is already replacing")
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
@@ -322,7 +322,7 @@ dialect.each(function(database)
 
     it("is refused without reset, and says what to write", function()
       start ""
-      assert.error_matches(function() rig.host:rebuild "notes" end, "has no reset: give it reset = function")
+      assert.error_matches(function() rig.host:rebuild "notes" end, "has no reset: add reset = function")
       assert.same({ "A:1", "B:2" }, rig:ledger())
       assert.equal("RUNNING", rig:state "notes")
     end)

@@ -202,7 +202,7 @@ dialect.each(function(database)
           return app.db:value "SELECT status FROM SAGA_DEADLINES" == "DEAD_LETTER"
         end, 60, function() return host:err() end)
         assert.equal("2", app.db:value "SELECT attempts FROM SAGA_DEADLINES")
-        assert.matches("crash: .*the worker ended in its deadline handler %(exit code 9%)",
+        assert.matches("crash: .*the worker died in its deadline handler %(exit code 9%)",
           app.db:value "SELECT failure_reason FROM SAGA_DEADLINES")
         host:signal "TERM"
         assert.equal(0, host:wait(30).code)
@@ -213,8 +213,8 @@ dialect.each(function(database)
         place(3, "0")
         app:moontide("run", "--until-idle", { env = { SPEC_FAILS = "1" } })
         assert.equal(3, number "SELECT count(*) FROM SAGA_DEADLINES WHERE status = 'DEAD_LETTER'")
-        assert.matches("3 dead letters left alone", app:ok("deadlines", "fire", "order"))
-        assert.matches("3 deadlines with a fresh budget", app:ok("deadlines", "retry", "--status", "DEAD_LETTER"))
+        assert.matches("3 dead letters skipped", app:ok("deadlines", "fire", "order"))
+        assert.matches("3 deadlines reset for retry", app:ok("deadlines", "retry", "--status", "DEAD_LETTER"))
         app:ok("run", "--until-idle")
         fired(3)
       end)

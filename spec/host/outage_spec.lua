@@ -95,7 +95,7 @@ dialect.each(function(database)
       app:append { {}, {}, {} }
       wait_for(5, host)
       if not file then
-        process.wait_until(function() return count "the database works again, for each of 2 workers" == 1 end, 60,
+        process.wait_until(function() return count "the database is available again for all 2 workers" == 1 end, 60,
           function() return host:err() end)
         assert.equal(1, count "the database works again", host:err())
       end

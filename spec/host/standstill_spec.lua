@@ -71,7 +71,7 @@ dialect.each(function(database)
       process.wait_until(function() return process.now() - from > 2 end, 10)
       assert.equal(generations,
         app.db:value "SELECT sum(generation) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'models'")
-      assert.equal(1, select(2, older:err():gsub("stands still", "")))
+      assert.equal(1, select(2, older:err():gsub("is stalled", "")))
       for _, host in ipairs { older, newer } do
         host:signal "TERM"
         assert.equal(0, host:wait(30).code, host:err())

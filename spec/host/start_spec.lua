@@ -12,7 +12,7 @@ local WAYS = {
   ["in one process"] = { words = { "run", "--workers", "0" }, over = "running 1 consumers" },
   ["to idle"] = { words = { "run", "--until-idle" }, over = "applied 1 message" },
 }
-local WAITS = "the start waits for it"
+local WAITS = "startup will wait up to"
 
 -- Whether somebody has leases, and for longer than a statement waits for a lock
 -- under leases of one second.

@@ -8,7 +8,7 @@ local process = require "spec.support.process"
 local LEFT = 60000
 local LONG = 120 -- seconds, on a busy machine
 
-local NOTE = "topic read%-model:totals was switched off at %S+ and holds messages still"
+local NOTE = "topic read%-model:totals was switched off at %S+ and still has messages"
 
 local TOTALS = [[
   local moontide = require "moontide"

@@ -75,7 +75,7 @@ dialect.each(function(database)
             append()
             all_applied(host)
           end
-          assert.equal(0, count(host, "are not told"))
+          assert.equal(0, count(host, "are unavailable"))
         end)
 
         it("sees what operators change though it waits for long, " .. name, function()
@@ -263,7 +263,7 @@ dialect.only("postgres", function(database)
       all_applied(host)
       append { MOONTIDE_NOTIFY = "false" }
       all_applied(host)
-      assert.is_nil(host:err():find("are not told", 1, true))
+      assert.is_nil(host:err():find("are unavailable", 1, true))
     end)
 
     it("come again over a new connection when theirs was ended, and nothing is missed meanwhile", function()
@@ -275,8 +275,8 @@ dialect.only("postgres", function(database)
         process.wait_until(function() return end_listeners() > 0 end, LONG, "a connection that listens")
         append()
         all_applied(host)
-        said(host, "new events are told again", i)
-        assert.equal(i, (select(2, host:err():gsub("new events are not told, polling for them", ""))))
+        said(host, "notifications are available again", i)
+        assert.equal(i, (select(2, host:err():gsub("notifications are unavailable, polling instead", ""))))
       end
       append()
       all_applied(host)
@@ -286,12 +286,12 @@ dialect.only("postgres", function(database)
       make ""
       app:configure(('partitions = 3, notify_url = "postgresql://x@127.0.0.1:1/x", %s'):format(NEVER))
       local host = app:start("run")
-      said(host, "are not told, polling for them")
+      said(host, "are unavailable, polling instead")
       for _ = 1, 3 do
         append()
         all_applied(host)
       end
-      assert.equal(1, (select(2, host:err():gsub("are not told", ""))))
+      assert.equal(1, (select(2, host:err():gsub("are unavailable", ""))))
     end)
 
     it("are not sent any more when the server's queue of them is half full, and appends go on", function()

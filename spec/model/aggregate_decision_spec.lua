@@ -84,10 +84,10 @@ dialect.each(function(database)
         assert.matches("handlers/spec.lua:%d+: moontide.reject takes a reason first", refused("reject", args))
       end
       for _, reason in ipairs { "a\0b", ("x"):rep(1001) } do
-        assert.matches("a reason is UTF-8 without NUL, at most 1000 characters",
+        assert.matches("a reason must be UTF%-8 without NUL, at most 1000 characters",
           refused("reject", { reason = reason }), 1, true)
       end
-      assert.matches("a reason is UTF-8", refused "binary", 1, true)
+      assert.matches("a reason must be UTF-8", refused "binary", 1, true)
       assert.matches("details of 2011 bytes, and limits.payload allows 1024", refused "huge", 1, true)
       local longest = ("é"):rep(1000)
       assert.equal(longest, rig.host:command("spec.purse", "A", "reject", { reason = longest }).reason)
@@ -116,7 +116,8 @@ dialect.each(function(database)
     it("gives no event a revision that is none", function()
       start()
       for _, revision in ipairs { 1.5, -1, "2", 2 ^ 31, { 1 } } do
-        assert.matches("revision is no whole number from 0", refused("of_revision", { revision = revision }), 1, true)
+        assert.matches("revision is not a whole number from "
+          .. "0", refused("of_revision", { revision = revision }), 1, true)
       end
       assert.equal(7, rig.host:command("spec.purse", "A", "of_revision", { revision = 7 }).events[1].revision)
     end)
@@ -156,7 +157,7 @@ dialect.each(function(database)
       start()
       rig.host:command("spec.purse", "A", "dated")
       assert.equal(1, rig.host:command("spec.purse", "A", "state").details.late)
-      assert.matches("thirteen; at event 1 that command 'fill' gives, which is not appended: purse.Filled",
+      assert.matches("thirteen; at event 1 that command 'fill' returned, which is not appended: purse.Filled",
         refused("fill", { by = 13 }), 1, true)
       assert.equal(1, events())
     end)

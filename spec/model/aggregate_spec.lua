@@ -193,7 +193,7 @@ dialect.each(function(database)
       it("refuses to stand for another command", function()
         start()
         command("nothing", nil, { id = ID })
-        assert.matches(ID .. " stands for 'nothing' of spec.account \"A-1\" already",
+        assert.matches(ID .. " was used for 'nothing' of spec.account \"A-1\" already",
           refused("deposit", { amount = 1 }, { id = ID }), 1, true)
       end)
 

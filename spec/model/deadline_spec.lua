@@ -203,7 +203,7 @@ dialect.each(function(database)
       assert.is_true(state("C").late < 50)
       assert.equal(3, #rows())
       for id, name in pairs { A = "payment", B = "payment", C = "other" } do
-        assert.matches(("deadline '%s' of saga %%p*%s%%p* was set by the handler of 'payment' to be due at once")
+        assert.matches(("deadline '%s' of saga %%p*%s%%p* was set by the handler of 'payment' to be due immediately")
           :format(name, id), rig:log())
       end
       later "2s"
@@ -269,7 +269,8 @@ dialect.each(function(database)
       later "16m"
       assert.same({ "A placed", "B placed", "B late" }, seen())
       assert.same({ "A payment PENDING 0" }, rows())
-      assert.match("waits for a message of its saga", rig:query("SELECT * FROM SAGA_DEADLINES")[1].failure_reason)
+      assert.match("waiting for a failed message of its "
+        .. "saga", rig:query("SELECT * FROM SAGA_DEADLINES")[1].failure_reason)
       later "6s" -- held once more, which is no failure either
       assert.same({ "A payment PENDING 0" }, rows())
       rig:query "UPDATE SAGA_DEADLINES SET status = 'FAILED'"
@@ -289,7 +290,7 @@ dialect.each(function(database)
       later "6s"
       assert.same({ "A placed" }, seen())
       assert.same({ "A payment PENDING 0" }, rows())
-      assert.match("a message whose saga cannot be told", rig:query("SELECT * FROM SAGA_DEADLINES")[1].failure_reason)
+      assert.match("a message whose saga is unknown", rig:query("SELECT * FROM SAGA_DEADLINES")[1].failure_reason)
       rig.app:ok("dead-letters", "delete", "2")
       later "6s"
       assert.same({ "A placed", "A paid" }, seen())
@@ -351,7 +352,7 @@ dialect.each(function(database)
         assert.same({ "A", "payment", "FAILED", 1 }, { last.saga_id, last.name, last.status, last.attempts })
         assert.match("spec.lua:%d+: not yet", last.reason)
         assert.is_string(last.next_retry_at)
-        assert.match("^saga 'order' has 1 failed deadline, the last of them 'payment' of saga 'A', .* after 1 attempt: "
+        assert.match("^saga 'order' has 1 failed deadline, most recently 'payment' of saga 'A', .* after 1 attempt: "
           .. ".*spec.lua:%d+: not yet.*; `moontide deadlines list order %-%-status FAILED` lists them$",
           report.problems[1])
         assert.match("next at +last error\norder .* error: .*spec.lua", rig.app:ok("status"))
@@ -361,7 +362,7 @@ dialect.each(function(database)
         assert.same({ "A", "DEAD_LETTER", 3, moontide.null },
           { last.saga_id, last.status, last.attempts, last.next_retry_at })
         assert.equal(1, #report.problems)
-        assert.match("has 1 dead deadline, the last of them 'payment' of saga 'A': ", report.problems[1], 1, true)
+        assert.match("has 1 dead deadline, most recently 'payment' of saga 'A': ", report.problems[1], 1, true)
       end)
 
       it("is a dead letter in the end, and what follows is applied", function()

@@ -104,7 +104,7 @@ dialect.each(function(database)
       rig:append_all { { "A", "spec.Named", { from = "later" }, { revision = 2 } }, { "A", "spec.Named", { x = 1 } },
         { "B", "spec.Named", { x = 2 } } }
       rig:run()
-      assert.matches("update the scripts; no attempt is counted, it is looked at again in %d", rig:log())
+      assert.matches("update the scripts; no attempt is counted; checking again in %d", rig:log())
       for _ = 1, 4 do
         rig.host:advance "1h"
         rig:run()
@@ -239,8 +239,8 @@ dialect.each(function(database)
         for _, row in ipairs(rig:undelivered()) do
           assert.equal("FAILED", row.status)
           assert.equal(0, row.failures)
-          assert.matches("^revision: newer revision: spec.Moved comes out of a split with revision 2, and this script "
-            .. "knows up to 1 %(.-handlers/spec.lua:%d+%); it waits for a script that knows it", row.reason)
+          assert.matches("^revision: newer revision: spec.Moved is produced by a split with revision 2, and this "
+            .. "script knows up to 1 %(.-handlers/spec.lua:%d+%); it waits for a script that knows it", row.reason)
         end
         rig:script(splitting "revision = 2, upcast = { [1] = function() end }")
         rig:reopen()

@@ -101,9 +101,9 @@ dialect.each(function(database)
       { "is something else", function(columns, indexes)
         columns.id = { "id", "key", "PRIMARY KEY" }
         columns.read_model_id, columns.message_id, columns.state, columns.iban, indexes[1] = nil, nil, nil, nil, nil
-      end, { "read_model_id", "no query table", "`table`" } },
+      end, { "read_model_id", "not a query table", "`table`" } },
       { "has no message_id", function(columns) columns.message_id = nil end,
-        { "message_id", "no query table", "`table`" } },
+        { "message_id", "not a query table", "`table`" } },
       { "has a message_id that cannot hold an id", no_id, { '"message_id"', no_id_type }, true },
       { "has no column for the state", function(columns) columns.state = nil end, { '"state"', "missing" }, true },
       { "lacks a field", function(columns) columns.balance = nil end, { '"balance"', "missing" }, true },

@@ -89,7 +89,7 @@ dialect.each(function(database)
       append("X-2", "order.Placed")
       run_fails(SENT)
       assert.same({}, steps "X-2")
-      assert.matches("saga 'order' stands still in a host that has loaded handlers/spec.lua:6: " .. SENT, problems(), 1,
+      assert.matches("saga 'order' is stalled on a host that has loaded handlers/spec.lua:6: " .. SENT, problems(), 1,
         true)
       assert.equal(0, tonumber(rig:query([[SELECT count(*) AS n FROM SAGA_INSTANCES WHERE saga_id = 'X-2']])[1].n))
       rig:script(order(PAYMENT, SHIPMENT))

@@ -310,7 +310,7 @@ dialect.each(function(database)
       assert.matches("is an internal deadline and cannot be deleted", rig.app:fails(1, "deadlines", "delete", id))
       local told = rig.app:ok("deadlines", "delete", "order", "O-1")
       assert.matches("1 deadline deleted\n", told)
-      assert.matches("1 deadline of the host left alone: .*`moontide sagas confirm TYPE ID STEP`", told)
+      assert.matches("1 deadline skipped %(internal%): .*`moontide sagas confirm TYPE ID STEP`", told)
       assert.same({ changed = 0, dead_letters = 0, of_host = 1 }, rig.app:json("deadlines", "delete", "--all"))
       assert.same({ "moontide:step" }, deadlines())
     end)
@@ -387,10 +387,10 @@ dialect.each(function(database)
       tell("order.Placed", "payment.Authorized")
       rig:append("O-2", "order.Placed", { order = "O-2", total = 1 })
       rig:run()
-      assert.matches("is under way, its step 'stock' is SENT, and nothing would undo what was done: nothing was dele",
+      assert.matches("is still active, its step 'stock' is SENT, and no compensations would run: nothing was dele",
         rig.app:fails(3, "sagas", "delete", "order", "O-1"))
       assert.same({ "payment 1 SUCCEEDED", "stock 1 SENT" }, { steps()[1], steps()[3] })
-      assert.matches("with 1 deadline and 2 rows of steps\n2 messages of it in the outbox, not sent yet, stay",
+      assert.matches("with 1 deadline and 2 rows of step history\n2 messages in the outbox, not sent yet, stay",
         rig.app:ok("sagas", "delete", "order", "O-1", "--force"))
       assert.same({ "payment 1 SENT" }, steps())
       assert.same({ "moontide:step" }, deadlines())
@@ -434,14 +434,14 @@ dialect.each(function(database)
         return table.concat(rig.app:json("status").problems, "\n")
       end
       rig:query [[UPDATE SAGA_DEADLINES SET status = 'DEAD_LETTER', next_retry_at = NULL, failure_reason = 'no way']]
-      assert.matches("with retry they are fired again; it is of the host and never deleted: `moontide sagas show order "
-        .. "ID` tells what is awaited, and confirm takes it as done", problem(), 1, true)
+      assert.matches("`retry` fires them again; it is internal and cannot be deleted: `moontide sagas show order ID` "
+        .. "shows the pending step, and `confirm` marks it as done", problem(), 1, true)
       rig:query([[INSERT INTO SAGA_DEADLINES (id, saga_type, saga_id, name, instance_id, due_at, status, partition_no)
         SELECT 'ffffffff-0000-7000-8000-000000000001', saga_type, saga_id, 'moontide', instance_id, due_at, status,
         partition_no FROM SAGA_DEADLINES]])
-      assert.matches("has 2 dead deadlines, .*; 1 of them is of the host and never deleted", problem())
+      assert.matches("has 2 dead deadlines, .*; 1 of them is internal and cannot be deleted", problem())
       rig:query "DELETE FROM SAGA_DEADLINES WHERE name = 'moontide:step'"
-      assert.matches("with retry they are fired again, with delete they never are", problem(), 1, true)
+      assert.matches("`retry` fires them again, `delete` discards them", problem(), 1, true)
     end)
 
     it("shows operators its steps, and does what they say about what it awaits", function()
@@ -461,12 +461,12 @@ dialect.each(function(database)
       assert.matches(("stock +1 +%s *\n"):format(shown[2].command_id):gsub("%-", "%%-"), text)
 
       rig:query "UPDATE OUTBOX SET status = 'published'"
-      assert.matches("the compensation of step 'payment' is sent again", rig.app:ok("sagas", "retry", "order", "O-1"))
+      assert.matches("the compensation of step 'payment' will be resent", rig.app:ok("sagas", "retry", "order", "O-1"))
       run_until(function() return #rig:query "SELECT id FROM OUTBOX WHERE status = 'pending'" > 0 end)
       assert.equal("payment.Void", rig:query("SELECT event_type FROM OUTBOX WHERE status = 'pending'")[1].event_type)
       assert.same({ "payment 1 COMPENSATING", "stock 1 FAILED" }, steps())
 
-      assert.matches("awaits the answer of step 'payment', not of 'stock'",
+      assert.matches("is waiting for a reply to step 'payment', not 'stock'",
         rig.app:fails(1, "sagas", "confirm", "order", "O-1", "stock"))
       assert.matches("no saga 'O%-2' of type 'order'", rig.app:fails(1, "sagas", "retry", "order", "O-2"))
       assert.matches("missing argument 'step'", rig.app:fails(64, "sagas", "confirm", "order", "O-1"))
@@ -475,7 +475,7 @@ dialect.each(function(database)
       run_until(function() return #ended() > 0 end)
       assert.same({ "payment 1 COMPENSATED", "stock 1 FAILED" }, steps())
       assert.same({ "Cancelled" }, ended())
-      assert.matches("awaits no answer", rig.app:fails(1, "sagas", "retry", "order", "O-1"))
+      assert.matches("is not waiting for a reply", rig.app:fails(1, "sagas", "retry", "order", "O-1"))
     end)
 
     it("is checked with its steps", function()
@@ -507,7 +507,7 @@ dialect.each(function(database)
       rig:run()
       local status = rig.app:json "status"
       assert.same({ { saga_type = "order", state = "OVERDUE", steps = 1, example = "O-1" } }, status.sagas)
-      assert.matches("saga 'order': 1 command has no answer", table.concat(status.problems, "\n"))
+      assert.matches("saga 'order': 1 command has no reply", table.concat(status.problems, "\n"))
       tell "shipment.Accepted"
       assert.same({}, rig.app:json("status").sagas)
     end)

@@ -119,11 +119,11 @@ dialect.each(function(database)
         return moontide.event(answers[message.type]), true
       end }, only = "compensation" })
       assert.matches('when the compensation of step "payment" is not answered: the compensation of step "payment" in '
-        .. "round 1 took effect twice: payment.Void .* has to know a command by its id", why)
+        .. 'round 1 took effect twice: payment.Void .* must deduplicate commands by id', why)
     end)
 
     it("fails for a receiver that never confirms", function()
-      assert.matches('not come to an end: the compensation of step "payment" was sent %d+ times', problem(order(), {
+      assert.matches('never ends: the compensation of step "payment" was sent %d+ times', problem(order(), {
         receivers = { bank = function(message)
           if message.type == "payment.Void" then return end
           return moontide.event(message.type == "invoice.Write" and "invoice.Written" or "payment.Authorized")
@@ -144,7 +144,7 @@ dialect.each(function(database)
         if outcome == "cancelled" then error "not so" end
       end
       local why = problem(order(), { check = check })
-      local only = why:match "\nthis walk alone: only = '(.*)'$"
+      local only = why:match "\nto repeat this scenario: only = '(.*)'$"
       assert.equal('step "payment" is declined by payment.Declined', only)
       assert.equal(why, problem(order(), { check = check, only = only }))
     end)
@@ -159,8 +159,8 @@ dialect.each(function(database)
 
     it("says what it takes", function()
       assert.matches("takes a declaration of moontide.saga with steps", problem({}, {}))
-      assert.matches("takes the event that begins the saga", select(2, pcall(testing.walk_failures, order(), {})))
-      assert.matches("no scenario's name has", problem(order(), { only = "nobody" }))
+      assert.matches("takes the event that starts the saga", select(2, pcall(testing.walk_failures, order(), {})))
+      assert.matches("no scenario name contains", problem(order(), { only = "nobody" }))
       assert.matches("DATABASE_URL names the server", problem(order(), { database = "sqlite::memory:" }))
     end)
   end)

@@ -98,7 +98,8 @@ dialect.each(function(database)
       rig:run()
       assert.matches("^state: handlers/spec.lua:5: initial returned several values; it must return a table",
         rig:undelivered("state")[1].reason)
-      assert.matches("^state: handlers/spec.lua:11: message returned several values; it returns the payload, a table",
+      assert.matches("^state: handlers/spec.lua:11: message returned several values; it must return the payload as a "
+        .. "table",
         rig:undelivered("order")[1].reason)
     end)
 
@@ -179,9 +180,9 @@ dialect.each(function(database)
           ['return moontide.event("spec.Moved", payload)'] = 'into = { "spec.Moved" },',
           ['return { { type = "spec.Moved", payload = payload } }'] = 'into = { "spec.Moved" },',
         } do
-          assert.matches('handlers/spec.lua:3: event type "spec.Put": upcast[0] returned what moontide.event makes, '
-            .. "which would be taken as the payload; return the payload alone, or moontide.split { "
-            .. "moontide.event(...) }", told(body, more), 1, true)
+          assert.matches('handlers/spec.lua:3: event type "spec.Put": upcast[0] returned a moontide.event, which '
+            .. 'would be used as the payload; return the payload alone, or moontide.split { moontide.event(...) '
+            .. '}', told(body, more), 1, true)
         end
       end)
 
@@ -198,8 +199,8 @@ dialect.each(function(database)
       end)
 
       it("gives a part what a part has", function()
-        assert.matches('event type "spec.Put": upcast[0] gives a part with "key"; a part has type, payload and '
-          .. "revision, and all else of the stored event",
+        assert.matches('event type "spec.Put": upcast[0] returned a part with "key"; a part has type, payload and '
+          .. 'revision, and inherits the rest from the stored event',
           told('return moontide.split { moontide.event("spec.Moved", payload, { key = "B" }) }',
             'into = { "spec.Moved" },'), 1, true)
       end)

@@ -116,15 +116,16 @@ dialect.each(function(database)
       emit { { id = id, key = "a", payload = "[1]" } }
       local again = emit { { id = id, key = "a", payload = "[1]" }, { id = id, key = "a", payload = "[1]" }, {} }
       assert.same({ emitted = 1, repeated = 2, first_position = 2, last_position = 2 }, again)
-      assert.matches("stored at position 1 with another payload", refused { { id = id, key = "a", payload = "[2]" } })
-      assert.matches("with another key", refused { { id = id, key = "b", payload = "[1]" } })
-      assert.matches("with another key", refused { { id = id, payload = "[1]" } })
+      assert.matches("stored at position 1 with a different "
+        .. "payload", refused { { id = id, key = "a", payload = "[2]" } })
+      assert.matches("with a different key", refused { { id = id, key = "b", payload = "[1]" } })
+      assert.matches("with a different key", refused { { id = id, payload = "[1]" } })
       assert.equal(2, app:count "EVENT_CAPTURE_RECORDS")
     end)
 
     it("are kept whole batches at a time", function()
       local err = app:fails(1, "emit", "--batch", "2", { stdin = lines { {}, {}, {}, "{}" } })
-      assert.matches("up to line 2 all is committed, 2 emitted and 0 there already: go on with line 3", err)
+      assert.matches("up to line 2, with 2 emitted and 0 already stored: continue from line 3", err)
       assert.same({ 1, 2 }, app:positions("--topic", "event-capture"))
     end)
 

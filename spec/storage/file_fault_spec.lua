@@ -204,7 +204,7 @@ describe("a SQLite file", function()
       -- what it said was kept is what is there
       local kept = tonumber(app:read "full.count")
       assert.is_true(kept < 6000)
-      local said = err:match "up to line (%d+) all is committed" or err:match "nothing was appended" and 0
+      local said = err:match "input is committed up to line (%d+)," or err:match "nothing was appended" and 0
       assert.equal(kept, tonumber(said), err)
       assert.is_true(kept > 0, "the disk was full too early for this test")
 

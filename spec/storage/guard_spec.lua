@@ -96,7 +96,7 @@ dialect.each(function(database)
         widen()
         app:append { {} }
         local run = app:expect(0, "run", "--until-idle")
-        assert.matches("had a wider CACHE and was set back to CACHE 1", run.err, 1, true)
+        assert.matches("had a larger CACHE and was reset to CACHE 1", run.err, 1, true)
         assert.equal(3, app:json("read", "things")[1].state.n)
         assert.equal("1", app.db:value [[
           SELECT cache_size FROM pg_sequences
@@ -124,7 +124,7 @@ dialect.each(function(database)
         local session = app.db:hold [[SET application_name = 'old writer'; SELECT 1;]]
         widen()
         local run = app:expect(0, "run", "--until-idle")
-        assert.matches("sessions from that time may hold positions back", run.err, 1, true)
+        assert.matches("sessions may have reserved positions", run.err, 1, true)
         assert.matches("old writer", run.err, 1, true)
         session.release()
         process.wait_until(function()
@@ -144,8 +144,8 @@ dialect.each(function(database)
       app.db:execute "UPDATE HIGH_WATER_MARK_STORE SET high_water_mark = 2 WHERE topic_name = 'event-store'"
       app.db:set_counter(2)
       for _, err in ipairs { app:refuses({ {} }, 3), app:fails(3, "run", "--until-idle"), app:fails(3, "status") } do
-        assert.matches("a consumer has come to position 5 (table CONSUMER_CHECKPOINTS)", err, 1, true)
-        assert.matches("counter EVENT_STORE_GLOBAL_POSITION stands at 2", err, 1, true)
+        assert.matches("a consumer has reached position 5 (table CONSUMER_CHECKPOINTS)", err, 1, true)
+        assert.matches("counter EVENT_STORE_GLOBAL_POSITION is at 2", err, 1, true)
         assert.matches("restore both from one copy", err, 1, true)
       end
       assert.equal(2, app:count())

@@ -73,8 +73,8 @@ dialect.only("sqlite", function(database)
         for _ = 1, 14 do write(10) end
         assert.is_true(size() >= 2 * LIMIT)
         local problem = problems()[1]
-        assert.matches("moontide%.db%-wal has grown to 1%d%d MiB, and 64 MiB is its limit", problem)
-        assert.matches("another program reads the database in one transaction that does not end", problem, 1, true)
+        assert.matches("moontide%.db%-wal has grown to 1%d%d MiB %(the limit is 64 MiB%)", problem)
+        assert.matches("another program has a long read transaction open", problem, 1, true)
         assert.matches("fuser", problem, 1, true)
         process.wait_until(function() return host:err():find("moontide.db-wal has grown", 1, true) end, LONG,
           function() return "a word in the log\n" .. host:err() end)

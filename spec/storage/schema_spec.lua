@@ -139,21 +139,21 @@ dialect.each(function(database)
     end)
 
     local refused = {
-      ["a blank"] = { [[prefix = "AC ME"]], "is not a name" },
-      ["SQL"] = { [[prefix = 'x"; DROP TABLE y; --']], "is not a name" },
-      ["a digit at the start"] = { [[prefix = "1x_"]], "is not a name" },
-      ["an umlaut"] = { [[prefix = "Ä_"]], "is not a name" },
+      ["a blank"] = { [[prefix = "AC ME"]], "is not a valid name" },
+      ["SQL"] = { [[prefix = 'x"; DROP TABLE y; --']], "is not a valid name" },
+      ["a digit at the start"] = { [[prefix = "1x_"]], "is not a valid name" },
+      ["an umlaut"] = { [[prefix = "Ä_"]], "is not a valid name" },
       ["64 characters"] = { ([[tables = { EVENT_STORE = "%s" }]]):format(("x"):rep(64)), "63" },
       ["a prefix that makes a name too long"] = { ([[prefix = "%s"]]):format(("x"):rep(60)), "63" },
-      ["a word of SQL"] = { [[tables = { EVENT_STORE = "select" }]], "word of SQL" },
-      ["the name of another table"] = { [[tables = { EVENT_STORE = "CONSUMERS" }]], "two tables have one name" },
+      ["a reserved word in SQL"] = { [[tables = { EVENT_STORE = "select" }]], "word in SQL" },
+      ["the name of another table"] = { [[tables = { EVENT_STORE = "CONSUMERS" }]], "two tables have the same name" },
       ["another case of the name of another table"] = { [[tables = { EVENT_STORE = "consumers" }]],
-        "two tables have one name" },
+        "two tables have the same name" },
       ["a table that is not there"] = { [[tables = { EVENT_STOR = "x" }]], 'did you mean "EVENT_STORE"' },
       ["no name at all"] = { [[tables = { EVENT_STORE = "" }]], "empty" },
       ["own tables without an events table"] = { [[aggregates = { ["a"] = { snapshots = "s" } }]], "events" },
       ["own tables that share a name"] = { [[aggregates = { a = { events = "e" }, b = { events = "e" } }]],
-        "two tables have one name" },
+        "two tables have the same name" },
     }
     for what, case in pairs(refused) do
       it("are refused with " .. what, function()
@@ -307,7 +307,7 @@ dialect.each(function(database)
       app:append { {}, {}, {} }
       app.db:set_counter(1)
       local err = app:refuses({ {} }, 3)
-      assert.matches("EVENT_STORE_GLOBAL_POSITION stands at 1", err, 1, true)
+      assert.matches("EVENT_STORE_GLOBAL_POSITION is at 1", err, 1, true)
       assert.matches("position 3", err, 1, true)
       app:fails(3, "run", "--until-idle")
       assert.equal(3, app:count())

@@ -41,7 +41,7 @@ enum status apply_begin(struct consumer *c, bool *run,
     else if (status == STATUS_OK &&
              (lock->epoch != c->row.epoch || !standing_is_at(c, &stored)))
         status = diag_set(diag, STATUS_FENCED,
-                          "the checkpoints were moved by somebody else");
+                          "the checkpoints were moved by another process");
     checkpoints_free(&stored);
     if (status != STATUS_OK) {
         db_rollback(env->db);
@@ -65,9 +65,8 @@ void apply_committed(struct consumer *c)
         log_write(
             c->env->log, LOG_ERROR,
             &(struct log_about){.consumer = c->name.name, .topic = c->source},
-            "halted with %s: fix the handler; a host that runs tries the "
-            "message again when it is saved, so does a start or `moontide "
-            "resume %s`",
+            "halted with %s: fix the handler; the message is retried when you "
+            "save it, restart the host or run `moontide resume %s`",
             halt_reason_word(c->row.halt_reason), c->name.name);
 }
 

@@ -82,12 +82,12 @@ static void tell_entry(const struct consumer *c,
         seconds = wait > 0 ? (double)wait / (double)CLOCK_SECOND : 0;
         if (e->failure_count == 0)
             snprintf(follows, sizeof(follows),
-                     "no attempt is counted, it is looked at again in %.3f s",
+                     "no attempt is counted; checking again in %.3f s",
                      seconds);
         else
             snprintf(follows, sizeof(follows),
-                     "attempt %d of %d, the next one in %.3f s",
-                     e->failure_count, c->policy.retry.attempts, seconds);
+                     "attempt %d of %d, retrying in %.3f s", e->failure_count,
+                     c->policy.retry.attempts, seconds);
         break;
     case UNDELIVERED_HALTED:
         snprintf(follows, sizeof(follows), "it halts the consumer (attempt %d)",
@@ -95,7 +95,7 @@ static void tell_entry(const struct consumer *c,
         break;
     case UNDELIVERED_DEAD_LETTER_KEY:
         snprintf(follows, sizeof(follows),
-                 "it is a dead letter and holds its key (attempt %d)",
+                 "it is a dead letter and blocks its key (attempt %d)",
                  e->failure_count);
         break;
     case UNDELIVERED_DEAD_LETTER:

@@ -116,19 +116,17 @@ static void tell(struct consumer *c, const struct poll *poll)
     for (size_t i = 0; i < c->leases.count; i++)
         count += c->careful_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
     if (c->careful_singly)
-        log_write(
-            c->env->log, LOG_INFO, &about,
-            "took %zu partitions over from an instance that ended without "
-            "a word, as one before it had: one message at a time up to "
-            "position %lld, in case one of them ended both",
-            count, through);
+        log_write(c->env->log, LOG_INFO, &about,
+                  "took %zu partitions from a crashed instance after two "
+                  "consecutive crashes: applying one message at a time up to "
+                  "position %lld, in case a message caused them",
+                  count, through);
     else
-        log_write(
-            c->env->log, LOG_INFO, &about,
-            "took %zu partitions over from an instance that ended without "
-            "a word: each batch up to position %lld is counted before it "
-            "is applied, in case a message ended it",
-            count, through);
+        log_write(c->env->log, LOG_INFO, &about,
+                  "took %zu partitions from a crashed instance: each batch up "
+                  "to position %lld is recorded before it is applied, in case "
+                  "a message caused the crash",
+                  count, through);
 }
 
 /* How far the dead one's page can have reached that began here. */

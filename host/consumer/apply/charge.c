@@ -47,17 +47,17 @@ static void reason_set(struct charge *charge, const struct attempt_end *end)
 
     clock_format_duration(end->limit_us, limit);
     if (end->hung)
-        failure_set(&charge->failure, false, "timeout",
-                    "%s%s%s ran longer than limits.time = %s; its worker had "
-                    "to be ended",
-                    a->where, colon, word, limit);
+        failure_set(
+            &charge->failure, false, "timeout",
+            "%s%s%s ran longer than limits.time = %s; its worker was killed",
+            a->where, colon, word, limit);
     else if (end->signal != 0)
         failure_set(&charge->failure, false, "crash",
-                    "%s%sthe worker ended in its %s (signal %d, %s)", a->where,
+                    "%s%sthe worker died in its %s (signal %d, %s)", a->where,
                     colon, word, end->signal, strsignal(end->signal));
     else
         failure_set(&charge->failure, false, "crash",
-                    "%s%sthe worker ended in its %s (exit code %d)", a->where,
+                    "%s%sthe worker died in its %s (exit code %d)", a->where,
                     colon, word, end->exit_code);
 }
 

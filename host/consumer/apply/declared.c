@@ -14,7 +14,7 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
         return status;
     if (lock.state != c->row.state || lock.halt_reason != c->row.halt_reason)
         return diag_set(diag, STATUS_CONFLICT,
-                        "the state of %s '%s' was changed at the same time",
+                        "the state of %s '%s' was changed concurrently",
                         c->name.type, c->name.name);
     c->row.state = state;
     c->row.halt_reason = reason;
@@ -98,8 +98,8 @@ enum status declared_overtaken(const struct consumer *c,
         return STATUS_OK;
     fingerprint_describe(&change, &what);
     diag_set(diag, STATUS_REFUSED,
-             "%s '%s' goes by another declaration now than this host has "
-             "loaded (%s differ): `moontide reload`, or start this host again",
+             "%s '%s' now has a different declaration than this host loaded "
+             "(%s changed): run `moontide reload` or restart this host",
              c->name.type, c->name.name, what.data);
     buffer_free(&what);
     return STATUS_REFUSED;
@@ -111,10 +111,10 @@ void declared_tell_halted(const struct consumer *c)
         return;
     log_write(c->env->log, LOG_WARN,
               &(struct log_about){.consumer = c->name.name, .topic = c->source},
-              "was halted with DECLARATION_CHANGED by a host that has another "
-              "declaration of it; give all hosts the same scripts, then "
+              "was halted with DECLARATION_CHANGED by a host with a different "
+              "declaration; give all hosts the same scripts, then run "
               "`moontide rebuild %s`, or `moontide resume %s --accept` to keep "
-              "what is there",
+              "the existing data",
               c->name.name, c->name.name);
 }
 
@@ -133,25 +133,24 @@ void declared_tell(const struct consumer *c,
     case DECLARED_HALTED:
         log_write(c->env->log, LOG_ERROR, &about,
                   "halted with DECLARATION_CHANGED: %s changed since its read "
-                  "models were derived; `moontide rebuild %s` derives them "
-                  "anew, `moontide resume %s --accept` keeps them and goes on",
+                  "models were derived; `moontide rebuild %s` rebuilds them, "
+                  "`moontide resume %s --accept` keeps them and continues",
                   what.data, c->name.name, c->name.name);
         break;
     case DECLARED_RELEASED:
         log_write(c->env->log, LOG_INFO, &about,
-                  "is declared as before again and goes on");
+                  "has its previous declaration again and continues");
         break;
     case DECLARED_ACCEPTED:
         log_write(c->env->log, LOG_WARN, &about,
-                  "goes on by another declaration, as was asked for: %s "
-                  "changed since its read models were derived, and they are "
-                  "kept as they are",
+                  "continues with the accepted declaration: %s changed since "
+                  "its read models were derived, and they are kept unchanged",
                   what.data);
         break;
     case DECLARED_REBUILDING:
         log_write(c->env->log, LOG_INFO, &about,
-                  "is rebuilt, as on_change says: %s changed since its read "
-                  "models were derived",
+                  "is being rebuilt because of on_change: %s changed since its "
+                  "read models were derived",
                   what.data);
         break;
     }

@@ -169,10 +169,8 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
 {
     waits(c, arg, c->units[unit].origin,
           hold == KEY_DEAD
-              ? "it waits for a dead letter of its saga to be retried or "
-                "deleted"
-              : "it waits for a message of its saga that failed and is tried "
-                "again");
+              ? "waiting for a dead letter of its saga to be retried or deleted"
+              : "waiting for a failed message of its saga to be retried");
 }
 
 /* --- one transaction ------------------------------------------------------ */
@@ -268,9 +266,8 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
         batch->fails[i] = false;
         if (is_blocked(c, row)) {
             waits(c, batch, i,
-                  "it waits for a message whose saga cannot be told: that one "
-                  "and what lies behind it in its partition may be of its "
-                  "saga");
+                  "waiting for a message whose saga is unknown: that message, "
+                  "or a later one in its partition, may belong to this saga");
             continue;
         }
         if (!batch->counted && is_spent(c, row)) {
@@ -404,7 +401,7 @@ static void tell(const struct consumer *c, const struct deadline_failed *f,
                  "it is a dead letter after %d attempts", f->attempts);
     else
         snprintf(follows, sizeof(follows),
-                 "attempt %d of %d, tried again in %.1f s", f->attempts,
+                 "attempt %d of %d, retrying in %.1f s", f->attempts,
                  c->policy.retry.attempts,
                  (double)(wait > 0 ? wait : 0) / (double)CLOCK_SECOND);
     log_write(c->env->log,

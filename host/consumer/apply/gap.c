@@ -39,14 +39,14 @@ static void tell(const struct consumer *c, int64_t start)
 
     if (c->passes_gaps)
         log_write(c->env->log, LOG_WARN, &about,
-                  "the topic no longer holds positions up to %lld that were "
-                  "not read: goes on behind them, marked as incomplete",
+                  "unread messages up to position %lld were deleted from the "
+                  "topic: continuing after them, marked as incomplete",
                   (long long)start);
     else
         log_write(c->env->log, LOG_ERROR, &about,
-                  "halted with MISSING_HISTORY: the topic no longer holds "
-                  "positions up to %lld that were not read; restore the topic, "
-                  "or `moontide resume %s --accept` goes on without them",
+                  "halted with MISSING_HISTORY: unread messages up to position "
+                  "%lld were deleted from the topic; restore the topic, or run "
+                  "`moontide resume %s --accept` to continue without them",
                   (long long)start, c->name.name);
 }
 

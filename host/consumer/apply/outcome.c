@@ -37,8 +37,9 @@ static enum error_policy decide(struct consumer *c, const struct unit *unit,
     if (ops->on_error(c->applier.self, unit, failures, failure, &policy,
                       &refused) == STATUS_OK)
         return policy;
-    apply_log_failure(c, unit->message, LOG_ERROR, &refused,
-                      "its on_error does not say what to do, which means halt");
+    apply_log_failure(
+        c, unit->message, LOG_ERROR, &refused,
+        "on_error returned no valid policy, so the consumer halts");
     return ON_ERROR_HALT;
 }
 

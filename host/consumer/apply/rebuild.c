@@ -99,10 +99,9 @@ static enum status ask(struct consumer *c, const struct checkpoints *stored,
         (lock->state == CONSUMER_RUNNING || lock->state == CONSUMER_PAUSED)) {
         result->unchanged =
             lock->state == CONSUMER_PAUSED
-                ? "is paused in the middle of a rebuild: resumed it replays "
-                  "the rest, and --restart begins again and runs"
-                : "is being rebuilt already, and replays; --restart begins "
-                  "again";
+                ? "is paused during a rebuild: resume it to finish the replay, "
+                  "or use --restart to start over"
+                : "is already replaying; use --restart to start over";
         return STATUS_OK;
     }
     return move(c, lock, OPERATOR_REBUILD, result, diag);
@@ -144,11 +143,11 @@ static enum status cancel(struct consumer *c, const struct checkpoints *stored,
     if (lock->state == CONSUMER_REBUILDING ||
         lock->replay_through == CHECKPOINT_NONE)
         return move_back(c, lock, result, diag);
-    return diag_set(diag, STATUS_REFUSED,
-                    "the rebuild of %s '%s' has begun to replay, and its old "
-                    "read models are being replaced: let it come to its end, "
-                    "or `moontide pause %s` to stop it where it is",
-                    c->name.type, c->name.name, c->name.name);
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "the rebuild of %s '%s' is already replacing its read models: let it "
+        "finish, or stop it with `moontide pause %s`",
+        c->name.type, c->name.name, c->name.name);
 }
 
 enum status rebuild_cancel(struct consumer *c, struct rebuild_result *result,

@@ -231,12 +231,11 @@ static enum status accept_declaration(struct operation *op,
     if (fingerprint == NULL)
         return diag_set(
             diag, STATUS_REFUSED,
-            "%s '%s' %s, and --accept takes over what they declare", op->type,
+            "%s '%s' %s, and --accept needs its current declaration", op->type,
             op->name,
-            op->env->declared == NULL
-                ? "cannot be compared: the scripts do not load (`moontide "
-                  "check` says why)"
-                : "is not declared by the scripts");
+            op->env->declared == NULL ? "cannot be compared: the scripts do "
+                                        "not load (`moontide check` shows why)"
+                                      : "is not declared by the scripts");
     result->declaration_accepted = true;
     return registry_fingerprint_accept(op->env->db, op->env->catalog, &op->row,
                                        fingerprint, diag);

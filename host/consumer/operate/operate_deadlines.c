@@ -78,7 +78,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     if (!uuid_parse(db_get_text(row, 0), &d->id) ||
         !uuid_parse(db_get_text(row, 1), &d->instance))
         return diag_set(diag, STATUS_PERMANENT,
-                        "the id of a saga deadline is no UUID");
+                        "the id of a saga deadline is not a UUID");
     item->type = take(l, row, 2);
     d->saga_id = take(l, row, 3);
     d->name = take(l, row, 4);

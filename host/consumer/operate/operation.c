@@ -197,8 +197,8 @@ static enum status find_and_lock(struct operation *op, const char *consumer,
                            diag);
     if (status == STATUS_OK && !op->row.exists)
         status = diag_set(diag, STATUS_CONFLICT,
-                          "%s '%s' was unsubscribed at the same moment",
-                          op->type, op->name);
+                          "%s '%s' was unsubscribed concurrently", op->type,
+                          op->name);
     return status;
 }
 
@@ -219,8 +219,9 @@ static enum status run_once(struct operation *op, const char *consumer,
     if (status == STATUS_OK) {
         status = db_commit(db, NULL, diag);
         if (status == STATUS_LOST)
-            (void)diag_wrap(diag, "it is not known whether this was done, and "
-                                  "doing it again is safe");
+            (void)diag_wrap(
+                diag,
+                "the outcome is unknown; it is safe to run the command again");
     }
     if (status != STATUS_OK)
         db_rollback(db);
@@ -269,8 +270,7 @@ enum status operation_tell_done(int64_t count, const char *done,
         return diag_append(diag, " (nothing was changed)");
     if (count == 0)
         return diag->status;
-    return diag_append(diag,
-                       " (%" PRId64
-                       " %s before that; doing it again goes on with the rest)",
-                       count, done);
+    return diag_append(
+        diag, " (%" PRId64 " %s before that; run the command again to finish)",
+        count, done);
 }

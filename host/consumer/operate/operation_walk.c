@@ -24,7 +24,8 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
 
     if (id.len != UUID_TEXT_LEN)
         return diag_set(diag, STATUS_PERMANENT,
-                        "the id '" TEXT_FORMAT "' is no UUID", TEXT_ARGS(id));
+                        "the id '" TEXT_FORMAT "' is not a UUID",
+                        TEXT_ARGS(id));
     memcpy(out, id.data, id.len);
     out[id.len] = '\0';
     return STATUS_OK;

@@ -55,7 +55,7 @@ static enum status take_id(struct db_rows *rows, size_t column, struct uuid *id,
     if (uuid_parse(text, id))
         return STATUS_OK;
     return diag_set(diag, STATUS_PERMANENT,
-                    "a saga deadline's id '" TEXT_FORMAT "' is no UUID",
+                    "a saga deadline's id '" TEXT_FORMAT "' is not a UUID",
                     TEXT_ARGS(text));
 }
 

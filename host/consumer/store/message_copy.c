@@ -179,7 +179,7 @@ enum status message_copy_read(struct text copy, struct arena *arena,
     root = json_first(copy);
     if (root.kind != JSON_OBJECT)
         return diag_set(diag, STATUS_PERMANENT,
-                        "a message copy is damaged: it is no object");
+                        "a message copy is damaged: it is not an object");
     members = json_members_of(root);
     while (json_members_next(&members, &scratch, &key, &value)) {
         if (take_field(key, value, arena, message))

@@ -66,7 +66,7 @@ static enum status row_take(struct db_rows *rows, struct consumer_row *row,
 
     if (id.len != UUID_TEXT_LEN)
         return diag_set(diag, STATUS_PERMANENT,
-                        "a consumer's id '" TEXT_FORMAT "' is no UUID",
+                        "a consumer's id '" TEXT_FORMAT "' is not a UUID",
                         TEXT_ARGS(id));
     row->exists = true;
     memcpy(row->id, id.data, UUID_TEXT_LEN);
@@ -92,7 +92,7 @@ static enum status fingerprint_take(struct db_rows *rows,
     if (stored.len >= sizeof(row->fingerprint))
         return diag_set(diag, STATUS_PERMANENT,
                         "the declaration_fingerprint of consumer %s has %zu "
-                        "bytes, which is no fingerprint",
+                        "bytes, which is not a valid fingerprint",
                         row->id, stored.len);
     memcpy(row->fingerprint, stored.data, stored.len);
     row->fingerprint[stored.len] = '\0';
@@ -173,7 +173,7 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
             return status;
         if (!row->exists)
             return diag_set(diag, STATUS_REFUSED,
-                            "the database does not tell the %s '%s' from "
+                            "the database cannot distinguish the %s '%s' from "
                             "another consumer's name: give it a name that "
                             "differs in more than case or accents",
                             name->type, name->name);

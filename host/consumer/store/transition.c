@@ -31,21 +31,21 @@ enum situation {
     }
 
 static const char halted_stays[] =
-    "is halted and stays so, with its reason: it applies nothing until it is "
-    "resumed";
+    "is already halted and keeps its halt reason: it applies nothing until it "
+    "is resumed";
 static const char goes_on[] =
-    "is being rebuilt and goes on by itself once its progress is reset";
+    "is being rebuilt and continues automatically once its progress is reset";
 static const char is_declared[] =
     "is declared by the scripts, and the next start of a host would subscribe "
-    "it again: pause it first, or give --force";
+    "it again: pause it first, or use --force";
 
-static const char no_rebuild[] = "is not about to be rebuilt";
+static const char no_rebuild[] = "has no pending rebuild";
 
 static const struct transition table[OPERATOR_VERBS][SITUATIONS] = {
     [OPERATOR_PAUSE] =
         {
             [RUNS] = TO(CONSUMER_PAUSED),
-            [PAUSED] = NONE("is paused already"),
+            [PAUSED] = NONE("is already paused"),
             [MISSING_HISTORY] = NONE(halted_stays),
             [APPLY_ERROR] = NONE(halted_stays),
             [DECLARATION_CHANGED] = NONE(halted_stays),
@@ -55,23 +55,22 @@ static const struct transition table[OPERATOR_VERBS][SITUATIONS] = {
         },
     [OPERATOR_RESUME] =
         {
-            [RUNS] = NONE("runs already"),
+            [RUNS] = NONE("is already running"),
             [PAUSED] = TO(CONSUMER_RUNNING),
             [MISSING_HISTORY] = REFUSED(
-                "is halted with MISSING_HISTORY: its topic no longer "
-                "holds messages that it has not read; with --accept "
-                "it goes on without them and stays marked as "
-                "incomplete"),
+                "is halted with MISSING_HISTORY: unread messages were deleted "
+                "from its topic; use --accept to continue without them and "
+                "mark it as incomplete"),
             [APPLY_ERROR] = TO(CONSUMER_RUNNING),
             [DECLARATION_CHANGED] = REFUSED(
-                "is halted with DECLARATION_CHANGED: its read models "
-                "were derived by another declaration; rebuild it, or "
-                "go on with what is there by --accept"),
+                "is halted with DECLARATION_CHANGED: its read models were "
+                "derived by a different declaration; rebuild it, or keep the "
+                "existing data with --accept"),
             [REBUILDING] = NONE(goes_on),
         },
     [OPERATOR_RESUME_ACCEPT] =
         {
-            [RUNS] = NONE("runs already"),
+            [RUNS] = NONE("is already running"),
             [PAUSED] = TO(CONSUMER_RUNNING),
             [MISSING_HISTORY] = TO(CONSUMER_RUNNING),
             [APPLY_ERROR] = TO(CONSUMER_RUNNING),
@@ -80,16 +79,16 @@ static const struct transition table[OPERATOR_VERBS][SITUATIONS] = {
         },
     [OPERATOR_RESUME_PAST] =
         {
-            [RUNS] = NONE("runs, and no message halts it"),
+            [RUNS] = NONE("is running, not halted by a message"),
             [PAUSED] = REFUSED("is paused, not halted by a message: resume it "
                                "without --past"),
             [MISSING_HISTORY] = REFUSED(
-                "is halted with MISSING_HISTORY, not by a message: "
-                "there is none to pass"),
+                "is halted with MISSING_HISTORY, not by a message: there is "
+                "nothing to skip"),
             [APPLY_ERROR] = TO(CONSUMER_RUNNING),
             [DECLARATION_CHANGED] = REFUSED(
-                "is halted with DECLARATION_CHANGED, not by a "
-                "message: there is none to pass"),
+                "is halted with DECLARATION_CHANGED, not by a message: there "
+                "is nothing to skip"),
             [REBUILDING] = NONE(goes_on),
         },
     [OPERATOR_UNSUBSCRIBE] =
@@ -108,7 +107,7 @@ static const struct transition table[OPERATOR_VERBS][SITUATIONS] = {
             [MISSING_HISTORY] = TO(CONSUMER_REBUILDING),
             [APPLY_ERROR] = TO(CONSUMER_REBUILDING),
             [DECLARATION_CHANGED] = TO(CONSUMER_REBUILDING),
-            [REBUILDING] = NONE("is being rebuilt already"),
+            [REBUILDING] = NONE("is already being rebuilt"),
         },
     [OPERATOR_REBUILD_CANCEL] =
         {

@@ -247,7 +247,7 @@ static enum status head_take(struct db_rows *rows, char *id_out,
     if (id.len != UUID_TEXT_LEN)
         return diag_set(diag, STATUS_PERMANENT,
                         "an undelivered message's id '" TEXT_FORMAT
-                        "' is no UUID",
+                        "' is not a UUID",
                         TEXT_ARGS(id));
     memcpy(id_out, id.data, UUID_TEXT_LEN);
     id_out[UUID_TEXT_LEN] = '\0';

@@ -64,8 +64,8 @@ static enum status hold_take(void *arg, struct db_rows *rows, struct diag *diag)
     }
     if (partition < 0 || partition >= keys->partitions)
         return diag_set(diag, STATUS_PERMANENT,
-                        "an undelivered message lies in partition %lld, and "
-                        "there are %d",
+                        "an undelivered message is in partition %lld, but "
+                        "there are only %d partitions",
                         (long long)partition, keys->partitions);
     keys->blocked[partition] = true;
     return STATUS_OK;

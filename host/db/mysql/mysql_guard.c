@@ -105,8 +105,8 @@ static bool is_host_table(const struct catalog_name *hosts, struct text name)
 static enum status host_table(struct text name, struct diag *diag)
 {
     return diag_set(diag, STATUS_PERMANENT,
-                    "a script may not run INSERT, UPDATE or DELETE on a table "
-                    "of the host: " TEXT_FORMAT " may only be read",
+                    "a script may not run INSERT, UPDATE or DELETE on a host "
+                    "table: " TEXT_FORMAT " may only be read",
                     TEXT_ARGS(name));
 }
 

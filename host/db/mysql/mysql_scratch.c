@@ -48,7 +48,7 @@ static enum status drop(struct db_session *session, struct diag *diag)
             strlen(name + strlen(PREFIX)) ||
         strlen(name) >= 64)
         return diag_set(diag, STATUS_PERMANENT,
-                        "\"%s\" was not made for a test and is kept", name);
+                        "\"%s\" was not created for a test and is kept", name);
     (void)snprintf(text, sizeof(text), "DROP DATABASE \"%s\"", name);
     return mysql_statement_run(session, text, diag);
 }

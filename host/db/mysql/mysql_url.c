@@ -49,11 +49,11 @@ static enum status decode(struct mysql_url *parsed, struct text raw,
             int low = raw.len - i > 2 ? hex_digit(raw.data[i + 2]) : -1;
 
             if (high < 0 || low < 0)
-                return diag_set(diag, STATUS_CONFIG,
-                                "the database URL: %s has a %% without two "
-                                "hexadecimal digits behind it; a %% itself is "
-                                "written %%25",
-                                what);
+                return diag_set(
+                    diag, STATUS_CONFIG,
+                    "the database URL: %s has a %% without two hexadecimal "
+                    "digits after it; a literal %% is written %%25",
+                    what);
             c = (char)(high * 16 + low);
             i += 2;
         }
@@ -229,9 +229,9 @@ static enum status parse_tls(struct mysql_url *parsed, struct text value,
         }
     }
     return diag_set(diag, STATUS_CONFIG,
-                    "the database URL: ssl-mode is disabled, preferred, "
-                    "required, verify_ca or verify_identity, not "
-                    "\"" TEXT_FORMAT "\"",
+                    "the database URL: ssl-mode must be disabled, preferred, "
+                    "required, verify_ca or verify_identity, not \"" TEXT_FORMAT
+                    "\"",
                     TEXT_ARGS(value));
 }
 
@@ -244,10 +244,11 @@ static enum status parse_verify(struct mysql_url *parsed, struct text value,
     }
     if (same_word(value, "false") || same_word(value, "0"))
         return STATUS_OK;
-    return diag_set(diag, STATUS_CONFIG,
-                    "the database URL: tls_verify is true or false, not "
-                    "\"" TEXT_FORMAT "\"",
-                    TEXT_ARGS(value));
+    return diag_set(
+        diag, STATUS_CONFIG,
+        "the database URL: tls_verify must be true or false, not \"" TEXT_FORMAT
+        "\"",
+        TEXT_ARGS(value));
 }
 
 static enum status parse_option(struct mysql_url *parsed, struct text option,
@@ -263,7 +264,7 @@ static enum status parse_option(struct mysql_url *parsed, struct text option,
         i++;
     if (i == count)
         return diag_set(diag, STATUS_CONFIG,
-                        "the database URL: there is no option \"" TEXT_FORMAT
+                        "the database URL: unknown option \"" TEXT_FORMAT
                         "\"; known are user, password, socket, "
                         "connect_timeout, ssl-mode, tls_verify, ssl_ca, "
                         "ssl_cert and ssl_key",
@@ -308,23 +309,23 @@ static enum status check(const struct mysql_url *parsed, struct diag *diag)
                         "the database URL names no database; write " FORM);
     if (strchr(parsed->database, '/') != NULL)
         return diag_set(diag, STATUS_CONFIG,
-                        "the database URL: \"%s\" cannot be a database's "
+                        "the database URL: \"%s\" is not a valid database "
                         "name; write " FORM,
                         parsed->database);
     if (parsed->socket != NULL && parsed->host != NULL &&
         strcmp(parsed->host, "localhost") != 0)
         return diag_set(diag, STATUS_CONFIG,
-                        "the database URL has the host %s and a socket; a "
-                        "socket is on this machine: leave the host out",
+                        "the database URL has both the host %s and a socket; "
+                        "omit the host to use the socket",
                         parsed->host);
     if (parsed->tls == MYSQL_TLS_VERIFY_CA && parsed->ssl_ca == NULL)
         return diag_set(diag, STATUS_CONFIG,
                         "the database URL: ssl-mode=verify_ca needs ssl_ca, "
-                        "the file of the authority to trust");
+                        "the trusted CA certificate file");
     if ((parsed->ssl_cert == NULL) != (parsed->ssl_key == NULL))
-        return diag_set(diag, STATUS_CONFIG,
-                        "the database URL: ssl_cert and ssl_key come "
-                        "together");
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "the database URL: ssl_cert and ssl_key must be set together");
     return STATUS_OK;
 }
 

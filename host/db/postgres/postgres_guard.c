@@ -270,8 +270,8 @@ static bool is_host_table(const struct catalog_name *hosts, const char *word,
 static enum status host_table(const char *word, size_t len, struct diag *diag)
 {
     return diag_set(diag, STATUS_PERMANENT,
-                    "a script may not run INSERT, UPDATE or DELETE on a table "
-                    "of the host: %.*s may only be read",
+                    "a script may not run INSERT, UPDATE or DELETE on a host "
+                    "table: %.*s may only be read",
                     (int)len, word);
 }
 

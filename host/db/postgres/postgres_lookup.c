@@ -54,7 +54,7 @@ static enum status give_rows(struct db_rows *rows, size_t nkeys,
         number = postgres_rows_get_int64(rows, last);
         if (number < 1 || (uint64_t)number > nkeys)
             return diag_set(diag, STATUS_PERMANENT,
-                            "a lookup gave a row that was not asked for");
+                            "a lookup returned an unexpected row");
         status = fn(arg, (size_t)number - 1, rows, diag);
         if (status != STATUS_OK)
             return status;

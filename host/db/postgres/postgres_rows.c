@@ -411,7 +411,7 @@ int64_t postgres_rows_get_timestamp(struct db_rows *rows, size_t column)
     }
     if (good)
         return time_us;
-    db_rows_mismatch(rows, column, "a time of the years 0 to 9999");
+    db_rows_mismatch(rows, column, "a time in the years 0 to 9999");
     return 0;
 }
 

@@ -52,8 +52,9 @@ static enum status drop(const char *url, struct diag *diag)
 
     if (found == NULL || strlen(found) != strlen(PREFIX) + HEX_LEN ||
         strspn(found + strlen(PREFIX), "0123456789abcdef") != HEX_LEN)
-        return diag_set(diag, STATUS_PERMANENT,
-                        "the URL's schema was not made for a test and is kept");
+        return diag_set(
+            diag, STATUS_PERMANENT,
+            "the URL's schema was not created for a test and is kept");
     buffer_printf(&script, "DROP SCHEMA IF EXISTS " NAME "%s CASCADE",
                   found + strlen(PREFIX));
     status = run(url, script.data, diag);

@@ -27,13 +27,14 @@ static void append_counted(struct buffer *out, const struct db_sql *sql,
     buffer_append_string(out, "WITH moontide_rows AS (\n");
     buffer_append_text(out, sql->text);
     buffer_append_string(out, reads ? "\n" : "\nRETURNING 1");
-    buffer_printf(out,
-                  ") SELECT CASE WHEN count(*) = %c%zu::bigint THEN 0 ELSE"
-                  " CAST('" PG_COUNT_MARK "a statement touched ' || count(*) ||"
-                  " ' rows instead of ' || %c%zu::bigint ||"
-                  " ': somebody else changed them" PG_COUNT_END
-                  "' AS integer) END FROM moontide_rows",
-                  sign, nparams + 1, sign, nparams + 1);
+    buffer_printf(
+        out,
+        ") SELECT CASE WHEN count(*) = %c%zu::bigint THEN 0 ELSE"
+        " CAST('" PG_COUNT_MARK
+        "a statement touched ' || count(*) || ' rows instead of ' || "
+        "%c%zu::bigint || ': another process changed them" PG_COUNT_END
+        "' AS integer) END FROM moontide_rows",
+        sign, nparams + 1, sign, nparams + 1);
 }
 
 static bool only_reads(struct text sql)

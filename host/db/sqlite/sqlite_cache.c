@@ -95,7 +95,7 @@ int sqlite_cache_authorize(void *arg, int action, const char *first,
     /* what a trigger does was decided by who made the trigger */
     if (denied == NULL && writes(action) && trigger == NULL &&
         is_host_table(session, first))
-        denied = "INSERT, UPDATE or DELETE on a table of the host";
+        denied = "INSERT, UPDATE or DELETE on a host table";
     if (denied == NULL && action == SQLITE_FUNCTION && second != NULL &&
         sqlite3_stricmp(second, "load_extension") == 0)
         denied = "load_extension";

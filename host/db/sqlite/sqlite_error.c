@@ -16,10 +16,9 @@ static const struct {
     {SQLITE_READONLY_DIRECTORY,
      "the folder of the file is not writable; SQLite keeps its write-ahead "
      "log there"},
-    {SQLITE_READONLY,
-     "the file or its folder is not writable; give the user of this process "
-     "the right to write to both"},
-    {SQLITE_FULL, "the disk is full; make room and start again"},
+    {SQLITE_READONLY, "the file or its folder is not writable; give the user "
+                      "of this process write access to both"},
+    {SQLITE_FULL, "the disk is full; free some space and try again"},
     {SQLITE_NOTADB,
      "the file is not a SQLite database (or it is encrypted); check the path"},
     {SQLITE_CORRUPT,
@@ -29,7 +28,7 @@ static const struct {
      "the user of this process may read and write them"},
     {SQLITE_IOERR,
      "reading or writing the file failed; check the disk and the system log"},
-    {SQLITE_NOMEM, "there is not enough memory for it now"},
+    {SQLITE_NOMEM, "there is not enough memory"},
     {SQLITE_PERM, "access to the file was refused; check its permissions"},
     {SQLITE_NOLFS, "the file is too large for this system"},
 };
@@ -112,11 +111,10 @@ enum status sqlite_error(struct db_session *session, int code,
                             "another connection wrote to %s since this "
                             "transaction read it",
                             session->path);
-        return diag_set(diag, STATUS_CONFLICT,
-                        "%s is locked by another program; it was waited for "
-                        "%.1f seconds",
-                        session->path,
-                        (double)session->busy_timeout / 1000000.0);
+        return diag_set(
+            diag, STATUS_CONFLICT,
+            "%s is locked by another program; timed out after %.1f seconds",
+            session->path, (double)session->busy_timeout / 1000000.0);
     case SQLITE_LOCKED:
     case SQLITE_PROTOCOL:
     case SQLITE_SCHEMA:

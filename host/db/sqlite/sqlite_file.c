@@ -277,11 +277,10 @@ void sqlite_file_burden(struct db_session *session, struct buffer *out)
     if (!log_is_long(session, &info))
         return;
     buffer_printf(out,
-                  "%s-wal has grown to %lld MiB, and %d MiB is its limit: "
-                  "another program reads the database in one transaction that "
-                  "does not end, and all that is written meanwhile stays in "
-                  "that file; end it (`fuser %s` lists who has the database "
-                  "open)",
+                  "%s-wal has grown to %lld MiB (the limit is %d MiB): another "
+                  "program has a long read transaction open, which keeps all "
+                  "new writes in that file; end that transaction (`fuser %s` "
+                  "lists the processes that have the database open)",
                   session->path, (long long)info.st_size >> 20, LOG_LIMIT >> 20,
                   session->path);
 }

@@ -199,7 +199,7 @@ static enum status place_events(struct dispatch *d,
         if (status == STATUS_FAILED)
             failure_add(d->failure,
                         "; at event %zu that command '" TEXT_FORMAT
-                        "' gives, which is not appended: " TEXT_FORMAT,
+                        "' returned, which is not appended: " TEXT_FORMAT,
                         i + 1, TEXT_ARGS(d->command->name),
                         TEXT_ARGS(event->type));
         if (status != STATUS_OK)
@@ -240,7 +240,8 @@ static enum status append(struct dispatch *d,
         status = judge_refusal(d, diag);
     if (status == STATUS_INVALID && bad < decision->count) {
         failure_set(d->failure, false, "error",
-                    "%s:%d: event %zu that command '" TEXT_FORMAT "' gives: %s",
+                    "%s:%d: event %zu that command '" TEXT_FORMAT
+                    "' returned: %s",
                     d->declaration->file, d->declaration->line, bad + 1,
                     TEXT_ARGS(d->command->name), diag->message);
         return STATUS_FAILED;

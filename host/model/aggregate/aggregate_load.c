@@ -209,7 +209,7 @@ enum status aggregate_take_snapshot(struct dispatch *d)
                                         &a->json, NULL, &a->arena, &failure);
     if (status == STATUS_FAILED) {
         tell_snapshot(d, d->last,
-                      "cannot be stored, so that ever more events are read",
+                      "cannot be stored, so each load reads more events",
                       failure.reason);
         return STATUS_OK;
     }

@@ -123,7 +123,7 @@ static enum status reread_event(struct dispatch *d, struct json_value place,
         return status;
     if (count == 0 || message->sequence != event->sequence)
         return diag_set(diag, STATUS_PERMANENT,
-                        "an event of a command that was done is gone");
+                        "an event of a completed command is missing");
     event->id = message->id;
     event->type = message->type;
     event->revision = message->revision;
@@ -183,8 +183,8 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
         uuid_format(&d->id, id);
         return diag_set(
             diag, STATUS_REFUSED,
-            "command id %s stands for '" TEXT_FORMAT "' of " TEXT_FORMAT
-            " \"" TEXT_FORMAT "\" already; another command takes another id",
+            "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
+            " \"" TEXT_FORMAT "\" already; use a new id for each command",
             id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
             TEXT_ARGS(result.aggregate_id));
     }

@@ -38,9 +38,9 @@ enum status projection_topic_check(const struct projection_topic *topic,
     if (message->cascade_depth < topic->cascade)
         return STATUS_OK;
     failure_set(failure, true, "cascade",
-                "this change has come through %d projections, and "
+                "this change has passed through %d projections, and "
                 "limits.cascade allows %d: they read each other's read models "
-                "in a circle, or the chain is longer than that",
+                "in a cycle, or the chain is too long",
                 message->cascade_depth, topic->cascade);
     return STATUS_FAILED;
 }

@@ -184,12 +184,12 @@ enum status read_model_explain(struct db *db,
         return diag_set(diag, STATUS_FAILED,
                         "the table %s of projection '%s' is missing, although "
                         "its messages were applied: `moontide rebuild %s` "
-                        "makes it anew and a running host fills it",
+                        "recreates it and a running host fills it",
                         declaration->table, declaration->name,
                         declaration->name);
-    return diag_set(diag, STATUS_FAILED,
-                    "projection '%s' has not run on this database yet; "
-                    "`moontide run --until-idle` makes its table %s and fills "
-                    "it",
-                    declaration->name, declaration->table);
+    return diag_set(
+        diag, STATUS_FAILED,
+        "projection '%s' has not run on this database yet; `moontide run "
+        "--until-idle` creates its table %s and fills it",
+        declaration->name, declaration->table);
 }

@@ -110,9 +110,10 @@ static enum status check_name(struct text name, struct diag *diag)
 
     if (chars > 0 && chars <= MESSAGE_KEY_MAX)
         return STATUS_OK;
-    return diag_set(diag, STATUS_INVALID,
-                    "the name of a deadline has 1 to %d characters, not %zu",
-                    MESSAGE_KEY_MAX, chars);
+    return diag_set(
+        diag, STATUS_INVALID,
+        "the name of a deadline must have 1 to %d characters, not %zu",
+        MESSAGE_KEY_MAX, chars);
 }
 
 /* Durations may be of any length, so the sum is judged before it is made. */

@@ -15,9 +15,8 @@ void saga_declared_describe(struct text saga_id, struct text step,
 {
     buffer_printf(out,
                   "step '" TEXT_FORMAT "' of saga '" TEXT_FORMAT
-                  "' is " TEXT_FORMAT
-                  ", and %s is not declared any more; declare it again until "
-                  "the sagas under way have ended",
+                  "' is " TEXT_FORMAT ", but %s is no longer declared; restore "
+                  "it until the active sagas have ended",
                   TEXT_ARGS(step), TEXT_ARGS(saga_id), TEXT_ARGS(state),
                   is_undoing(state) ? "its compensation" : "it");
 }

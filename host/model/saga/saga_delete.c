@@ -120,20 +120,20 @@ static enum status refuse(const struct saga_step_subject *subject,
                           const struct saga_step_row *awaited,
                           struct diag *diag)
 {
-    const char *word = found->completed ? "completed" : "under way";
+    const char *word = found->completed ? "completed" : "still active";
 
     if (awaited == NULL)
         return diag_set(diag, STATUS_REFUSED,
                         "saga '" TEXT_FORMAT "' of type '" TEXT_FORMAT
-                        "' is %s, and what it has done stays as it is: nothing "
-                        "was deleted; with --force it is",
+                        "' is %s, and deleting it would not undo its effects: "
+                        "nothing was deleted; use --force to delete it",
                         TEXT_ARGS(subject->saga_id),
                         TEXT_ARGS(subject->saga_type), word);
     return diag_set(diag, STATUS_REFUSED,
                     "saga '" TEXT_FORMAT "' of type '" TEXT_FORMAT
-                    "' is %s, its step '" TEXT_FORMAT "' is %s, and nothing "
-                    "would undo what was done: nothing was deleted; with "
-                    "--force it is",
+                    "' is %s, its step '" TEXT_FORMAT
+                    "' is %s, and no compensations would run: nothing was "
+                    "deleted; use --force to delete it",
                     TEXT_ARGS(subject->saga_id), TEXT_ARGS(subject->saga_type),
                     word, TEXT_ARGS(awaited->name),
                     saga_step_state_word(awaited->state));

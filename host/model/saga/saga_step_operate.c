@@ -41,14 +41,14 @@ static enum status find_awaited(const struct saga_steps *steps,
                         TEXT_ARGS(subject->saga_type));
     if (row == NULL)
         return diag_set(diag, STATUS_FAILED,
-                        "saga '%.*s' of type '%.*s' awaits no answer: nothing "
-                        "changed",
+                        "saga '%.*s' of type '%.*s' is not waiting for a "
+                        "reply: nothing changed",
                         TEXT_ARGS(subject->saga_id),
                         TEXT_ARGS(subject->saga_type));
     if (step.data != NULL && !text_equal(row->name, step))
         return diag_set(diag, STATUS_FAILED,
-                        "saga '%.*s' of type '%.*s' awaits the answer of step "
-                        "'%.*s', not of '%.*s': nothing changed",
+                        "saga '%.*s' of type '%.*s' is waiting for a reply to "
+                        "step '%.*s', not '%.*s': nothing changed",
                         TEXT_ARGS(subject->saga_id),
                         TEXT_ARGS(subject->saga_type), TEXT_ARGS(row->name),
                         TEXT_ARGS(step));
@@ -139,10 +139,10 @@ static enum status write_deadline(const struct operate_env *env,
     buffer_free(&json);
     if (status != STATUS_OK || changed > 0)
         return status;
-    return diag_set(diag, STATUS_FAILED,
-                    "saga '%.*s' of type '%.*s' is gone meanwhile: nothing "
-                    "changed",
-                    TEXT_ARGS(subject->saga_id), TEXT_ARGS(subject->saga_type));
+    return diag_set(
+        diag, STATUS_FAILED,
+        "saga '%.*s' of type '%.*s' was deleted concurrently: nothing changed",
+        TEXT_ARGS(subject->saga_id), TEXT_ARGS(subject->saga_type));
 }
 
 enum status saga_step_operate(const struct operate_env *env,

@@ -57,8 +57,7 @@ static enum status add_value(struct db_value *into, const struct db_value *more,
     if (into->type == DB_INT64 && more->type == DB_INT64) {
         if (__builtin_add_overflow(into->as.integer, more->as.integer, &sum))
             return diag_set(diag, STATUS_INVALID,
-                            "column '%s': the sum of one batch is beyond 64 "
-                            "bits",
+                            "column '%s': the sum of one batch exceeds 64 bits",
                             column);
         into->as.integer = sum;
         return STATUS_OK;
@@ -125,9 +124,10 @@ static enum status check_columns(const struct handler_value *keys, size_t nkeys,
         status = names_identifier("column", v->column, diag);
         for (size_t k = 0; status == STATUS_OK && i >= nkeys && k < nkeys; k++)
             if (strcmp(keys[k].column, v->column) == 0)
-                status = diag_set(diag, STATUS_INVALID,
-                                  "column '%s' is key and value of one upsert",
-                                  v->column);
+                status = diag_set(
+                    diag, STATUS_INVALID,
+                    "column '%s' is both a key and a value in one upsert",
+                    v->column);
     }
     return status;
 }

@@ -55,7 +55,7 @@ static enum status take_failure(void *arg, struct db_rows *row,
         .saga = arena_string(arena, db_get_text(row, 0)),
         .name = arena_string(arena, db_get_text(row, 1)),
         .status = looking->status,
-        .reason = db_is_null(row, 2) ? "no reason is told"
+        .reason = db_is_null(row, 2) ? "no reason was recorded"
                                      : arena_string(arena, db_get_text(row, 2)),
         .attempts = db_get_int64(row, 3),
         .next_at = db_is_null(row, 4) ? 0 : db_get_timestamp(row, 4),
@@ -130,7 +130,7 @@ static void overdue_problem(const struct status_report *report,
 
     buffer_printf(sentence, "saga '%s' has ", d->type);
     status_word_count(sentence, d->overdue, "overdue deadline");
-    buffer_append_string(sentence, ", the first since ");
+    buffer_append_string(sentence, ", the oldest overdue by ");
     status_word_age(sentence, report->deadline_us - d->overdue_at);
     if (consumer == NULL || !consumer->declared)
         buffer_append_string(sentence, "; no script declares the saga");
@@ -141,8 +141,8 @@ static void overdue_problem(const struct status_report *report,
                                        "starts");
     else
         buffer_append_string(sentence,
-                             "; it is behind with them, or with the messages "
-                             "that were there before they were due");
+                             "; it is still processing them, or messages that "
+                             "arrived before they were due");
     buffer_printf(sentence,
                   "; `moontide deadlines list %s --due-before now` lists them",
                   d->type);
@@ -154,15 +154,15 @@ static void dead_problem(const struct status_deadlines *d,
     buffer_printf(sentence, "saga '%s' has ", d->type);
     status_word_count(sentence, d->dead, "dead deadline");
     if (d->last_dead.saga != NULL)
-        buffer_printf(sentence, ", the last of them '%s' of saga '%s': %s",
+        buffer_printf(sentence, ", most recently '%s' of saga '%s': %s",
                       d->last_dead.name, d->last_dead.saga,
                       d->last_dead.reason);
     buffer_printf(sentence,
                   "; `moontide deadlines list %s --status DEAD_LETTER` lists "
-                  "them, with retry they are fired again",
+                  "them, `retry` fires them again",
                   d->type);
     if (d->dead_host == 0) {
-        buffer_append_string(sentence, ", with delete they never are");
+        buffer_append_string(sentence, ", `delete` discards them");
         return;
     }
     buffer_append_string(sentence, "; ");
@@ -170,11 +170,11 @@ static void dead_problem(const struct status_deadlines *d,
         buffer_printf(sentence, "%" PRId64 " of them ", d->dead_host);
     else
         buffer_append_string(sentence, d->dead > 1 ? "they " : "it ");
-    buffer_append_string(sentence, d->dead_host > 1 ? "are of the host"
-                                                    : "is of the host");
+    buffer_append_string(sentence,
+                         d->dead_host > 1 ? "are internal" : "is internal");
     buffer_printf(sentence,
-                  " and never deleted: `moontide sagas show %s ID` tells what "
-                  "is awaited, and confirm takes it as done",
+                  " and cannot be deleted: `moontide sagas show %s ID` shows "
+                  "the pending step, and `confirm` marks it as done",
                   d->type);
 }
 
@@ -189,11 +189,11 @@ static void failed_problem(const struct status_report *report,
     buffer_printf(sentence, "saga '%s' has ", d->type);
     status_word_count(sentence, d->failed, "failed deadline");
     if (last->saga != NULL) {
-        buffer_printf(sentence, ", the last of them '%s' of saga '%s'",
-                      last->name, last->saga);
+        buffer_printf(sentence, ", most recently '%s' of saga '%s'", last->name,
+                      last->saga);
         if (last->next_at > report->deadline_us) {
             clock_format(last->next_at, at);
-            buffer_printf(sentence, ", tried again at %s", at);
+            buffer_printf(sentence, ", to be retried at %s", at);
         } else {
             buffer_append_string(sentence, ", which is due again");
         }

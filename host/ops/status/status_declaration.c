@@ -6,13 +6,12 @@ static void what_to_do(const struct status_consumer *consumer,
                        struct buffer *sentence)
 {
     if (consumer->rebuildable)
-        buffer_printf(sentence, "`moontide rebuild %s` derives them anew",
+        buffer_printf(sentence, "`moontide rebuild %s` rebuilds them",
                       consumer->name);
     else
-        buffer_append_string(sentence,
-                             "to derive them anew give it a reset function");
+        buffer_append_string(sentence, "add a reset function to rebuild them");
     buffer_printf(sentence,
-                  ", `moontide resume %s --accept` keeps them and goes on",
+                  ", `moontide resume %s --accept` keeps them and continues",
                   consumer->name);
 }
 
@@ -23,9 +22,8 @@ void status_declaration_tables(const struct fingerprint_change *change,
 {
     if (change->part[FINGERPRINT_SHAPE] && tables != NULL)
         buffer_printf(sentence,
-                      "; %s makes what is missing and leaves a table that is "
-                      "there as it is: drop or alter one that is to change "
-                      "before `moontide rebuild %s`",
+                      "; %s only creates missing tables: drop or alter a "
+                      "changed table before `moontide rebuild %s`",
                       tables, name);
 }
 
@@ -36,8 +34,8 @@ static void what_changed(const struct status_consumer *consumer,
     buffer_append_string(sentence,
                          " changed since its read models were derived");
     if (consumer->change.reverted)
-        buffer_append_string(sentence,
-                             " (to what was declared before the last rebuild)");
+        buffer_append_string(
+            sentence, " (back to the declaration before the last rebuild)");
 }
 
 void status_declaration_halted(const struct status_consumer *consumer,
@@ -46,8 +44,8 @@ void status_declaration_halted(const struct status_consumer *consumer,
     if (consumer->declared && consumer->registered &&
         consumer->change.verdict != FINGERPRINT_CHANGED) {
         buffer_printf(sentence,
-                      "; it is declared as before again: start the host anew, "
-                      "or `moontide resume %s --accept`, and it goes on",
+                      "; its previous declaration is restored: restart the "
+                      "host or run `moontide resume %s --accept` to continue",
                       consumer->name);
         return;
     }
@@ -57,9 +55,8 @@ void status_declaration_halted(const struct status_consumer *consumer,
     }
     buffer_append_string(sentence, "; ");
     what_to_do(consumer, sentence);
-    buffer_append_string(sentence,
-                         ", and declared as before it goes on with the next "
-                         "start of the host");
+    buffer_append_string(
+        sentence, ", or restore the previous declaration and restart the host");
     status_declaration_tables(&consumer->change, consumer->tables,
                               consumer->name, sentence);
 }
@@ -105,24 +102,25 @@ void status_declaration_note(const struct status_consumer *consumer,
     if (consumer->rebuild_on_change && start_compares(consumer) &&
         (due || verdict == FINGERPRINT_CHANGED)) {
         buffer_printf(sentence,
-                      "%s '%s' will be rebuilt by the next start of "
-                      "the host, as on_change says: ",
+                      "%s '%s' will be rebuilt by the next start of the host "
+                      "because of on_change: ",
                       consumer->type, consumer->name);
         what_changed(consumer, sentence);
         status_declaration_tables(&consumer->change, consumer->tables,
                                   consumer->name, sentence);
     } else if (older) {
-        buffer_printf(sentence,
-                      "%s '%s' holds history that was derived by older code",
+        buffer_printf(sentence, "%s '%s' has data derived by older code",
                       consumer->type, consumer->name);
         if (consumer->rebuildable)
-            buffer_printf(sentence, "; `moontide rebuild %s` derives it anew",
+            buffer_printf(sentence,
+                          "; run `moontide rebuild %s` to apply the current "
+                          "code to all events",
                           consumer->name);
     } else if (due) {
-        buffer_printf(sentence,
-                      "%s '%s' asks for a rebuild, its revision was raised: "
-                      "until `moontide rebuild %s` it holds history that was "
-                      "derived by older code",
-                      consumer->type, consumer->name, consumer->name);
+        buffer_printf(
+            sentence,
+            "%s '%s' needs a rebuild because its revision was raised: until "
+            "`moontide rebuild %s` it has data derived by older code",
+            consumer->type, consumer->name, consumer->name);
     }
 }

@@ -12,8 +12,8 @@ static void replay_note(const struct status_consumer *consumer,
     if (consumer->replay_through == 0)
         return;
     buffer_printf(sentence,
-                  "%s '%s' replays its history: %" PRId64 " %%, position "
-                  "%" PRId64 " of %" PRId64,
+                  "%s '%s' is replaying its history: %" PRId64
+                  " %%, position %" PRId64 " of %" PRId64,
                   consumer->type, consumer->name,
                   status_replay_percent(consumer), consumer->position,
                   consumer->replay_through);
@@ -25,7 +25,7 @@ static void replay_note(const struct status_consumer *consumer,
         buffer_append_string(sentence, " left");
     } else if (consumer->rate >= 0) {
         buffer_append_string(sentence,
-                             "; it did not move while this was looked at");
+                             "; it made no progress during this check");
     }
 }
 
@@ -36,8 +36,7 @@ static void incomplete_note(const struct status_consumer *consumer,
         return;
     buffer_printf(sentence,
                   "%s '%s' is incomplete up to position %" PRId64
-                  ": messages that it had not read were gone from its topic "
-                  "when it went on",
+                  ": unread messages were deleted from its topic",
                   consumer->type, consumer->name, consumer->incomplete_through);
 }
 

@@ -16,10 +16,10 @@ static void take_topic(void *arg, const struct read_model_topic_row *row)
     clock_format(row->off_at, since);
     buffer_printf(
         &sentence,
-        "topic " TOPIC_READ_MODEL "%.*s was switched off at %.19s "
-        "and holds messages still: `moontide topics off " TOPIC_READ_MODEL
-        "%.*s` deletes them, and so does the host that would switch "
-        "it on again",
+        "topic " TOPIC_READ_MODEL
+        "%.*s was switched off at %.19s and still has messages: `moontide "
+        "topics off " TOPIC_READ_MODEL
+        "%.*s` deletes them, as does a host that switches it on again",
         TEXT_ARGS(row->projection), since, TEXT_ARGS(row->projection));
     status_word_keep(&report->arena, &report->notes, &report->nnotes,
                      &sentence);

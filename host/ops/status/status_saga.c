@@ -53,10 +53,10 @@ static enum status find_undeclared(struct application *app,
         status = saga_declared_look(app->db, app->catalog, d, &missing, diag);
         if (status != STATUS_OK || missing.len == 0)
             continue;
-        buffer_printf(&sentence,
-                      "saga '%s' stands still in a host that has loaded "
-                      "%s:%d: %s",
-                      d->name, d->file, d->line, missing.data);
+        buffer_printf(
+            &sentence,
+            "saga '%s' is stalled on a host that has loaded %s:%d: %s", d->name,
+            d->file, d->line, missing.data);
         status_word_keep(&report->arena, &report->problems, &report->nproblems,
                          &sentence);
     }
@@ -97,9 +97,9 @@ void status_saga_problems(struct status_report *report)
 
         buffer_printf(
             &sentence,
-            "saga '%s': %" PRId64 " %s%s no answer (%s), '%s' is of "
-            "one: `moontide sagas show` tells of it, `retry` sends "
-            "it again now, `confirm` takes it as done",
+            "saga '%s': %" PRId64
+            " %s%s no reply (%s), for example in saga '%s': `moontide sagas "
+            "show` has details, `retry` resends it, `confirm` marks it as done",
             saga->type, saga->count, stuck ? "compensation" : "command",
             saga->count == 1 ? " has" : "s have", saga->state, saga->example);
         status_word_keep(&report->arena, &report->problems, &report->nproblems,

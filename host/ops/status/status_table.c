@@ -26,7 +26,7 @@ static void tell_missing(const struct look *look, const char *table,
     struct buffer sentence = BUFFER_EMPTY;
 
     buffer_printf(&sentence,
-                  "%s '%s' stands still, or will with the next message: its "
+                  "%s '%s' is stalled, or will be at the next message: its "
                   "table '%s' is missing; %s",
                   look->consumer->type, look->consumer->name, table, remedy);
     tell(look, &sentence);
@@ -52,13 +52,13 @@ static enum status look_at_own(const struct look *look, struct diag *diag)
     }
     if (missing) {
         buffer_printf(&text,
-                      "`moontide rebuild %s` makes it anew and a running host "
-                      "fills it from the topic, or bring it back",
+                      "`moontide rebuild %s` recreates it and a running host "
+                      "fills it from the topic, or restore it",
                       consumer->name);
         tell_missing(look, look->declaration->table, buffer_text(&text).data);
     } else {
         buffer_printf(&text,
-                      "%s '%s' stands still, or will with the next message: %s",
+                      "%s '%s' is stalled, or will be at the next message: %s",
                       consumer->type, consumer->name, fault.message);
         tell(look, &text);
     }
@@ -102,15 +102,15 @@ static void tell_sql_missing(const struct look *look, struct text table)
     struct buffer remedy = BUFFER_EMPTY;
     struct arena arena = ARENA_EMPTY;
 
-    buffer_append_string(&remedy, "bring it back");
+    buffer_append_string(&remedy, "restore it");
     if (d->resettable)
         buffer_printf(&remedy,
-                      ", or `moontide rebuild %s` makes it anew by %s and "
-                      "derives it from the topic",
+                      ", or run `moontide rebuild %s` to recreate it from %s "
+                      "and replay the topic",
                       d->name, d->tables_file);
     else
         buffer_printf(&remedy,
-                      ": made anew by %s it lacks what was applied before",
+                      ": if recreated from %s, it would lack the earlier data",
                       d->tables_file);
     tell_missing(look, arena_string(&arena, table), buffer_text(&remedy).data);
     arena_free(&arena);

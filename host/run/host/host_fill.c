@@ -57,8 +57,8 @@ static void tell_left(struct host *host, const char *projection)
     if (!host->fill.left_told)
         log_write(&host->app->log, LOG_INFO,
                   &(struct log_about){.consumer = projection},
-                  "its topic was switched off and holds messages still; they "
-                  "are deleted before it is on again");
+                  "its topic was switched off and still has messages; they are "
+                  "deleted before it is on again");
     host->fill.left_told = true;
 }
 
@@ -88,7 +88,7 @@ static enum status switch_on(struct host *host, const char *projection,
     host_fill_forget(host);
     log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = projection},
               "its read models go to the topic " TOPIC_READ_MODEL
-              "%s from now on; those that are there are filled in",
+              "%s from now on; existing read models are being added",
               projection);
     return STATUS_OK;
 }

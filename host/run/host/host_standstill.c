@@ -24,7 +24,7 @@ void host_stand_still(struct host *host, struct worker *worker)
         log_write(&host->app->log, LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
-                  "stands still: %s", worker->trouble.message);
+                  "is stalled: %s", worker->trouble.message);
     worker->stuck_told = true;
 }
 

@@ -52,19 +52,20 @@ static enum status wait_for_others(struct start *start,
     if (!is_passing(start, status))
         return status;
     if (waited >= patience && !*start->stop)
-        return diag_wrap(diag, "the start has waited for %lld s",
+        return diag_wrap(diag, "startup has waited for %lld s",
                          (long long)(waited / CLOCK_SECOND));
     if (waited >= QUIET_US && !start->told) {
         start->told = true;
         log_write(&app->log, LOG_WARN, NULL,
-                  "%s; the start waits for it, for at most %lld s",
-                  diag->message, (long long)(patience / CLOCK_SECOND));
+                  "%s; startup will wait up to %lld s", diag->message,
+                  (long long)(patience / CLOCK_SECOND));
     }
     if (!*start->stop)
         pause_for(start, backoff_next(&start->backoff));
     if (*start->stop)
-        return diag_set(diag, STATUS_STOPPED,
-                        "stopped while the start waited for others");
+        return diag_set(
+            diag, STATUS_STOPPED,
+            "stopped while startup was waiting for other processes");
     return STATUS_OK;
 }
 

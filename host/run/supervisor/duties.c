@@ -464,8 +464,8 @@ static void run(void *arg)
     if (connect_once(duties, &diag) == STATUS_OK &&
         bury_all(duties, &diag) != STATUS_OK)
         log_write(&duties->app.log, LOG_WARN, NULL,
-                  "the end of a worker could not be recorded, and its leases "
-                  "lapse by themselves: %s",
+                  "the end of a worker could not be recorded, so its leases "
+                  "are left to expire: %s",
                   diag.message);
     if (duties->connected &&
         script_duty_end(&duties->scripts, &duties->app, &diag) != STATUS_OK)
@@ -532,7 +532,7 @@ enum status duties_open(uv_loop_t *loop, const struct settings *settings,
 fail_wake:
     duties_close(duties);
     return diag_set(diag, STATUS_FAILED,
-                    "cannot watch over the supervisor's thread: %s",
+                    "cannot monitor the supervisor's thread: %s",
                     uv_strerror(failure));
 }
 

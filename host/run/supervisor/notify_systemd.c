@@ -38,7 +38,7 @@ static enum status connect_to(const char *name, int *fd_out, struct diag *diag)
     if ((name[0] != '/' && name[0] != '@') || len < 2 ||
         len >= sizeof(address.sun_path))
         return diag_set(diag, STATUS_CONFIG,
-                        "NOTIFY_SOCKET=%s is no name of a socket; unset it, or "
+                        "NOTIFY_SOCKET=%s is not a socket name; unset it, or "
                         "let systemd set it",
                         name);
     memcpy(address.sun_path, name, len);

@@ -65,7 +65,7 @@ void outage_over(struct outage *outage, int workers,
         (void)snprintf(line, OUTAGE_LINE_SIZE, "the database works again");
     else
         (void)snprintf(line, OUTAGE_LINE_SIZE,
-                       "the database works again, for each of %d workers",
+                       "the database is available again for all %d workers",
                        outage->met);
     *outage = (struct outage){.now = 0};
 }

@@ -138,8 +138,8 @@ static void on_limit(uv_timer_t *timer)
     struct script_child *child = timer->data;
 
     fail(child, STATUS_CONFIG,
-         "the scripts took too long to load and were given up: a file loops, "
-         "or waits for something, at its load");
+         "the scripts took too long to load: the top-level code of a file "
+         "loops or blocks");
     (void)uv_process_kill(&child->process, SIGKILL);
 }
 

@@ -73,8 +73,8 @@ static void note_overdue(struct supervisor *supervisor)
 {
     if (supervisor->overdue > 0)
         diag_set(&supervisor->end, STATUS_FAILED,
-                 "%d of %d workers did not end within stop_timeout and were "
-                 "killed; what they had in hand is rolled back",
+                 "%d of %d workers did not stop within stop_timeout and were "
+                 "killed; their current batches are rolled back",
                  supervisor->overdue, supervisor->nworkers);
 }
 
@@ -84,7 +84,8 @@ static void on_deadline(uv_timer_t *timer)
 
     if (alive(supervisor) == 0) {
         log_write(&supervisor->log, LOG_WARN, NULL,
-                  "the database does not answer, and the host ends without it");
+                  "the database does not answer, so the host exits without "
+                  "waiting for it");
         note_overdue(supervisor);
         if (supervisor->end.status == STATUS_OK)
             _exit(0);
@@ -202,8 +203,8 @@ void supervisor_worker_ready(struct supervisor *supervisor,
                              const struct channel_message *ready)
 {
     if (worker->ever_ready)
-        log_write(&supervisor->log, LOG_INFO, NULL, "worker %d runs again",
-                  worker->number);
+        log_write(&supervisor->log, LOG_INFO, NULL,
+                  "worker %d is running again", worker->number);
     worker->ever_ready = true;
     /* what was told before this reached the others only */
     worker_process_send(worker, CHANNEL_WAKE);
@@ -229,7 +230,7 @@ static void tell_end(struct supervisor *supervisor,
 
     if (worker_process_ended_well(worker)) {
         log_write(&supervisor->log, LOG_WARN, NULL,
-                  "worker %d was told to end; another one takes its place",
+                  "worker %d was asked to stop; starting a replacement",
                   worker->number);
         return;
     }
@@ -241,7 +242,7 @@ static void tell_end(struct supervisor *supervisor,
     supervisor->told_at = now;
     log_write(&supervisor->log, LOG_ERROR, NULL, "worker %d %s: %s",
               worker->number,
-              worker->ready_at != 0 ? "has ended" : "cannot start", how);
+              worker->ready_at != 0 ? "has exited" : "cannot start", how);
 }
 
 /* Whether the host cannot start because of how this one has ended. */
@@ -278,7 +279,7 @@ static void note_end(struct supervisor *supervisor,
     worker_process_how(worker, how, sizeof(how));
     diag_set(&supervisor->end,
              worker->failed ? worker->failure.status : STATUS_FAILED,
-             "worker %d did not stop in order: %s", worker->number, how);
+             "worker %d did not stop cleanly: %s", worker->number, how);
 }
 
 static void tell_outage(struct supervisor *supervisor, int64_t now)
@@ -469,7 +470,8 @@ enum status supervisor_run(const struct supervisor_options *options,
         goto fail_loop;
     failure = uv_loop_init(&supervisor->loop);
     if (failure != 0) {
-        status = diag_set(diag, STATUS_FAILED, "cannot make an event loop: %s",
+        status = diag_set(diag, STATUS_FAILED,
+                          "cannot create an event loop: %s",
                           uv_strerror(failure));
         goto fail_loop;
     }

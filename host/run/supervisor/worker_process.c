@@ -65,10 +65,10 @@ void worker_process_how(const struct worker_process *worker, char *out,
     if (worker->failed)
         (void)snprintf(out, size, "%s", worker->failure.message);
     else if (worker->exit_signal != 0)
-        (void)snprintf(out, size, "it was ended by signal %d (%s)",
+        (void)snprintf(out, size, "it was killed by signal %d (%s)",
                        worker->exit_signal, strsignal(worker->exit_signal));
     else
-        (void)snprintf(out, size, "it exited with %lld without a word",
+        (void)snprintf(out, size, "it exited unexpectedly with status %lld",
                        (long long)worker->exit_code);
 }
 
@@ -120,7 +120,7 @@ bool worker_process_check(struct worker_process *worker,
         worker_process_kill(worker, why);
     } else if (life == LIFE_HUNG) {
         (void)snprintf(why, sizeof(why),
-                       "it gave no sign of life for %lld s and was killed",
+                       "it was unresponsive for %lld s and was killed",
                        (long long)(limits->hung / CLOCK_SECOND));
         worker_process_kill(worker, why);
     }

@@ -233,7 +233,7 @@ static enum status leave_out(struct compactor *compactor,
         return status;
     log_write(&app->log, status == STATUS_CONFLICT ? LOG_DEBUG : LOG_ERROR,
               &(struct log_about){.topic = compactor->topic.source.data},
-              "compaction is left to the next run: %s", diag->message);
+              "compaction is postponed until the next run: %s", diag->message);
     compactor->phase = compactor->phase == COMPACTOR_SEEKS ? COMPACTOR_RESTS
                                                            : COMPACTOR_SEEKS;
     return STATUS_OK;

@@ -20,7 +20,7 @@ struct expiry_kind {
 };
 
 static const struct expiry_kind KINDS[] = {
-    {"results of commands", offsetof(struct settings, commands_keep_us),
+    {"command results", offsetof(struct settings, commands_keep_us),
      command_results_expire},
 };
 

@@ -12,8 +12,8 @@ static void tell(struct mark_watch *watch, const struct log *log)
 
     if (detector->repaired)
         log_write(log, LOG_WARN, &about,
-                  "the sequence of positions had a wider CACHE and was set "
-                  "back to CACHE 1");
+                  "the position sequence had a larger CACHE and was reset to "
+                  "CACHE 1");
     detector->repaired = false;
     if (detector->blocked[0] == '\0') {
         watch->blocked_since = 0;

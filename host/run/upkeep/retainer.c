@@ -56,13 +56,14 @@ static void tell_forced(struct retainer *retainer, struct application *app,
         now - retainer->forced_told < FORCED_TOLD_US)
         return;
     retainer->forced_told = now;
-    log_write(&app->log, LOG_WARN,
-              &(struct log_about){.topic = TOPIC_EVENT_CAPTURE,
-                                  .position = report->start},
-              "deleted events that a subscribed consumer has not read (the "
-              "slowest stands at %lld), as capture.force says: such a consumer "
-              "is halted with MISSING_HISTORY, or marked as incomplete",
-              (long long)report->slowest);
+    log_write(
+        &app->log, LOG_WARN,
+        &(struct log_about){.topic = TOPIC_EVENT_CAPTURE,
+                            .position = report->start},
+        "deleted events that a subscribed consumer has not read (the slowest "
+        "is at %lld), because capture.force is set: such a consumer is halted "
+        "with MISSING_HISTORY, or marked as incomplete",
+        (long long)report->slowest);
 }
 
 static enum status step_events(struct retainer *retainer,

@@ -66,7 +66,7 @@ static void give_up(struct wake *wake, int64_t now, const struct diag *diag)
     wake->retry_at = now + backoff_next(&wake->backoff);
     if (!wake->trouble_told)
         log_write(wake->log, LOG_WARN, NULL,
-                  "new events are not told, polling for them: %s",
+                  "notifications are unavailable, polling instead: %s",
                   diag->message);
     wake->trouble_told = true;
 }
@@ -89,7 +89,8 @@ static void settle(struct wake *wake)
 {
     backoff_reset(&wake->backoff);
     if (wake->trouble_told)
-        log_write(wake->log, LOG_INFO, NULL, "new events are told again");
+        log_write(wake->log, LOG_INFO, NULL,
+                  "notifications are available again");
     wake->trouble_told = false;
 }
 
@@ -110,8 +111,7 @@ static bool hear(struct wake *wake, int64_t now)
         return heard;
     }
     if (status == STATUS_OK && now - wake->opened_at >= PATIENCE_US && !heard) {
-        status = diag_set(&diag, STATUS_UNAVAILABLE,
-                          "there is no answer within %d s",
+        status = diag_set(&diag, STATUS_UNAVAILABLE, "no response within %d s",
                           (int)(PATIENCE_US / CLOCK_SECOND));
         heard = false;
     }

@@ -23,14 +23,14 @@ enum status script_check_attach(pid_t supervisor, struct diag *diag)
     if (fstat(SCRIPT_CHECK_CHANNEL_FD, &about) != 0 ||
         !S_ISSOCK(about.st_mode) || fstat(SCRIPT_CHECK_OUT_FD, &about) != 0)
         return diag_set(diag, STATUS_USAGE,
-                        "this verb is for `moontide run` only; `moontide "
-                        "check` is for people");
+                        "this subcommand is internal to `moontide run`; use "
+                        "`moontide check`");
     (void)fcntl(SCRIPT_CHECK_CHANNEL_FD, F_SETFD, FD_CLOEXEC);
     (void)fcntl(SCRIPT_CHECK_OUT_FD, F_SETFD, FD_CLOEXEC);
     (void)signal(SIGINT, SIG_IGN); /* it is the supervisor's */
     (void)signal(SIGHUP, SIG_IGN);
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != supervisor)
-        return diag_set(diag, STATUS_USAGE, "the supervisor %d is gone",
+        return diag_set(diag, STATUS_USAGE, "the supervisor %d has exited",
                         (int)supervisor);
     return STATUS_OK;
 }
@@ -120,7 +120,7 @@ static enum status read_all(int fd, struct buffer *out, struct diag *diag)
         if (n <= 0)
             return diag_set(diag, STATUS_INVALID,
                             "the scripts cannot be read: %s",
-                            n < 0 ? strerror(errno) : "they end too early");
+                            n < 0 ? strerror(errno) : "it is truncated");
         done += n;
         out->len += (size_t)n;
     }
@@ -138,7 +138,7 @@ enum status script_check_take(int fd, struct script_version *version,
         len |= (size_t)(unsigned char)all.data[i] << 8 * i;
     if (status == STATUS_OK && (all.len < HEAD || len > all.len - HEAD))
         status = diag_set(diag, STATUS_INVALID,
-                          "what was checked is no set of scripts");
+                          "the checked script data is invalid");
     if (status == STATUS_OK)
         status = script_version_read((struct text){all.data + HEAD, len},
                                      version, diag);

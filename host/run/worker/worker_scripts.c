@@ -15,10 +15,10 @@ enum status worker_scripts_verify(const struct script *script,
 {
     if (strcmp(script_version(script), place->hash) == 0)
         return STATUS_OK;
-    return diag_set(diag, STATUS_INVALID,
-                    "the scripts are not those that were checked (%s and not "
-                    "%s)",
-                    script_version(script), place->hash);
+    return diag_set(
+        diag, STATUS_INVALID,
+        "the scripts differ from the checked version (%s instead of %s)",
+        script_version(script), place->hash);
 }
 
 enum status worker_scripts_order(struct worker_scripts *scripts,

@@ -66,7 +66,8 @@ static void push_metadata(struct handler_code *code, lua_State *L, int options,
         value_describe(L, given, shown, sizeof(shown));
         if (lua_istable(L, given))
             (void)snprintf(shown, sizeof(shown), "a list");
-        luaL_error(L, "ctx:%s: metadata must be a table by name, not %s",
+        luaL_error(L,
+                   "ctx:%s: metadata must be a table with string keys, not %s",
                    method, shown);
     }
     lua_newtable(L);

@@ -22,9 +22,10 @@ void saga_step_call_take_message(lua_State *L, struct handler_job *job,
     if (!one || !lua_istable(L, -1)) {
         if (one)
             value_describe(L, -1, shown, sizeof(shown));
-        failure_set(job->failure, false, "state",
-                    "%s: message returned %s; it returns the payload, a table",
-                    where, shown);
+        failure_set(
+            job->failure, false, "state",
+            "%s: message returned %s; it must return the payload as a table",
+            where, shown);
         handler_run_fail(job);
     } else if (json_codec_encode(L, lua_gettop(L), "payload", out, &diag) !=
                STATUS_OK) {

@@ -111,13 +111,13 @@ static void run_step(struct handler_code *code, lua_State *L,
         refuse(L, type, revision + 1,
                lua_pushfstring(L,
                                "returned %s; change the payload and return "
-                               "nothing, or return another one",
+                               "nothing, or return a new payload",
                                one ? shown(L) : several));
     if (!lua_rawequal(L, -1, -2) && is_part(L, type))
         refuse(L, type, revision + 1,
-               "returned what moontide.event makes, which would be taken as "
-               "the payload; return the payload alone, or "
-               "moontide.split { moontide.event(...) }");
+               "returned a moontide.event, which would be used as the payload; "
+               "return the payload alone, or moontide.split { "
+               "moontide.event(...) }");
     lua_remove(L, -2);
 }
 
@@ -177,7 +177,7 @@ static void refuse_revision(struct handler_code *code, lua_State *L,
     struct diag diag;
     const char *text;
 
-    event_type_refuse(type, revision, "comes out of a split", &failure);
+    event_type_refuse(type, revision, "is produced by a split", &failure);
     text = strchr(failure.reason, ':');
     (void)snprintf(code->fault.class, sizeof(code->fault.class), "%.*s",
                    (int)(text - failure.reason), failure.reason);
@@ -197,25 +197,26 @@ static struct part take_part(struct handler_code *code, lua_State *L,
 
     if (!lua_istable(L, at))
         refuse(L, from, reached,
-               "splits the event into something else than a list of "
+               "splits the event into something other than a list of "
                "moontide.event(type, payload)");
     stranger = returned_stranger(L, at, part_names);
     if (stranger != NULL)
         refuse(L, from, reached,
-               lua_pushfstring(L,
-                               "gives a part with %s; a part has type, payload "
-                               "and revision, and all else of the stored event",
-                               stranger));
+               lua_pushfstring(
+                   L,
+                   "returned a part with %s; a part has type, payload and "
+                   "revision, and inherits the rest from the stored event",
+                   stranger));
     lua_getfield(L, at, "type");
     if (lua_type(L, -1) != LUA_TSTRING)
-        refuse(L, from, reached, "gives a part without a type");
+        refuse(L, from, reached, "returned a part without a type");
     part.name.data = lua_tolstring(L, -1, &part.name.len);
     if (!may_become(from, part.name))
         refuse(L, from, reached,
-               lua_pushfstring(L,
-                               "gives a part of type \"%s\", which is not in "
-                               "its `into`",
-                               part.name.data));
+               lua_pushfstring(
+                   L,
+                   "returned a part of type \"%s\", which is not in its `into`",
+                   part.name.data));
     type = event_types_find(&code->set->event_types, part.name);
     if (type == from)
         part.revision = reached;
@@ -224,10 +225,10 @@ static struct part take_part(struct handler_code *code, lua_State *L,
     lua_getfield(L, at, "revision");
     if (!lua_isnil(L, -1) && !value_revision(L, -1, &part.revision))
         refuse(L, from, reached,
-               "gives a part whose revision is no whole number from 0");
+               "returned a part whose revision is not a whole number from 0");
     if (type == from && part.revision < reached)
         refuse(L, from, reached,
-               "gives a part of its own type with an older revision");
+               "returned a part of its own type with an older revision");
     lua_getfield(L, at, "payload");
     if (lua_isnil(L, -1)) {
         lua_newtable(L);
@@ -260,7 +261,7 @@ static void expand(struct handler_code *code, lua_State *L, int parts,
         return;
     }
     if (depth >= DEPTH_MAX)
-        refuse(L, type, part.revision, "splits in a circle");
+        refuse(L, type, part.revision, "splits in a cycle");
     native_push_value(L, lua_gettop(L));
     list = lua_gettop(L);
     for (int i = 1; i <= (int)lua_objlen(L, list); i++) {

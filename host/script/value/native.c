@@ -86,19 +86,19 @@ static int native_reject(lua_State *L)
 
     if (lua_type(L, 1) != LUA_TSTRING || lua_objlen(L, 1) == 0)
         return luaL_error(L,
-                          "moontide.reject takes a reason first, text for a "
-                          "person, not %s",
+                          "moontide.reject takes a reason first, as "
+                          "human-readable text, not %s",
                           lua_type(L, 1) == LUA_TSTRING ? "an empty one"
                                                         : luaL_typename(L, 1));
     reason.data = lua_tolstring(L, 1, &reason.len);
     if (!text_utf8_valid(reason) ||
         memchr(reason.data, '\0', reason.len) != NULL ||
         text_utf8_length(reason) > NATIVE_REASON_CHARS)
-        return luaL_error(L,
-                          "moontide.reject: a reason is UTF-8 without NUL, at "
-                          "most %d characters; longer ones and data go into "
-                          "the details",
-                          NATIVE_REASON_CHARS);
+        return luaL_error(
+            L,
+            "moontide.reject: a reason must be UTF-8 without NUL, at most %d "
+            "characters; put longer text and data in the details",
+            NATIVE_REASON_CHARS);
     lua_settop(L, 2);
     push_boxed(L);
     lua_pushvalue(L, 2);

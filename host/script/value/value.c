@@ -75,7 +75,8 @@ static enum status number_parameter(lua_State *L, int index,
     int64_t integer;
 
     if (isnan(number) || isinf(number))
-        return diag_set(diag, STATUS_INVALID, "is %s, which SQL does not know",
+        return diag_set(diag, STATUS_INVALID,
+                        "is %s, which SQL does not support",
                         isnan(number) ? "NaN" : "infinite");
     if (int64_read(L, index, &integer) == INT64_VALUE)
         *value = db_integer(integer);
@@ -158,9 +159,7 @@ static enum status integer_field(lua_State *L, int index,
         *value = db_integer(integer);
         return STATUS_OK;
     case INT64_RANGE:
-        return expected(L, index, field,
-                        "an integer that a number keeps exactly (to 2^53) or "
-                        "an int64",
+        return expected(L, index, field, "an integer up to 2^53 or an int64",
                         diag);
     default:
         return expected(L, index, field, "an integer", diag);
@@ -179,10 +178,10 @@ static enum status string_field(lua_State *L, int index,
     text.data = lua_tolstring(L, index, &text.len);
     if (field->type == FIELD_TEXT && is_text(text) &&
         text_utf8_length(text) > TEXT_CHARS)
-        return diag_set(diag, STATUS_INVALID,
-                        "field %s: the text has %zu characters; a text "
-                        "column takes %d",
-                        field->name, text_utf8_length(text), TEXT_CHARS);
+        return diag_set(
+            diag, STATUS_INVALID,
+            "field %s: the text has %zu characters; a text column allows %d",
+            field->name, text_utf8_length(text), TEXT_CHARS);
     if (field_value_from_text(field, text, arena, value, &wants))
         return STATUS_OK;
     if (field->type == FIELD_DECIMAL)

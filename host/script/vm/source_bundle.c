@@ -204,8 +204,7 @@ enum status source_bundle_read(struct text bytes, struct source_set **set_out,
         read_modules(&cursor, set, files, got);
     if (cursor.bad || cursor.left.len > 0) {
         source_set_free(set);
-        return diag_set(diag, STATUS_INVALID,
-                        "the bytes of the scripts are damaged");
+        return diag_set(diag, STATUS_INVALID, "the script data is damaged");
     }
     set->sealed = true;
     *set_out = set;

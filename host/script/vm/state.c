@@ -73,9 +73,8 @@ static enum status check_jit(struct diag *diag)
         return STATUS_OK;
     return diag_set(diag, STATUS_CONFIG,
                     "jit = true cannot work here: this process may not make "
-                    "memory executable (%s); set jit to false, or, where "
-                    "systemd starts the host, MemoryDenyWriteExecute=no in its "
-                    "unit",
+                    "memory executable (%s); set jit to false, or, under "
+                    "systemd, set MemoryDenyWriteExecute=no in its unit",
                     strerror(failure));
 }
 

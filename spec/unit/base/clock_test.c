@@ -178,7 +178,7 @@ static void other_forms_of_time_are_refused(void **state)
     assert_refused("2024-05-31T12:30:00+01:", "+01:00");
     assert_refused("2024-05-31T12:30:00+24:00", "out of range");
     assert_refused("2024-05-31T12:30:00 Z", "must follow");
-    assert_refused("2024-05-31T12:30:00Z ", "something follows");
+    assert_refused("2024-05-31T12:30:00Z ", "unexpected text after");
     assert_refused("+2024-05-31T12:30:00Z", "must look like");
     assert_refused("2024-5-31T12:30:00Z", "must look like");
     assert_refused("20240531T123000Z", "must look like");
@@ -347,8 +347,8 @@ static void wrong_amounts_are_refused_with_the_reason(void **state)
         {false, "9223372036854775808", "too large"},
         {false, "99999999999999999999999", "too large"},
         {false, "9223372036854.775808", "too large"},
-        {true, "1.5", "no whole number of bytes"},
-        {true, "0.3KiB", "no whole number of bytes"},
+        {true, "1.5", "not a whole number of bytes"},
+        {true, "0.3KiB", "not a whole number of bytes"},
         {true, "10s", "unit is unknown"},
         {true, "64mib", "unit is unknown"},
         {true, "8589934592GiB", "too large"},

@@ -243,12 +243,11 @@ static void records_the_message_as_failed_once(void **state)
 
     assert_true(charge(w));
     assert_int_equal(
-        count_of(w, "status = 'FAILED' AND failure_count = 1"
-                    " AND resolved_key = 'A' AND message_position = 1"
-                    " AND next_retry_at IS NOT NULL"
-                    " AND message_copy LIKE '%happened%'"
-                    " AND failure_reason = 'crash: handlers/sums.lua:7: the"
-                    " worker ended in its handler (signal 9, Killed)'"),
+        count_of(w, "status = 'FAILED' AND failure_count = 1 AND resolved_key "
+                    "= 'A' AND message_position = 1 AND next_retry_at IS NOT "
+                    "NULL AND message_copy LIKE '%happened%' AND "
+                    "failure_reason = 'crash: handlers/sums.lua:7: the worker "
+                    "died in its handler (signal 9, Killed)'"),
         1);
     assert_int_equal(count_of(w, "1 = 1"), 1);
 }

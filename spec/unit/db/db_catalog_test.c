@@ -240,12 +240,12 @@ static const struct fill fills[] = {
     {"${nowhere}", NULL, "unknown placeholder ${nowhere}"},
     {"${Event_Table}", NULL, "unknown placeholder ${Event_Table}"},
     {"${}", NULL, "unknown placeholder ${}"},
-    {"${t2", NULL, "does not end"},
-    {"${", NULL, "does not end"},
-    {"${bad}", NULL, "cannot stand for ${bad}"},
-    {"${digit}", NULL, "cannot stand for"},
-    {"${empty}", NULL, "cannot stand for"},
-    {"${long}", NULL, "cannot stand for"},
+    {"${t2", NULL, "is not closed"},
+    {"${", NULL, "is not closed"},
+    {"${bad}", NULL, "is not valid for ${bad}"},
+    {"${digit}", NULL, "is not valid for"},
+    {"${empty}", NULL, "is not valid for"},
+    {"${long}", NULL, "is not valid for"},
 };
 
 static void a_placeholder_takes_an_identifier_and_nothing_else(void **state)

@@ -318,14 +318,14 @@ static void scripts_may_read_but_not_write_tables_of_the_host(void **state)
         struct db_sql sql = script_sql(bad[i]);
 
         if (db_execute(db, &sql, NULL, 0, NULL, &f->diag) != STATUS_PERMANENT ||
-            strstr(f->diag.message, "table of the host") == NULL)
+            strstr(f->diag.message, "on a host table") == NULL)
             fail_msg("%s: %s", bad[i], f->diag.message);
     }
     ok(f, db_execute(db, &good, NULL, 0, NULL, &f->diag));
     ok(f, db_begin(db, &f->diag));
     ok(f, db_queue_bulk(db, DB_UPSERT, &table, &row, 1, 0, &f->diag));
     assert_int_equal(db_commit(db, NULL, &f->diag), STATUS_PERMANENT);
-    assert_says(f, "table of the host");
+    assert_says(f, "on a host table");
     db_close(db);
 }
 

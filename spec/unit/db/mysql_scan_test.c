@@ -183,7 +183,7 @@ static void a_script_may_not_write_the_tables_of_the_host(void **state)
 
     (void)state;
     for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
-        refused(texts[i], DB_SCRIPT, "on a table of the host");
+        refused(texts[i], DB_SCRIPT, "on a host table");
 }
 
 static void a_tables_script_creates_tables_and_nothing_else(void **state)

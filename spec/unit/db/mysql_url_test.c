@@ -129,7 +129,7 @@ static void a_bad_url_is_told_what_is_wrong_without_its_password(void **state)
     (void)state;
     bad("mysql://ann:secret@h", "names no database");
     bad("mysql://ann:secret@h/", "names no database");
-    bad("mysql://ann:secret@h/a/b", "cannot be a database's name");
+    bad("mysql://ann:secret@h/a/b", "is not a valid database name");
     bad("mysql://ann:secret%2@h/d", "the password has a %");
     bad("mysql://ann:secret%zz@h/d", "the password has a %");
     bad("mysql://ann:secret%00@h/d", "NUL");
@@ -137,14 +137,14 @@ static void a_bad_url_is_told_what_is_wrong_without_its_password(void **state)
     bad("mysql://ann:secret@h:65536/d", "port");
     bad("mysql://ann:secret@h:x/d", "port");
     bad("mysql://h/d?password=secret%", "password has a %");
-    bad("mysql://h/d?charset=latin1", "no option \"charset\"");
+    bad("mysql://h/d?charset=latin1", "unknown option \"charset\"");
     bad("mysql://h/d?ssl-mode=maybe", "ssl-mode");
     bad("mysql://h/d?ssl-mode=verify_ca", "needs ssl_ca");
-    bad("mysql://h/d?ssl_cert=/c", "come together");
+    bad("mysql://h/d?ssl_cert=/c", "must be set together");
     bad("mysql://h/d?connect_timeout=0", "connect_timeout");
     bad("mysql://h/d?connect_timeout=99999999999", "connect_timeout");
     bad("mysql://h/d?tls_verify=perhaps", "tls_verify");
-    bad("mysql://h/d?socket=/s", "leave the host out");
+    bad("mysql://h/d?socket=/s", "omit the host to use the socket");
 }
 
 int main(void)

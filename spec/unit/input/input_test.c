@@ -246,10 +246,9 @@ static void refuses_missing_twofold_and_unknown_fields(void **state)
     expect_error("{\"aggregate_type\":\"t\",\"aggregate_id\":\"i\","
                  "\"payload\":1}",
                  "f:1: field \"type\" is missing");
-    expect_error(HEAD "1,\"type\":\"x\"}",
-                 "f:1: field \"type\" is there twice");
+    expect_error(HEAD "1,\"type\":\"x\"}", "f:1: field \"type\" appears twice");
     expect_error(HEAD "1,\"payload\":1}",
-                 "f:1: field \"payload\" is there twice");
+                 "f:1: field \"payload\" appears twice");
     expect_error(HEAD "1,\"agregate_id\":\"x\"}",
                  "f:1: unknown field \"agregate_id\"; did you mean "
                  "\"aggregate_id\"?");

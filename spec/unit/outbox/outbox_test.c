@@ -99,7 +99,7 @@ static void refuses_an_id_with_other_content(void **state)
     messages[1].ordering_key = TEXT_LITERAL("K");
     assert_int_equal(stage(f, messages, 2, &bad), STATUS_REFUSED);
     assert_int_equal(bad, 1);
-    expect_message(f, "with another ordering key");
+    expect_message(f, "with a different ordering key");
     assert_int_equal(integer_of(f, "SELECT count(*) FROM OUTBOX"), 2);
 }
 

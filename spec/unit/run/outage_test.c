@@ -39,7 +39,7 @@ static void one_line_has_the_number_of_workers(void **state)
         assert_int_equal(outage_end(&outage), i == 0);
     outage_over(&outage, 4, line);
     assert_string_equal(line,
-                        "the database works again, for each of 4 workers");
+                        "the database is available again for all 4 workers");
 }
 
 static void each_kind_has_its_line(void **state)

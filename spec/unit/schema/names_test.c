@@ -134,7 +134,7 @@ static void word_of_sql_is_no_table_name(void **state)
 
     assert_int_equal(names_set(*state, "consumers", "Order", &diag),
                      STATUS_CONFIG);
-    assert_says(&diag, "word of SQL");
+    assert_says(&diag, "word in SQL");
     assert_int_equal(names_aggregate(*state, "t", "table", NULL, &diag),
                      STATUS_CONFIG);
 }

@@ -278,7 +278,7 @@ static void table_without_the_key_is_no_query_table(void **state)
     assert_refused(f, "CREATE TABLE account_summary (id TEXT, message_id TEXT,"
                       "state TEXT, iban TEXT, balance INTEGER)");
     assert_says(&f->diag, "read_model_id");
-    assert_says(&f->diag, "no query table");
+    assert_says(&f->diag, "not a query table");
     assert_null(strstr(f->diag.message, "DROP TABLE"));
 }
 
@@ -289,7 +289,7 @@ static void table_without_message_id_is_no_query_table(void **state)
     assert_refused(f, "CREATE TABLE account_summary (read_model_id TEXT "
                       "PRIMARY KEY, state TEXT, iban TEXT, balance INTEGER)");
     assert_says(&f->diag, "message_id");
-    assert_says(&f->diag, "no query table");
+    assert_says(&f->diag, "not a query table");
 }
 
 static void message_id_that_holds_no_uuid_is_refused(void **state)

@@ -408,7 +408,7 @@ static void counter_behind_its_rows_is_refused(void **state)
     run(f, EVENT("e1", "a", "A-1", "0", "9"));
     assert_int_equal(schema_prepare(f->temp.db, &f->options, &f->diag),
                      STATUS_REFUSED);
-    assert_says(&f->diag, "EVENT_STORE_GLOBAL_POSITION stands at 0");
+    assert_says(&f->diag, "EVENT_STORE_GLOBAL_POSITION is at 0");
     assert_says(&f->diag, "EVENT_STORE holds position 9");
     run(f, "UPDATE EVENT_STORE_GLOBAL_POSITION SET val = 9");
     prepare(f);

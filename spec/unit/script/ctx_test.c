@@ -198,7 +198,7 @@ static void wrong_use_names_the_line(void **state)
                    "moontide.bytes()");
     expect_failure("ctx:query('SELECT ?', 0/0)",
                    "error: handlers/x.lua:5: ctx:query: parameter 1 is NaN, "
-                   "which SQL does not know");
+                   "which SQL does not support");
     expect_failure("ctx:query('SELECT ?', 'a\\0')",
                    "error: handlers/x.lua:5: ctx:query: parameter 1 is a "
                    "string with NUL or invalid UTF-8; wrap binary data in "

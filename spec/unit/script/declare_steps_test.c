@@ -36,36 +36,36 @@ static void every_wrong_step_is_named(void **state)
         {"steps = { { nam = 'a' } }",
          "steps[1]: unknown key nam; did you mean \"name\"?"},
         {"steps = { {} }",
-         "steps[1] has no name: every step has one of its own"},
+         "steps[1] has no name: every step needs a unique one"},
         {"steps = { { name = 'a' } }",
          "step \"a\" has no to: the publisher that its command goes to"},
         {"steps = { { name = 'a', to = 'p' } }",
          "step \"a\" has no command: the type of the message that it sends"},
         {"steps = { { name = 'a', to = 'p', command = 'C', succeeds = 'Y' } }",
-         "step \"a\" awaits an answer and has no timeout, as in timeout = "
+         "step \"a\" awaits a reply but has no timeout, as in timeout = "
          "\"10m\""},
         {"steps = { { name = 'a', to = 'p', command = 'C', succeeds = 'Y', "
          "timeout = 0 } }",
          "step \"a\": timeout is 0; it must be at least a millisecond"},
         {"steps = { { name = 'a', to = 'p', command = 'C', succeeds = {} } }",
-         "step \"a\": succeeds is empty; it names at least one type"},
+         "step \"a\": succeeds is empty; it must name at least one type"},
         {"steps = { { name = 'a', to = 'p', command = 'C', timeout = 1 } }",
-         "step \"a\" has a timeout and no succeeds: it awaits nothing, it is "
-         "done when it is sent"},
+         "step \"a\" has a timeout but no succeeds: without a reply type, it "
+         "is done once it is sent"},
         {"steps = { { name = 'a', to = 'p', command = 'C', fails = 'N' } }",
-         "step \"a\" has fails and no succeeds: the type that says that it "
-         "was done"},
+         "step \"a\" has fails but no succeeds: add the reply type that "
+         "reports success"},
         {"steps = { { name = 'a', to = 'p', command = 'C' } }",
-         "step \"a\" says nothing about compensate: what undoes it, or false "
-         "if nothing has to"},
+         "step \"a\" has no compensate: specify how to undo it, or false if "
+         "nothing needs undoing"},
         {"steps = { { name = 'a', to = 'p', command = 'C', compensate = void "
          "} }",
-         "step \"a\" has compensate and no succeeds: what may arrive behind "
-         "its compensation must say that it was done"},
+         "step \"a\" has compensate but no succeeds: a success reply is needed "
+         "because the command may arrive after its compensation"},
         {"steps = { { name = 'a', to = 'p', command = 'C', succeeds = 'Y', "
          "timeout = 1, compensate = { command = 'V' } } }",
-         "step \"a\": compensate has no succeeds: it is sent again until that "
-         "type says that it was done"},
+         "step \"a\": compensate has no succeeds: add the reply type that "
+         "confirms it"},
         {"steps = { { name = 'a', to = 'p', command = 'C', succeeds = 'Y', "
          "timeout = 1, compensate = true } }",
          "step \"a\": compensate is a boolean; it must be a table like { "
@@ -79,33 +79,32 @@ static void every_wrong_step_is_named(void **state)
          "pivot = true } }",
          "step \"a\": message is a table; it must be a function"},
         {"steps = { " A ", " A " }",
-         "two steps are called \"a\"; every step has a name of its own"},
+         "two steps are called \"a\"; every step needs a unique name"},
         {"steps = { " PIVOT ", { name = 'q', to = 'p', command = 'C', pivot = "
          "true } }",
-         "steps \"p\" and \"q\" are both the pivot; there is one, behind which "
-         "nothing is undone"},
+         "steps \"p\" and \"q\" are both the pivot; only one step can be the "
+         "pivot"},
         {"steps = { " PIVOT ", " A " }",
-         "step \"a\" is behind the pivot \"p\" and must be retriable: it "
-         "cannot be undone any more"},
+         "step \"a\" is after the pivot \"p\" and must be retriable: it can no "
+         "longer be undone"},
         {"steps = { { name = 'r', to = 'p', command = 'C', retriable = true } "
          "}",
-         "step \"r\" is retriable and no pivot is before it; say pivot = true "
-         "where nothing is undone any more"},
+         "step \"r\" is retriable but has no pivot before it; set pivot = true "
+         "on the point of no return"},
         {"steps = { { name = 'r', to = 'p', command = 'C', pivot = true, "
          "retriable = true } }",
          "step \"r\" is the pivot and retriable; the pivot may fail"},
         {"steps = { " A ", { name = 'b', to = 'p', command = 'C', succeeds = "
          "'a.Voided', timeout = 1, compensate = false } }",
          "\"a.Voided\" is compensate.succeeds of step \"a\" and succeeds of "
-         "step \"b\"; each answer has a type of its own"},
+         "step \"b\"; each reply needs a unique type"},
         {"steps = { { name = 'b', to = 'p', command = 'C', succeeds = 'a.B', "
          "timeout = 1, compensate = false } }",
-         "\"a.B\" begins the saga and is succeeds of step \"b\""},
+         "\"a.B\" starts the saga and is succeeds of step \"b\""},
         {"steps = { { name = 'a', to = 'pp', command = 'C', pivot = true } }",
          "step \"a\": no publisher is called \"pp\"; add moontide.publisher "
          "\"pp\" { to = \"...\" } to what a file returns"},
-        {"on = { ['a.B'] = run }, on_end = run",
-         "on_end is of sagas with steps"},
+        {"on = { ['a.B'] = run }, on_end = run", "on_end requires steps"},
         {"steps = { " A " }, on_end = 1",
          "on_end is a number; it must be a function"},
         {"steps = { " A " }, deadlines = { ['moontide:x'] = run }",

@@ -228,9 +228,9 @@ static void takes_an_id_twice_in_one_call_as_a_repeat(void **state)
     events[2] = with_id(event_of("t", "i", "3"), ID_2);
     assert_int_equal(append(f, events, 3, results, &bad), STATUS_REFUSED);
     assert_int_equal(bad, 2);
-    expect_message(f,
-                   "event id " ID_2
-                   " is used earlier in the same batch with another payload");
+    expect_message(
+        f, "event id " ID_2
+           " is used earlier in the same batch with a different payload");
 }
 
 static void refuses_an_id_with_other_content(void **state)
@@ -262,7 +262,8 @@ static void refuses_an_id_with_other_content(void **state)
                          STATUS_REFUSED);
         assert_int_equal(bad, 0);
         snprintf(message, sizeof(message),
-                 "event id " ID_1 " is stored at position 1 with another %s;",
+                 "event id " ID_1
+                 " is stored at position 1 with a different %s;",
                  parts[i]);
         expect_message(f, message);
     }

@@ -388,7 +388,7 @@ static void a_second_repair_has_older_sessions_of_its_own(void **state)
     end(w, writer, true);
     (void)detect(w);
     assert_true(w->mark.mark < w->mark.end);
-    if (strstr(w->detector.blocked, "wider CACHE") == NULL)
+    if (strstr(w->detector.blocked, "larger CACHE") == NULL)
         fail_msg("%s", w->detector.blocked);
     db_close(writer);
 }
