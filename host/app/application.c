@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
+#include "app/publishing.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
 #include "schema/schema.h"
@@ -150,6 +151,8 @@ static enum status open_database(struct application *app, unsigned needs,
         .catalog = app->catalog,
         .names = &settings->names,
         .ids = &app->ids,
+        .hlc = settings->outbox_relay ? &app->hlc : NULL,
+        .log = &app->log,
     };
     app->topics.read_models = read_model_topics_new(
         db_dialect(app->db), &settings->names, app->catalog,
@@ -196,6 +199,8 @@ enum status application_tables(struct application *app,
                                                                  &count);
     enum status status = needed_rights_host(app, script, diag);
 
+    if (status == STATUS_OK)
+        status = publishing_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

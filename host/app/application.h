@@ -14,6 +14,8 @@
 #include "topic/event_store.h"
 #include "topic/read_model_topic.h"
 
+struct sender_function; /* outbox/sender.h */
+
 enum application_need {
     APPLICATION_DATABASE = 1 << 0,  /* connect; schema_prepare */
     APPLICATION_READ_ONLY = 1 << 1, /* connect; schema_verify, no writes */
@@ -35,7 +37,11 @@ struct application {
     struct capture *capture;   /* with db */
     struct topics topics;      /* of both, and those of read models */
     struct outbox outbox;      /* with db */
-    struct script *script;     /* NULL unless asked for */
+    struct hlc hlc;            /* of the outbox */
+    /** Set by the testing kit: replaces every destination. */
+    const struct sender_function *stand_in;
+    bool stages_only;      /* the kit relays only on request */
+    struct script *script; /* NULL unless asked for */
 };
 
 /** `settings` must outlive the application. */

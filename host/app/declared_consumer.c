@@ -6,6 +6,7 @@
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
 #include "model/saga/saga.h"
+#include "outbox/route.h"
 
 /* A transaction's payloads together, about: memory stays bounded whatever
  * the size of messages. */
@@ -77,6 +78,9 @@ static struct applier make_applier(struct declared_consumer *declared,
             .time_limit = settings->limit_time_us,
         });
         return listener_applier(declared->listener);
+    case DECLARATION_ROUTE:
+        declared->route = route_new(declaration, handler);
+        return route_applier(declared->route);
     case DECLARATION_SAGA:
         declared->saga = saga_new(&(struct saga_batch_options){
             .declaration = declaration,
@@ -124,7 +128,8 @@ void declared_consumer_init(struct declared_consumer *declared,
     declared->consumer.passes_gaps = declaration->passes_gaps;
     declared->consumer.starts_now = declaration->starts_now;
     declared->consumer.takes_keyless = declaration->kind ==
-                                       DECLARATION_LISTENER;
+                                           DECLARATION_LISTENER ||
+                                       declaration->kind == DECLARATION_ROUTE;
 }
 
 void declared_consumer_free(struct declared_consumer *declared)
@@ -132,6 +137,7 @@ void declared_consumer_free(struct declared_consumer *declared)
     consumer_free(&declared->consumer);
     projection_free(declared->projection);
     listener_free(declared->listener);
+    route_free(declared->route);
     saga_free(declared->saga);
     sql_projection_free(declared->sql_projection);
 }

@@ -10,6 +10,7 @@
 #include "consumer/apply/consumer.h"
 
 struct listener;
+struct route;
 struct saga;
 struct projection;
 struct sql_projection;
@@ -21,6 +22,7 @@ struct declared_consumer {
     struct sql_projection *sql_projection;
     struct listener *listener;
     struct saga *saga;
+    struct route *route;
     struct consumer consumer;
 };
 

@@ -1,3 +1,4 @@
+#include "app/publishing.h"
 #include "cli/check_saga.h"
 #include "cli/cli.h"
 #include "cli/output.h"
@@ -156,6 +157,8 @@ static void write_declaration(struct buffer *out,
         json_member_bool(out, &first, "resettable", declaration->resettable);
     } else if (declaration->kind == DECLARATION_SAGA) {
         check_saga_write(out, &first, declaration);
+    } else if (declaration->kind == DECLARATION_ROUTE) {
+        json_member_string(out, &first, "to", declaration->publisher->name);
     }
     if (declaration->tables_file != NULL) {
         json_member_string(out, &first, "tables", declaration->tables_file);
@@ -327,7 +330,11 @@ static void print_declaration(struct buffer *out,
         buffer_append_string(out, "    rebuilt when it changes\n");
     if (declaration->kind == DECLARATION_SAGA)
         check_saga_print(out, declaration);
+    if (declaration->kind == DECLARATION_ROUTE)
+        buffer_printf(out, "    to publisher %s\n",
+                      declaration->publisher->name);
     if (declaration->kind == DECLARATION_LISTENER ||
+        declaration->kind == DECLARATION_ROUTE ||
         declaration->kind == DECLARATION_SAGA)
         buffer_printf(out, "    starts %s\n",
                       declaration->starts_now ? "now" : "at the beginning");
@@ -429,6 +436,8 @@ static void print_text(const struct settings *settings,
         print_event_type(out, &types->items[i]);
     for (size_t i = 0; i < publishers->count; i++)
         print_publisher(out, &publishers->items[i]);
+    if (publishers->count > 0 && !settings->outbox_relay)
+        buffer_append_string(out, "  " PUBLISHING_OFF "\n");
     if (count + naggregates + types->count + publishers->count == 0)
         buffer_append_string(out, "  none\n");
     if (warnings != NULL && warnings[0] != NULL)
@@ -445,6 +454,11 @@ enum status cli_check(struct cli *cli, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
+    status = publishing_check(&app, app.script, diag);
+    if (status != STATUS_OK) {
+        application_close(&app);
+        return status;
+    }
     if (cli->json)
         write_json(app.settings, app.script, &out);
     else if (cli->quiet)

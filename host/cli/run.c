@@ -35,10 +35,11 @@ static void print_summary(struct cli *cli, const struct host_progress *total,
     struct buffer line = BUFFER_EMPTY;
 
     if (cli->json) {
-        fprintf(cli->out,
-                "{\"applied\":%" PRId64 ",\"failed\":%" PRId64
-                ",\"fired\":%" PRId64 ",\"seconds\":%.3f}\n",
-                total->applied, total->failed, total->fired, seconds);
+        fprintf(
+            cli->out,
+            "{\"applied\":%" PRId64 ",\"failed\":%" PRId64 ",\"fired\":%" PRId64
+            ",\"relayed\":%" PRId64 ",\"seconds\":%.3f}\n",
+            total->applied, total->failed, total->fired, total->sent, seconds);
         return;
     }
     if (cli->quiet)
@@ -53,6 +54,10 @@ static void print_summary(struct cli *cli, const struct host_progress *total,
         buffer_append_string(&line, ", fired ");
         output_grouped(&line, total->fired);
         buffer_printf(&line, " deadline%s", total->fired == 1 ? "" : "s");
+    }
+    if (total->sent > 0) {
+        buffer_append_string(&line, ", relayed ");
+        output_grouped(&line, total->sent);
     }
     if (total->failed > 0) {
         buffer_append_string(&line, ", failed ");

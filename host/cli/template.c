@@ -14,6 +14,7 @@ const struct template_file template_files[] = {
      "return {\n"
      "  database = \"" DB_URL_DEFAULT "\",\n"
      "  scripts = \"handlers\",\n"
+     "  outbox = { relay = true, keep = \"7d\" },\n"
      "}\n"},
     {"handlers/orders.lua",
      "-- One read model per order: its customer, what it costs, and whether it is\n"

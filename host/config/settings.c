@@ -396,12 +396,23 @@ static enum status default_workers(struct load *load, struct diag *diag)
                      NULL, diag);
 }
 
+static enum status default_relay(struct load *load, struct diag *diag)
+{
+    if (load->settings->connectors.broker_count == 0 ||
+        strcmp(where_of(load->settings, "outbox.relay"), WHERE_DEFAULT) != 0)
+        return STATUS_OK;
+    return take_text(load, settings_key_find("outbox.relay"), "true",
+                     "default with brokers", NULL, diag);
+}
+
 /* Ends a load; on failure the settings are freed. */
 static enum status load_end(struct load *load, enum status status,
                             struct diag *diag)
 {
     if (status == STATUS_OK)
         status = default_workers(load, diag);
+    if (status == STATUS_OK)
+        status = default_relay(load, diag);
     if (status == STATUS_OK)
         status = apply_names(load, diag);
     if (status == STATUS_OK)

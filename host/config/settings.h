@@ -40,6 +40,9 @@ struct settings {
     int64_t commands_keep_us;     /* how long results of commands are kept */
     int64_t sagas_keep_us;        /* the same of completed sagas */
     struct failure_policy policy; /* of consumers that say nothing else */
+    bool outbox_relay;
+    int outbox_batch;
+    int64_t outbox_keep_us; /* 0: for good */
     bool jit;
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */

@@ -439,6 +439,7 @@ int luaopen_moontide_core(lua_State *L)
         core_read_register(L);
         core_operate_register(L);
         core_command_register(L);
+        test_publisher_register(L);
         lua_setfield(L, -2, "__index");
     }
     lua_pop(L, 1);

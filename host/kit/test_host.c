@@ -13,13 +13,16 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     status = settings_from_table(L, index, app_dir, &host->settings, diag);
     if (status != STATUS_OK)
         goto fail_settings;
-    status = application_open(&host->settings,
-                              APPLICATION_DATABASE | APPLICATION_SCRIPTS |
-                                  APPLICATION_TABLES,
+    status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,
                               &host->app, diag);
     if (status != STATUS_OK)
         goto fail_application;
-    if (!late)
+    test_publisher_init(&host->publisher);
+    host->app.stand_in = &host->publisher.function;
+    host->app.stages_only = true;
+    status = application_reach(&host->app,
+                               APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    if (status == STATUS_OK && !late)
         status = host_open(&host->app, NULL, &host->host, diag);
     if (status != STATUS_OK)
         goto fail_host;
@@ -41,6 +44,7 @@ void test_host_close(struct test_host *host)
         return;
     if (host->host != NULL)
         (void)host_close(host->host, NULL); /* nothing waits for it */
+    test_publisher_free(&host->publisher);
     application_close(&host->app);
     settings_free(&host->settings);
     mem_free(host);

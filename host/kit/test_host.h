@@ -5,6 +5,7 @@
 #ifndef HOST_KIT_TEST_HOST_H
 #define HOST_KIT_TEST_HOST_H
 
+#include "kit/test_publisher.h"
 #include "run/host/host.h"
 #include "run/host/reload.h"
 #include "topic/append.h"
@@ -12,6 +13,7 @@
 struct test_host {
     struct settings settings; /* owned */
     struct application app;
+    struct test_publisher publisher;
     struct host *host;          /* NULL: not opened yet */
     volatile sig_atomic_t stop; /* never set: a run ends when idle */
 };

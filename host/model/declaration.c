@@ -15,6 +15,8 @@ const char *declaration_kind_word(enum declaration_kind kind)
         return "listener";
     case DECLARATION_SAGA:
         return "saga";
+    case DECLARATION_ROUTE:
+        return "route";
     }
     return "";
 }
@@ -26,6 +28,8 @@ const char *declaration_consumer_type(const struct declaration *declaration)
         return CONSUMER_TYPE_LISTENER;
     case DECLARATION_SAGA:
         return CONSUMER_TYPE_SAGA;
+    case DECLARATION_ROUTE:
+        return CONSUMER_TYPE_ROUTE;
     default:
         return CONSUMER_TYPE_PROJECTION;
     }

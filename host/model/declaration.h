@@ -21,6 +21,7 @@ enum declaration_kind {
     DECLARATION_AGGREGATE,      /* no consumer: decides on commands */
     DECLARATION_LISTENER,       /* causes effects, once per message */
     DECLARATION_SAGA,           /* keeps the state of processes, too */
+    DECLARATION_ROUTE,          /* forwards messages to a publisher */
 };
 
 /** What becomes of an event that begins no saga and finds none. */
@@ -61,6 +62,7 @@ struct declaration_field {
     size_t ninner;
 };
 
+struct publisher;      /* model/publisher.h */
 struct saga_step_rule; /* model/saga/saga_steps.h */
 
 struct declaration {
@@ -110,6 +112,9 @@ struct declaration {
     const struct saga_step_rule *steps; /* of an orchestrated saga */
     size_t nsteps;
     bool tells_end; /* has an on_end function */
+    /* routes: without `types`, they take every type */
+    const struct publisher *publisher;
+    bool maps; /* has a map function */
     struct fingerprint fingerprint;
     size_t index; /* place in the script's list: names it in handler calls */
 };

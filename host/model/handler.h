@@ -33,6 +33,10 @@ struct handler_call {
     bool replaying;
     struct handler_sql *sql;
     struct effects *effects; /* NULL: it may cause none */
+    /** Routes: receives the type, revision, payload and metadata that `map`
+     * returned for each part of the event. */
+    void (*mapped)(void *arg, const struct message *message, int part);
+    void *mapped_arg;
 };
 
 /** A command as an aggregate's code sees it. */

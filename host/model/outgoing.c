@@ -38,38 +38,69 @@ enum status outgoing_check(const struct outgoing *m, struct diag *diag)
     return status;
 }
 
-static bool find_correlation(struct text metadata, struct buffer *out)
+struct json_members outgoing_members(struct text metadata)
 {
-    struct buffer scratch = BUFFER_EMPTY;
-    struct json_members members;
-    struct json_value root, value;
-    struct text key;
-    bool found = false;
+    if (metadata.data == NULL ||
+        json_check(metadata, NULL, NULL) != STATUS_OK ||
+        json_first(metadata).kind != JSON_OBJECT)
+        metadata = TEXT_LITERAL("{}");
+    return json_members_of(json_first(metadata));
+}
 
-    if (metadata.data == NULL || json_check(metadata, NULL, NULL) != STATUS_OK)
-        return false;
-    root = json_first(metadata);
-    if (root.kind != JSON_OBJECT)
-        return false;
-    members = json_members_of(root);
-    while (!found && json_members_next(&members, &scratch, &key, &value)) {
-        found = value.kind == JSON_STRING &&
-                text_equal(key, TEXT_LITERAL("correlation_id"));
-        if (found)
-            json_decode_string(value, out);
+static struct text *context_field(struct outgoing_context *context,
+                                  struct text key)
+{
+    if (text_equal(key, TEXT_LITERAL("correlation_id")))
+        return &context->correlation_id;
+    if (text_equal(key, TEXT_LITERAL("causation_id")))
+        return &context->causation_id;
+    return text_equal(key, TEXT_LITERAL("traceparent")) ? &context->traceparent
+                                                        : NULL;
+}
+
+struct outgoing_context outgoing_context(const struct message *cause,
+                                         struct arena *arena)
+{
+    struct outgoing_context context = {.hlc = 0};
+    struct json_members members = outgoing_members(cause->metadata);
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_value value;
+    struct text key;
+
+    while (json_members_next(&members, &scratch, &key, &value)) {
+        struct text *field = context_field(&context, key);
+
+        if (value.kind == JSON_NUMBER && text_equal(key, TEXT_LITERAL("hlc")))
+            (void)json_decode_int64(value, &context.hlc);
+        if (value.kind != JSON_STRING || field == NULL || field->data != NULL)
+            continue;
+        buffer_clear(&scratch);
+        json_decode_string(value, &scratch);
+        *field = arena_copy(arena, buffer_text(&scratch));
     }
     buffer_free(&scratch);
-    return found;
+    /* A broken trace must not stop the message. */
+    if (check_text("", context.traceparent, true, NULL) != STATUS_OK)
+        context.traceparent = TEXT_NONE;
+    return context;
+}
+
+static void append_correlation(const struct message *cause, struct text stated,
+                               struct buffer *out)
+{
+    char id[UUID_TEXT_LEN + 1];
+
+    uuid_format(&cause->id, id);
+    buffer_append_text(out, stated.data != NULL ? stated : text_of(id));
 }
 
 void outgoing_correlation(const struct message *cause, struct buffer *out)
 {
-    char id[UUID_TEXT_LEN + 1];
+    struct arena arena = ARENA_EMPTY;
 
-    if (find_correlation(cause->metadata, out))
-        return;
-    uuid_format(&cause->id, id);
-    buffer_append_string(out, id);
+    append_correlation(cause, outgoing_context(cause, &arena).correlation_id,
+                       out);
+    arena_free(&arena);
 }
 
 void outgoing_trace(struct outgoing *outgoing, const struct message *cause,
@@ -77,11 +108,15 @@ void outgoing_trace(struct outgoing *outgoing, const struct message *cause,
 {
     struct uuid *ids = arena_alloc(arena, 2 * sizeof(*ids));
     struct buffer correlation = BUFFER_EMPTY, metadata = BUFFER_EMPTY;
+    struct outgoing_context context = outgoing_context(cause, arena);
     bool first = true, is_uuid;
 
+    if (outgoing->traceparent.data == NULL)
+        outgoing->traceparent = context.traceparent;
+    outgoing->cause_hlc = context.hlc;
     ids[0] = cause->id;
     outgoing->causation_id = &ids[0];
-    outgoing_correlation(cause, &correlation);
+    append_correlation(cause, context.correlation_id, &correlation);
     is_uuid = uuid_parse(buffer_text(&correlation), &ids[1]);
     outgoing->correlation_id = is_uuid ? &ids[1] : NULL;
     buffer_append_char(&metadata, '{');

@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/buffer.h"
+#include "base/json.h"
 #include "base/status.h"
 #include "base/uuid.h"
 #include "topic/message.h"
@@ -26,6 +27,12 @@ struct outgoing {
      * what still waits stays as it is. What is not there any more is staged
      * anew from the other fields; without a payload it is refused. */
     bool again;
+    int resend; /* with `again`: how often it was sent before */
+    /** It undoes the saga command `command_id`, which is cancelled if parked.
+     */
+    bool compensates;
+    struct uuid command_id;
+    int64_t cause_hlc; /* the stamp that its cause arrived with; 0: none */
     /* Optional ones: NULL. */
     struct text ordering_key; /* messages of one key go out in order */
     const struct uuid *tenant_id;
@@ -58,6 +65,19 @@ struct outgoing_stage {
 /** The correlation id of a message, appended: what its metadata say, or its
  * own id, which began the chain then. */
 void outgoing_correlation(const struct message *cause, struct buffer *out);
+
+/** The members of metadata; none if it is absent or not a JSON object. */
+struct json_members outgoing_members(struct text metadata);
+
+/** What a message's metadata passes on to the messages that it causes. */
+struct outgoing_context {
+    struct text correlation_id, causation_id, traceparent; /* or TEXT_NONE */
+    int64_t hlc;
+};
+
+/** The texts are allocated in `arena`. */
+struct outgoing_context outgoing_context(const struct message *cause,
+                                         struct arena *arena);
 
 /** The saga that publishes. */
 struct outgoing_saga {

@@ -6,6 +6,7 @@
 #define HOST_MODEL_PUBLISHER_H
 
 #include "base/text.h"
+#include "consumer/store/policy.h"
 
 /** Owned by the script. */
 struct publisher {
@@ -13,6 +14,12 @@ struct publisher {
     const char *file;
     int line;
     const char *to; /* "kafka:payments"; NULL: a function of the script */
+    int function;   /* that function, for the script */
+    const char *broker, *secret, *exchange; /* optional */
+    bool relay;     /* false: another program sends its rows */
+    bool continues; /* on_park = "continue" */
+    int64_t timeout_us;
+    struct retry_policy retry;
 };
 
 struct publishers {

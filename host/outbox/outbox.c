@@ -1,6 +1,7 @@
 #include "outbox/outbox.h"
 
 #include "base/map.h"
+#include "outbox/outbox_stamp.h"
 #include "sql_statements.h"
 
 #include <string.h>
@@ -22,6 +23,7 @@ enum {
     COLUMN_ORDERING_KEY,
     COLUMN_TRACEPARENT,
     COLUMN_METADATA,
+    COLUMN_HLC,
     COLUMNS
 };
 
@@ -42,6 +44,7 @@ static const struct db_column columns[COLUMNS] = {
     [COLUMN_ORDERING_KEY] = {"ordering_key", DB_TEXT, DB_SET},
     [COLUMN_TRACEPARENT] = {"traceparent", DB_TEXT, DB_SET},
     [COLUMN_METADATA] = {"metadata", DB_TEXT, DB_SET},
+    [COLUMN_HLC] = {"hlc", DB_INT64, DB_SET},
 };
 
 static struct db_value uuid_or_null(const struct uuid *id)
@@ -62,6 +65,8 @@ struct staging {
     int64_t *before;
     struct buffer scratch;
     size_t *bad;
+    struct arena *arena;
+    struct text *stored; /* by known message: the metadata of its row */
 };
 
 static bool same_text(struct text a, struct text b)
@@ -103,6 +108,7 @@ static enum status take_as_staged(struct staging *staging, size_t i,
     staging->staged[i] = true;
     if (m->again) {
         staging->known[i] = true;
+        staging->stored[i] = arena_copy(staging->arena, was->metadata);
         return STATUS_OK;
     }
     differs = difference(m, was);
@@ -114,11 +120,6 @@ static enum status take_as_staged(struct staging *staging, size_t i,
                     "the message %s for '%.*s' is in the outbox with another "
                     "%s; give the new one an id of its own",
                     id, TEXT_ARGS(m->route), differs);
-}
-
-static struct text text_or_none(struct db_rows *row, size_t column)
-{
-    return db_is_null(row, column) ? TEXT_NONE : db_get_text(row, column);
 }
 
 static const struct uuid *uuid_or_none(struct db_rows *row, size_t column,
@@ -150,7 +151,8 @@ static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
         .route = db_get_text(row, 1),
         .type = db_get_text(row, 2),
         .payload = db_get_text(row, 3),
-        .ordering_key = text_or_none(row, 4),
+        .ordering_key = outbox_text(row, 4),
+        .metadata = outbox_text(row, 7),
         .tenant_id = uuid_or_none(row, 5, &tenant),
         .execution_id = uuid_or_none(row, 6, &execution),
     };
@@ -247,7 +249,7 @@ static enum status find_known(const struct outbox *outbox,
 /* --- staging -------------------------------------------------------------- */
 
 static void fill_row(const struct outbox *outbox, const struct outgoing *m,
-                     int64_t now_us, struct db_value *v)
+                     int64_t now_us, struct arena *arena, struct db_value *v)
 {
     v[COLUMN_ID] = db_uuid(uuid_v7(outbox->ids, now_us));
     v[COLUMN_ROUTE] = db_text_value(m->route);
@@ -265,6 +267,13 @@ static void fill_row(const struct outbox *outbox, const struct outgoing *m,
     v[COLUMN_ORDERING_KEY] = db_text_value(m->ordering_key);
     v[COLUMN_TRACEPARENT] = db_text_value(m->traceparent);
     v[COLUMN_METADATA] = db_text_value(m->metadata);
+    v[COLUMN_HLC] = db_null();
+    if (outbox->hlc == NULL)
+        return;
+    v[COLUMN_HLC] = db_integer(hlc_next(outbox->hlc, now_us));
+    if (m->again)
+        v[COLUMN_METADATA] = db_text_value(
+            outbox_stamp_resend(m->metadata, m->resend, arena));
 }
 
 static enum status insert(const struct outbox *outbox,
@@ -278,7 +287,7 @@ static enum status insert(const struct outbox *outbox,
 
     for (size_t i = 0; i < staging->count; i++)
         if (!staging->staged[i])
-            fill_row(outbox, &staging->messages[i], now_us,
+            fill_row(outbox, &staging->messages[i], now_us, arena,
                      values + rows++ * COLUMNS);
     if (rows == 0)
         return STATUS_OK;
@@ -289,6 +298,49 @@ static enum status insert(const struct outbox *outbox,
         .origin = DB_HOST,
     };
     return db_queue_bulk(outbox->db, DB_INSERT, table, values, rows, -1, diag);
+}
+
+/* Also ends a claim, whose acknowledgement would swallow the resend. */
+static enum status count_resends(const struct outbox *outbox,
+                                 const struct staging *staging,
+                                 struct diag *diag)
+{
+    enum { WIDTH = 5 };
+    static const struct db_column counted[WIDTH] = {
+        {"event_id", DB_UUID, DB_KEY},
+        {"outbox_route", DB_TEXT, DB_KEY},
+        {"metadata", DB_TEXT, DB_SET},
+        {"claim_token", DB_UUID, DB_SET},
+        {"claim_expires_at", DB_TIMESTAMP, DB_SET},
+    };
+    struct db_table *table = arena_alloc(staging->arena, sizeof(*table));
+    struct db_value *values = arena_alloc(
+        staging->arena, (WIDTH * staging->count + 1) * sizeof(*values));
+    bool *repeated = arena_alloc_zero(staging->arena, staging->count + 1);
+    size_t rows = 0;
+
+    for (size_t i = staging->count; i-- > 0;) {
+        const struct outgoing *m = &staging->messages[i];
+        struct db_value *v = values + WIDTH * rows;
+
+        if (!staging->known[i])
+            continue;
+        if (staging->before[i] != MAP_ABSENT)
+            repeated[staging->before[i]] = true;
+        if (repeated[i])
+            continue;
+        v[0] = db_uuid(m->event_id);
+        v[1] = db_text_value(m->route);
+        v[2] = db_text_value(
+            outbox_stamp_resend(staging->stored[i], m->resend, staging->arena));
+        v[3] = v[4] = db_null();
+        rows++;
+    }
+    if (rows == 0)
+        return STATUS_OK;
+    *table = (struct db_table){outbox->names->table[TABLE_OUTBOX], counted,
+                               WIDTH, DB_HOST};
+    return db_queue_bulk(outbox->db, DB_UPDATE, table, values, rows, -1, diag);
 }
 
 static enum status resend(const struct outbox *outbox,
@@ -333,6 +385,8 @@ enum status outbox_stage(const struct outbox *outbox,
         .before = arena_alloc(arena, (count + 1) * sizeof(*staging.before)),
         .scratch = BUFFER_EMPTY,
         .bad = bad,
+        .arena = arena,
+        .stored = arena_alloc(arena, (count + 1) * sizeof(*staging.stored)),
     };
     enum status status = STATUS_OK;
 
@@ -346,10 +400,17 @@ enum status outbox_stage(const struct outbox *outbox,
         status = find_known(outbox, &staging, arena, diag);
     map_free(&staging.named);
     buffer_free(&staging.scratch);
+    if (status == STATUS_OK && outbox->hlc != NULL)
+        status = outbox_stamp_begin(outbox, messages, count, now_us, diag);
     if (status == STATUS_OK)
         status = insert(outbox, &staging, now_us, arena, diag);
-    return status == STATUS_OK ? resend(outbox, &staging, now_us, arena, diag)
-                               : status;
+    if (status == STATUS_OK && outbox->hlc != NULL)
+        status = count_resends(outbox, &staging, diag);
+    if (status == STATUS_OK)
+        status = resend(outbox, &staging, now_us, arena, diag);
+    if (status == STATUS_OK && outbox->hlc != NULL)
+        status = outbox_stamp_end(outbox, messages, count, arena, diag);
+    return status;
 }
 
 static enum status stage(void *self, const struct outgoing *messages,

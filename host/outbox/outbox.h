@@ -9,10 +9,12 @@
 #define HOST_OUTBOX_OUTBOX_H
 
 #include "base/arena.h"
+#include "base/log.h"
 #include "base/uuid.h"
 #include "db/catalog.h"
 #include "db/db.h"
 #include "model/outgoing.h"
+#include "outbox/hlc.h"
 #include "schema/names.h"
 
 /** What a transaction stages with. */
@@ -21,6 +23,10 @@ struct outbox {
     const struct catalog *catalog;
     const struct names *names;
     struct uuid_source *ids;
+    /** NULL while the relay is off: rows are staged for another relay, without
+     * stamps, resend counters or cancellations. */
+    struct hlc *hlc;
+    const struct log *log;
 };
 
 /**
@@ -36,5 +42,27 @@ enum status outbox_stage(const struct outbox *outbox,
 
 /** The same for the folders below; the outbox is borrowed. */
 struct outgoing_stage outbox_outgoing(struct outbox *outbox);
+
+/* Helpers for the modules of this folder. */
+
+static inline struct text outbox_text(struct db_rows *row, size_t column)
+{
+    return db_is_null(row, column) ? TEXT_NONE : db_get_text(row, column);
+}
+
+static inline int64_t outbox_time(struct db_rows *row, size_t column)
+{
+    return db_is_null(row, column) ? 0 : db_get_timestamp(row, column);
+}
+
+/** Commits if `status` is OK, and rolls back otherwise. */
+static inline enum status outbox_commit(struct db *db, enum status status,
+                                        struct diag *diag)
+{
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}
 
 #endif

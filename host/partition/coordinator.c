@@ -211,7 +211,9 @@ static void decide_lease(struct coordinator *k,
 
     leases_set(consumer->leases, partition,
                mine ? lease->generation : LEASE_NONE);
-    if (mine && !wanted) {
+    if (mine && !wanted && consumer->busy) {
+        consumer->deferred = true;
+    } else if (mine && !wanted) {
         consumer->changing = true;
         add_change(k, &(struct coordinator_change){
                           .consumer = consumer,
@@ -280,7 +282,7 @@ enum status coordinator_look(struct coordinator *k, bool *acts,
     k->nchanges = k->nlapsed = 0;
     k->awaits = k->lacks_rows = false;
     for (size_t i = 0; i < k->count; i++)
-        k->consumers[i].changing = false;
+        k->consumers[i].changing = k->consumers[i].deferred = false;
     status = coordinator_view_read(k, &view, diag);
     for (size_t i = 0; status == STATUS_OK && i < k->count; i++)
         mine = mine && (view.consumers[i].mine || k->consumers[i].away);

@@ -34,7 +34,9 @@ struct coordinator_consumer {
     bool together;           /* distribution = "single-owner" */
     struct leases *leases;   /* borrowed; filled here */
     bool changing;           /* by the last look: some of it comes or goes */
-    bool away;               /* it is no member of it and holds nothing of it */
+    bool busy;               /* a batch is in progress: hand nothing over */
+    bool deferred; /* by the last look: a handover waits for that batch */
+    bool away;     /* it is no member of it and holds nothing of it */
 };
 
 struct coordinator {

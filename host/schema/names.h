@@ -54,7 +54,11 @@
     X(OUTBOX, "outbox_table", "OUTBOX", "outbox")                              \
     X(SCRIPT_VERSIONS, "script_versions_table", "SCRIPT_VERSIONS",             \
       "messaging")                                                             \
-    X(SCHEMA_VERSION, "schema_version_table", "MOONTIDE_SCHEMA", "messaging")
+    X(SCHEMA_VERSION, "schema_version_table", "MOONTIDE_SCHEMA", "messaging")  \
+    X(OUTBOX_PUBLISHERS, "outbox_publishers_table",                            \
+      "MOONTIDE_OUTBOX_PUBLISHERS", "outbox")                                  \
+    X(HLC_CHECKPOINT, "hlc_checkpoint_table", "MOONTIDE_HLC_CHECKPOINT",       \
+      "outbox")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_call.h"
+#include "script/call/publish_call.h"
 #include "script/declare/declare.h"
 #include "script/declare/declare_warnings.h"
 #include "script/vm/lua_call.h"
@@ -388,6 +389,17 @@ const struct event_types *script_event_types(const struct script *script)
 const struct publishers *script_publishers(const struct script *script)
 {
     return &script->set.publishers;
+}
+
+struct connector_result script_publish(struct script *script,
+                                       const char *publisher,
+                                       const struct cloudevent *event,
+                                       struct arena *arena)
+{
+    const struct publisher *found = publishers_find(&script->set.publishers,
+                                                    text_of(publisher));
+
+    return publish_call_send(script->state, found->function, event, arena);
 }
 
 struct handler script_handler(struct script *script)

@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/log.h"
+#include "connector/connector.h"
 #include "model/event_types.h"
 #include "model/handler.h"
 #include "model/publisher.h"
@@ -86,6 +87,12 @@ const struct event_types *script_event_types(const struct script *script);
 
 /** The declared publishers, by name. */
 const struct publishers *script_publishers(const struct script *script);
+
+/** Calls the function of a declared publisher. Errors are in `arena`. */
+struct connector_result script_publish(struct script *script,
+                                       const char *publisher,
+                                       const struct cloudevent *event,
+                                       struct arena *arena);
 
 /** User code for the models. */
 struct handler script_handler(struct script *script);

@@ -14,6 +14,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
@@ -69,6 +70,7 @@ local KEYS = {
   sql_projection = { "revision", "on_change", "tables", "reset" },
   listener = { "start" },
   saga = saga.KEYS,
+  route = route.KEYS,
 }
 local LATER = { "delivery", "ordered", "renamed_from" }
 
@@ -88,31 +90,6 @@ local function check_keys(d, spec)
     end
   end
   take.only(d, spec, words)
-end
-
-local take_duration = take.duration
-
-local RETRY = {
-  attempts = function(d, key, value) return take.range(d, key, value, 1, 1000000, true) end,
-  delay = take_duration,
-  factor = function(d, key, value) return take.range(d, key, value, 1, 1000) end,
-  max_delay = take_duration,
-  jitter = function(d, key, value) return take.range(d, key, value, 0, 1) end,
-}
-
---- What is left out is the configuration's.
-local function take_retry(d, retry)
-  if retry == nil then
-    return nil
-  elseif type(retry) ~= "table" then
-    fail(d, "retry is %s; it must be a table like { attempts = 5, delay = \"1s\" }", describe(retry))
-  end
-  local copy = {}
-  take.only(d, retry, sorted_keys(RETRY), "retry: ")
-  for key, value in pairs(retry) do
-    copy[key] = RETRY[key](d, "retry." .. key, value)
-  end
-  return copy
 end
 
 local ON_ERROR = { "halt", "dead_letter_key", "dead_letter", "skip" }
@@ -362,9 +339,13 @@ local function build_consumer(d, spec)
     d.key = take.a_function(d, spec, "key")
   end
   d.key_field = key_fields[d.key]
-  d.handlers, d.types = take_handlers(d, spec.on, d.kind == "saga" and spec.steps or nil)
+  if d.kind == "route" then
+    route.build(d, spec)
+  else
+    d.handlers, d.types = take_handlers(d, spec.on, d.kind == "saga" and spec.steps or nil)
+  end
   check_read_model_types(d)
-  d.retry = take_retry(d, spec.retry)
+  d.retry = take.retry(d, spec.retry)
   d.on_error = take_on_error(d, spec.on_error)
   if d.kind == "projection" then
     d.initial = take.a_function(d, spec, "initial")
@@ -376,7 +357,7 @@ local function build_consumer(d, spec)
     d.table = spec.table
     d.topic = check_topic(d, spec.topic)
     d.every_change = check_changes(d, spec.changes)
-  elseif d.kind == "listener" then
+  elseif d.kind == "listener" or d.kind == "route" then
     d.fields = {}
     d.starts_now = check_start(d, spec.start)
   elseif d.kind == "saga" then
@@ -398,6 +379,7 @@ local KINDS = {
   sql_projection = { build = build_consumer, names = "projection" },
   listener = { build = build_consumer, names = "projection" },
   saga = { build = build_consumer, names = "projection" },
+  route = { build = build_consumer, names = "projection" },
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
   publisher = { build = require "moontide.declare_publisher", names = "publisher" },
@@ -425,14 +407,6 @@ function declare.kind(kind)
       declared[d] = true
       return setmetatable(d, Declaration)
     end
-  end
-end
-
---- What a later version brings: naming it is an error of the script.
-function declare.later(kind)
-  return function()
-    local file, line = place(2)
-    error(("%s:%d: moontide.%s is not available in this version"):format(file, line, kind), 0)
   end
 end
 
@@ -559,7 +533,7 @@ function declare.finish()
     local other = names[key]
     if other then
       fail(d, "is declared at %s:%d already; every %s has a name of its own", other.file, other.line,
-        (other.kind == "listener" or other.kind == "saga") and "consumer" or group)
+        (other.kind == "listener" or other.kind == "saga" or other.kind == "route") and "consumer" or group)
     end
     names[key] = d
   end

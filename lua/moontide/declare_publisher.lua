@@ -46,9 +46,39 @@ local function check_to(d, to)
   end
 end
 
+-- The schemes for which each option has a meaning.
+local OPTIONS = { broker = { "amqp", "kafka", "nats", "redis" }, secret = { "http", "https" }, exchange = { "amqp" } }
+
+---@param d table
+---@param spec table
+local function take_options(d, spec)
+  for _, key in ipairs(take.sorted_keys(OPTIONS)) do
+    local value = spec[key]
+    if value ~= nil and not take.is_text(value, take.NAME_MAX) then
+      fail(d, "%s must be a name of 1 to %d characters", key, take.NAME_MAX)
+    elseif value ~= nil and not take.contains(OPTIONS[key], d.to and d.to:match "^[^:]*") then
+      fail(d, "%s applies only to these destinations: %s", key, table.concat(OPTIONS[key], ", "))
+    end
+    d[key] = value
+  end
+  if spec.relay ~= nil and type(spec.relay) ~= "boolean" then
+    fail(d, "relay is %s; it must be true or false", describe(spec.relay))
+  elseif spec.on_park ~= nil and spec.on_park ~= "hold" and spec.on_park ~= "continue" then
+    fail(d, 'on_park is %s; it must be "hold" or "continue"', describe(spec.on_park))
+  elseif spec.timeout ~= nil and d.send then
+    fail(d, "timeout does not apply to a function; set limits.time")
+  end
+  d.relay, d.continues = spec.relay ~= false, spec.on_park == "continue"
+  d.retry = take.retry(d, spec.retry)
+  d.timeout = take.duration(d, "timeout", spec.timeout == nil and "10s" or spec.timeout)
+  if d.timeout < 1e4 or d.timeout > 6e8 then
+    fail(d, 'timeout must be from "10ms" to "10m"')
+  end
+end
+
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
-  take.only(d, spec, { "to" })
+  take.only(d, spec, { "to", "broker", "secret", "exchange", "relay", "retry", "on_park", "timeout" })
   if type(spec.to) == "function" then
     d.send = spec.to
   elseif type(spec.to) == "string" then
@@ -57,4 +87,5 @@ return function(d, spec)
     fail(d, 'to is %s; it says where messages go, as in to = "kafka:payments", or is a function',
       spec.to == nil and "missing" or describe(spec.to))
   end
+  take_options(d, spec)
 end

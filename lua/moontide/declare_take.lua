@@ -103,6 +103,29 @@ function take.duration(d, key, value)
   return amount
 end
 
+local RETRY = {
+  attempts = function(d, key, value) return take.range(d, key, value, 1, 1000000, true) end,
+  delay = take.duration,
+  factor = function(d, key, value) return take.range(d, key, value, 1, 1000) end,
+  max_delay = take.duration,
+  jitter = function(d, key, value) return take.range(d, key, value, 0, 1) end,
+}
+
+--- What is left out is the configuration's.
+function take.retry(d, retry)
+  if retry == nil then
+    return nil
+  elseif type(retry) ~= "table" then
+    fail(d, "retry is %s; it must be a table like { attempts = 5, delay = \"1s\" }", describe(retry))
+  end
+  local copy = {}
+  take.only(d, retry, sorted_keys(RETRY), "retry: ")
+  for key, value in pairs(retry) do
+    copy[key] = RETRY[key](d, "retry." .. key, value)
+  end
+  return copy
+end
+
 --- A list of distinct texts without holes, copied.
 function take.list(d, key, value)
   if value == nil then

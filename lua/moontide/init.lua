@@ -28,12 +28,9 @@ local moontide = {
 }
 
 for _, kind in ipairs {
-  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate", "publisher",
+  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate", "publisher", "route",
 } do
   moontide[kind] = declare.kind(kind)
-end
-for _, kind in ipairs { "route" } do
-  moontide[kind] = declare.later(kind)
 end
 
 --- permanent(message): to be raised; the message's retries are spent at once.

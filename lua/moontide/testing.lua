@@ -252,6 +252,36 @@ function Host:run(options)
   return applied
 end
 
+--- Runs like `run`, and also relays the due messages to a stand-in for their
+-- destination. Returns the messages that were sent during this call.
+---@param options? { failures?: boolean }
+---@return table[]
+function Host:relay(options)
+  local before = #self:sent()
+  at_spec(self.core.relaying, self.core, true)
+  local good, failure = pcall(self.run, self, options)
+  self.core:relaying(false)
+  if not good then raise(failure) end
+  local all, sent = self:sent(), {}
+  for index = before + 1, #all do sent[#sent + 1] = all[index] end
+  return sent
+end
+
+--- The messages that `relay` and routes have sent so far, in order.
+---@param publisher? string
+---@return table[]
+function Host:sent(publisher)
+  return at_spec(self.core.sent, self.core, publisher)
+end
+
+--- Makes the publisher's next sends fail.
+---@param publisher string
+---@param options? { type?: string, times?: integer, outage?: boolean }
+function Host:fail_publisher(publisher, options)
+  local fault = check_words(options or {}, { "type", "times", "outage" }, "fail_publisher")
+  at_spec(self.core.fail_publisher, self.core, publisher, fault.type, fault.times, fault.outage)
+end
+
 --- read(projection[, key]): the state of one read model (nil when there is
 -- none), or all of them as a table by key.
 function Host:read(projection, key)

@@ -26,6 +26,7 @@ enum halt_reason {
 };
 
 #define CONSUMER_TYPE_PROJECTION "projection"
+#define CONSUMER_TYPE_ROUTE      "route"
 #define CONSUMER_TYPE_LISTENER   "listener"
 #define CONSUMER_TYPE_SAGA       "saga"
 

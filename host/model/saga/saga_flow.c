@@ -223,6 +223,10 @@ static enum status publish(struct flow *f, const struct saga_steps_send *send,
         .event_id = send->compensation ? row->compensation_id : row->command_id,
         .own_id = true,
         .again = send->again,
+        .resend = (send->compensation ? row->compensation_sends : row->sends) -
+                  1,
+        .compensates = send->compensation,
+        .command_id = row->command_id,
         .ordering_key = saga.id,
     };
     enum status status;

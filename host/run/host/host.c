@@ -7,6 +7,7 @@
 #include "consumer/apply/rebuild.h"
 #include "consumer/apply/standing.h"
 #include "consumer/apply/start.h"
+#include "outbox/route.h"
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 
@@ -39,6 +40,8 @@ void host_free_workers(struct host *host)
 
 static void host_free(struct host *host)
 {
+    publishing_close(&host->outbox.publishing);
+    host_bell_close(host);
     host_free_workers(host);
     host_lease_free(host);
     compactor_free(&host->compactor);
@@ -189,6 +192,7 @@ enum status host_open(struct application *app,
     enum status status = STATUS_OK;
 
     host->app = app;
+    host->bell = -1;
     if (options != NULL)
         host->options = *options;
     host->env = declared_consumer_env(app);
@@ -219,6 +223,8 @@ enum status host_open(struct application *app,
         status = start_in_order(host, &host->workers[i], diag);
     if (status == STATUS_OK)
         status = check_checkpoints(host, diag);
+    if (status == STATUS_OK)
+        status = host_outbox_open(host, diag);
     if (status == STATUS_OK)
         status = host_lease_open(host, diag);
     if (status != STATUS_OK) {
@@ -287,8 +293,10 @@ enum status host_close(struct host *host, struct diag *diag)
 {
     int64_t until = clock_monotonic() + close_patience(host);
     bool lost = false;
-    enum status status = leave_again(host, &lost, diag);
+    enum status status;
 
+    host_outbox_close(host, close_patience(host) / 2);
+    status = leave_again(host, &lost, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
            clock_monotonic() < until) {
         host_pause(host, backoff_next(&host->backoff));
@@ -382,7 +390,12 @@ static enum status step_worker(struct host *host, struct worker *worker,
         status = reset_if_asked(consumer, worked, diag);
     if (status != STATUS_OK || *worked)
         return status;
-    status = consumer_step(consumer, &worker->topic->watch.mark, worked, diag);
+    if (worker->declared.route != NULL)
+        status = route_step(worker->declared.route, consumer,
+                            &worker->topic->watch.mark, worked, diag);
+    else
+        status = consumer_step(consumer, &worker->topic->watch.mark, worked,
+                               diag);
 
     if (status == STATUS_OK && *worked && host->lose_answer)
         return drop_answer(host, diag);
@@ -426,6 +439,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
     enum status status = refresh ? host_end_standstills(host, diag) : STATUS_OK;
 
     if (status == STATUS_OK)
+        status = host_outbox_open(host, diag);
+    if (status == STATUS_OK)
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
@@ -433,6 +448,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         log_tell(&app->log, false);
     if (refresh && status == STATUS_OK)
         status = host_refresh_states(host, diag);
+    if (refresh && status == STATUS_OK)
+        status = publishing_refresh(&host->outbox.publishing, app, diag);
     if (refresh)
         host_fill_forget(host);
     if (status == STATUS_OK)
@@ -467,6 +484,15 @@ enum status host_step(struct host *host, struct host_progress *progress,
         if (status == STATUS_OK)
             status = own;
     }
+    if (!ends_round(status)) {
+        struct diag other;
+        enum status own = host_outbox_step(host, &any,
+                                           status == STATUS_OK ? diag : &other);
+
+        if (status == STATUS_OK)
+            status = own;
+    }
+    progress->sent = host->outbox.sent;
     progress->applied = host->before.applied;
     progress->failed = host->before.failed;
     progress->fired = host->before.fired;

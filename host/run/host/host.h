@@ -55,10 +55,15 @@ enum status host_open(struct application *app,
  * for half of the stop_timeout at most. */
 enum status host_close(struct host *host, struct diag *diag);
 
+/** host_options.wait must also end when this descriptor is readable. -1: none
+ * at the moment. */
+int host_bell_fd(const struct host *host);
+
 struct host_progress {
     int64_t applied; /* messages applied since the host was opened */
     int64_t failed;  /* messages recorded as undelivered, deadlines failed */
     int64_t fired;   /* deadlines of sagas */
+    int64_t sent;    /* messages relayed from outboxes */
     bool idle;       /* nothing was there to apply in the last round */
 };
 
@@ -100,5 +105,8 @@ void host_lose_next_answer(struct host *host);
 /** Testing kit: forgets the newest batch of every consumer, as if its answer
  * had been lost, and runs on from there. */
 void host_forget_last_batch(struct host *host);
+
+/** Testing kit: the next round opens relays and senders again. */
+void host_reopen_outbox(struct host *host);
 
 #endif

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "consumer/apply/attempt_slot.h"
 #include "consumer/apply/standing.h"
+#include "outbox/route.h"
 #include "run/host/host_parts.h"
 
 void host_lease_consumers(struct host *host)
@@ -10,8 +11,10 @@ void host_lease_consumers(struct host *host)
     struct host_lease *lease = &host->lease;
 
     mem_free(lease->consumers);
-    lease->consumers = mem_alloc(host->nworkers * sizeof(*lease->consumers) +
-                                 1);
+    lease->consumers = mem_alloc(
+        (host->nworkers + host->outbox.publishing.count) *
+            sizeof(*lease->consumers) +
+        1);
     for (size_t i = 0; i < host->nworkers; i++) {
         struct declared_consumer *declared = &host->workers[i].declared;
 
@@ -19,11 +22,14 @@ void host_lease_consumers(struct host *host)
             .type = declared->consumer.name.type,
             .name = declared->consumer.name.name,
             .together = declared->declaration->single_owner,
+            .away = host->workers[i].stuck,
             .leases = &declared->consumer.leases,
         };
     }
     lease->coordinator.consumers = lease->consumers;
-    lease->coordinator.count = host->nworkers;
+    lease->coordinator.count = host->nworkers +
+                               host_outbox_leases(host, lease->consumers +
+                                                            host->nworkers);
     lease->coordinator.outdated = true;
 }
 
@@ -88,6 +94,19 @@ static enum status look(struct host *host, struct diag *diag)
     return status == STATUS_OK ? coordinator_act(coordinator, diag) : status;
 }
 
+/* A route's new owner would repeat the messages that are being sent. */
+static void note_busy_routes(struct host *host)
+{
+    for (size_t i = 0; i < host->nworkers; i++) {
+        const struct route *route = host->workers[i].declared.route;
+        struct coordinator_consumer *consumer = &host->lease.consumers[i];
+
+        consumer->busy = route != NULL && route_is_sending(route);
+        if (consumer->deferred && !consumer->busy)
+            host_lease_look_soon(host);
+    }
+}
+
 enum status host_lease_step(struct host *host, struct diag *diag)
 {
     struct coordinator *coordinator = &host->lease.coordinator;
@@ -96,6 +115,7 @@ enum status host_lease_step(struct host *host, struct diag *diag)
     /* a supervisor whose connection is not there yet cannot beat for it */
     coordinator->beats = !host->options.supervised ||
                          !attempt_slot_is_vouched(host->options.slot);
+    note_busy_routes(host);
     if (coordinator_left(coordinator) > 0)
         return STATUS_OK;
     status = settle(host, diag);

@@ -12,6 +12,7 @@
 #include "consumer/apply/flight.h"
 #include "run/host/host.h"
 #include "run/host/host_lease.h"
+#include "run/host/host_outbox.h"
 #include "run/upkeep/burden_watch.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
@@ -65,6 +66,8 @@ struct host {
     struct consumer_env env;
     struct flight flight;
     struct host_lease lease;
+    struct host_outbox outbox;
+    int bell; /* an eventfd; -1 until a background thread needs it */
     struct worker *workers;
     size_t nworkers;
     struct host_topic **topics; /* the event store first; they stay */
@@ -113,6 +116,15 @@ void host_free_workers(struct host *host);
 enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;
 /** Saves the checkpoints that are held in memory. */
 enum status host_save(struct host *host, struct diag *diag) MUST_CHECK;
+
+/** The bell lets background threads end the host's wait. Open it before they
+ * start; opening it again does nothing. */
+enum status host_bell_open(struct host *host, struct diag *diag) MUST_CHECK;
+void host_bell_close(struct host *host);
+/** For any thread; takes the struct host. */
+void host_bell_ring(void *host);
+/** Whether it has rung since the last call. */
+bool host_bell_take(struct host *host);
 
 /** Waits so long, whatever is told meanwhile; a signal ends it early. */
 void host_pause(struct host *host, int64_t us);

@@ -133,5 +133,7 @@ enum status host_report(const struct host *host, struct diag *diag)
 {
     enum status status = report_halted(host, diag);
 
-    return status == STATUS_OK ? report_waiting(host, diag) : status;
+    if (status == STATUS_OK)
+        status = report_waiting(host, diag);
+    return status == STATUS_OK ? host_outbox_report(host, diag) : status;
 }

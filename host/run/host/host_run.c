@@ -3,6 +3,7 @@
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 
+#include <poll.h>
 #include <time.h>
 
 /* How often in a row a run to idle meets a lost connection or a conflict
@@ -27,14 +28,16 @@ static bool wait_us(struct host *host, int64_t us)
         .tv_sec = us / CLOCK_SECOND,
         .tv_nsec = us % CLOCK_SECOND * 1000,
     };
+    struct pollfd bell = {.fd = host->bell, .events = POLLIN};
+    bool woken = false;
 
     if (host->options.wait != NULL)
-        return host->options.wait(host->options.wait_arg, us);
-    if (host->wake != NULL)
-        return wake_wait(host->wake, -1, us);
-    if (us > 0)
-        nanosleep(&time, NULL); /* a signal ends it early, as it should */
-    return false;
+        woken = host->options.wait(host->options.wait_arg, us);
+    else if (host->wake != NULL)
+        woken = wake_wait(host->wake, host->bell, us);
+    else if (us > 0) /* a signal ends it early, as it should */
+        (void)ppoll(&bell, 1, &time, NULL);
+    return host_bell_take(host) || woken;
 }
 
 void host_pause(struct host *host, int64_t us)
@@ -114,6 +117,7 @@ static enum status recover(struct host *host, enum status status,
 void host_retry_stuck(struct host *host)
 {
     host->refreshed_at = 0;
+    host_outbox_wake(host);
     for (size_t i = 0; i < host->nworkers; i++) {
         host->workers[i].still_until = 0;
         retry_turn_now(&host->workers[i].declared.consumer);
@@ -178,7 +182,9 @@ enum status host_run_until_idle(struct host *host,
         status = host_step(host, &progress, diag);
         if (fn != NULL)
             fn(arg, &progress);
-        if (status == STATUS_OK && progress.idle)
+        if (status == STATUS_OK && progress.idle && !host_outbox_is_idle(host))
+            (void)wait_idle(host, STOP_LOOK_US, stop);
+        else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);
         if (status == STATUS_OK) {
             end_trouble(host);

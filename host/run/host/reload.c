@@ -194,6 +194,7 @@ enum status host_switch(struct host *host, struct script *script,
     log_tell(&app->log, true);
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
+    host_outbox_close(host, SENDER_BATCH_US);
     db_withdraw(app->db); /* it was asked for in the old one's words */
     take_over(host, script, terms->accept);
     host_start_workers(host);

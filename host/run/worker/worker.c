@@ -34,6 +34,7 @@ struct worker_state {
     struct start start;
     struct application *app;
     const struct log *log;
+    struct host *host; /* while it runs */
 };
 
 /* A signal handler can reach nothing else; the channel sets it, too. */
@@ -171,7 +172,11 @@ static bool wait_for_work(void *arg, int64_t us)
     bool woken = false;
 
     do {
-        struct pollfd ask = {.fd = WORKER_CHANNEL_FD, .events = POLLIN};
+        struct pollfd ask[] = {
+            {.fd = WORKER_CHANNEL_FD, .events = POLLIN},
+            {.fd = worker->host != NULL ? host_bell_fd(worker->host) : -1,
+             .events = POLLIN},
+        };
         int64_t part = left < TICK_US ? left : TICK_US;
         struct timespec time = {
             .tv_sec = part / CLOCK_SECOND,
@@ -179,8 +184,8 @@ static bool wait_for_work(void *arg, int64_t us)
         };
 
         attempt_slot_tick(worker->slot);
-        if (ppoll(&ask, 1, &time, NULL) > 0)
-            woken |= read_channel(worker);
+        if (ppoll(ask, 2, &time, NULL) > 0)
+            woken = read_channel(worker) || ask[1].revents != 0;
         left = until - clock_monotonic();
     } while (!woken && !stop_asked && left > 0);
     return woken;
@@ -247,11 +252,13 @@ static enum status run_host(struct application *app,
 
     if (status != STATUS_OK)
         return status;
+    worker->host = host;
     status = tell_ready(app, diag);
     if (status == STATUS_OK)
         status = host_run(host, &stop_asked, diag);
     if (status == STATUS_STOPPED)
         status = STATUS_OK;
+    worker->host = NULL;
     closed = host_close(host, &close_diag);
     if (status == STATUS_OK && closed != STATUS_OK) {
         status = closed;

@@ -59,8 +59,8 @@ static struct text ordering_key(const struct handler_code *code)
 
 int ctx_publish(lua_State *L)
 {
-    static const char *const names[] = {"id", "ordering_key", "tenant_id",
-                                        "execution_id", NULL};
+    static const char *const names[] = {
+        "id", "ordering_key", "tenant_id", "execution_id", "traceparent", NULL};
     struct handler_code *code = ctx_check(L, "publish");
     struct effects *effects = ctx_option_effects(code, L, "publish");
     struct outgoing message = {.route = TEXT_NONE};
@@ -87,6 +87,7 @@ int ctx_publish(lua_State *L)
     message.ordering_key = ctx_option_text(L, 5, "ordering_key");
     if (message.ordering_key.data == NULL)
         message.ordering_key = ordering_key(code);
+    message.traceparent = ctx_option_text(L, 5, "traceparent");
     message.payload = ctx_option_json(code, L, 4, "publish", "payload");
     trace(code->call, &message, &arena); /* nothing raises until it is freed */
     status = effects_publish(effects, &message, &diag);

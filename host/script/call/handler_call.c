@@ -8,6 +8,7 @@
 #include "script/call/handler_keys.h"
 #include "script/call/handler_parts.h"
 #include "script/call/handler_run.h"
+#include "script/call/publish_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_call.h"
 #include "script/value/json_codec.h"
@@ -173,7 +174,11 @@ static int apply_part(lua_State *L, struct handler_job *job)
 
 static int enter_apply(lua_State *L)
 {
-    handler_parts_each(L, lua_touserdata(L, 1), true, apply_part);
+    struct handler_job *job = lua_touserdata(L, 1);
+
+    handler_parts_each(L, job, true,
+                       job->call->mapped != NULL ? publish_call_map
+                                                 : apply_part);
     return 0;
 }
 

@@ -34,6 +34,8 @@ static bool is_wanted(const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
 
+    if (d->kind == DECLARATION_ROUTE && d->ntypes == 0)
+        return true;
     return map_get(&job->code->types[d->index], job->type) != MAP_ABSENT;
 }
 

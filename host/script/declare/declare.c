@@ -111,13 +111,11 @@ static double take_number(const struct declare_build *b, int at,
 }
 
 /* declare.lua has checked the values; durations are in microseconds. */
-static void take_policy(const struct declare_build *b)
+static void take_retry(const struct declare_build *b,
+                       struct retry_policy *retry)
 {
-    struct failure_policy *policy = &b->declaration->policy;
-    struct retry_policy *retry = &policy->retry;
     int at;
 
-    *policy = b->set->policy;
     lua_getfield(b->L, b->at, "retry");
     at = lua_gettop(b->L);
     if (lua_istable(b->L, at)) {
@@ -130,6 +128,16 @@ static void take_policy(const struct declare_build *b)
         retry->jitter = take_number(b, at, "jitter", retry->jitter);
     }
     lua_pop(b->L, 1);
+}
+
+static void take_policy(const struct declare_build *b)
+{
+    struct failure_policy *policy = &b->declaration->policy;
+
+    *policy = b->set->policy;
+    if (b->declaration->publisher != NULL)
+        policy->retry = b->declaration->publisher->retry;
+    take_retry(b, &policy->retry);
     b->code->on_error = LUA_NOREF;
     lua_getfield(b->L, b->at, "on_error");
     policy->decides = lua_isfunction(b->L, -1);
@@ -212,7 +220,8 @@ static enum declaration_kind kind_of(const struct declare_build *b)
 {
     static const enum declaration_kind kinds[] = {
         DECLARATION_PROJECTION, DECLARATION_SQL_PROJECTION,
-        DECLARATION_LISTENER, DECLARATION_SAGA, DECLARATION_AGGREGATE};
+        DECLARATION_LISTENER,   DECLARATION_SAGA,
+        DECLARATION_AGGREGATE,  DECLARATION_ROUTE};
     struct text word = declare_text(b, "kind");
 
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
@@ -233,6 +242,7 @@ static void take_common(struct declare_build *b, size_t index)
         .reset = LUA_NOREF,
         .on_error = LUA_NOREF,
         .on_end = LUA_NOREF,
+        .map = LUA_NOREF,
     };
     d->kind = kind_of(b);
     d->index = index;
@@ -309,6 +319,17 @@ static void take_aggregate(struct declare_build *b, size_t index)
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");
 }
 
+static void take_route(const struct declare_build *b)
+{
+    struct declaration *d = b->declaration;
+
+    d->publisher = publishers_find(&b->set->publishers, declare_text(b, "to"));
+    b->code->map = declare_function(b, "map");
+    d->maps = b->code->map != LUA_NOREF;
+    if (!d->maps) /* it forwards events as stored, without splitting them */
+        d->nstored = d->ntypes;
+}
+
 static void take_declaration(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];
@@ -326,6 +347,8 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->starts_now = declare_boolean(b, b->at, "starts_now");
     d->topic = declare_boolean(b, b->at, "topic");
     d->every_change = declare_boolean(b, b->at, "every_change");
+    if (d->kind == DECLARATION_ROUTE)
+        take_route(b);
     take_policy(b);
     take_fields(b);
     if (d->kind == DECLARATION_PROJECTION)
@@ -401,7 +424,16 @@ static void take_publishers(struct declare_build *b, int list)
             .file = declare_text(b, "file").data,
             .line = (int)declare_integer(b, b->at, "line"),
             .to = declare_text(b, "to").data,
+            .function = declare_function(b, "send"),
+            .broker = declare_text(b, "broker").data,
+            .secret = declare_text(b, "secret").data,
+            .exchange = declare_text(b, "exchange").data,
+            .relay = declare_boolean(b, b->at, "relay"),
+            .continues = declare_boolean(b, b->at, "continues"),
+            .timeout_us = declare_integer(b, b->at, "timeout"),
+            .retry = set->policy.retry,
         };
+        take_retry(b, &items[i].retry);
         lua_pop(b->L, 1);
     }
     set->publishers = (struct publishers){.items = items, .count = count};

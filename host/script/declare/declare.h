@@ -26,6 +26,7 @@ struct declare_code {
     int *commands;  /* one per declaration.commands */
     int *deadlines; /* one per declaration.deadlines */
     int *messages;  /* two per declaration.steps: its own, its compensation's */
+    int map;        /* of a route; LUA_NOREF: none */
     int on_end;     /* LUA_NOREF: none */
 };
 

@@ -125,6 +125,7 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 ---@field ordering_key? string one key's go out in order; else the event's aggregate id, or a deadline's saga id
 ---@field tenant_id? string UUID
 ---@field execution_id? string UUID
+---@field traceparent? string defaults to that in the event's metadata
 
 --- Listeners only: stages a message for a declared publisher, in the processing
 --- transaction.
@@ -311,13 +312,55 @@ function Saga:complete() end
 ---@return fun(spec: moontide.SagaSpec): moontide.Declaration
 function moontide.saga(name) end
 
+---@class moontide.OutgoingMessage
+---@field id string
+---@field source string
+---@field type string
+---@field key? string
+---@field payload any
+---@field body string the payload as JSON text
+---@field metadata? table
+---@field revision? integer
+---@field occurred_at? string
+---@field traceparent? string
+---@field correlation_id? string
+---@field causation_id? string
+---@field tenant_id? string
+---@field execution_id? string
+---@field resend integer how often a saga has sent this command before
+
 ---@class moontide.PublisherSpec
----@field to string | fun(message: table) "kafka:TOPIC", "amqp:KEY", "nats:SUBJECT", "redis:STREAM", a URL, "stdout:"
+---@field to string | fun(message: moontide.OutgoingMessage): any, string? # "kafka:TOPIC", a URL, "stdout:" ...
+---@field broker? string a key of the setting `brokers`; defaults to the scheme
+---@field secret? string a key of the setting `secrets`; signs webhooks
+---@field exchange? string RabbitMQ only
+---@field timeout? number | string
+---@field retry? moontide.Retry
+---@field on_park? "hold" | "continue"
+---@field relay? boolean false: another program sends the staged messages
 
 --- Where messages go: the name is what ctx:publish takes.
 ---@param name string
 ---@return fun(spec: moontide.PublisherSpec): moontide.Declaration
 function moontide.publisher(name) end
+
+---@class moontide.RouteSpec
+---@field to string a publisher
+---@field start "now" | "beginning"
+---@field source? string
+---@field aggregates? string[]
+---@field types? string[]
+---@field key? fun(event: moontide.Event): string | integer | nil
+---@field map? fun(event: moontide.Event): { type: string, payload?: any, metadata?: table, revision?: integer }?
+---@field retry? moontide.Retry
+---@field on_error? "halt" | "dead_letter_key" | "dead_letter" | "skip" | function
+---@field on_missing_history? "halt" | "continue"
+---@field distribution? "partitions" | "single-owner"
+
+--- Forwards a topic to a publisher without staging rows.
+---@param name string
+---@return fun(spec: moontide.RouteSpec): moontide.Declaration
+function moontide.route(name) end
 
 --- Done in this order; `default` fills what is missing.
 ---@class moontide.UpcastTable

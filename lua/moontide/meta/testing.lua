@@ -157,6 +157,24 @@ function Host:emitted(event_type) end
 ---@return moontide.testing.Published[]
 function Host:published(publisher, status) end
 
+---@class moontide.SentMessage: moontide.OutgoingMessage
+---@field publisher string
+
+--- Runs, and relays the due messages to a stand-in for their destination.
+---@param options? { failures?: boolean }
+---@return moontide.SentMessage[] sent during this call
+function Host:relay(options) end
+
+--- The messages that `relay` and routes have sent so far, in order.
+---@param publisher? string
+---@return moontide.SentMessage[]
+function Host:sent(publisher) end
+
+--- Makes the publisher reject its next message, or be unavailable (`outage`).
+---@param publisher string
+---@param options? { type?: string, times?: integer, outage?: boolean }
+function Host:fail_publisher(publisher, options) end
+
 --- Applies what is there; raises when a handler failed, unless it was asked for.
 ---@param options? { failures?: boolean }
 ---@return integer applied

@@ -344,13 +344,12 @@ static void a_name_that_is_not_there_is_an_error_of_its_line(void **state)
         "\"orders\" { ... }");
 }
 
-static void what_comes_later_is_an_error_of_its_line(void **state)
+static void a_route_needs_a_publisher(void **state)
 {
     (void)state;
-    fixture_expect_error(
-        "\nreturn require('moontide').route 's' {}\n",
-        "handlers/x.lua:2: moontide.route is not available in this "
-        "version");
+    fixture_expect_error("\nreturn require('moontide').route 's' {}\n",
+                         "handlers/x.lua:2: route \"s\": to is missing; it "
+                         "must be the name of a publisher");
 }
 
 /* What is said of a publisher "mail" with the given members. */
@@ -602,7 +601,7 @@ int main(void)
         cmocka_unit_test(every_wrong_field_is_named),
         cmocka_unit_test(a_name_that_is_not_there_is_an_error_of_its_line),
         cmocka_unit_test(a_file_must_return_its_declarations),
-        cmocka_unit_test(what_comes_later_is_an_error_of_its_line),
+        cmocka_unit_test(a_route_needs_a_publisher),
         cmocka_unit_test(a_publisher_says_where_messages_go),
         cmocka_unit_test(the_steps_of_an_event_type_have_no_gap),
         cmocka_unit_test(every_wrong_member_of_an_event_type_is_named),

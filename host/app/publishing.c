@@ -1,0 +1,231 @@
+#include "app/publishing.h"
+
+#include "app/optional_tables.h"
+#include "outbox/outbox_source.h"
+#include "outbox/publisher_state.h"
+#include "schema/rights.h"
+
+bool publishing_relays(const struct application *app,
+                       const struct publisher *publisher)
+{
+    return app->settings->outbox_relay && publisher->relay && !app->stages_only;
+}
+
+static bool is_used(const struct application *app, const struct script *script,
+                    const struct publisher *publisher)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (list[i].publisher == publisher)
+            return true;
+    return publishing_relays(app, publisher);
+}
+
+enum status publishing_check(const struct application *app,
+                             const struct script *script, struct diag *diag)
+{
+    const struct publishers *publishers = script_publishers(script);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < publishers->count; i++) {
+        const struct publisher *publisher = &publishers->items[i];
+        struct connector *connector = NULL;
+
+        if (app->stand_in == NULL && publisher->to != NULL &&
+            is_used(app, script, publisher))
+            status = sender_connect(&app->settings->connectors, publisher,
+                                    &connector, diag);
+        connector_close(connector);
+    }
+    return status;
+}
+
+enum status publishing_prepare(struct application *app,
+                               const struct script *script, struct diag *diag)
+{
+    const struct settings *settings = app->settings;
+    const struct publishers *publishers = script_publishers(script);
+    const struct rights_wanted rights = {
+        settings->names.table[TABLE_OUTBOX],
+        RIGHT_UPDATE | (settings->outbox_keep_us > 0 ? RIGHT_DELETE : 0)};
+    bool stamps = settings->outbox_relay && publishers->count > 0;
+    uint64_t tables = stamps ? TABLE_BIT(TABLE_HLC_CHECKPOINT) : 0;
+    enum status status = publishing_check(app, script, diag);
+
+    for (size_t i = 0; i < publishers->count; i++)
+        if (is_used(app, script, &publishers->items[i]))
+            tables |= TABLE_BIT(TABLE_OUTBOX_PUBLISHERS);
+    if (status == STATUS_OK)
+        status = optional_tables_require(app, tables, diag);
+    if (status == STATUS_OK && stamps)
+        status = rights_check(app->db, &rights, 1, diag);
+    return status;
+}
+
+struct opening {
+    struct application *app;
+    struct publishing *publishing;
+    struct sender_options sender;
+};
+
+static struct connector_result call_script(void *self, const char *publisher,
+                                           const struct cloudevent *event,
+                                           struct arena *arena)
+{
+    return script_publish(self, publisher, event, arena);
+}
+
+static void close_script(void *self)
+{
+    script_close(self);
+}
+
+/* The function may block, so its thread gets a Lua state of its own. */
+static enum status open_function(struct application *app,
+                                 struct sender_function *function,
+                                 struct diag *diag)
+{
+    struct buffer bundle = BUFFER_EMPTY;
+    struct script *script = NULL;
+    enum status status;
+
+    script_bundle(app->script, &bundle);
+    status = application_script(app, buffer_text(&bundle), &script, diag);
+    buffer_free(&bundle);
+    *function = (struct sender_function){call_script, close_script, script,
+                                         false};
+    return status;
+}
+
+static enum status add_lane(const struct opening *opening,
+                            const struct publisher *publisher,
+                            struct publishing_lane lane, struct diag *diag)
+{
+    struct publishing *publishing = opening->publishing;
+    struct sender_options options = opening->sender;
+    enum status status = STATUS_OK;
+
+    options.publisher = publisher;
+    if (opening->app->stand_in != NULL)
+        options.function = *opening->app->stand_in;
+    else if (publisher->to == NULL)
+        status = open_function(opening->app, &options.function, diag);
+    if (status == STATUS_OK)
+        status = sender_open(&options, &lane.sender, diag);
+    if (status != STATUS_OK)
+        return status;
+    publishing->lanes = arena_grow(&publishing->arena, publishing->lanes,
+                                   publishing->count, sizeof(lane));
+    publishing->lanes[publishing->count++] = lane;
+    return STATUS_OK;
+}
+
+/* Completes the newest lane. */
+static void add_relay(const struct opening *opening, struct relay_source source,
+                      const char *prefix, const char *name)
+{
+    struct application *app = opening->app;
+    const struct settings *settings = app->settings;
+    struct publishing *publishing = opening->publishing;
+    struct publishing_lane *lane = &publishing->lanes[publishing->count - 1];
+
+    lane->relay = relay_new(&(struct relay_options){
+        .name = lane->name,
+        .event_source = sender_source(&publishing->arena, prefix, name),
+        .source = source,
+        .sender = lane->sender,
+        .db = app->db,
+        .clock = &app->clock,
+        .log = &app->log,
+        .partitions = settings->partitions,
+        .batch = (size_t)settings->outbox_batch,
+        .claim_us = SENDER_BATCH_US + settings->lease_duration_us +
+                    sender_publisher(lane->sender)->timeout_us,
+        .poll_min_us = settings->poll_min_us,
+        .poll_max_us = settings->poll_max_us,
+    });
+}
+
+static enum status add_publisher(const struct opening *opening,
+                                 const struct publisher *publisher,
+                                 struct diag *diag)
+{
+    struct application *app = opening->app;
+    const struct publishing_lane lane = {.type = "publisher",
+                                         .name = publisher->name};
+    enum status status = add_lane(opening, publisher, lane, diag);
+
+    if (status == STATUS_OK)
+        add_relay(opening,
+                  outbox_source(&app->outbox, publisher->name,
+                                app->settings->outbox_keep_us),
+                  "/moontide/publishers/", publisher->name);
+    return status;
+}
+
+enum status publishing_open(struct application *app, void (*wake)(void *),
+                            void *wake_data, struct publishing *out,
+                            struct diag *diag)
+{
+    const struct opening opening = {
+        .app = app,
+        .publishing = out,
+        .sender.connectors = &app->settings->connectors,
+        .sender.outbox = &app->outbox,
+        .sender.clock = &app->clock,
+        .sender.log = &app->log,
+        .sender.wake = wake,
+        .sender.wake_data = wake_data,
+    };
+    const struct publishers *publishers = script_publishers(app->script);
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+    enum status status = STATUS_OK;
+
+    *out = (struct publishing){.count = 0};
+    for (size_t i = 0; status == STATUS_OK && i < publishers->count; i++)
+        if (publishing_relays(app, &publishers->items[i]))
+            status = add_publisher(&opening, &publishers->items[i], diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (list[i].kind == DECLARATION_ROUTE)
+            status = add_lane(&opening, list[i].publisher,
+                              (struct publishing_lane){.route = &list[i]},
+                              diag);
+    if (status == STATUS_OK)
+        status = publishing_refresh(out, app, diag);
+    if (status != STATUS_OK)
+        publishing_close(out);
+    return status;
+}
+
+void publishing_close(struct publishing *publishing)
+{
+    for (size_t i = 0; i < publishing->count; i++) {
+        sender_close(publishing->lanes[i].sender);
+        relay_free(publishing->lanes[i].relay);
+    }
+    arena_free(&publishing->arena);
+    *publishing = (struct publishing){.count = 0};
+}
+
+enum status publishing_refresh(struct publishing *publishing,
+                               struct application *app, struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct publisher_states states;
+    enum status status;
+
+    if (publishing->count == 0)
+        return STATUS_OK;
+    status = publisher_states_read(&app->outbox, &arena, &states, diag);
+    for (size_t i = 0; status == STATUS_OK && i < publishing->count; i++) {
+        struct sender *sender = publishing->lanes[i].sender;
+        const char *name = sender_publisher(sender)->name;
+
+        sender_pause(sender, publisher_states_find(&states, name).paused);
+    }
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,56 @@
+/*
+ * Publishing -- the senders and relays of one version of the scripts.
+ */
+#ifndef HOST_APP_PUBLISHING_H
+#define HOST_APP_PUBLISHING_H
+
+#include "app/application.h"
+#include "outbox/relay.h"
+
+#define PUBLISHING_OFF                                                         \
+    "ctx:publish and saga steps only stage messages; set outbox.relay = true " \
+    "to send them"
+
+/** A sender, and the relay or route that uses it. */
+struct publishing_lane {
+    struct sender *sender;
+    struct relay *relay;             /* NULL for a route */
+    const char *type, *name;         /* of the relay's leases */
+    const struct declaration *route; /* NULL for a relay */
+};
+
+struct publishing {
+    struct arena arena;
+    struct publishing_lane *lanes;
+    size_t count;
+};
+
+/** Whether the host relays this publisher's rows of OUTBOX. */
+bool publishing_relays(const struct application *app,
+                       const struct publisher *publisher);
+
+/** Validates the destinations in use, without network or database. CONFIG. */
+enum status publishing_check(const struct application *app,
+                             const struct script *script,
+                             struct diag *diag) MUST_CHECK;
+
+/** The same, and prepares the tables that the script's publishing needs. */
+enum status publishing_prepare(struct application *app,
+                               const struct script *script,
+                               struct diag *diag) MUST_CHECK;
+
+/** Opens the lanes of the application's script, which must outlive them. `wake`
+ * is called from their threads. */
+enum status publishing_open(struct application *app, void (*wake)(void *),
+                            void *wake_data, struct publishing *out,
+                            struct diag *diag) MUST_CHECK;
+
+/** Interrupts the senders. Unsettled claims expire. */
+void publishing_close(struct publishing *publishing);
+
+/** Reads which publishers are paused. */
+enum status publishing_refresh(struct publishing *publishing,
+                               struct application *app,
+                               struct diag *diag) MUST_CHECK;
+
+#endif

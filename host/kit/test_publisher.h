@@ -1,0 +1,28 @@
+/*
+ * Test publisher -- replaces every destination in the testing kit. It records
+ * the messages that it accepts and fails when a spec asks it to.
+ */
+#ifndef HOST_KIT_TEST_PUBLISHER_H
+#define HOST_KIT_TEST_PUBLISHER_H
+
+#include "outbox/sender.h"
+
+struct lua_State;
+
+struct test_publisher {
+    struct sender_function function;
+    struct arena arena;
+    struct test_sent *sent;
+    size_t nsent;
+    struct test_fault *faults;
+    size_t nfaults;
+};
+
+/** It must not move afterwards. */
+void test_publisher_init(struct test_publisher *publisher);
+void test_publisher_free(struct test_publisher *publisher);
+
+/** Adds its methods to the table of host methods at the top of the stack. */
+void test_publisher_register(struct lua_State *L);
+
+#endif

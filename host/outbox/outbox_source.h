@@ -1,0 +1,27 @@
+/*
+ * Outbox source -- one publisher's rows of OUTBOX, as the relay drains them.
+ */
+#ifndef HOST_OUTBOX_OUTBOX_SOURCE_H
+#define HOST_OUTBOX_OUTBOX_SOURCE_H
+
+#include "connector/relay_source.h"
+#include "outbox/outbox.h"
+
+/** Borrows its arguments. Published rows are deleted after `keep_us`; 0 keeps
+ * them. */
+struct relay_source outbox_source(const struct outbox *outbox,
+                                  const char *publisher, int64_t keep_us);
+
+/** Runs a query for id, key, enum relay_state and due time. */
+enum status outbox_source_scan(struct db *db, const struct db_sql *sql,
+                               const struct db_value *params, size_t nparams,
+                               relay_candidate_fn fn, void *arg,
+                               struct diag *diag) MUST_CHECK;
+
+/** Runs a query with the columns of outbox_claimed.sql. */
+enum status outbox_source_read(struct db *db, const struct db_sql *sql,
+                               const struct db_value *params, size_t nparams,
+                               relay_row_fn fn, void *arg,
+                               struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,59 @@
+/*
+ * Relay -- drains one source into one publisher: scan, claim, send, settle. The
+ * host calls it between the batches of its consumers. Sending happens on the
+ * sender's thread, with no transaction open.
+ */
+#ifndef HOST_OUTBOX_RELAY_H
+#define HOST_OUTBOX_RELAY_H
+
+#include "connector/relay_source.h"
+#include "outbox/sender.h"
+#include "partition/leases.h"
+
+struct relay;
+
+/** The relay owns the source. Everything else is borrowed. */
+struct relay_options {
+    const char *name; /* for messages */
+    struct text event_source;
+    struct relay_source source;
+    struct sender *sender;
+    struct db *db;
+    const struct clock *clock;
+    const struct log *log;
+    int partitions;
+    size_t batch;
+    int64_t claim_us;
+    int64_t poll_min_us, poll_max_us;
+};
+
+struct relay *relay_new(const struct relay_options *options);
+/** The sender must be idle. NULL is allowed. */
+void relay_free(struct relay *relay);
+
+/** The key partitions that it drains, for the coordinator to fill. */
+struct leases *relay_leases(struct relay *relay);
+
+/** Messages may have been staged: polls soon, or at once if `urgent`. */
+void relay_wake(struct relay *relay, bool urgent);
+
+/** Microseconds until relay_step has work; INT64_MAX while it is sending. */
+int64_t relay_delay(const struct relay *relay);
+
+/** Settles the finished batch and starts the next one. Only transient errors of
+ * the host's database are returned; others are logged and retried later. */
+enum status relay_step(struct relay *relay, bool *worked,
+                       struct diag *diag) MUST_CHECK;
+
+/** The number of messages that it has sent and settled. */
+int64_t relay_sent(const struct relay *relay);
+
+/** Whether it has sent all it can since the last relay_wake. It waits for the
+ * rows of other hosts for as long as a claim lasts. */
+bool relay_is_idle(const struct relay *relay);
+
+/** For an idle relay. BUSY: messages wait; otherwise the source's error. */
+enum status relay_report(const struct relay *relay,
+                         struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,206 @@
+-- The relay and routes, judged by what a real webhook receives.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+local webhook = require "spec.support.webhook_sink"
+
+local LISTENER = [[moontide.listener "stage" { start = "beginning", on = {
+  Said = function(event, ctx) ctx:publish("hook", "Heard", event.payload) end } }]]
+local ROUTE = [[moontide.route "feed" { start = "beginning", to = "hook", on_error = "dead_letter_key" }]]
+local LEASE = 'lease = { duration = "1s", heartbeat = "200ms", rebalance = "200ms" },'
+local TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
+
+dialect.each(function(database)
+  local app, sink
+
+  local function declare(consumer, options)
+    app:write("handlers/hook.lua", ([[local moontide = require "moontide"
+      return { moontide.publisher "hook" { to = %q, retry = { attempts = 2, delay = 0 }, %s }, %s }]])
+      :format(sink.url, options or "", consumer))
+  end
+
+  -- "a1" is an event of the aggregate "a".
+  local function say(names, metadata)
+    local events = {}
+    for name in names:gmatch "%S+" do
+      events[#events + 1] = { aggregate_id = name:match "%a+", type = "Said", payload = ('{"n": "%s"}'):format(name),
+        metadata = metadata }
+    end
+    app:append(events)
+  end
+
+  local function run(code) return app:expect(code or 0, "run", "--until-idle") end
+  local function count(where) return tonumber(app.db:value("SELECT count(*) FROM OUTBOX WHERE " .. where)) end
+
+  before_each(function()
+    app = application.new { database = database, config = "outbox = { relay = true }," }
+    sink = webhook(app)
+  end)
+
+  after_each(function() app:close() end)
+
+  describe("the relay", function()
+    it("sends nothing while it is off, and then sends unstamped rows first", function()
+      declare(LISTENER)
+      app:configure ""
+      say "a1 b1"
+      assert.matches("outbox.relay", run().err)
+      assert.equal(2, count "status = 'pending' AND hlc IS NULL")
+      app:configure "outbox = { relay = true },"
+      declare(LISTENER, "relay = false")
+      say("a2", ('{"traceparent":"%s"}'):format(TRACE))
+      run()
+      assert.same({}, sink:requests())
+      declare(LISTENER)
+      assert.equal(3, app:json("run", "--until-idle").relayed)
+      assert.same({ a = "a1 a2", b = "b1" }, sink:accepted())
+      local last, row = sink:requests()[3], app:json("outbox").messages[3]
+      assert.same({ '{"n":"a2"}', row.event_id, "Heard", TRACE },
+        { last.body, last.headers["ce-id"], last.headers["ce-type"], last.headers["ce-traceparent"] })
+      assert.equal(3, count "status = 'published' AND attempts = 1 AND claim_token IS NULL")
+    end)
+
+    it("parks a rejected message and holds only its key until a retry", function()
+      declare(LISTENER)
+      sink:answer { a2 = 400, c1 = 413 }
+      say "a1 a2 b1 a3 b2 c1"
+      run()
+      assert.same({ a = "a1", b = "b1 b2" }, sink:accepted())
+      assert.equal(1, count "status = 'parked' AND attempts = 2 AND last_error LIKE '%400%'")
+      assert.equal(1, count "status = 'parked' AND attempts = 1 AND ordering_key = 'c'")
+      assert.equal(1, count "status = 'pending' AND attempts = 0")
+      sink:answer {}
+      app:ok("outbox", "retry", "--all")
+      run()
+      assert.same({ a = "a1 a2 a3", b = "b1 b2", c = "c1" }, sink:accepted())
+    end)
+
+    it("stamps above the stored mark when the clock goes back", function()
+      declare(LISTENER, "relay = false")
+      app:configure 'outbox = { relay = true }, clock_offset = "1h",'
+      say "a1"
+      run()
+      app:configure "outbox = { relay = true },"
+      declare(LISTENER)
+      say "a2"
+      run(75)
+      assert.same({}, sink:accepted())
+      app:configure 'outbox = { relay = true }, clock_offset = "2h",'
+      run()
+      assert.same({ a = "a1 a2" }, sink:accepted())
+    end)
+
+    it("ignores an answer that comes after another host took the claim", function()
+      declare(LISTENER, 'timeout = "5m"')
+      sink:answer { a1 = "hang" }
+      say "a1"
+      local host = app:start("run", "--workers", "0")
+      sink:wait(1)
+      app.db:command "UPDATE OUTBOX SET claim_token = '0190f6a0-0000-7000-8000-00000000000a'"
+      sink:answer {}
+      say "a2 b1"
+      sink:wait(2)
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code)
+      assert.equal(1, count "status = 'processing'")
+      assert.same({ b = "b1" }, sink:accepted())
+    end)
+
+    it("calls a Lua function", function()
+      app:write("handlers/hook.lua", [[local moontide = require "moontide"
+        return { moontide.publisher "hook" { on_park = "continue", to = function(message)
+          if message.payload.n == "a1" then error(moontide.permanent "never") end
+          if message.payload.n == "a3" then return nil, "disk is full" end
+          print("got", message.key, message.payload.n)
+        end }, ]] .. LISTENER .. "}")
+      say "a1 a2 a3"
+      assert.matches("got.-a2.-disk is full", run(75).err)
+      assert.same({ 1, 1, 1 }, { count "status = 'parked' AND last_error LIKE '%hook.lua:3: never'",
+        count "status = 'published'", count "status = 'pending' AND attempts = 0" })
+    end)
+  end)
+
+  describe("a route", function()
+    it("forwards stored events, and holds the key of a dead letter", function()
+      declare(ROUTE)
+      sink:answer { a2 = 400 }
+      say "a1 a2 b1 a3 b2"
+      run()
+      assert.same({ a = "a1", b = "b1 b2" }, sink:accepted())
+      assert.equal(5, #sink:requests())
+      sink:answer {}
+      app:ok("dead-letters", "retry", "--all")
+      run()
+      assert.same({ a = "a1 a2 a3", b = "b1 b2" }, sink:accepted())
+      local last = sink:requests()[7]
+      assert.same({ '{"n": "a3"}', app:events()[4].id }, { last.body, last.headers["ce-id"] })
+      assert.equal(0, app:count "OUTBOX")
+    end)
+  end)
+
+  for kind, consumer in pairs { ["the relay"] = LISTENER, ["a route"] = ROUTE } do
+    describe(kind, function()
+      it("spends no attempts on an outage", function()
+        declare(consumer)
+        sink:answer { ["*"] = 503 }
+        say "a1 a2"
+        for _ = 1, 3 do assert.matches("publisher 'hook' is unavailable.*503", run(75).err) end
+        assert.equal(0, count "attempts > 0" + app:count "CONSUMER_UNDELIVERED_MESSAGES")
+        sink:answer {}
+        run()
+        assert.same({ a = "a1 a2" }, sink:accepted())
+      end)
+
+      it("delays no consumer while the webhook hangs, and survives a reload", function()
+        local projection = ', moontide.projection "seen" { on = { Said = function() end } }'
+        declare(consumer .. projection, 'timeout = "5m"')
+        sink:answer { a1 = "hang" }
+        say "a1"
+        local host = app:start("run", "--workers", "1")
+        sink:wait(1)
+        say "a2 b1"
+        process.wait_until(function() return app:count "seen" == 2 end, 60, "the projection")
+        declare(consumer .. projection, 'timeout = "4m"')
+        app:ok "reload"
+        sink:wait(3)
+        assert.same({ b = "b1" }, sink:accepted())
+        sink:answer {}
+        sink:wait(4)
+        assert.same({ a = "a2", b = "b1" }, sink:accepted())
+        host:signal "TERM"
+        assert.equal(0, host:wait(60).code)
+      end)
+
+      it("sends again after a kill, under the same id #slow", function()
+        app:configure("outbox = { relay = true }," .. LEASE)
+        declare(consumer, 'timeout = "3s"')
+        sink:answer { a1 = "hang" }
+        say "a1 a2"
+        local host = app:start("run", "--workers", "0")
+        sink:wait(1)
+        host:signal "KILL"
+        host:wait(60)
+        sink:answer {}
+        run()
+        assert.same({ a = "a1 a2" }, sink:accepted())
+        assert.equal(sink:requests()[1].headers["ce-id"], sink:requests()[2].headers["ce-id"])
+      end)
+
+      it("sends each message once and in order from several hosts #slow", function()
+        app:configure 'outbox = { relay = true, batch = 7 }, batch = 20, lease = { rebalance = "100ms" },'
+        declare(consumer)
+        local names, wanted = {}, {}
+        for index = 1, 600 do
+          local key = string.char(97 + index % 23)
+          names[index] = key .. index
+          wanted[key] = (wanted[key] and wanted[key] .. " " or "") .. names[index]
+        end
+        say(table.concat(names, " "))
+        local hosts = {}
+        for index = 1, 3 do hosts[index] = app:start("run", "--until-idle") end
+        for _, host in ipairs(hosts) do assert.equal(0, host:wait(60).code, host:err()) end
+        assert.same(wanted, sink:accepted())
+      end)
+    end)
+  end
+end)

@@ -1,0 +1,2 @@
+-- The highest committed stamp.
+SELECT max(hlc) FROM ${hlc_checkpoint_table}

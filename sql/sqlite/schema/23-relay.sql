@@ -1,0 +1,15 @@
+-- Pauses and outages of publishers. A publisher without a row is running.
+CREATE TABLE IF NOT EXISTS ${outbox_publishers_table} (
+    publisher_name TEXT NOT NULL PRIMARY KEY,
+    paused         INTEGER NOT NULL DEFAULT 0,
+    pause_reason   TEXT,
+    outage         TEXT,
+    retry_at       TEXT
+) STRICT, WITHOUT ROWID;
+
+-- The high-water mark of the outbox's hybrid logical clock is the maximum of
+-- these rows. There are several so that writers seldom wait for each other.
+CREATE TABLE IF NOT EXISTS ${hlc_checkpoint_table} (
+    node_key TEXT NOT NULL PRIMARY KEY,
+    hlc      INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
