@@ -1,4 +1,6 @@
 -- mariadb bank < mariadb.sql
+-- READ COMMITTED avoids error 1020 under innodb_snapshot_isolation.
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 START TRANSACTION;
 
 INSERT INTO orders (id, customer, cents, event_id)

@@ -48,7 +48,10 @@ class OnMariadb:
             host=parts.hostname, port=parts.port or 3306,
             user=urllib.parse.unquote(parts.username or ""),
             password=urllib.parse.unquote(parts.password or ""),
-            database=parts.path[1:], charset="utf8mb4")
+            database=parts.path[1:], charset="utf8mb4",
+            # With innodb_snapshot_isolation, REPEATABLE READ fails with error
+            # 1020 whenever another writer appended after the first read.
+            init_command="SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED")
 
     def append(self, cursor, aggregate_type, aggregate_id, expected, events):
         cursor.callproc("moontide_append", (aggregate_type, aggregate_id,
@@ -59,8 +62,9 @@ class OnMariadb:
 
     @staticmethod
     def may_try_again(error):
-        # lost connections; waited too long for a lock, deadlock
-        return error.args[:1] and error.args[0] in (2003, 2006, 2013, 1205, 1213)
+        # lost connections; waited too long for a lock, deadlock, old snapshot
+        return error.args[:1] and error.args[0] in (
+            2003, 2006, 2013, 2026, 1205, 1213, 1020)
 
 
 def place_order(database, order, customer, cents, event_id):

@@ -5,6 +5,7 @@
 #include "app/publishing.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
+#include "schema/routines.h"
 #include "schema/schema.h"
 #include "schema/statistics.h"
 
@@ -133,6 +134,8 @@ static enum status open_database(struct application *app, unsigned needs,
         return status;
     status = creates ? schema_prepare(app->db, &schema, diag)
                      : schema_verify(app->db, &schema, diag);
+    if (status == STATUS_OK && creates)
+        status = routines_prepare(app->db, &schema, &app->log, diag);
     if (status != STATUS_OK)
         return status;
     status = event_store_open(db_dialect(app->db), &settings->names,

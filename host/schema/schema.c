@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "schema/columns.h"
 #include "schema/fill.h"
+#include "schema/routines.h"
 #include "schema/seed.h"
 #include "schema/upgrade.h"
 #include "sql_statements.h"
@@ -385,6 +386,8 @@ enum status schema_upgrade(struct db *db, const struct schema_options *options,
 
     all.optional = TABLES_ALL;
     status = make_ready(db, &all, true, &lines, diag);
+    if (status == STATUS_OK)
+        status = routines_upgrade(db, options->names, &lines, diag);
     if (status == STATUS_OK && lines.len == 0)
         buffer_printf(report,
                       "the schema has version %d and is complete: there was "

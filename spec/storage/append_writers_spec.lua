@@ -49,6 +49,7 @@ function CALLS.postgres(stream, call)
       local value = event[name]
       if value == nil then value = fallback end
       items[i] = value and quoted(tostring(value)) or "NULL"
+      if name == "occurred_at" and event.parsed then items[i] = ("moontide_time(%s)"):format(items[i]) end
     end
     return ("ARRAY[%s]::%s[]"):format(table.concat(items, ","), kind)
   end

@@ -82,6 +82,21 @@ for _, payload in ipairs {
 end
 vector("a payload of 600 lists side by side", { calls = one { payload = "[" .. ("[],"):rep(599) .. '"[["]' } })
 vector("a payload of 513 levels", { calls = one({ payload = ("["):rep(513) .. ("]"):rep(513) }, "levels") })
+local function nested(levels, inner)
+  return ('{"k]\\":[": '):rep(levels % 2) .. ('[1, {"\195\169" :'):rep(math.floor(levels / 2)) .. inner
+    .. ("}]"):rep(math.floor(levels / 2)) .. ("}"):rep(levels % 2)
+end
+for _, levels in ipairs { 28, 29, 30, 31, 33, 200, 511 } do
+  vector(("a payload of %d levels among others"):format(levels), { calls = { { events = { { payload = '":[\\\\"' },
+    { payload = nested(levels, '"}"'), metadata = '{ "m":[] }' }, { payload = "[ ]", type = "a:{" } } } } })
+end
+vector("metadata of 511 levels", { calls = one { metadata = nested(511, "1") } })
+vector("metadata of 513 levels", { calls = one({ metadata = nested(513, "1") }, "levels") })
+vector("deep metadata that is a list", { calls = one({ metadata = nested(40, "1") }, "metadata") })
+vector("a deep payload with a bad number", { calls = one({ payload = nested(40, "1.") }, "json") })
+vector("brackets in a string", { calls = one { payload = '{"a": "' .. ("["):rep(600) .. '"}' } })
+vector("513 levels after brackets in a string",
+  { calls = one({ payload = '[1, "]]]]", ' .. nested(512, "1") .. "]" }, "levels") })
 vector("metadata with half of a surrogate pair", { calls = one({ metadata = '{"a":"\\udc00"}' }, "json") })
 vector("no payload", { calls = one({ payload = false }, "payload") })
 vector("metadata that is a list", { calls = one({ metadata = "[]" }, "metadata") })
@@ -96,6 +111,9 @@ for given, stored in pairs {
   ["2025-12-31T23:59:59.999999-00:30"] = "2026-01-01 00:29:59.999999",
   ["2024-02-29T10:00:00.000001Z"] = "2024-02-29 10:00:00.000001",
   ["1969-12-31T23:59:59.999999Z"] = "1969-12-31 23:59:59.999999",
+  ["2026-01-31 08:15:00.123456189+01"] = "2026-01-31 07:15:00.123456",
+  ["2026-01-31t08:15:00-0130"] = "2026-01-31 09:45:00.000000",
+  ["2000-02-29T08:15:00z"] = "2000-02-29 08:15:00.000000",
   ["0001-01-01T00:00:00Z"] = "0001-01-01 00:00:00.000000",
   ["9999-12-31T23:59:59.999999Z"] = "9999-12-31 23:59:59.999999",
 } do
@@ -103,6 +121,23 @@ for given, stored in pairs {
 end
 for _, given in ipairs { "2026-13-01T00:00:00Z", "2026-02-30T00:00:00Z", "2026-01-31T25:00:00Z" } do
   vector("the time " .. given, { calls = one({ occurred_at = given }, given:sub(1, 10)) })
+end
+
+-- A cast to timestamptz treats these differently, so they need moontide_time.
+for given, stored in pairs {
+  ["2026-12-31T23:59:59.999999999Z"] = "2026-12-31 23:59:59.999999",
+  ["9999-12-31 23:59:59.9999999+00"] = "9999-12-31 23:59:59.999999",
+  ["2026-01-01T00:00:00+2359"] = "2025-12-31 00:01:00.000000",
+  ["0000-12-31T23:45:00-00:30"] = "0001-01-01 00:15:00.000000",
+} do
+  vector("the time " .. given, { calls = one { occurred_at = given, stored = stored, parsed = true } })
+end
+vector("a time in the year 0", { calls = one { occurred_at = "0000-01-01T00:00:00Z", parsed = true } })
+for _, given in ipairs { "2026-01-31T08:15:00", "2026-01-31", "2026-01-31T24:00:00Z", "2026-01-31T23:59:60Z",
+  "2026-01-31T08:15:00+24:00", "2026-01-31T08:15:00+01:60", "2026-01-31T08:15:00+01:", "2026-01-31T08:15:00.Z",
+  "2026-00-10T00:00:00Z", "2026-01-00T00:00:00Z", "1900-02-29T00:00:00Z", "9999-12-31T23:59:59-01",
+  "0000-01-01T00:00:00+01", "2026-01-31T08:15:00Z\n", "2026-01-31T08:15:00.1234567891Z", "yesterday" } do
+  vector(("the time %q"):format(given), { calls = one({ occurred_at = given, parsed = true }, "valid time") })
 end
 
 -- Ids.
@@ -122,6 +157,8 @@ vector("the same event again", { calls = { { expected = "none", events = { full(
   { expected = "none", events = { full(2) }, repeated = 1 } } })
 vector("an event again among new ones", { calls = { { events = { full(3) } },
   { events = { { payload = "1" }, full(3), { payload = "2" } }, repeated = 1 } } })
+vector("an event twice in one call, its time in two forms", { calls = { { repeated = 1,
+  events = { full(5), changed(5, "occurred_at", "2026-01-31T09:15:00.250+01:00") } } } })
 vector("an event again without its time", { calls = { { events = { full(4) } },
   { events = { changed(4, "occurred_at", nil) }, repeated = 1 } } })
 vector("an id that is no UUID", { calls = one({ id = "7" }, "uuid") })

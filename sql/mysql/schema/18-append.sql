@@ -19,7 +19,9 @@
 --
 -- It belongs to the caller's transaction, and is one by itself where there is
 -- none. The position counter is locked until that ends: append last, and
--- commit soon. Every refusal has SQLSTATE 45000, and the caller rolls back.
+-- commit soon. Every refusal has SQLSTATE 45000 and writes nothing.
+--
+-- After a change, raise the version here and in schema_routine_state.sql.
 -- ignoreLines:1
 DELIMITER //
 
@@ -29,25 +31,65 @@ CREATE OR REPLACE PROCEDURE ${append_routine}(
     IN expected LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin,
     IN events LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin)
     MODIFIES SQL DATA
+    COMMENT 'moontide routine version 2'
 BEGIN
     DECLARE alone BOOLEAN DEFAULT @@autocommit = 1 AND @@in_transaction = 0;
+    DECLARE has_savepoint, same BOOLEAN DEFAULT FALSE;
     DECLARE fault VARCHAR(500) CHARACTER SET utf8mb4
         COLLATE utf8mb4_nopad_bin;
     DECLARE written_at DATETIME(6) DEFAULT UTC_TIMESTAMP(6);
-    DECLARE event_count, fresh, place, byte_count INT DEFAULT 0;
+    DECLARE fresh, place, byte_count, depth INT DEFAULT 0;
     DECLARE hash BIGINT UNSIGNED DEFAULT 2166136261;
-    DECLARE partition_count INT;
-    DECLARE counter, mark, last_sequence BIGINT;
+    DECLARE partition_count, given_year INT;
+    DECLARE counter, mark, last_sequence, its_sequence, its_position BIGINT;
+    DECLARE shape, marked LONGBLOB;
+    DECLARE its_payload, its_metadata, zone LONGTEXT CHARACTER SET utf8mb4
+        COLLATE utf8mb4_nopad_bin;
+    -- The collation of the id column: any other would bypass its index.
+    DECLARE its_id CHAR(36) CHARACTER SET ascii COLLATE ascii_bin;
+    DECLARE its_time DATETIME(6);
+    DECLARE results LONGTEXT CHARACTER SET ascii;
 
     DECLARE EXIT HANDLER FOR SQLEXCEPTION
     BEGIN
         IF alone THEN
-            ROLLBACK;
+            ROLLBACK AND NO CHAIN NO RELEASE;
+        ELSEIF has_savepoint AND @@in_transaction THEN
+            ROLLBACK TO SAVEPOINT moontide_append;
         END IF;
         RESIGNAL;
     END;
 
-    -- The stream and the document as a whole.
+    -- The server's JSON check accepts "1." and unknown escapes, and stops at
+    -- 32 levels. This check reduces each string to byte 1 and each other value
+    -- to byte 2, one level per pass. In patterns, ~ stands for a backslash,
+    -- whose meaning in a literal depends on sql_mode.
+    SET shape = REPLACE(REPLACE(CAST(events AS BINARY), CHAR(1), CHAR(0)),
+                        CHAR(2), CHAR(0));
+    SET shape = REGEXP_REPLACE(shape, REPLACE(CONCAT(
+        '~~(?:["~~/bfnrt]|u(?![dD][89a-fA-F])[0-9a-fA-F]{4}',
+        '|u[dD][89abAB][0-9a-fA-F]{2}~~u[dD][c-fC-F][0-9a-fA-F]{2})'),
+        '~', CHAR(92)), '_');
+    SET shape = REGEXP_REPLACE(shape,
+        REPLACE('"[^"~~~x00-~x1f]*+"', '~', CHAR(92)), CHAR(1));
+    SET shape = REGEXP_REPLACE(shape, CONCAT('true|false|null|',
+        '-?(?:0|[1-9][0-9]*+)(?:[.][0-9]++)?+(?:[eE][+-]?[0-9]++)?+'), CHAR(2));
+    SET shape = REGEXP_REPLACE(shape,
+        REPLACE('[~x20~t~r~n]++', '~', CHAR(92)), '');
+    -- The array and the event add two levels to a payload's 512.
+    WHILE LENGTH(shape) NOT IN (1, byte_count) AND depth <= 514 DO
+        SET byte_count = LENGTH(shape), depth = depth + 1;
+        SET shape = REGEXP_REPLACE(shape, REPLACE(CONCAT(
+            '~[(?:[~x01~x02](?:,[~x01~x02])*+)?~]',
+            '|~{(?:~x01:[~x01~x02](?:,~x01:[~x01~x02])*+)?~}'),
+            '~', CHAR(92)), CHAR(2));
+        -- Extreme nesting is refused without hundreds of passes.
+        IF depth = 8 AND LOCATE(REPEAT('[', 514),
+                         REGEXP_REPLACE(shape, '[[{][^][{}]*+', '[')) > 0 THEN
+            SET depth = 515;
+        END IF;
+    END WHILE;
+
     SET fault = CASE
         WHEN COALESCE(CHAR_LENGTH(wanted_type), 0) NOT BETWEEN 1 AND 255 THEN
             'aggregate_type takes 1 to 255 characters'
@@ -56,92 +98,53 @@ BEGIN
         WHEN LOCATE(CHAR(0), wanted_type) > 0 OR LOCATE(CHAR(0), wanted_id) > 0
         THEN
             'aggregate_type or aggregate_id contains a NUL character'
-        WHEN expected IS NULL OR expected NOT REGEXP
-             '^(any|none|0|[1-9][0-9]{0,17})$' THEN
+        WHEN expected IS NULL OR expected NOT REGEXP REPLACE(
+             '~A(any|none|[0-9]{1,18})~z', '~', CHAR(92 USING ascii)) THEN
             'expected is any, none or the sequence number of the last event'
-        WHEN NOT COALESCE(JSON_VALID(events), 0) THEN
-            CONCAT('events is not valid JSON, or nested more than 30 levels',
-                   ' deep, which this server cannot read')
-        -- What the server's own check lets through: "1.", "1e", "-", unknown
-        -- escapes, halves of surrogate pairs. ~ stands for a backslash, which
-        -- is a letter or an escape by the mode of the session.
-        WHEN events NOT REGEXP REPLACE(CONCAT(
-             '^(?>[^".eE-]++|[.-](?=[0-9])|(?<![0-9])e|[eE](?=[+-]?[0-9])',
-             '|"(?>[^"~~]++|~~["~~/bfnrt]|~~u(?![dD][89a-fA-F])',
-             '|~~u[dD][89abAB]..~~u[dD][c-fC-F])*+")*+$'), '~', CHAR(92)) THEN
-            'events has a number or an escape that is not valid JSON'
-        WHEN JSON_TYPE(events) <> 'ARRAY' THEN
-            'events is not a JSON array'
+        WHEN depth > 514 THEN
+            'JSON nests at most 512 levels'
+        WHEN shape IS NULL OR shape NOT IN (CHAR(1), CHAR(2)) THEN
+            'events is not valid JSON'
         END;
     IF fault IS NOT NULL THEN
         SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
     END IF;
 
-    -- The first event that breaks a rule.
-    SELECT COUNT(*), MIN(CASE
-               WHEN LEFT(e.element, 1) <> '{' THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'it is not an object')
-               WHEN e.type IS NULL OR LEFT(e.type, 1) <> '"'
-                    OR CHAR_LENGTH(JSON_VALUE(e.element, '$.type'))
-                       NOT BETWEEN 1 AND 255
-                    OR LOCATE(CHAR(0), JSON_VALUE(e.element, '$.type')) > 0
-               THEN
-                   CONCAT(LPAD(e.n, 9, '0'),
-                          'type takes 1 to 255 characters and no NUL')
-               WHEN e.payload IS NULL THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'payload is missing')
-               WHEN LEFT(e.metadata, 1) NOT IN ('{', 'n') THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'metadata is not a JSON object')
-               WHEN e.id NOT REGEXP CONCAT('^("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4})',
-                    '{3}-[0-9a-fA-F]{12}"|null)$') THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'id is not a UUID')
-               WHEN e.revision NOT REGEXP '^(0|[1-9][0-9]{0,9})$'
-                    OR e.revision + 0 > 2147483647 THEN
-                   CONCAT(LPAD(e.n, 9, '0'),
-                          'revision is not a whole number from 0 on')
-               WHEN e.occurred_at <> 'null'
-                    AND (e.occurred_at NOT REGEXP CONCAT(
-                             '^"[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9]{2}:',
-                             '[0-9]{2}:[0-9]{2}([.][0-9]{1,6})?',
-                             '([Zz]|[+-][0-9]{2}:[0-9]{2})"$')
-                         OR CAST(CONCAT(SUBSTR(e.occurred_at, 2, 10), ' ',
-                                        SUBSTR(e.occurred_at, 13, 8))
-                                 AS DATETIME) IS NULL) THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'occurred_at is not a time like ',
-                          '2026-01-31T08:15:00.000000Z')
-               WHEN JSON_LENGTH(e.element) <>
-                    (e.type IS NOT NULL) + (e.payload IS NOT NULL)
-                    + (e.metadata IS NOT NULL) + (e.id IS NOT NULL)
-                    + (e.revision IS NOT NULL) + (e.occurred_at IS NOT NULL)
-               THEN
-                   CONCAT(LPAD(e.n, 9, '0'), 'it has an unknown field, or one',
-                          ' twice')
-               END)
-      INTO event_count, fault
-      FROM JSON_TABLE(events, '$[*]' COLUMNS (
-               n FOR ORDINALITY,
-               element JSON PATH '$',
-               type JSON PATH '$.type',
-               payload JSON PATH '$.payload',
-               metadata JSON PATH '$.metadata',
-               id JSON PATH '$.id',
-               revision JSON PATH '$.revision',
-               occurred_at JSON PATH '$.occurred_at')) AS e;
-    IF fault IS NOT NULL THEN
-        SET fault = CONCAT('event ', LEFT(fault, 9) + 0, ': ',
-                           SUBSTR(fault, 10));
-        SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
+    -- Too deep for JSON_TABLE: each nested field value is replaced by its
+    -- offset and length in `marked`, as {"":[7,90]} or [{"":[7,90]}].
+    IF depth > 30 THEN
+        SET marked = REGEXP_REPLACE(CAST(events AS BINARY), REPLACE(CONCAT(
+            '("(?:[^"~~]++|~~.)*+")(*SKIP)(*FAIL)',
+            '|:~s*+([[{](?:[^][{}"]++|(?1)|(?2))*+[]}])'), '~', CHAR(92)),
+            CONCAT(':', CHAR(1, 92), '2', CHAR(1)));
+        SET shape = '', place = 1;
+        WHILE LOCATE(CHAR(1), marked, place) > 0 DO
+            SET byte_count = LOCATE(CHAR(1), marked, place) - place;
+            SET shape = CONCAT(shape, SUBSTR(marked, place, byte_count));
+            SET place = place + byte_count + 1;
+            SET byte_count = LOCATE(CHAR(1), marked, place) - place;
+            SET shape = CONCAT(shape, REPLACE(
+                IF(SUBSTR(marked, place, 1) = '{', '%', '[%]'), '%',
+                CONCAT('{"":[', place, ',', byte_count, ']}')));
+            SET place = place + byte_count + 1;
+        END WHILE;
+        SET events = CONCAT(shape, SUBSTR(marked, place));
+    END IF;
+    IF NOT JSON_VALID(events) OR JSON_TYPE(events) <> 'ARRAY' THEN
+        SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT =
+            'events is not a JSON array of objects that this server can read';
     END IF;
 
     -- FNV-1a over the bytes of the id, as everywhere.
-    SET byte_count = OCTET_LENGTH(wanted_id);
-    WHILE place < byte_count DO
-        SET place = place + 1;
-        SET hash = ((hash ^ ORD(SUBSTR(CAST(wanted_id AS BINARY), place, 1)))
+    FOR i IN 1 .. OCTET_LENGTH(wanted_id) DO
+        SET hash = ((hash ^ ORD(SUBSTR(CAST(wanted_id AS BINARY), i, 1)))
                     * 16777619) & 4294967295;
-    END WHILE;
+    END FOR;
 
     IF alone THEN
+        -- With a snapshot, innodb_snapshot_isolation would fail the call
+        -- whenever it has waited for another writer.
+        SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
         START TRANSACTION;
     END IF;
     -- From here on no other writer appends, and locking reads see what the
@@ -166,172 +169,176 @@ BEGIN
         SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
     END IF;
 
-    -- An id that stands for other content, stored or earlier in the array.
-    SELECT MIN(CONCAT('event id ', e.id, ' is ',
-                      IF(s.id IS NULL, 'used earlier in the same batch',
-                         CONCAT('stored at position ', s.global_position)),
-                      ' with other content; give the new event an id of its',
-                      ' own'))
-      INTO fault
-      FROM JSON_TABLE(events, '$[*]' COLUMNS (
-               n FOR ORDINALITY,
-               type LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
-                   PATH '$.type',
-               payload JSON PATH '$.payload',
-               metadata JSON PATH '$.metadata',
-               id LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
-                   PATH '$.id',
-               revision INT PATH '$.revision' DEFAULT '0' ON EMPTY,
-               occurred_at JSON PATH '$.occurred_at')) AS e
-      LEFT JOIN ${event_store_table} AS s ON s.id = LOWER(e.id)
-      LEFT JOIN JSON_TABLE(events, '$[*]' COLUMNS (
-               n FOR ORDINALITY,
-               type LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
-                   PATH '$.type',
-               payload JSON PATH '$.payload',
-               metadata JSON PATH '$.metadata',
-               id LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin
-                   PATH '$.id',
-               revision INT PATH '$.revision' DEFAULT '0' ON EMPTY,
-               occurred_at JSON PATH '$.occurred_at')) AS b
-        ON s.id IS NULL AND LOWER(b.id) = LOWER(e.id) AND b.n < e.n
-     WHERE e.id IS NOT NULL
-       AND (s.id IS NOT NULL AND NOT (
-                s.aggregate_type = wanted_type AND s.aggregate_id = wanted_id
-                AND s.event_type = e.type AND s.event_revision = e.revision
-                AND s.payload = e.payload COLLATE utf8mb4_nopad_bin
-                AND s.metadata <=> NULLIF(e.metadata, 'null')
-                    COLLATE utf8mb4_nopad_bin
-                AND (COALESCE(e.occurred_at, 'null') = 'null'
-                     OR s.occurred_at =
-                        CAST(CONCAT(SUBSTR(e.occurred_at, 2, 10), ' ',
-                                    REGEXP_SUBSTR(SUBSTR(e.occurred_at, 13),
-                                                  '^[0-9:.]+'))
-                             AS DATETIME(6))
-                        - INTERVAL COALESCE(TIME_TO_SEC(NULLIF(REGEXP_SUBSTR(
-                              e.occurred_at,
-                              '[+-][0-9]{2}:[0-9]{2}(?="$)'), '')), 0) SECOND))
-            OR b.id IS NOT NULL AND NOT (
-                b.type = e.type AND b.revision = e.revision
-                AND b.payload = e.payload COLLATE utf8mb4_nopad_bin
-                AND NULLIF(b.metadata, 'null') <=> NULLIF(e.metadata, 'null')
-                    COLLATE utf8mb4_nopad_bin
-                AND COALESCE(b.occurred_at, 'null')
-                    = COALESCE(e.occurred_at, 'null')
-                      COLLATE utf8mb4_nopad_bin));
-    IF fault IS NOT NULL THEN
-        SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
-    END IF;
+    SET last_sequence = (
+        SELECT sequence_no
+          FROM ${event_store_table}
+         WHERE aggregate_type = wanted_type AND aggregate_id = wanted_id
+         ORDER BY sequence_no DESC LIMIT 1
+           FOR UPDATE);
+    SAVEPOINT moontide_append;
+    SET has_savepoint = TRUE;
 
-    SELECT COUNT(*) INTO fresh
-      FROM (SELECT e.n, e.id,
-                   ROW_NUMBER() OVER (PARTITION BY COALESCE(LOWER(e.id), e.n)
-                                      ORDER BY e.n) AS nth
-              FROM JSON_TABLE(events, '$[*]' COLUMNS (
-                       n FOR ORDINALITY,
-                       id LONGTEXT CHARACTER SET utf8mb4
-                           COLLATE utf8mb4_nopad_bin PATH '$.id')) AS e) AS e
-     WHERE e.nth = 1
-       AND NOT EXISTS (SELECT 1 FROM ${event_store_table} AS s
-                        WHERE s.id = LOWER(e.id));
+    FOR e IN (
+        SELECT j.n, LEFT(j.element, 1) AS opening, j.payload,
+               NULLIF(j.metadata, 'null') AS metadata,
+               IF(LEFT(j.type, 1) = '"', j.type_text, NULL) AS type,
+               IF(LEFT(j.id, 1) IN ('"', 'n'), j.id_text, j.id) AS id,
+               IF(LEFT(j.time, 1) IN ('"', 'n'), j.time_text, j.time) AS time,
+               COALESCE(NULLIF(j.revision, 'null'), '0') AS revision,
+               JSON_LENGTH(j.element) - (j.type IS NOT NULL)
+               - (j.payload IS NOT NULL) - (j.metadata IS NOT NULL)
+               - (j.id IS NOT NULL) - (j.revision IS NOT NULL)
+               - (j.time IS NOT NULL) AS other_fields
+          FROM JSON_TABLE(events, '$[*]' COLUMNS (
+                   n FOR ORDINALITY,
+                   element JSON PATH '$',
+                   type JSON PATH '$.type',
+                   payload JSON PATH '$.payload',
+                   metadata JSON PATH '$.metadata',
+                   id JSON PATH '$.id',
+                   revision JSON PATH '$.revision',
+                   time JSON PATH '$.occurred_at',
+                   type_text LONGTEXT CHARACTER SET utf8mb4
+                       COLLATE utf8mb4_nopad_bin PATH '$.type',
+                   id_text LONGTEXT CHARACTER SET utf8mb4
+                       COLLATE utf8mb4_bin PATH '$.id',
+                   time_text LONGTEXT CHARACTER SET utf8mb4
+                       COLLATE utf8mb4_bin PATH '$.occurred_at')) AS j
+         LIMIT 18446744073709551615) -- overrides sql_select_limit
+    DO
+        -- The calendar repeats after 400 years. Computing near the year 2000
+        -- avoids the server's errors at both ends of its range.
+        SET its_time = NULL;
+        IF e.time IS NOT NULL AND e.time REGEXP REPLACE(CONCAT(
+               '~A[0-9]{4}-(0[1-9]|1[0-2])-[0-9]{2}[Tt~x20]([01][0-9]|2[0-3])',
+               '(:[0-5][0-9]){2}([.][0-9]{1,9}0*)?',
+               '([Zz]|[+-]([01][0-9]|2[0-3])(:?[0-5][0-9])?)~z'),
+               '~', CHAR(92 USING ascii)) THEN
+            SET given_year = LEFT(e.time, 4);
+            SET its_time = CONCAT(
+                2000 + given_year % 400, SUBSTR(e.time, 5, 4), '01 ',
+                REGEXP_SUBSTR(SUBSTR(e.time, 12, 15), '^[0-9:.]++'));
+            SET zone = REGEXP_SUBSTR(REPLACE(SUBSTR(e.time, 20), ':', ''),
+                                     '[+-][0-9]++');
+            SET zone = RPAD(zone, 5, '0');
+            SET its_time = IF(
+                SUBSTR(e.time, 9, 2) + 0 BETWEEN 1 AND DAY(LAST_DAY(its_time)),
+                its_time + INTERVAL SUBSTR(e.time, 9, 2) - 1 DAY
+                - INTERVAL zone DIV 100 * 60 + zone % 100 MINUTE, NULL);
+            SET given_year = given_year DIV 400 * 400 + YEAR(its_time) - 2000;
+            SET its_time = IF(given_year BETWEEN 0 AND 9999,
+                CONCAT(LPAD(given_year, 4, '0'), SUBSTR(its_time, 5)), NULL);
+        END IF;
 
-    IF fresh > 0 THEN
-        SET last_sequence = (
-            SELECT sequence_no
-              FROM ${event_store_table}
-             WHERE aggregate_type = wanted_type AND aggregate_id = wanted_id
-             ORDER BY sequence_no DESC LIMIT 1
-               FOR UPDATE);
-        IF expected = 'none' AND last_sequence IS NOT NULL
-           OR expected NOT IN ('any', 'none')
-              AND NOT (last_sequence <=> CAST(expected AS SIGNED)) THEN
-            SET fault = CONCAT(
-                'stream ', LEFT(wanted_type, 80), ' "', LEFT(wanted_id, 80),
-                '": expected ',
-                IF(expected = 'none', 'no event',
-                   CONCAT('sequence number ', expected)), ', but ',
-                COALESCE(CONCAT('its last event has sequence number ',
-                                last_sequence), 'it has no event yet'),
-                '; read the stream again and decide anew');
+        SET fault = CONCAT('event ', e.n, ': ', CASE
+            WHEN e.opening <> '{' THEN 'it is not an object'
+            WHEN COALESCE(CHAR_LENGTH(e.type), 0) NOT BETWEEN 1 AND 255
+                 OR LOCATE(CHAR(0), e.type) > 0 THEN
+                'type takes 1 to 255 characters and no NUL'
+            WHEN e.payload IS NULL THEN 'payload is missing'
+            WHEN LEFT(e.metadata, 1) <> '{' THEN 'metadata is not a JSON object'
+            WHEN e.id IS NOT NULL AND (LENGTH(e.id) <> 36 OR e.id NOT REGEXP
+                 '[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){4}[0-9a-fA-F]{8}') THEN
+                'id is not a UUID'
+            WHEN e.revision REGEXP '[^0-9]' OR LENGTH(e.revision) > 10
+                 OR e.revision + 0 > 2147483647 THEN
+                'revision is not a whole number from 0 on'
+            WHEN e.time IS NOT NULL AND its_time IS NULL THEN
+                CONCAT('occurred_at ', LEFT(e.time, 64),
+                       ' is not a valid time like 2026-01-31T08:15:00Z')
+            WHEN e.other_fields <> 0 THEN
+                'it has an unknown field, or one twice'
+            END);
+        IF fault IS NOT NULL THEN
             SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
         END IF;
-        UPDATE ${event_store_global_position_table}
-           SET val = val + fresh WHERE id = 1;
-        INSERT INTO ${event_store_table}
-               (id, aggregate_id, aggregate_type, sequence_no, event_type,
-                event_revision, payload, metadata, occurred_at, partition_key,
-                global_position)
-        SELECT COALESCE(LOWER(e.id),
-                        CONCAT_WS('-', LEFT(e.moment, 8), RIGHT(e.moment, 4),
-                                  CONCAT('7', SUBSTR(e.noise, 1, 3)),
-                                  CONCAT('a', SUBSTR(e.noise, 4, 3)),
-                                  SUBSTR(e.noise, 7, 12))),
-               wanted_id, wanted_type,
-               COALESCE(last_sequence, -1) + e.rank, e.type, e.revision,
-               e.payload, e.metadata, COALESCE(e.occurred_at, written_at),
-               hash % partition_count, counter + e.rank
-          FROM (SELECT f.*, ROW_NUMBER() OVER (ORDER BY f.n) AS rank,
-                       LOWER(LPAD(HEX(CAST(UNIX_TIMESTAMP(NOW(3)) * 1000
-                                           AS UNSIGNED)), 12, '0')) AS moment,
-                       MD5(CONCAT(UUID(), RAND())) AS noise
-                  FROM (SELECT j.n, j.id, j.type, j.revision, j.payload,
-                               NULLIF(j.metadata, 'null') AS metadata,
-                               IF(COALESCE(j.occurred_at, 'null') = 'null',
-                                  NULL,
-                                  CAST(CONCAT(SUBSTR(j.occurred_at, 2, 10), ' ',
-                                              REGEXP_SUBSTR(
-                                                  SUBSTR(j.occurred_at, 13),
-                                                  '^[0-9:.]+'))
-                                       AS DATETIME(6))
-                                  - INTERVAL COALESCE(TIME_TO_SEC(NULLIF(
-                                        REGEXP_SUBSTR(j.occurred_at,
-                                            '[+-][0-9]{2}:[0-9]{2}(?="$)'),
-                                        '')), 0) SECOND) AS occurred_at,
-                               ROW_NUMBER() OVER (
-                                   PARTITION BY COALESCE(LOWER(j.id), j.n)
-                                   ORDER BY j.n) AS nth
-                          FROM JSON_TABLE(events, '$[*]' COLUMNS (
-                                   n FOR ORDINALITY,
-                                   type LONGTEXT CHARACTER SET utf8mb4
-                                       COLLATE utf8mb4_nopad_bin PATH '$.type',
-                                   payload JSON PATH '$.payload',
-                                   metadata JSON PATH '$.metadata',
-                                   id LONGTEXT CHARACTER SET utf8mb4
-                                       COLLATE utf8mb4_nopad_bin PATH '$.id',
-                                   revision INT PATH '$.revision'
-                                       DEFAULT '0' ON EMPTY,
-                                   occurred_at JSON PATH '$.occurred_at'))
-                               AS j) AS f
-                 WHERE f.nth = 1
-                   AND NOT EXISTS (SELECT 1 FROM ${event_store_table} AS s
-                                    WHERE s.id = LOWER(f.id))) AS e;
-    END IF;
 
-    -- One row per event, in the order of the array.
-    SELECT s.id, s.sequence_no, s.global_position,
-           s.global_position <= counter OR e.nth > 1 AS repeated
-      FROM (SELECT f.*,
-                   SUM(f.nth = 1 AND (f.id IS NULL OR NOT EXISTS (
-                           SELECT 1 FROM ${event_store_table} AS o
-                            WHERE o.id = LOWER(f.id)
-                              AND o.global_position <= counter)))
-                       OVER (ORDER BY f.n) AS rank
-              FROM (SELECT j.n, j.id,
-                           ROW_NUMBER() OVER (
-                               PARTITION BY COALESCE(LOWER(j.id), j.n)
-                               ORDER BY j.n) AS nth
-                      FROM JSON_TABLE(events, '$[*]' COLUMNS (
-                               n FOR ORDINALITY,
-                               id LONGTEXT CHARACTER SET utf8mb4
-                                   COLLATE utf8mb4_nopad_bin PATH '$.id'))
-                           AS j) AS f) AS e
-      JOIN ${event_store_table} AS s
-        ON s.global_position = counter + e.rank AND e.id IS NULL
-           OR s.id = LOWER(e.id)
-     ORDER BY e.n;
+        SET its_id = LOWER(e.id), its_position = NULL,
+            its_payload = e.payload, its_metadata = e.metadata;
+        IF marked IS NOT NULL THEN
+            SET its_metadata = SUBSTR(marked,
+                REGEXP_SUBSTR(e.metadata, '[0-9]++'),
+                REGEXP_SUBSTR(e.metadata, '(?<=,)[0-9]++'));
+            IF LEFT(e.payload, 1) IN ('{', '[') THEN
+                SET its_payload = SUBSTR(marked,
+                    REGEXP_SUBSTR(e.payload, '[0-9]++'),
+                    REGEXP_SUBSTR(e.payload, '(?<=,)[0-9]++'));
+            END IF;
+        END IF;
+
+        IF its_id IS NULL THEN
+            -- UUID version 7: milliseconds, then random digits.
+            SET its_id = CONCAT(
+                LOWER(LPAD(HEX(TIMESTAMPDIFF(MICROSECOND, '1970-01-01',
+                                             written_at) DIV 1000), 12, '0')),
+                LEFT(MD5(CONCAT(UUID(), RAND())), 18));
+            SET its_id = CONCAT(LEFT(its_id, 8), '-', SUBSTR(its_id, 9, 4),
+                '-7', SUBSTR(its_id, 13, 3), '-a', SUBSTR(its_id, 16, 3), '-',
+                SUBSTR(its_id, 19, 12));
+        ELSE
+            -- MAX returns NULL for a new id, without a "no data" warning.
+            SELECT MAX(s.global_position), MAX(s.sequence_no),
+                   MAX(s.aggregate_type = wanted_type
+                       AND s.aggregate_id = wanted_id AND s.event_type = e.type
+                       AND s.event_revision = e.revision
+                       AND s.payload = its_payload
+                       AND s.metadata <=> its_metadata
+                       AND (its_time IS NULL OR s.occurred_at = its_time))
+              INTO its_position, its_sequence, same
+              FROM ${event_store_table} AS s
+             WHERE s.id = its_id
+              LOCK IN SHARE MODE;
+        END IF;
+
+        IF its_position IS NULL THEN
+            IF fresh = 0 AND CASE expected
+                   WHEN 'any' THEN FALSE
+                   WHEN 'none' THEN last_sequence IS NOT NULL
+                   ELSE NOT (last_sequence <=> CAST(expected AS SIGNED)) END
+            THEN
+                SET fault = CONCAT(
+                    'stream ', LEFT(wanted_type, 80), ' "', LEFT(wanted_id, 80),
+                    '": expected ',
+                    IF(expected = 'none', 'no event',
+                       CONCAT('sequence number ', expected)), ', but ',
+                    COALESCE(CONCAT('its last event has sequence number ',
+                                    last_sequence), 'it has no event yet'),
+                    '; reload the stream and try again');
+                SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
+            END IF;
+            SET fresh = fresh + 1;
+            SET its_sequence = COALESCE(last_sequence, -1) + fresh;
+            INSERT INTO ${event_store_table}
+                   (id, aggregate_id, aggregate_type, sequence_no, event_type,
+                    event_revision, payload, metadata, occurred_at,
+                    partition_key, global_position)
+            VALUES (its_id, wanted_id, wanted_type, its_sequence, e.type,
+                    e.revision, its_payload, its_metadata,
+                    COALESCE(its_time, written_at), hash % partition_count,
+                    counter + fresh);
+        ELSEIF NOT same THEN
+            SET fault = CONCAT('event id ', its_id, ' is ',
+                IF(its_position > counter, 'used earlier in the same batch',
+                   CONCAT('stored at position ', its_position)),
+                ' with other content; give the new event an id of its own');
+            SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
+        END IF;
+        SET results = CONCAT_WS(',', results, CONCAT('["', its_id, '",',
+            its_sequence, ',', COALESCE(its_position, counter + fresh), ',',
+            its_position IS NOT NULL, ']'));
+    END FOR;
+
+    UPDATE ${event_store_global_position_table}
+       SET val = val + fresh WHERE id = 1;
     IF alone THEN
-        COMMIT;
+        COMMIT AND NO CHAIN NO RELEASE;
     END IF;
+    SELECT r.id, r.sequence_no, r.global_position, r.repeated
+      FROM JSON_TABLE(CONCAT_WS('', '[', results, ']'), '$[*]' COLUMNS (
+               id CHAR(36) CHARACTER SET ascii PATH '$[0]',
+               sequence_no BIGINT PATH '$[1]',
+               global_position BIGINT PATH '$[2]',
+               repeated INT PATH '$[3]')) AS r;
 END //
 
 -- ignoreLines:1

@@ -20,6 +20,8 @@
 -- SQLSTATE 40001: another writer was faster, run the transaction again; MT001:
 -- the stream is not where it was expected; MT002: the id stands for another
 -- event; MT003: the database is an older copy; 22023: a value breaks its rule.
+--
+-- After a change, raise the version here and in schema_routine_state.sql.
 CREATE OR REPLACE FUNCTION moontide_append(
     store          ${event_store_table},
     aggregate_type text,
@@ -39,8 +41,10 @@ CREATE OR REPLACE FUNCTION moontide_append(
 )
 LANGUAGE plpgsql
 SET search_path FROM CURRENT
+SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
+-- moontide routine version 2
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -84,8 +88,22 @@ BEGIN
             USING ERRCODE = '22023';
     END IF;
 
+    IF greatest(array_ndims(types), array_ndims(payloads), array_ndims(ids),
+                array_ndims(metadata), array_ndims(revisions),
+                array_ndims(times)) > 1 THEN
+        RAISE EXCEPTION 'the arrays must have one dimension'
+            USING ERRCODE = '22023';
+    END IF;
+    -- Some drivers send arrays that start at 0. A slice starts at 1.
+    types := types[:];
+    payloads := payloads[:];
+    metadata := metadata[:];
+    ids := ids[:];
+    revisions := revisions[:];
+    times := times[:];
+
     -- FNV-1a of 32 bits over the bytes of the id, as every host computes it
-    FOR i IN 0 .. octet_length(of_id) - 1 LOOP
+    FOR i IN 0 .. octet_length(convert_to(of_id, 'UTF8')) - 1 LOOP
         octet := get_byte(convert_to(of_id, 'UTF8'), i);
         partition := ((partition # octet) * 16777619) & 4294967295;
     END LOOP;
@@ -136,7 +154,7 @@ BEGIN
                         SELECT sum(CASE WHEN b.sign IN ('[', '{') THEN 1
                                         ELSE -1 END) OVER (ORDER BY b.n)
                           FROM string_to_table(regexp_replace(document,
-                                   '"(\\.|[^"\\])*"|[^][{}]+', '', 'g'), NULL)
+                                   '"(\\.|[^"\\])*"|[^][{}"]+', '', 'g'), NULL)
                                WITH ORDINALITY AS b (sign, n)) AS d (depth))
                    > 512
             THEN
@@ -150,9 +168,9 @@ BEGIN
                 USING ERRCODE = '22023';
         END IF;
         happened_at := coalesce(times[number], now_is);
-        IF happened_at NOT BETWEEN '0001-01-01 00:00:00+00'
+        IF happened_at NOT BETWEEN '0001-01-01 00:00:00+00 BC'
                                AND '9999-12-31 23:59:59.999999+00' THEN
-            RAISE EXCEPTION 'event %: the time lies outside of the years 1 to '
+            RAISE EXCEPTION 'event %: the time lies outside of the years 0 to '
                 '9999', number USING ERRCODE = '22023';
         END IF;
 
@@ -238,3 +256,39 @@ BEGIN
     END IF;
 END
 $append$;
+
+-- FROM CURRENT keeps "$user", which would name the schema of each caller.
+DO $path$
+BEGIN
+    EXECUTE 'ALTER FUNCTION moontide_append(${event_store_table}, text, text, '
+        'text, text[], json[], json[], uuid[], integer[], timestamptz[]) '
+        'SET search_path = ' || (SELECT string_agg(quote_ident(s), ', ')
+                                   FROM unnest(current_schemas(false)) AS s);
+END
+$path$;
+
+-- Parses a time for `times` as the host does. A cast to timestamptz rounds the
+-- fraction instead of truncating it, and accepts a time without an offset.
+CREATE OR REPLACE FUNCTION moontide_time(given text) RETURNS timestamptz
+LANGUAGE plpgsql IMMUTABLE STRICT
+AS $time$
+DECLARE
+    part CONSTANT text[] := regexp_match(given,
+        '^([0-9]{4})-(0[1-9]|1[0-2])-([0-9]{2})[Tt ]'
+        '((?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](?:[.][0-9]{1,9}0*)?)'
+        '(?:[Zz]|([+-](?:[01][0-9]|2[0-3]))(?::?([0-5][0-9]))?)$');
+    -- The year 0000 is 1 BC.
+    on_day CONSTANT date := make_date(coalesce(nullif(part[1]::int, 0), -1),
+                                      part[2]::int, 1) + (part[3]::int - 1);
+    utc CONSTANT timestamp := on_day + left(part[4], 15)::time
+        - (coalesce(part[5], '0') || ':' || coalesce(part[6], '00'))::interval;
+BEGIN
+    IF part IS NULL OR extract(month FROM on_day) <> part[2]::int
+       OR utc < '0001-01-01 BC' OR utc >= '10000-01-01'
+    THEN
+        RAISE EXCEPTION '% is not a valid time like 2026-01-31T08:15:00Z',
+            left(given, 64) USING ERRCODE = '22023';
+    END IF;
+    RETURN utc AT TIME ZONE 'UTC';
+END
+$time$;

@@ -1,0 +1,107 @@
+#include "schema/routines.h"
+
+#include "schema/fill.h"
+#include "sql_statements.h"
+
+#define SCRIPT "append"
+
+struct survey {
+    struct db *db;
+    size_t missing;
+    size_t outdated;
+};
+
+static enum status survey_one(void *arg, struct text filled, const char *table,
+                              struct diag *diag)
+{
+    struct survey *survey = arg;
+    const struct db_sql sql = db_sql_make(filled, DB_HOST);
+    int64_t current = 0;
+    bool found = false;
+    enum status status = db_query_int64(survey->db, &sql, NULL, 0, &current,
+                                        &found, diag);
+
+    (void)table;
+    survey->missing += !found;
+    survey->outdated += found && current == 0;
+    return status;
+}
+
+static enum status survey_all(struct db *db, const struct names *names,
+                              struct survey *survey, struct diag *diag)
+{
+    struct text query = catalog_raw(db_dialect(db), SQL_SCHEMA_ROUTINE_STATE);
+
+    *survey = (struct survey){.db = db};
+    if (query.len == 0) /* the dialect has no routines */
+        return STATUS_OK;
+    return fill_each(query, names, survey_one, survey, diag);
+}
+
+static enum status install_one(void *arg, struct text filled, const char *table,
+                               struct diag *diag)
+{
+    (void)table;
+    return db_script(arg, filled, DB_HOST, diag);
+}
+
+static enum status install(struct db *db, const struct names *names,
+                           struct diag *diag)
+{
+    size_t count = 0;
+    const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
+                                                           &count);
+    enum status status = db_begin_schema(db, diag);
+
+    for (size_t i = 0; i < count && status == STATUS_OK; i++) {
+        if (strcmp(scripts[i].name, SCRIPT) == 0)
+            status = fill_each(scripts[i].text, names, install_one, db, diag);
+    }
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    if (status != STATUS_OK)
+        (void)diag_wrap(diag, "cannot install the SQL append routines");
+    return status;
+}
+
+enum status routines_upgrade(struct db *db, const struct names *names,
+                             struct buffer *report, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, names, &survey, diag);
+
+    if (status != STATUS_OK || survey.missing + survey.outdated == 0)
+        return status;
+    status = install(db, names, diag);
+    if (status == STATUS_OK)
+        buffer_printf(report,
+                      "installed the append routines (%zu missing, %zu "
+                      "outdated)\n",
+                      survey.missing, survey.outdated);
+    return status;
+}
+
+enum status routines_prepare(struct db *db,
+                             const struct schema_options *options,
+                             struct log *log, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, options->names, &survey, diag);
+
+    if (status == STATUS_OK && options->create &&
+        survey.missing + survey.outdated > 0) {
+        status = install(db, options->names, diag);
+        if (status == STATUS_OK)
+            return status;
+    }
+    /* A routine that looks missing may only be hidden from this user. */
+    if (survey.outdated > 0)
+        log_write(log, LOG_WARN, NULL,
+                  "the SQL append routine is outdated; run `moontide schema "
+                  "upgrade` as its owner, or apply the script \"" SCRIPT
+                  "\" from `moontide schema print`");
+    /* A long call of the old routine may block its replacement. */
+    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
+                                                                   : status;
+}

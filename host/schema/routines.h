@@ -1,0 +1,24 @@
+/*
+ * Routines -- keeps the SQL append routines up to date. Only other programs
+ * call them, so they have their own version and the host runs without them.
+ * A routine from a newer release is never replaced.
+ */
+#ifndef HOST_SCHEMA_ROUTINES_H
+#define HOST_SCHEMA_ROUTINES_H
+
+#include "base/log.h"
+#include "schema/schema.h"
+
+/** Installs missing and outdated routines, and says so in `report`.
+ * The tables must exist. PERMANENT: the user lacks a privilege. */
+enum status routines_upgrade(struct db *db, const struct names *names,
+                             struct buffer *report,
+                             struct diag *diag) MUST_CHECK;
+
+/** The same at startup, as far as schema.create and the user's privileges
+ * allow. Logs a warning about a routine that stays outdated. */
+enum status routines_prepare(struct db *db,
+                             const struct schema_options *options,
+                             struct log *log, struct diag *diag) MUST_CHECK;
+
+#endif
