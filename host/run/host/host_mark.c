@@ -123,6 +123,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
     host->marks_wait = false;
     for (size_t i = 0; i < host->ntopics && status == STATUS_OK; i++) {
         struct host_topic *topic = host->topics[i];
+        int64_t previous = topic->watch.mark.mark;
         bool undone;
 
         if (mark_can_wait(host, topic)) {
@@ -140,6 +141,12 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             status = mark_watch_look(&topic->watch, host->app, diag);
         topic->marked_at = clock_monotonic();
         host->marked_at = topic->marked_at;
+        /* A pooler keeps the connection open across a failover. */
+        if (status == STATUS_OK && topic->watch.mark.mark < previous)
+            status = diag_set(diag, STATUS_LOST,
+                              "the high-water mark of topic %s moved back, as "
+                              "after a failover; reloading the checkpoints",
+                              topic->name);
     }
     if (!host->options.supervised)
         burden_watch_look(&host->burden, host->app);

@@ -2,6 +2,9 @@
 -- still open: nextval locks the sequence until its transaction has ended, and
 -- the lock goes only after a commit is visible. A holder whose id cannot be
 -- seen counts. Ids stand in pg_locks without their epoch.
+-- Reading the sequence's value takes the same lock. A reader of pg_sequences
+-- without an id is therefore ignored, and so is every holder when all awaited
+-- positions are committed.
 -- not for: sqlite mysql
 -- ?1 topic  ?2 horizon
 -- Gives: pid or NULL, name of a prepared transaction or NULL, user,
@@ -11,7 +14,7 @@ WITH locks AS MATERIALIZED (
 ), next AS (
     SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS id
 ), holders AS (
-    SELECT h.pid,
+    SELECT h.pid, h.relation,
            (SELECT min(x.transactionid::text::bigint
                        + next.id - next.id % 4294967296
                        + CASE WHEN x.transactionid::text::bigint
@@ -25,7 +28,10 @@ WITH locks AS MATERIALIZED (
              WHERE x.locktype = 'transactionid' AND x.granted
                AND x.mode = 'ExclusiveLock'
                AND x.virtualtransaction = h.virtualtransaction
-               AND x.pid IS NOT DISTINCT FROM h.pid) AS id
+               AND x.pid IS NOT DISTINCT FROM h.pid) AS id,
+           h.virtualtransaction IN (
+               SELECT v.virtualtransaction FROM locks AS v
+                WHERE v.relation = 'pg_catalog.pg_sequences'::regclass) AS reads
       FROM locks AS h, next
      WHERE h.locktype = 'relation' AND h.granted
        AND h.mode <> 'AccessShareLock'
@@ -40,6 +46,15 @@ WITH locks AS MATERIALIZED (
                             '${read_model_capture_positions_table}'::regclass
                         END
        AND h.pid IS DISTINCT FROM pg_backend_pid()
+), awaited AS (
+    SELECT generate_series(
+               m.high_water_mark + 1,
+               CASE WHEN m.pending_horizon = ?2::bigint THEN m.pending_end
+                    ELSE pg_sequence_last_value(
+                             (SELECT relation FROM holders LIMIT 1))
+               END) AS position
+      FROM ${high_water_mark_store_table} AS m
+     WHERE m.topic_name = ?1::text
 )
 SELECT h.pid, p.gid::text, coalesce(a.usename, p.owner)::text,
        a.application_name::text,
@@ -50,5 +65,16 @@ SELECT h.pid, p.gid::text, coalesce(a.usename, p.owner)::text,
   LEFT JOIN pg_catalog.pg_prepared_xacts AS p
     ON h.pid IS NULL
    AND p.transaction::text::bigint = h.id % 4294967296
- WHERE h.id IS NULL OR h.id < ?2::bigint
+ WHERE coalesce(h.id < ?2::bigint, NOT h.reads)
+   AND (SELECT true
+          FROM awaited AS w
+         WHERE CASE ?1::text
+               WHEN 'event-store' THEN
+                   (SELECT true FROM ${event_store_table} AS e
+                     WHERE e.global_position = w.position)
+               WHEN 'event-capture' THEN
+                   (SELECT true FROM ${event_capture_records_table} AS c
+                     WHERE c.global_position = w.position)
+               END IS NULL
+         LIMIT 1)
  ORDER BY coalesce(a.xact_start, p.prepared)

@@ -1,4 +1,6 @@
--- Sessions that are older than the repair of the topic's sequence.
+-- Sessions that are older than the repair of the topic's sequence. Sessions
+-- whose start is hidden from this role do not count. The wait is a precaution:
+-- ALTER SEQUENCE makes supported servers discard all cached values.
 -- not for: sqlite mysql
 -- ?1 topic
 -- Gives the same as mark_holders.
@@ -8,8 +10,7 @@ SELECT a.pid, NULL::text, a.usename::text, a.application_name::text,
  WHERE a.datname = current_database()
    AND a.pid <> pg_backend_pid()
    AND coalesce(a.backend_type, 'client backend') = 'client backend'
-   AND (a.backend_start IS NULL
-        OR a.backend_start < substring(
+   AND a.backend_start < substring(
                obj_description(
                    CASE ?1::text
                    WHEN 'event-store' THEN
@@ -19,5 +20,5 @@ SELECT a.pid, NULL::text, a.usename::text, a.application_name::text,
                    WHEN 'read-model-topics' THEN
                        '${read_model_capture_positions_table}'::regclass
                    END, 'pg_class')
-               FROM 'cache restored at (.*)$')::timestamptz)
+               FROM 'cache restored at (.*)$')::timestamptz
  ORDER BY a.backend_start
