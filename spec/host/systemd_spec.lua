@@ -99,6 +99,11 @@ describe("the unit for systemd", function()
     assert.is_true(tonumber(unit:match "\nTimeoutStopSec=(%d+)\n") > 10)
   end)
 
+  it("keeps restarting a host whose database is down", function()
+    assert.matches("\nStartLimitIntervalSec=0\n.*%[Service%]", unit)
+    assert.not_matches("69", unit:match "\nRestartPreventExitStatus=[^\n]*")
+  end)
+
   it("is one that systemd takes", function()
     local at = folder.new()
     local text = unit:gsub("@CMAKE_INSTALL_FULL_BINDIR@/moontide", folder.program)
