@@ -1,6 +1,9 @@
 #include "db/driver_shape.h"
 
+#include "base/clock.h"
 #include "db/driver_bulk.h"
+
+#include <inttypes.h>
 
 enum status driver_shape_check_names(const struct db_shape *shape,
                                      struct diag *diag)
@@ -43,6 +46,42 @@ enum status driver_shape_create(
     buffer_free(&text);
     if (status != STATUS_OK)
         (void)diag_wrap(diag, "table %s", shape->name);
+    return status;
+}
+
+enum status driver_shape_complete(const struct db_driver *driver,
+                                  struct db_session *session,
+                                  const struct db_shape *shape,
+                                  struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct buffer text = BUFFER_EMPTY;
+    struct db_shape actual;
+    bool exists;
+    enum status status = driver->describe_table(session, shape->name, &arena,
+                                                &actual, &exists, diag);
+
+    for (size_t i = 0;
+         status == STATUS_OK && i < shape->ncolumns && i < actual.ncolumns;
+         i++) {
+        const struct db_shape_column *column = &shape->columns[i];
+
+        if (column->primary || !(column->indexed || column->unique) ||
+            actual.columns[i].indexed)
+            continue;
+        /* A fixed name could belong to a renamed copy of this table. */
+        buffer_printf(&text, "CREATE %sINDEX idx_%.32s_%" PRIx64 "_%zu ON ",
+                      column->unique ? "UNIQUE " : "", shape->name,
+                      (uint64_t)clock_now(NULL), i);
+        driver->print_name(shape->name, &text);
+        buffer_append_string(&text, " (");
+        driver->print_name(column->name, &text);
+        buffer_append_string(&text, ");\n");
+    }
+    if (text.len > 0)
+        status = driver->script(session, buffer_text(&text), DB_HOST, diag);
+    buffer_free(&text);
+    arena_free(&arena);
     return status;
 }
 

@@ -25,6 +25,13 @@ enum status driver_shape_create(
                           enum db_origin origin, struct diag *diag),
     struct diag *diag) MUST_CHECK;
 
+/** For databases whose index names are unique per schema: creates the indexes
+ * that IF NOT EXISTS skipped because another table has taken their names. */
+enum status driver_shape_complete(const struct db_driver *driver,
+                                  struct db_session *session,
+                                  const struct db_shape *shape,
+                                  struct diag *diag) MUST_CHECK;
+
 /* A table while it is read. */
 struct driver_shape {
     struct db_session *session;

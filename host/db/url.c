@@ -59,57 +59,132 @@ void db_url_resolve(const char *url, const char *folder, struct buffer *out)
     buffer_printf(out, FILE_PREFIX "%s/%s", folder, path);
 }
 
-/* The value of `password=` in the query part, in any case. */
-static const char *query_password(const char *query)
-{
-    static const char name[] = "password=";
+/* --- passwords -----------------------------------------------------------
+ * Passwords are often pasted without percent-encoding, so these functions
+ * prefer hiding too much to following the URL grammar. */
 
-    for (const char *at = query; *at != '\0'; at++) {
-        if ((at[0] == '?' || at[0] == '&') &&
-            strncasecmp(at + 1, name, sizeof(name) - 1) == 0)
-            return at + sizeof(name);
-    }
-    return NULL;
+#define NAME_CHARS                                                             \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-%"
+
+/* Whether the authority has its own @, or is a host with a numeric port. */
+static bool is_whole_authority(const char *start)
+{
+    size_t len = strcspn(start, "/?");
+    const char *colon = memrchr(start, ':', len);
+
+    if (colon == NULL || memchr(start, '@', len) != NULL ||
+        (start[0] == '[' && start[len - 1] == ']'))
+        return true;
+    return colon + 1 < start + len &&
+           colon + 1 + strspn(colon + 1, "0123456789") == start + len;
 }
 
-static void mask_query(const char *from, struct buffer *out)
+/* From the first colon to the last @ that is not in an option's value. */
+static struct text user_password(const char *url)
 {
-    const char *value;
+    const char *slashes = strstr(url, "://");
+    const char *start = slashes != NULL ? slashes + 3 : url;
+    const char *end = is_whole_authority(start)
+                          ? strchrnul(strchrnul(start, '?'), '=')
+                          : start + strlen(start);
+    const char *at = memrchr(start, '@', (size_t)(end - start));
+    const char *colon = strchr(start, ':');
 
-    while ((value = query_password(from)) != NULL) {
-        buffer_append(out, from, (size_t)(value - from));
-        buffer_append_string(out, PASSWORD_MASK);
-        from = value + strcspn(value, "&");
+    if (at == NULL || colon == NULL || colon > at)
+        return TEXT_NONE;
+    return (struct text){colon + 1, (size_t)(at - colon - 1)};
+}
+
+static bool is_secret_name(struct text name)
+{
+    static const char *const endings[] = {"password", "passwd", "pass", "pwd",
+                                          "secret"};
+
+    for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
+        size_t len = strlen(endings[i]);
+
+        if (name.len >= len &&
+            strncasecmp(text_end(name) - len, endings[i], len) == 0)
+            return true;
     }
-    buffer_append_string(out, from);
+    return memchr(name.data, '%', name.len) != NULL; /* may encode any */
+}
+
+/* The value of the next secret option. It ends at the next `&name=`. */
+static struct text option_password(const char *from)
+{
+    while (*from != '\0') {
+        struct text name = {from, strspn(from, NAME_CHARS)};
+        const char *sign = text_end(name) + strspn(text_end(name), " ");
+
+        if (*sign == '=' && is_secret_name(name)) {
+            const char *end = strchrnul(sign, '&');
+
+            while (*end != '\0' && end[1 + strspn(end + 1, NAME_CHARS)] != '=')
+                end = strchrnul(end + 1, '&');
+            return (struct text){sign + 1, (size_t)(end - sign - 1)};
+        }
+        from = sign > from ? sign : from + 1;
+    }
+    return TEXT_NONE;
+}
+
+static bool covers(struct text part, const char *at)
+{
+    return part.data != NULL && at >= part.data && at < text_end(part);
 }
 
 void db_url_mask(const char *url, struct buffer *out)
 {
-    const char *start = strstr(url, "://");
-    const char *end;
-    const char *at = NULL;
-    const char *colon;
+    struct text user = user_password(url);
+    struct text option = option_password(url);
+    bool was_secret = false;
 
-    if (start == NULL) {
+    if (*url == '\0' || strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) == 0) {
         buffer_append_string(out, url);
         return;
     }
-    start += 3;
-    end = start + strcspn(start, "/?");
-    /* a password with @ in it belongs in front of the last one */
-    for (const char *c = start; c < end; c++) {
-        if (*c == '@')
-            at = c;
+    for (const char *at = url; *at != '\0'; at++) {
+        bool secret;
+
+        if (option.data != NULL && at >= text_end(option))
+            option = option_password(at);
+        secret = covers(user, at) || covers(option, at);
+        if (!secret)
+            buffer_append_char(out, *at);
+        else if (!was_secret)
+            buffer_append_string(out, PASSWORD_MASK);
+        was_secret = secret;
     }
-    colon = at != NULL ? memchr(start, ':', (size_t)(at - start)) : NULL;
-    if (colon == NULL) {
-        buffer_append(out, url, (size_t)(end - url));
-        mask_query(end, out);
-        return;
+}
+
+static bool has_any(struct text text, const char *chars)
+{
+    return text.data != NULL && strcspn(text.data, chars) < text.len;
+}
+
+void db_url_conceal(const char *url, const char *delimiters, struct diag *diag)
+{
+    const char *slashes = strstr(url, "://");
+    const char *path = strchrnul(slashes != NULL ? slashes + 3 : url, '/');
+    struct text user = user_password(url);
+    bool misread = has_any(user, delimiters);
+
+    for (struct text option = option_password(url); option.data != NULL;
+         option = option_password(text_end(option))) {
+        const char *name = option.data - 1;
+
+        while (name > url && strchr(NAME_CHARS, name[-1]) != NULL)
+            name--;
+        if (covers(user, name))
+            continue;
+        misread |= name <= strchrnul(url, '?') ||
+                   strchr("?&", name[-1]) == NULL ||
+                   has_any(option, name < path ? "&@" : "&");
     }
-    buffer_append(out, url, (size_t)(colon + 1 - url));
-    buffer_append_string(out, PASSWORD_MASK);
-    buffer_append(out, at, (size_t)(end - at));
-    mask_query(end, out);
+    if (misread && diag != NULL)
+        (void)diag_set(
+            diag, diag->status,
+            "cannot connect with this database URL (the reason is not shown "
+            "because it may quote the password); " DB_URL_ENCODING);
 }

@@ -33,4 +33,13 @@ void db_url_resolve(const char *url, const char *folder, struct buffer *out);
 /** Appends the URL with the password, if there is one, masked. */
 void db_url_mask(const char *url, struct buffer *out);
 
+#define DB_URL_ENCODING                                                        \
+    "percent-encode special characters in the password: @ as %%40, / as "      \
+    "%%2F, ? as %%3F, & as %%26, = as %%3D and %% as %%25"
+
+/** Replaces the message of a failed connection attempt if the driver may have
+ * read part of a password as a host, port, database or option. `delimiters`
+ * are the characters at which that driver ends the password before the host. */
+void db_url_conceal(const char *url, const char *delimiters, struct diag *diag);
+
 #endif

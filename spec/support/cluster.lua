@@ -35,7 +35,9 @@ end
 
 local function run(folder, words)
   local result = folder:exec(unpack(words))
-  if result.code ~= 0 then error(("%s\n%s%s"):format(table.concat(words, " "), result.out, result.err), 3) end
+  if result.code ~= 0 then
+    error(("%s\n%s%s"):format(table.concat(words, " ", 1, #words - 1), result.out, result.err), 3)
+  end
 end
 
 -- A folder for a server's data that its user may write to.
@@ -86,22 +88,24 @@ local function bin()
   return path
 end
 
-local function postgres_at(folder, path)
+local function postgres_at(folder, path, programs)
   local self = setmetatable({ folder = folder, path = path, port = free_port() }, Postgres)
   self.host = "127.0.0.1:" .. self.port
   self.url = ("postgresql://moontide@%s/postgres"):format(self.host)
-  self.words = join(as "postgres", { bin() .. "/postgres", "-D", path .. "/data", "-p", self.port,
+  self.words = join(as "postgres", { (programs or bin()) .. "/postgres", "-D", path .. "/data", "-p", self.port,
     "-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=" .. path, "-c", "fsync=off" })
   self.probe = { "psql", self.url, "-Xqc", "SELECT 1" }
   return self
 end
 
---- postgres(folder): a running server with a cluster of its own.
-function cluster.postgres(folder)
+--- postgres(folder[, programs]): a running server with a cluster of its own.
+-- `programs` is the bin directory of another version.
+function cluster.postgres(folder, programs)
+  programs = programs or bin()
   local path = place(folder, "postgres", "postgres")
-  run(folder, join(as "postgres", { bin() .. "/initdb", "-D", path .. "/data", "-U", "moontide", "-A", "trust",
+  run(folder, join(as "postgres", { programs .. "/initdb", "-D", path .. "/data", "-U", "moontide", "-A", "trust",
     "-E", "UTF8", "--locale=C.UTF-8", "--no-sync", { cwd = path } }))
-  return postgres_at(folder, path):start()
+  return postgres_at(folder, path, programs):start()
 end
 
 --- crash(): without a word to anybody; what was committed is there again.
@@ -151,6 +155,18 @@ function Postgres:promote()
   assert(self:value "SELECT pg_promote(true, 30)" == "t", "the standby was not promoted")
 end
 
+--- pooler(mode[, size]): starts pgbouncer in front of the server; returns its URL.
+function Postgres:pooler(mode, size)
+  local port, file = free_port(), place(self.folder, "postgres", "pooler") .. "/pgbouncer.ini"
+  local url = ("postgresql://moontide@127.0.0.1:%d/postgres"):format(port)
+  process.write_file(file, table.concat({ "[databases]", "postgres = host=127.0.0.1 user=moontide port=" .. self.port,
+    "[pgbouncer]", "listen_addr = 127.0.0.1", "listen_port = " .. port, "unix_socket_dir =", "auth_type = any",
+    "server_login_retry = 1", "pool_mode = " .. mode, "default_pool_size = " .. (size or 20), "" }, "\n"))
+  setmetatable({ folder = self.folder, words = join(as "postgres", { "/usr/sbin/pgbouncer", file }),
+    probe = { "psql", url, "-Xqc", "SELECT 1" } }, Server):start()
+  return url
+end
+
 -- MariaDB
 local Mariadb = setmetatable({}, { __index = Server })
 Mariadb.__index = Mariadb
@@ -159,17 +175,17 @@ function Mariadb:crash()
   self:stop "KILL"
 end
 
---- mariadb(folder): a running server with data of its own. `user` may do
+--- mariadb(folder[, options]): a running server with data of its own. `user` may do
 -- everything but write to a read-only server.
-function cluster.mariadb(folder)
+function cluster.mariadb(folder, options)
   local path = place(folder, "mysql", "mariadb")
   run(folder, join(as "mysql", { "mariadb-install-db", "--no-defaults", "--datadir=" .. path .. "/data",
-    "--auth-root-authentication-method=normal", "--skip-test-db", { cwd = path } }))
+    "--auth-root-authentication-method=normal", "--skip-test-db", "--tmpdir=" .. path, { cwd = path } }))
   local port = free_port()
   local self = setmetatable({ folder = folder, path = path, port = port }, Mariadb)
   self.words = join(as "mysql", { "/usr/sbin/mariadbd", "--no-defaults", "--datadir=" .. path .. "/data",
     "--socket=" .. path .. "/socket", "--port=" .. port, "--bind-address=127.0.0.1", "--pid-file=" .. path .. "/pid",
-    "--skip-log-bin", "--innodb-flush-log-at-trx-commit=2" })
+    "--skip-log-bin", "--innodb-flush-log-at-trx-commit=2", "--tmpdir=" .. path }, options)
   self.probe = { "mariadb", "--no-defaults", "--user=root", "--socket=" .. path .. "/socket", "-e", "SELECT 1" }
   self:start()
   self:execute [[

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "db/url.h"
 
 #include <stdio.h>
 
@@ -31,6 +32,7 @@ static enum status connect_server(const struct db_options *options,
     if (status == STATUS_OK)
         status = mysql_connect_open(made, diag);
     if (status != STATUS_OK) {
+        db_url_conceal(options->url, "/?", diag);
         disconnect(made);
         return status;
     }

@@ -2,6 +2,8 @@
 
 #include "base/memory.h"
 
+#include <mysqld_error.h>
+
 #define SHOWN_STATEMENT 200 /* bytes of a statement in an error */
 
 static void statement_free(struct mysql_statement *statement)
@@ -90,6 +92,19 @@ static bool has_returning(struct text sql)
     return false;
 }
 
+/* max_prepared_stmt_count is shared by all sessions. At the limit, this one
+ * releases its cached statements and tries once more. */
+static bool prepare_text(struct db_session *session, MYSQL_STMT *handle,
+                         const struct buffer *text)
+{
+    if (mysql_stmt_prepare(handle, text->data, text->len) == 0)
+        return true;
+    if (mysql_stmt_errno(handle) != ER_MAX_PREPARED_STMT_COUNT_REACHED)
+        return false;
+    mysql_cache_clear(session);
+    return mysql_stmt_prepare(handle, text->data, text->len) == 0;
+}
+
 static enum status prepare(struct db_session *session, const struct db_sql *sql,
                            struct mysql_statement *made, struct diag *diag)
 {
@@ -103,7 +118,7 @@ static enum status prepare(struct db_session *session, const struct db_sql *sql,
     (void)mysql_stmt_attr_set(made->handle, STMT_ATTR_UPDATE_MAX_LENGTH, &no);
     mysql_scan_marks(sql->text, &plain, &made->marks);
     session->round_trips++;
-    if (mysql_stmt_prepare(made->handle, plain.data, plain.len) != 0)
+    if (!prepare_text(session, made->handle, &plain))
         status = prepare_error(session, made->handle, sql->text, diag);
     else if (mysql_stmt_param_count(made->handle) != made->marks.count)
         status = diag_set(diag, STATUS_PERMANENT,

@@ -4,6 +4,7 @@
 
 #include <errmsg.h>
 #include <inttypes.h>
+#include <mysql/plugin_auth.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -26,15 +27,54 @@ static void set_timeout(MYSQL *handle, enum mysql_option option,
     (void)mysql_options(handle, option, &seconds);
 }
 
+static bool requires_tls(const struct mysql_url *url)
+{
+    return url->tls != MYSQL_TLS_DISABLED && url->tls != MYSQL_TLS_PREFERRED;
+}
+
+/* After the empty reply, the server asks for the account's own plugin. */
+static int log_in_over_tls(MYSQL_PLUGIN_VIO *vio, MYSQL *handle)
+{
+    if ((handle->server_capabilities & CLIENT_SSL) == 0)
+        return CR_ERROR;
+    return vio->write_packet(vio, NULL, 0) == 0 ? CR_OK : CR_ERROR;
+}
+
+/* The library falls back to plain text unless it verifies the host name. An
+ * authentication plugin is its only hook before the login is sent. */
+static void refuse_plain_login(MYSQL *handle)
+{
+    /* Debian's <mysql/client_plugin.h> includes a header that is missing. */
+    enum { AUTHENTICATION = 2, INTERFACE_VERSION = 0x0100 };
+    static const struct {
+        struct st_mysql_client_plugin header;
+        int (*authenticate)(MYSQL_PLUGIN_VIO *vio, MYSQL *handle);
+    } plugin = {
+        {.type = AUTHENTICATION,
+         .interface_version = INTERFACE_VERSION,
+         .name = "moontide_tls"},
+        log_in_over_tls,
+    };
+    MYSQL *scratch = mysql_init(NULL); /* takes the "already loaded" error */
+
+    if (scratch != NULL)
+        (void)mysql_client_register_plugin(
+            scratch, (struct st_mysql_client_plugin *)&plugin);
+    mysql_close(scratch);
+    (void)mysql_options(handle, MYSQL_DEFAULT_AUTH, plugin.header.name);
+}
+
 static void set_tls(MYSQL *handle, const struct mysql_url *url)
 {
-    my_bool enforce = 1; /* the library knows no "if the server can" */
+    my_bool enforce = 1;
     my_bool verify = url->tls == MYSQL_TLS_VERIFY_IDENTITY;
 
     (void)mysql_ssl_set(handle, url->ssl_key, url->ssl_cert, url->ssl_ca, NULL,
                         NULL);
     (void)mysql_options(handle, MYSQL_OPT_SSL_ENFORCE, &enforce);
     (void)mysql_options(handle, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verify);
+    if (requires_tls(url) && !verify)
+        refuse_plain_login(handle);
 }
 
 static void set_options(MYSQL *handle, const struct mysql_url *url, bool tls)
@@ -87,6 +127,14 @@ static bool connect_once(struct db_session *session, bool tls)
                               url->socket, CLIENT_FOUND_ROWS) != NULL;
 }
 
+static bool lacks_tls(MYSQL *handle, bool connected)
+{
+    if (connected)
+        return mysql_get_ssl_cipher(handle) == NULL;
+    return handle->server_capabilities != 0 &&
+           (handle->server_capabilities & CLIENT_SSL) == 0;
+}
+
 static enum status reach(struct db_session *session, struct diag *diag)
 {
     const struct mysql_url *url = &session->url;
@@ -103,6 +151,11 @@ static enum status reach(struct db_session *session, struct diag *diag)
     }
     if (session->handle == NULL)
         return diag_set(diag, STATUS_UNAVAILABLE, "out of memory");
+    if (requires_tls(url) && lacks_tls(session->handle, connected))
+        return diag_set(diag, STATUS_UNAVAILABLE,
+                        "database \"%s\": ssl-mode requires TLS, but the "
+                        "server does not offer it; enable TLS on the server",
+                        url->database);
     return connected ? STATUS_OK : unreachable(session, diag);
 }
 
@@ -164,7 +217,8 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                   " idle_write_transaction_timeout = %" PRId64 ","
                   " idle_readonly_transaction_timeout = %" PRId64 ","
                   " foreign_key_checks = 1, unique_checks = 1,"
-                  " completion_type = NO_CHAIN,"
+                  " completion_type = NO_CHAIN, sql_auto_is_null = 0,"
+                  " lc_messages = 'en_US'," /* some messages are parsed */
                   " sql_safe_updates = 0, sql_big_selects = 1,"
                   " sql_select_limit = 18446744073709551615,"
                   " group_concat_max_len = 1048576,"

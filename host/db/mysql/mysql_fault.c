@@ -5,7 +5,10 @@
 #include <mysqld_error.h>
 
 /* Codes that one of the two servers has and this header lacks. */
-#define ERROR_FILE_WRITE        3    /* "Error writing file ... Errcode: 28" */
+#define ERROR_FILE_CREATE       1
+#define ERROR_FILE_WRITE        3 /* "Error writing file ... Errcode: 28" */
+#define ERROR_NO_MEMORY         5
+#define ERROR_NO_FILE_HANDLES   23
 #define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node that is no member */
 #define ERROR_QUERY_TIMEOUT     3024 /* MySQL's name for 1969 */
 #define ERROR_CLIENT_SILENT     4031
@@ -41,6 +44,10 @@ static const struct {
     {ER_NEED_REPREPARE, CLASS_STALE},
     {CR_NEW_STMT_METADATA, CLASS_STALE},
     {CR_SERVER_GONE_ERROR, CLASS_LOST},
+    {CR_SSL_CONNECTION_ERROR, CLASS_LOST}, /* any I/O error under TLS */
+    {CR_ERR_NET_READ, CLASS_LOST},
+    {CR_ERR_NET_WRITE, CLASS_LOST},
+    {ER_UNKNOWN_STMT_HANDLER, CLASS_LOST}, /* a pooler changed the session */
     {CR_SERVER_LOST, CLASS_LOST},
     {CR_COMMANDS_OUT_OF_SYNC, CLASS_LOST},
     {CR_MALFORMED_PACKET, CLASS_LOST},
@@ -70,6 +77,22 @@ static const struct {
     {ER_USER_LIMIT_REACHED, CLASS_UNAVAILABLE},
     {ER_OUT_OF_RESOURCES, CLASS_UNAVAILABLE},
     {ER_OUTOFMEMORY, CLASS_UNAVAILABLE},
+    {ERROR_FILE_CREATE, CLASS_UNAVAILABLE},
+    {ERROR_NO_MEMORY, CLASS_UNAVAILABLE},
+    {ERROR_NO_FILE_HANDLES, CLASS_UNAVAILABLE},
+    {CR_OUT_OF_MEMORY, CLASS_UNAVAILABLE},
+    {ER_OUT_OF_SORTMEMORY, CLASS_UNAVAILABLE},
+    {ER_CANT_CREATE_FILE, CLASS_UNAVAILABLE},
+    {ER_CANT_OPEN_FILE, CLASS_UNAVAILABLE},
+    {ER_CANT_CREATE_THREAD, CLASS_UNAVAILABLE},
+    {ER_ERROR_ON_READ, CLASS_UNAVAILABLE},
+    {ER_TEMP_FILE_WRITE_FAILURE, CLASS_UNAVAILABLE},
+    {ER_LOCK_TABLE_FULL, CLASS_UNAVAILABLE},
+    {ER_TOO_MANY_CONCURRENT_TRXS, CLASS_UNAVAILABLE},
+    {ER_TRANS_CACHE_FULL, CLASS_UNAVAILABLE},
+    {ER_STMT_CACHE_FULL, CLASS_UNAVAILABLE},
+    {ER_BINLOG_LOGGING_IMPOSSIBLE, CLASS_UNAVAILABLE},
+    {ER_MAX_PREPARED_STMT_COUNT_REACHED, CLASS_UNAVAILABLE},
     {ER_DISK_FULL, CLASS_UNAVAILABLE},
     {ER_ERROR_ON_WRITE, CLASS_UNAVAILABLE},
     {ER_RECORD_FILE_FULL, CLASS_UNAVAILABLE},
@@ -158,6 +181,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
     case CLASS_LOST:
         return lost(session, code, copy, diag);
     case CLASS_READ_ONLY:
+        if (strstr(copy, "-mem-used") != NULL) /* max_session_mem_used */
+            return lost(session, code, copy, diag);
         if (strstr(copy, "read-only") == NULL &&
             strstr(copy, "read_only") == NULL)
             break;

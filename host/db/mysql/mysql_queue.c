@@ -69,8 +69,10 @@ static enum status check_rows(struct run *run, const struct sent *sent,
 
     if (sent->expect == DB_ANY_ROWS || affected == sent->expect)
         return STATUS_OK;
-    if (item->bulk)
+    if (item->bulk) {
+        run->session->recount = sent->statement->hash;
         return row_changed(item->table, sent->row, run->diag);
+    }
     return diag_set(run->diag, STATUS_CONFLICT,
                     "a statement touched %" PRId64 " rows instead of %" PRId64
                     ": somebody else changed them",
@@ -94,6 +96,7 @@ static void take_answer(struct run *run, const struct sent *sent)
     MYSQL *handle = run->session->handle;
     enum status status;
 
+    handle->info = NULL; /* the library clears it only when sending */
     if (mysql_read_query_result(handle) != 0) {
         unsigned code = mysql_errno(handle);
 
@@ -106,7 +109,7 @@ static void take_answer(struct run *run, const struct sent *sent)
         status = diag_set(run->diag, STATUS_PERMANENT,
                           "a queued statement gave rows");
     } else if (run->status == STATUS_OK) {
-        status = check_rows(run, sent, (int64_t)mysql_affected_rows(handle));
+        status = check_rows(run, sent, mysql_statement_matched(run->session));
     } else {
         return;
     }
@@ -267,7 +270,7 @@ static enum status row_too_large(struct run *run, const struct db_table *table,
 
 /* How many rows from `first` on make the next part. */
 static enum status part_rows(struct run *run, const struct db_queued *item,
-                             size_t first, size_t *count)
+                             size_t first, size_t limit, size_t *count)
 {
     uint64_t most = run->session->packet_max < PART_BYTES
                         ? run->session->packet_max
@@ -275,7 +278,7 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
     uint64_t bytes = 0;
 
     *count = 0;
-    while (first + *count < item->count && *count < PART_ROWS) {
+    while (first + *count < item->count && *count < limit) {
         const struct db_value *row = item->values +
                                      (first + *count) * item->table->ncolumns;
         uint64_t size = 0;
@@ -290,6 +293,28 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
         ++*count;
     }
     return STATUS_OK;
+}
+
+/* Without array binding, whose reply lacks the number of matched rows. */
+static enum status send_row(struct run *run, struct sent *sent,
+                            const struct db_value *row, const size_t *order)
+{
+    struct mysql_statement *statement = sent->statement;
+    size_t count = statement->marks.nparams;
+    enum status status;
+    struct db_value values[ORDER_MAX];
+    unsigned array_size = 0;
+
+    for (size_t i = 0; i < count; i++)
+        values[i] = row[order[i]];
+    (void)mysql_stmt_attr_set(statement->handle, STMT_ATTR_ARRAY_SIZE,
+                              &array_size);
+    status = mysql_param_bind(run->session, statement, values, count,
+                              run->diag);
+    if (status == STATUS_OK)
+        return send(run, sent);
+    untake(run, statement);
+    return status;
 }
 
 static enum status send_part(struct run *run, size_t index,
@@ -307,6 +332,8 @@ static enum status send_part(struct run *run, size_t index,
 
     if (status != STATUS_OK)
         return status;
+    if (item->what == DB_UPDATE && count == 1)
+        return send_row(run, &sent, rows, order);
     status = mysql_param_bind_rows(run->session, sent.statement, rows, count,
                                    ncolumns, order, run->diag);
     if (status != STATUS_OK) {
@@ -322,6 +349,7 @@ static enum status run_bulk(struct run *run, size_t index)
     struct db_session *session = run->session;
     size_t order[ORDER_MAX];
     size_t norder;
+    size_t limit = PART_ROWS;
     struct db_sql sql;
     enum status status;
 
@@ -335,10 +363,17 @@ static enum status run_bulk(struct run *run, size_t index)
         status = mysql_bulk_text(session, item->what, item->table, order,
                                  &norder, run->diag);
     sql = db_sql_make(buffer_text(&session->text), item->table->origin);
+    /* The server reports matched rows only for single executions. The retry
+     * after a miscount reveals whether this session depends on that report. */
+    if (item->what == DB_UPDATE &&
+        (session->counts_changed || session->recount == sql.hash)) {
+        session->recount = 0;
+        limit = 1;
+    }
     for (size_t first = 0; status == STATUS_OK && first < item->count;) {
         size_t count;
 
-        status = part_rows(run, item, first, &count);
+        status = part_rows(run, item, first, limit, &count);
         if (status == STATUS_OK)
             status = send_part(run, index, &sql, first, count, order);
         first += count;

@@ -85,6 +85,8 @@ struct db_session {
     int64_t silence; /* in a transaction, microseconds; 0: the usual */
     const struct catalog_name *host_tables; /* scripts may not write them */
     uint64_t packet_max; /* the server's max_allowed_packet */
+    bool counts_changed; /* a pooler has dropped CLIENT_FOUND_ROWS */
+    uint64_t recount; /* hash of a bulk statement that missed rows; 0: none */
 
     bool in_transaction; /* as the core believes */
     bool schema;         /* begun by begin_schema: DDL is allowed */
@@ -185,6 +187,9 @@ enum status mysql_statement_execute(struct db_session *session,
                                     struct diag *diag) MUST_CHECK;
 /** Whether it is an INSERT, UPDATE, DELETE or REPLACE. */
 bool mysql_statement_writes(struct text sql);
+/** Rows affected by the last statement. An UPDATE counts unchanged rows too,
+ * even behind a pooler that drops CLIENT_FOUND_ROWS. */
+int64_t mysql_statement_matched(struct db_session *session);
 enum status mysql_statement_script(struct db_session *session,
                                    struct text script, enum db_origin origin,
                                    struct diag *diag) MUST_CHECK;

@@ -11,6 +11,7 @@
 #define DECIMAL_DIGITS 65 /* what the server's DECIMAL holds */
 #define DECIMAL_SCALE  38
 #define PREFIX_CHARS   191 /* of a long text in a plain index */
+#define INDEXES_MAX    63  /* of a table, besides its primary key */
 
 #define EXACT "CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin"
 
@@ -65,6 +66,18 @@ static bool is_long(const struct db_shape_column *column)
            column->kind == DB_KIND_OTHER;
 }
 
+/* 64 VARCHAR(255) fields exceed the row size limit; LONGTEXT does not count. */
+static struct db_shape_column stored_column(const struct db_shape *shape,
+                                            size_t i)
+{
+    struct db_shape_column column = shape->columns[i];
+
+    if (shape->ncolumns > INDEXES_MAX && column.kind == DB_KIND_TEXT &&
+        !column.unique && !column.primary)
+        column.kind = DB_KIND_DOCUMENT;
+    return column;
+}
+
 static void print_index(const struct db_shape *shape,
                         const struct db_shape_column *column,
                         struct buffer *out)
@@ -86,21 +99,26 @@ void mysql_shape_name(const char *name, struct buffer *out)
 
 void mysql_shape_print(const struct db_shape *shape, struct buffer *out)
 {
+    size_t indexes = 0;
+
     buffer_printf(out, "CREATE TABLE `%s` (\n", shape->name);
     for (size_t i = 0; i < shape->ncolumns; i++) {
-        const struct db_shape_column *column = &shape->columns[i];
+        const struct db_shape_column column = stored_column(shape, i);
 
-        buffer_printf(out, "%s    `%s` ", i > 0 ? ",\n" : "", column->name);
-        print_type(column, out);
-        if (column->not_null || column->primary)
+        buffer_printf(out, "%s    `%s` ", i > 0 ? ",\n" : "", column.name);
+        print_type(&column, out);
+        if (column.not_null || column.primary)
             buffer_append_string(out, " NOT NULL");
+        indexes += column.unique && !column.primary;
     }
     driver_shape_print_key(shape, '`', out);
+    /* Unique indexes are constraints. The others get the remaining slots. */
     for (size_t i = 0; i < shape->ncolumns; i++) {
-        const struct db_shape_column *column = &shape->columns[i];
+        const struct db_shape_column column = stored_column(shape, i);
 
-        if (!column->primary && (column->indexed || column->unique))
-            print_index(shape, column, out);
+        if (!column.primary &&
+            (column.unique || (column.indexed && indexes++ < INDEXES_MAX)))
+            print_index(shape, &column, out);
     }
     buffer_append_string(out, "\n) DEFAULT " EXACT ";\n");
 }
@@ -253,7 +271,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     " collation_name, is_nullable, column_key"                                 \
     " FROM information_schema.columns"                                         \
     " WHERE table_schema = DATABASE() AND table_name = ?1"                     \
-    " AND BINARY table_name = ?1 ORDER BY ordinal_position"
+    " AND (@@lower_case_table_names > 0 OR BINARY table_name = ?1)"            \
+    " ORDER BY ordinal_position"
 
 /* A unique index of a prefix is refused by the server or covers the whole
  * value. */
@@ -261,7 +280,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     "SELECT min(column_name), max(non_unique) = 0 AND max(sub_part) IS NULL"   \
     " FROM information_schema.statistics"                                      \
     " WHERE table_schema = DATABASE() AND table_name = ?1"                     \
-    " AND BINARY table_name = ?1 AND index_name <> 'PRIMARY'"                  \
+    " AND (@@lower_case_table_names > 0 OR BINARY table_name = ?1)"            \
+    " AND index_name <> 'PRIMARY'"                                             \
     " GROUP BY index_name HAVING count(*) = 1"
 
 enum status mysql_shape_describe(struct db_session *session, const char *name,

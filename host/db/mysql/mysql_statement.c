@@ -1,5 +1,7 @@
 #include "db/mysql/mysql_session.h"
 
+#include <stdlib.h>
+
 enum status mysql_statement_run(struct db_session *session, const char *text,
                                 struct diag *diag)
 {
@@ -59,6 +61,19 @@ bool mysql_statement_writes(struct text sql)
            mysql_scan_is(&token, "DELETE") || mysql_scan_is(&token, "UPDATE");
 }
 
+int64_t mysql_statement_matched(struct db_session *session)
+{
+    static const char prefix[] = "Rows matched: ";
+    const char *info = mysql_info(session->handle);
+    int64_t affected = (int64_t)mysql_affected_rows(session->handle);
+    int64_t matched = 0;
+
+    if (info != NULL && strncmp(info, prefix, strlen(prefix)) == 0)
+        matched = strtoll(info + strlen(prefix), NULL, 10);
+    session->counts_changed |= matched > affected;
+    return matched > affected ? matched : affected;
+}
+
 static enum status execute(struct db_session *session,
                            struct mysql_statement *statement, int64_t *affected,
                            struct diag *diag)
@@ -74,7 +89,7 @@ static enum status execute(struct db_session *session,
     if (mysql_stmt_execute(stmt) != 0)
         return mysql_fault_statement(session, stmt, diag);
     if (mysql_stmt_field_count(stmt) == 0) {
-        *affected = (int64_t)mysql_stmt_affected_rows(stmt);
+        *affected = mysql_statement_matched(session);
         return STATUS_OK;
     }
     status = drop_result(session, stmt, &rows, diag);
@@ -122,25 +137,70 @@ static size_t line_of(struct text script, const char *at)
     return line;
 }
 
-/* The database's own collation may merge keys that differ: `A-1` and `a-1`.
- * A script's table that says nothing of it compares byte by byte. */
-static bool wants_collation(struct text sql)
+/* Consumes the next token if it is this keyword or sign. */
+static bool accept_token(struct mysql_scan *scan, const char *word)
 {
-    static const char *const says[] = {"CHARSET", "CHARACTER", "COLLATE",
-                                       "SELECT",  "LIKE",      "PARTITION"};
-    struct mysql_scan scan = {sql.data, sql.data + sql.len};
-    struct mysql_token token = mysql_scan_next(&scan);
-    struct mysql_token next = mysql_scan_next(&scan);
+    struct mysql_scan ahead = *scan;
+    struct mysql_token token = mysql_scan_next(&ahead);
 
-    if (!mysql_scan_is(&token, "CREATE") || !mysql_scan_is(&next, "TABLE"))
+    if (!mysql_scan_is(&token, word) && !text_equal(token.text, text_of(word)))
         return false;
-    while ((token = mysql_scan_next(&scan)).kind != MYSQL_TOKEN_END) {
-        for (size_t i = 0; i < sizeof(says) / sizeof(says[0]); i++) {
-            if (mysql_scan_is(&token, says[i]))
-                return false;
-        }
-    }
+    *scan = ahead;
     return true;
+}
+
+/* Skips one token, or a whole group in parentheses. False at the end. */
+static bool skip_item(struct mysql_scan *scan)
+{
+    int depth = 0;
+
+    do {
+        if (accept_token(scan, "("))
+            depth++;
+        else if (accept_token(scan, ")"))
+            depth--;
+        else if (mysql_scan_next(scan).kind == MYSQL_TOKEN_END)
+            return false;
+    } while (depth > 0);
+    return true;
+}
+
+static bool accept_query(struct mysql_scan *scan)
+{
+    return accept_token(scan, "SELECT") || accept_token(scan, "AS");
+}
+
+/* The database's collation may treat `A-1` and `a-1` as one key. Returns where
+ * to insert a binary default into a CREATE TABLE, or NULL if the statement is
+ * something else, copies a table or sets its own default. */
+static const char *collation_place(struct text sql)
+{
+    struct mysql_scan scan = {sql.data, sql.data + sql.len};
+    struct mysql_scan inside;
+    const char *place;
+    bool has_list;
+
+    if (!accept_token(&scan, "CREATE") || !accept_token(&scan, "TABLE"))
+        return NULL;
+    if (accept_token(&scan, "IF") && accept_token(&scan, "NOT"))
+        (void)accept_token(&scan, "EXISTS");
+    do {
+        (void)mysql_scan_next(&scan);
+    } while (accept_token(&scan, "."));
+    inside = scan;
+    has_list = accept_token(&inside, "(");
+    if (accept_token(&inside, "LIKE"))
+        return NULL;
+    if (has_list && !accept_query(&inside) && !accept_token(&inside, "WITH"))
+        (void)skip_item(&scan);
+    place = scan.at;
+    do {
+        if (accept_token(&scan, "CHARSET") ||
+            accept_token(&scan, "CHARACTER") || accept_token(&scan, "CHAR") ||
+            accept_token(&scan, "COLLATE"))
+            return NULL;
+    } while (!accept_query(&scan) && skip_item(&scan));
+    return place;
 }
 
 static enum status run_one(struct db_session *session, struct text sql,
@@ -148,16 +208,19 @@ static enum status run_one(struct db_session *session, struct text sql,
 {
     enum status status = mysql_guard(sql, origin, true, session->host_tables,
                                      diag);
+    const char *place = origin != DB_HOST ? collation_place(sql) : NULL;
+    size_t head = place != NULL ? (size_t)(place - sql.data) : sql.len;
     MYSQL_RES *result;
 
     if (status != STATUS_OK)
         return status;
     mysql_rows_settle(session);
     buffer_clear(&session->text);
-    buffer_append_text(&session->text, sql);
-    if (origin != DB_HOST && wants_collation(sql))
-        buffer_append_string(&session->text, "\nDEFAULT CHARACTER SET utf8mb4"
-                                             " COLLATE utf8mb4_nopad_bin");
+    buffer_append(&session->text, sql.data, head);
+    if (place != NULL)
+        buffer_append_string(&session->text, " DEFAULT CHARACTER SET utf8mb4"
+                                             " COLLATE utf8mb4_nopad_bin ");
+    buffer_append(&session->text, sql.data + head, sql.len - head);
     session->round_trips++;
     session->touched = true;
     if (mysql_real_query(session->handle, session->text.data,

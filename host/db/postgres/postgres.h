@@ -116,6 +116,8 @@ struct postgres_command {
 
 #define PG_NO_ITEM SIZE_MAX
 
+#define PG_PASSWORD_DELIMITERS "/@" /* see db_url_conceal */
+
 /** SAVEPOINT, RELEASE or ROLLBACK TO that has not been sent. */
 struct postgres_step {
     const char *what;
@@ -159,6 +161,7 @@ struct postgres_ahead {
 struct db_session {
     PGconn *conn; /* NULL: closed */
     char *url;
+    int server_pid; /* behind a pooler, PQbackendPID is made up */
     bool read_only;
     bool prepare;
     int64_t busy_timeout;
@@ -206,6 +209,8 @@ enum status postgres_connect_check(const char *url,
 PGconn *postgres_connect_start(const char *url);
 /** The same, and waits for it; it may be a bad one. PQfinish is owed. */
 PGconn *postgres_connect_dial(const char *url);
+/** Whether the server answers, even if only to refuse the login. */
+bool postgres_connect_ping(const char *url);
 enum status postgres_connect_open(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 void postgres_connect_close(struct db_session *session);

@@ -1,6 +1,7 @@
 #include "db/postgres/postgres.h"
 
 #include "base/clock.h"
+#include "db/url.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +24,9 @@
 #define TCP_USER_TIMEOUT "60000"          /* milliseconds */
 #define IDLE_LIMIT       INT64_C(1800000) /* milliseconds */
 #define ALIVE_CHECK      "2000"
+
+#define OLDEST_VERSION              140000 /* idle_session_timeout, string_to_table */
+#define TRANSACTION_TIMEOUT_VERSION 170000
 
 bool postgres_connect_accepts(const char *url)
 {
@@ -89,6 +93,14 @@ PGconn *postgres_connect_dial(const char *url)
     return PQconnectdbParams(words.keys, words.values, 1);
 }
 
+bool postgres_connect_ping(const char *url)
+{
+    struct words words;
+
+    choose_words(url, &words);
+    return PQpingParams(words.keys, words.values, 1) == PQPING_OK;
+}
+
 PGconn *postgres_connect_start(const char *url)
 {
     struct words words;
@@ -100,7 +112,7 @@ PGconn *postgres_connect_start(const char *url)
     return conn;
 }
 
-enum status postgres_connect_check(const char *url, struct diag *diag)
+static enum status parse_url(const char *url, struct diag *diag)
 {
     char *error = NULL;
     PQconninfoOption *parsed = PQconninfoParse(url, &error);
@@ -119,6 +131,22 @@ enum status postgres_connect_check(const char *url, struct diag *diag)
     PQconninfoFree(parsed);
     PQfreemem(error);
     return status;
+}
+
+/* libpq quotes the URL in its errors, so the error reported is that of the
+ * masked URL. If that URL is valid, the mistake is in a password. */
+enum status postgres_connect_check(const char *url, struct diag *diag)
+{
+    struct buffer masked = BUFFER_EMPTY;
+
+    if (parse_url(url, NULL) == STATUS_OK)
+        return STATUS_OK;
+    db_url_mask(url, &masked);
+    if (parse_url(masked.data, diag) == STATUS_OK)
+        (void)diag_set(diag, STATUS_CONFIG,
+                       "the database URL is invalid; " DB_URL_ENCODING);
+    buffer_free(&masked);
+    return STATUS_CONFIG;
 }
 
 /* --- settings ------------------------------------------------------------ */
@@ -153,6 +181,9 @@ static void append_settings(const struct db_session *session, bool local,
     for (size_t i = 0; i < sizeof(settings) / sizeof(settings[0]); i++)
         buffer_printf(out, ", set_config('%s', '%s', %s)", settings[i][0],
                       settings[i][1], local ? "true" : "false");
+    if (PQserverVersion(session->conn) >= TRANSACTION_TIMEOUT_VERSION)
+        buffer_printf(out, ", set_config('transaction_timeout', '0', %s)",
+                      local ? "true" : "false");
     if (session->read_only)
         buffer_printf(out, ", set_config('%s', 'on', %s)",
                       local ? "transaction_read_only"
@@ -189,7 +220,8 @@ static enum status set_up(struct db_session *session, struct diag *diag)
 #define ABOUT_SERVER                                                           \
     "SELECT pg_is_in_recovery(),"                                              \
     " CASE WHEN current_schema() IS NULL"                                      \
-    " THEN current_setting('search_path') END, current_user::text"
+    " THEN current_setting('search_path') END, current_user::text,"            \
+    " pg_backend_pid()::text"
 
 /* Marks and checkpoints of a replica would be those of another moment. And
  * without a current schema each statement would fail for a reason that tells
@@ -218,12 +250,22 @@ static enum status judge_server(const struct db_session *session,
 
 static enum status check_server(struct db_session *session, struct diag *diag)
 {
+    int version = PQserverVersion(session->conn);
     PGresult *about;
-    enum status status = postgres_statement_ask(session, ABOUT_SERVER, NULL, 0,
-                                                &about, diag);
+    enum status status;
 
-    if (status == STATUS_OK && PQntuples(about) == 1)
+    if (version != 0 && version < OLDEST_VERSION)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the server is PostgreSQL %.64s; PostgreSQL 14 or "
+                        "later is required",
+                        PQparameterStatus(session->conn, "server_version"));
+    buffer_clear(&session->settings); /* they depend on the version */
+    status = postgres_statement_ask(session, ABOUT_SERVER, NULL, 0, &about,
+                                    diag);
+    if (status == STATUS_OK && PQntuples(about) == 1) {
+        session->server_pid = (int)strtol(PQgetvalue(about, 0, 3), NULL, 10);
         status = judge_server(session, about, diag);
+    }
     PQclear(about);
     return status;
 }
@@ -240,6 +282,7 @@ enum status postgres_connect_open(struct db_session *session, struct diag *diag)
         postgres_connect_close(session);
         return status;
     }
+    session->server_pid = PQbackendPID(session->conn);
     (void)PQsetNoticeProcessor(session->conn, swallow, NULL);
     if (PQsetnonblocking(session->conn, 1) != 0 ||
         PQenterPipelineMode(session->conn) == 0) {

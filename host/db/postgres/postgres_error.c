@@ -1,5 +1,7 @@
 #include "db/postgres/postgres.h"
 
+#include "db/url.h"
+
 #include <stdio.h>
 
 /* What a class or a code of SQLSTATE means for the host. The first row whose
@@ -11,6 +13,7 @@ static const struct {
     {"23505", STATUS_UNIQUE},
     {"25006", STATUS_LOST}, /* read-only: this is no primary any more */
     {"25P03", STATUS_LOST}, /* idle in transaction for too long */
+    {"25P04", STATUS_LOST}, /* transaction_timeout */
     {"40003", STATUS_LOST}, /* completion unknown */
     {"40", STATUS_CONFLICT},
     {"55P03", STATUS_CONFLICT}, /* a lock was not to be had in time */
@@ -19,11 +22,13 @@ static const struct {
     {"57P01", STATUS_LOST},
     {"57P02", STATUS_LOST},
     {"57P03", STATUS_LOST},
+    {"57P04", STATUS_LOST},
     {"57P05", STATUS_LOST},
     {"08", STATUS_LOST},
     {"53400", STATUS_PERMANENT}, /* the statement is above a set limit */
     {"53", STATUS_UNAVAILABLE},  /* disk, memory or connections run out */
     {"58", STATUS_UNAVAILABLE},  /* the server's own input and output */
+    {"72000", STATUS_CONFLICT},  /* old_snapshot_threshold */
     {"XX001", STATUS_UNAVAILABLE},
     {"XX002", STATUS_UNAVAILABLE},
 };
@@ -48,6 +53,16 @@ static enum status status_of(const char *sqlstate)
             return statuses[i].status;
     }
     return STATUS_PERMANENT;
+}
+
+/* These share SQLSTATE 54000 with values that are too large. */
+static bool is_exhausted(const PGresult *result)
+{
+    const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
+
+    return strcmp(function, "GetNewTransactionId") == 0 ||
+           strcmp(function, "GetNewMultiXactId") == 0 ||
+           strcmp(function, "PreCommit_Notify") == 0;
 }
 
 static enum status read_only(const struct db_session *session,
@@ -176,6 +191,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
 
     if (sqlstate[0] == '\0') /* libpq's own: there is no server to ask */
         return lost(PQresultErrorMessage(result), diag);
+    if (is_exhausted(result))
+        status = STATUS_UNAVAILABLE;
     if (PQstatus(session->conn) == CONNECTION_BAD)
         status = STATUS_LOST;
     if (strcmp(sqlstate, "25006") == 0)
@@ -239,6 +256,7 @@ enum status postgres_error_connect(struct db_session *session,
     enum status status = connection_message(
         message, STATUS_UNAVAILABLE, "the database cannot be reached", diag);
 
+    db_url_conceal(session->url, PG_PASSWORD_DELIMITERS, diag);
     if (strstr(message, "session is read-only") != NULL)
         (void)diag_wrap(diag,
                         "the server is a replica, or set to read-only, and "

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "db/listener_kind.h"
 #include "db/postgres/postgres.h"
+#include "db/url.h"
 
 #include <poll.h>
 
@@ -21,6 +22,7 @@ struct postgres_ear {
     bool unsent;                     /* libpq holds bytes for the server */
     char *question;                  /* gives the name of the channel */
     char *channel;
+    char *url;
 };
 
 static void close_ear(struct listener *listener)
@@ -30,14 +32,19 @@ static void close_ear(struct listener *listener)
     PQfinish(ear->conn);
     mem_free(ear->question);
     mem_free(ear->channel);
+    mem_free(ear->url);
     mem_free(ear);
 }
 
 static enum status lost(const struct postgres_ear *ear, struct diag *diag)
 {
-    return postgres_error_conn(
+    enum status status = postgres_error_conn(
         ear->conn, ear->step == STEP_CONNECT ? STATUS_UNAVAILABLE : STATUS_LOST,
         "the connection for notifications", diag);
+
+    if (ear->step == STEP_CONNECT)
+        db_url_conceal(ear->url, PG_PASSWORD_DELIMITERS, diag);
+    return status;
 }
 
 /* Nothing is said for as long as nothing happens, so the session may be idle.
@@ -59,6 +66,7 @@ static enum status open_ear(const char *url, struct text channel,
     buffer_append_text(&question, channel);
     ear->question = mem_copy_text(question.data, question.len);
     buffer_free(&question);
+    ear->url = mem_copy_text(url, strlen(url));
     ear->conn = postgres_connect_start(url);
     ear->wants = PGRES_POLLING_WRITING;
     if (PQstatus(ear->conn) == CONNECTION_BAD) {

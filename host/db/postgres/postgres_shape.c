@@ -122,8 +122,11 @@ enum status postgres_shape_create(struct db_session *session,
 
     if (status != STATUS_OK)
         return status;
-    return driver_shape_create(session, shape, postgres_shape_print,
-                               postgres_statement_script, diag);
+    status = driver_shape_create(session, shape, postgres_shape_print,
+                                 postgres_statement_script, diag);
+    if (status != STATUS_OK)
+        return status;
+    return driver_shape_complete(&db_postgres_driver, session, shape, diag);
 }
 
 /* --- and back ------------------------------------------------------------ */
@@ -213,7 +216,7 @@ static void read_type(unsigned type, int modifier,
     " AND x.indpred IS NULL AND x.indexprs IS NULL"                            \
     " AND x.indnatts = 1 AND x.indkey[0] = a.attnum"                           \
     " HAVING count(*) > 0) AS i ON true"                                       \
-    " WHERE c.relnamespace = current_schema()::regnamespace"                   \
+    " WHERE c.relnamespace = quote_ident(current_schema())::regnamespace"      \
     " AND c.relname = ?1::text AND c.relkind IN ('r', 'p', 'v', 'm', 'f')"     \
     " ORDER BY a.attnum"
 

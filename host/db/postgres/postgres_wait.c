@@ -54,22 +54,26 @@ static PGresult *ask(PGconn *conn, const char *query)
 
 /* A process that waits for its client does not work: what was asked has not
  * come, or what it says does not. Behind a pooler nobody knows which process
- * works for this session: that the server answers has to be enough. */
-static bool at_work(struct db_session *session)
+ * works for this session: that the server answers has to be enough. The
+ * same holds at a deadline if the server or pool has no free connection. */
+static bool at_work(struct db_session *session, bool at_deadline)
 {
     PGconn *conn = postgres_connect_dial(session->url);
-    char query[192];
+    char query[256];
     PGresult *result = NULL;
     bool works;
 
     (void)snprintf(query, sizeof(query),
                    "SELECT 1 FROM pg_catalog.pg_stat_activity"
-                   " WHERE pid = %d AND state = 'active'"
+                   " WHERE pid = %d AND state IN ('active', 'disabled')"
                    " AND wait_event_type IS DISTINCT FROM 'Client'",
-                   PQbackendPID(session->conn));
+                   session->server_pid);
     if (PQstatus(conn) == CONNECTION_OK)
         result = ask(conn, session->prepare ? query : "SELECT 1");
     works = PQntuples(result) == 1;
+    if (at_deadline && PQresultStatus(result) != PGRES_TUPLES_OK)
+        works = PQstatus(conn) == CONNECTION_OK ||
+                postgres_connect_ping(session->url);
     PQclear(result);
     PQfinish(conn);
     return works;
@@ -100,9 +104,9 @@ static int64_t patience(const struct db_session *session)
 /* LOST when there is nothing to wait for; the answer may have come during the
  * look. */
 static enum status look(struct db_session *session, struct pollfd *fd,
-                        struct diag *diag)
+                        bool at_deadline, struct diag *diag)
 {
-    if (at_work(session) || poll(fd, 1, 0) > 0)
+    if (at_work(session, at_deadline) || poll(fd, 1, 0) > 0)
         return STATUS_OK;
     return diag_set(diag, STATUS_LOST,
                     "the database does not answer, and is not at work on what "
@@ -120,7 +124,7 @@ static enum status meet_deadline(struct db_session *session, struct pollfd *fd,
         return diag_set(diag, STATUS_LOST,
                         "the database does not answer, not even to an "
                         "interruption");
-    status = look(session, fd, diag);
+    status = look(session, fd, true, diag);
     if (status == STATUS_OK)
         cancel(session);
     return status;
@@ -148,7 +152,7 @@ enum status postgres_wait(struct db_session *session, bool write,
         if (session->deadline != 0 && patience(session) <= 0)
             status = meet_deadline(session, &fd, diag);
         if (status == STATUS_OK && clock_monotonic() >= next_look) {
-            status = look(session, &fd, diag);
+            status = look(session, &fd, false, diag);
             next_look = clock_monotonic() + look_after(session);
         }
     }

@@ -110,9 +110,11 @@ void sqlite_shape_print(const struct db_shape *shape, struct buffer *out)
 
         if (column->primary || !(column->indexed || column->unique))
             continue;
-        buffer_printf(out, "CREATE %sINDEX \"idx_%s_%s\" ON \"%s\" (\"%s\");\n",
-                      column->unique ? "UNIQUE " : "", shape->name,
-                      column->name, shape->name, column->name);
+        buffer_printf(
+            out,
+            "CREATE %sINDEX IF NOT EXISTS \"idx_%s_%s\" ON \"%s\" (\"%s\");\n",
+            column->unique ? "UNIQUE " : "", shape->name, column->name,
+            shape->name, column->name);
     }
 }
 
@@ -142,8 +144,11 @@ enum status sqlite_shape_create(struct db_session *session,
 
     if (status != STATUS_OK)
         return status;
-    return driver_shape_create(session, shape, sqlite_shape_print,
-                               sqlite_statement_script, diag);
+    status = driver_shape_create(session, shape, sqlite_shape_print,
+                                 sqlite_statement_script, diag);
+    if (status != STATUS_OK)
+        return status;
+    return driver_shape_complete(&db_sqlite_driver, session, shape, diag);
 }
 
 /* --- and back ------------------------------------------------------------ */

@@ -8,7 +8,7 @@ SELECT CASE WHEN c.relkind = 'S' AND want.verb <> 'SELECT' THEN 'USAGE' ELSE wan
        WITH ORDINALITY AS want (name, verb, place)
   JOIN pg_catalog.pg_class AS c
     ON c.relname IN (want.name, lower(want.name))
-   AND c.relnamespace = current_schema()::regnamespace
+   AND c.relnamespace = quote_ident(current_schema())::regnamespace
  WHERE NOT CASE
            WHEN c.relkind = 'S' THEN has_sequence_privilege(
                c.oid, CASE want.verb WHEN 'SELECT' THEN 'SELECT' ELSE 'USAGE' END)

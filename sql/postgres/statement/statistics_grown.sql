@@ -6,7 +6,7 @@ SELECT want.place
   FROM unnest(?1::text[]) WITH ORDINALITY AS want (name, place)
   JOIN pg_catalog.pg_class AS c
     ON c.relname = lower(want.name)
-   AND c.relnamespace = current_schema()::regnamespace
+   AND c.relnamespace = quote_ident(current_schema())::regnamespace
    AND c.relkind = 'r'
  WHERE pg_relation_size(c.oid) / current_setting('block_size')::bigint
        > greatest(64, 4 * c.relpages::bigint)
