@@ -28,3 +28,8 @@ function(connector_module NAME)
   add_dependencies(moontide_connector connector_${NAME})
   install(TARGETS connector_${NAME} LIBRARY DESTINATION ${MODULE_DIR})
 endfunction()
+
+connector_module(kafka rdkafka)
+connector_module(amqp librabbitmq libssl)
+connector_module(nats libnats)
+connector_module(redis hiredis libcurl)

@@ -3,7 +3,6 @@
 Every broker listens on loopback only. NAME_URL is not encrypted. NAME_TLS_URL uses TLS, with
 a certificate that is valid for `localhost` only, and the user `asked` with the password `secret`.
 """
-import contextlib
 import socket
 import subprocess
 import sys
@@ -26,9 +25,11 @@ class Setup:
 
 
 def free_ports(count: int) -> list[int]:
-    with contextlib.ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-                for _ in range(count)]
+    listeners = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
+    ports = [listener.getsockname()[1] for listener in listeners]
+    for listener in listeners:
+        listener.close()
+    return ports
 
 
 def write(path: Path, text: str) -> str:

@@ -1,0 +1,190 @@
+#include "connector/module/kafka.h"
+
+#include "connector/module.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define PROBE_MS     2000
+#define TOPIC_MAX    249
+#define TOPIC_CHARACTERS                                                       \
+    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
+
+/* The delivery guarantees depend on these options. */
+static const char *const RESERVED[] = {
+    "enable.auto.commit",
+    "enable.partition.eof",
+    "delivery.report.only.error",
+    "transactional.id",
+    "acks",
+    "request.required.acks",
+    "group.id",
+};
+
+static enum status apply(rd_kafka_conf_t *conf, const struct endpoint *endpoint,
+                         const struct connector_pair *pairs, size_t count,
+                         struct diag *diag)
+{
+    for (size_t i = 0; i < count; i++) {
+        char error[400];
+
+        if (pairs[i].value != NULL &&
+            rd_kafka_conf_set(conf, pairs[i].name, pairs[i].value, error,
+                              sizeof(error)) != RD_KAFKA_CONF_OK)
+            return diag_set(diag, STATUS_CONFIG, "brokers.%s.options: %s",
+                            endpoint->broker, error);
+    }
+    return STATUS_OK;
+}
+
+static enum status configure(rd_kafka_conf_t *conf, const struct endpoint *e,
+                             struct diag *diag)
+{
+    static const char *const protocols[2][2] = {{"plaintext", "ssl"},
+                                                {"sasl_plaintext", "sasl_ssl"}};
+    const struct connector_pair defaults[] = {
+        {"bootstrap.servers", e->servers},
+        {"client.id", "moontide"},
+        {"security.protocol", protocols[e->username != NULL][e->tls]},
+        {"sasl.mechanism", e->username != NULL ? "PLAIN" : NULL},
+        {"sasl.username", e->username},
+        {"sasl.password", e->password},
+        {"ssl.ca.location", e->tls_ca},
+        {"ssl.certificate.location", e->tls_cert},
+        {"ssl.key.location", e->tls_key},
+        {"ssl.endpoint.identification.algorithm", "https"},
+        {"socket.nagle.disable", "true"},
+        {"socket.keepalive.enable", "true"},
+        {"topic.metadata.propagation.max.ms", "3000"},
+        {"enable.idempotence", e->group == NULL ? "true" : NULL},
+        {"partitioner", "murmur2_random"}, /* as in the Java client */
+        {"group.id", e->group},
+        {"enable.auto.commit", "false"},
+        {"enable.partition.eof", "true"},
+        {"auto.offset.reset", "earliest"},
+        {"session.timeout.ms", "10000"},
+        {"heartbeat.interval.ms", "1000"},
+        {"queued.min.messages", "30000"},
+        {"queued.max.messages.kbytes", "16384"},
+    };
+
+    if (apply(conf, e, defaults, COUNT(defaults), diag) != STATUS_OK)
+        return STATUS_CONFIG;
+    return apply(conf, e, e->options, e->option_count, diag);
+}
+
+static enum status kafka_check(const struct endpoint *endpoint,
+                               struct diag *diag)
+{
+    size_t len = strspn(endpoint->destination, TOPIC_CHARACTERS);
+    rd_kafka_conf_t *conf;
+    enum status status;
+
+    if (endpoint->destination[len] != '\0' || len > TOPIC_MAX)
+        return diag_set(diag, STATUS_CONFIG,
+                        "'%s' is not a Kafka topic; use up to %d letters, "
+                        "digits, dots, underscores and hyphens",
+                        endpoint->destination, TOPIC_MAX);
+    for (size_t i = 0; i < COUNT(RESERVED); i++)
+        if (transport_option(endpoint, RESERVED[i]) != NULL)
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "brokers.%s.options: Moontide manages %s; remove it",
+                endpoint->broker, RESERVED[i]);
+    conf = rd_kafka_conf_new();
+    status = configure(conf, endpoint, diag);
+    rd_kafka_conf_destroy(conf);
+    return status;
+}
+
+static void on_error(rd_kafka_t *client, int error, const char *reason,
+                     void *session)
+{
+    struct kafka *kafka = session;
+
+    (void)client;
+    if (error == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN)
+        kafka->suspect = true;
+    else
+        text_clean(text_of(reason), kafka->error, sizeof(kafka->error));
+}
+
+enum status kafka_health(struct kafka *kafka, int64_t deadline,
+                         struct diag *diag)
+{
+    int ms = transport_left_ms(kafka->endpoint, deadline);
+    const struct rd_kafka_metadata *metadata;
+
+    if (rd_kafka_fatal_error(kafka->client, kafka->error, sizeof(kafka->error)))
+        return diag_set(diag, STATUS_UNAVAILABLE, "%s", kafka->error);
+    if (!kafka->suspect)
+        return STATUS_OK;
+    /* The client also reports this when it has yet to try a host's second
+     * address, or after a broker has closed an idle connection. */
+    if (rd_kafka_metadata(kafka->client, 0, NULL, &metadata,
+                          ms < PROBE_MS ? ms : PROBE_MS))
+        return diag_set(diag, STATUS_UNAVAILABLE, "no broker is available. %s",
+                        kafka->error);
+    rd_kafka_metadata_destroy(metadata);
+    kafka->suspect = false;
+    kafka->error[0] = '\0';
+    return STATUS_OK;
+}
+
+static enum status kafka_connect(void *session, const struct endpoint *endpoint,
+                                 int64_t deadline, struct diag *diag)
+{
+    struct kafka *kafka = session;
+    rd_kafka_conf_t *conf = rd_kafka_conf_new();
+    bool consumer = endpoint->group != NULL;
+
+    (void)deadline;
+    kafka->endpoint = endpoint;
+    rd_kafka_conf_set_opaque(conf, kafka);
+    rd_kafka_conf_set_error_cb(conf, on_error);
+    rd_kafka_conf_set_dr_msg_cb(conf, kafka_on_delivery);
+    rd_kafka_conf_set_rebalance_cb(conf, kafka_on_rebalance);
+    /* The library's own lines would break the host's log format. */
+    if (transport_option(endpoint, "debug") == NULL)
+        rd_kafka_conf_set_log_cb(conf, NULL);
+    if (configure(conf, endpoint, diag) == STATUS_OK)
+        kafka->client = rd_kafka_new(consumer ? RD_KAFKA_CONSUMER
+                                              : RD_KAFKA_PRODUCER,
+                                     conf, kafka->error, sizeof(kafka->error));
+    if (kafka->client == NULL) {
+        rd_kafka_conf_destroy(conf);
+        return diag_set(diag, STATUS_CONFIG, "%s", kafka->error);
+    }
+    if (consumer)
+        return kafka_subscribe(kafka, diag);
+    kafka->topic = rd_kafka_topic_new(kafka->client, endpoint->destination,
+                                      NULL);
+    if (kafka->topic == NULL)
+        return diag_set(diag, STATUS_CONFIG, "%s",
+                        rd_kafka_err2str(rd_kafka_last_error()));
+    return STATUS_OK;
+}
+
+static void kafka_close(void *session)
+{
+    struct kafka *kafka = session;
+
+    if (kafka->client == NULL)
+        return;
+    if (kafka->endpoint->group != NULL)
+        kafka_leave_group(kafka);
+    if (kafka->topic != NULL)
+        rd_kafka_topic_destroy(kafka->topic);
+    rd_kafka_destroy_flags(kafka->client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+}
+
+static const struct transport TRANSPORT = {
+    .binding = CLOUDEVENT_RAW,
+    .shares_source = true,
+    .session_size = sizeof(struct kafka),
+    .check = kafka_check,
+    .connect = kafka_connect,
+    .close = kafka_close,
+    .publish = kafka_publish,
+    .receive = kafka_receive,
+    .acknowledge = kafka_acknowledge,
+};
+MODULE_EXPORT(TRANSPORT);
