@@ -13,9 +13,6 @@
 #define WATCH_MAX     (86400 * CLOCK_SECOND)
 #define NAP           (CLOCK_SECOND / 20) /* a signal is seen within it */
 
-/* Between the two looks that tell how fast a replay goes. */
-#define BETWEEN_LOOKS (3 * CLOCK_SECOND / 10)
-
 struct look {
     struct cli *cli;
     struct application *app;
@@ -54,27 +51,25 @@ static enum status print_report(struct cli *cli,
 
 static enum status show_once(struct look *look, struct diag *diag)
 {
-    struct status_report first, second;
-    struct status_report *shown = &first;
-    enum status status = status_read(look->app, &look->request, &first, diag);
+    struct status_request request = look->request;
+    struct status_report report, before;
+    enum status status = status_read(look->app, &request, &report, diag);
 
+    request.before = &before;
+    for (int polls = 1; status == STATUS_OK; polls++) {
+        int64_t pause = status_rate_pause(&report, polls);
+
+        sleep_us(pause, look->stop);
+        if (pause == 0 || *look->stop)
+            break;
+        before = report;
+        status = status_read(look->app, &request, &report, diag);
+        status_report_free(&before);
+    }
     if (status != STATUS_OK)
         return status;
-    if (status_rate_is_worth_it(&first)) {
-        struct status_request again = look->request;
-
-        again.before = &first;
-        sleep_us(BETWEEN_LOOKS, look->stop);
-        status = status_read(look->app, &again, &second, diag);
-        shown = &second;
-    }
-    if (status == STATUS_OK) {
-        status = print_report(look->cli, shown, look->request.consumer != NULL,
-                              diag);
-        if (shown == &second)
-            status_report_free(&second);
-    }
-    status_report_free(&first);
+    status = print_report(look->cli, &report, request.consumer != NULL, diag);
+    status_report_free(&report);
     return status;
 }
 

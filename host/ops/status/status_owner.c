@@ -1,5 +1,10 @@
 #include "ops/status/status_owner.h"
 
+#include "ops/status/status_word.h"
+
+/* A host that is restarting gets this long to claim its partitions. */
+#define GRACE_US (10 * CLOCK_SECOND)
+
 #include "sql_statements.h"
 
 static struct status_consumer *consumer_of(struct status_report *report,
@@ -63,4 +68,14 @@ enum status status_owners_read(struct status_reading *reading,
 
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),
                         NULL, 0, take, reading->report, diag);
+}
+
+bool status_owner_missing(const struct status_consumer *consumer)
+{
+    if (consumer->lag <= 0 || !status_word_is_in(consumer, CONSUMER_RUNNING))
+        return false;
+    for (size_t i = 0; i < consumer->nowners; i++)
+        if (!consumer->owners[i].live)
+            return true;
+    return consumer->nowners == 0 && consumer->lag_us >= GRACE_US;
 }

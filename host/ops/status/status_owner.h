@@ -12,4 +12,8 @@
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag) MUST_CHECK;
 
+/** Whether messages wait for a running consumer that has an expired owner, or
+ * have waited for several seconds without any owner. */
+bool status_owner_missing(const struct status_consumer *consumer);
+
 #endif

@@ -7,6 +7,7 @@
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_declaration.h"
 #include "ops/status/status_note.h"
+#include "ops/status/status_owner.h"
 #include "ops/status/status_rate.h"
 #include "ops/status/status_saga.h"
 #include "ops/status/status_scripts.h"
@@ -320,20 +321,33 @@ static bool is_behind_a_mark(const struct status_report *report,
 static bool stands_still(const struct status_report *report,
                          const struct status_consumer *consumer)
 {
-    return consumer->still >= STATUS_LOOKS && consumer->blocking == 0 &&
-           consumer->table_problem == NULL &&
+    return (consumer->still >= STATUS_LOOKS ||
+            status_owner_missing(consumer)) &&
+           consumer->blocking == 0 && consumer->table_problem == NULL &&
            !is_behind_a_mark(report, consumer);
 }
 
-static void still_problem(const struct status_consumer *consumer,
+static const char *still_cause(const struct status_report *report,
+                               const struct status_consumer *consumer)
+{
+    if (consumer->nowners > 0)
+        return status_owner_missing(consumer)
+                   ? "the lease of its host has expired; start `moontide run`"
+                   : "its host is stalled or has just stopped; see the host's "
+                     "log";
+    return report->nscripts > 0 ? "no host has claimed it; see the hosts' logs"
+                                : "does `moontide run` run?";
+}
+
+static void still_problem(const struct status_report *report,
+                          const struct status_consumer *consumer,
                           struct buffer *sentence)
 {
     buffer_printf(sentence, "%s '%s' has ", consumer->type, consumer->name);
     status_word_count(sentence, consumer->lag, "message");
     buffer_printf(sentence,
-                  " to apply and does not move from position %" PRId64
-                  ": does `moontide run` run?",
-                  consumer->position);
+                  " to apply and does not move from position %" PRId64 ": %s",
+                  consumer->position, still_cause(report, consumer));
 }
 
 static void rising_problem(const struct status_report *report,
@@ -428,7 +442,7 @@ static void consumer_problem(const struct status_request *request,
         paused_problem(consumer, sentence);
         return;
     case GRADE_STILL:
-        still_problem(consumer, sentence);
+        still_problem(report, consumer, sentence);
         return;
     case GRADE_RISING:
         rising_problem(report, consumer, sentence);

@@ -2,6 +2,7 @@
 
 #include "consumer/store/registry.h"
 #include "ops/status/status_lag.h"
+#include "ops/status/status_owner.h"
 
 static const struct status_consumer *
 find_before(const struct status_report *before,
@@ -50,9 +51,17 @@ static void judge_replay(struct status_consumer *now,
                                          (double)moved);
 }
 
+/* The position alone is not enough: an idle worker saves its own rarely. */
+static bool same_oldest(const struct status_consumer *now,
+                        const struct status_consumer *then, int64_t elapsed)
+{
+    return now->lag >= then->lag &&
+           (then->lag_us == 0 || now->lag_us - then->lag_us >= elapsed);
+}
+
 static void judge_lag(struct status_consumer *now,
                       const struct status_consumer *then,
-                      const struct status_report *before)
+                      const struct status_report *before, int64_t now_us)
 {
     bool runs = strcmp(now->state, consumer_state_word(CONSUMER_RUNNING)) == 0;
 
@@ -63,7 +72,8 @@ static void judge_lag(struct status_consumer *now,
         now->rising_lag = then->rising > 0 ? then->rising_lag : then->lag;
         now->rising_us = then->rising > 0 ? then->rising_us : before->taken_us;
     }
-    if (then->lag > 0 && now->position == then->position)
+    if (then->lag > 0 && now->position == then->position &&
+        same_oldest(now, then, now_us - before->now_us))
         now->still = then->still + 1;
 }
 
@@ -88,19 +98,32 @@ enum status status_rate_read(struct status_reading *reading,
         status = count_passed(reading, then, now, &passed, diag);
         now->rate = (double)passed * (double)CLOCK_SECOND / (double)elapsed;
         judge_replay(now, then, elapsed);
-        judge_lag(now, then, before);
+        judge_lag(now, then, before, report->now_us);
     }
     return status;
 }
 
-bool status_rate_is_worth_it(const struct status_report *report)
+/* Some host seems to be running, so only time can show a stall. */
+static bool may_be_stalled(const struct status_report *report,
+                           const struct status_consumer *consumer, int polls)
 {
-    for (size_t i = 0; i < report->nconsumers; i++) {
+    return consumer->lag > 0 && consumer->still == polls - 1 &&
+           consumer->blocking == 0 && !status_owner_missing(consumer) &&
+           (consumer->nowners > 0 || report->nscripts > 0);
+}
+
+int64_t status_rate_pause(const struct status_report *report, int polls)
+{
+    static const int64_t tenths[STATUS_LOOKS] = {3, 9, 18};
+
+    for (size_t i = 0; polls <= STATUS_LOOKS && i < report->nconsumers; i++) {
         const struct status_consumer *consumer = &report->consumers[i];
 
-        if (consumer->replay_through != 0 &&
-            strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) == 0)
-            return true;
+        if (strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) ==
+                0 &&
+            ((polls == 1 && consumer->replay_through != 0) ||
+             may_be_stalled(report, consumer, polls)))
+            return tenths[polls - 1] * CLOCK_SECOND / 10;
     }
-    return false;
+    return 0;
 }

@@ -17,7 +17,8 @@ enum status status_rate_read(struct status_reading *reading,
                              const struct status_report *before,
                              struct diag *diag) MUST_CHECK;
 
-/** Whether some consumer replays and runs: a second look tells how fast. */
-bool status_rate_is_worth_it(const struct status_report *report);
+/** Microseconds to wait for the next poll, which measures a replay or confirms
+ * a stall. 0: `report`, the last of `polls` reports, is final. */
+int64_t status_rate_pause(const struct status_report *report, int polls);
 
 #endif
