@@ -73,6 +73,7 @@ void db_close(struct db *db)
     (void)!db_core_clear(db, NULL);
     db_rollback(db);
     db->driver->disconnect(db->session);
+    traits_free(db);
     queue_free(&db->queue);
     mem_free(db->flight.tags);
     buffer_free(&db->url_shown);
@@ -284,6 +285,7 @@ enum status db_script(struct db *db, struct text script, enum db_origin origin,
     if (status != STATUS_OK)
         return status;
     queue_skip(&db->queue);
+    traits_expire(db);
     status = db->driver->script(db->session, script, origin, diag);
     return db_core_settle(db, status, diag);
 }

@@ -273,13 +273,15 @@ struct db_table {
 enum db_bulk {
     DB_INSERT,
     DB_UPSERT, /* insert, or update the row that has the same key */
+    DB_MERGE,  /* the same, but tries the update first; rows in any order */
     DB_UPDATE, /* each row must match key and guards, else CONFLICT */
     DB_DELETE, /* the same */
 };
 
 /**
  * Queues `nrows` rows, row-major, `ncolumns` values each (DB_NULL allowed in
- * DB_SET and DB_ADD columns). No two rows have the same key. `table` and
+ * DB_SET and DB_ADD columns). No two rows have the same key, except in a
+ * DB_UPSERT where traits.sequential allows it. `table` and
  * `values` are borrowed until the queue was sent.
  */
 enum status db_queue_bulk(struct db *db, enum db_bulk what,

@@ -42,6 +42,8 @@ enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
         return STATUS_OK;
     if (status == STATUS_LOST)
         db_core_lost(db, diag);
+    if (status == STATUS_PERMANENT) /* a table may have been altered */
+        traits_expire(db);
     if (status == STATUS_PERMANENT && diag->constraint[0] != '\0')
         memcpy(db->missing, diag->constraint, sizeof(db->missing));
     if (db->in_transaction && !db->doomed) {

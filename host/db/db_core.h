@@ -41,6 +41,7 @@ struct db {
     char missing[DIAG_NAME_SIZE]; /* db_missing_table */
     int64_t failed_tag;
 
+    struct traits_entry *traits; /* db/traits.c */
     struct queue queue;
     struct db_flight flight;
     struct diag unseen; /* when the caller gave no diag */

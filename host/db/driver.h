@@ -12,6 +12,7 @@
 
 #include "db/db.h"
 #include "db/shape.h"
+#include "db/traits.h"
 
 struct db_session;    /* each driver's own */
 struct listener_kind; /* db/listener_kind.h */
@@ -125,6 +126,9 @@ struct db_driver {
     int64_t (*round_trips)(const struct db_session *session);
     void (*deadline)(struct db_session *session, int64_t at_us);
 
+    const struct traits_source *traits;
+    /** Drops cached table definitions. NULL: the driver caches none. */
+    void (*forget_tables)(struct db_session *session);
     enum status (*create_table)(struct db_session *session,
                                 const struct db_shape *shape,
                                 struct diag *diag);

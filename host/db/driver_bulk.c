@@ -1,5 +1,7 @@
 #include "db/driver_bulk.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define NAME_MAX_LEN 63 /* the shortest limit among the dialects */
@@ -53,6 +55,7 @@ enum status driver_bulk_check_roles(enum db_bulk what,
         good = guards == 0 && table->ncolumns > 0;
         break;
     case DB_UPSERT:
+    case DB_MERGE:
         good = guards == 0 && keys > 0;
         break;
     case DB_UPDATE:
@@ -78,6 +81,15 @@ enum status driver_bulk_check_lookup(const struct db_table *table,
                     "a lookup in table %s needs one key column", table->name);
 }
 
+void driver_bulk_number(double number, char out[DRIVER_BULK_NUMBER_SIZE])
+{
+    for (int digits = 15; digits <= 17; digits++) {
+        (void)snprintf(out, DRIVER_BULK_NUMBER_SIZE, "%.*g", digits, number);
+        if (strtod(out, NULL) == number)
+            return;
+    }
+}
+
 /* --- the statement of one row --------------------------------------------- */
 
 /* Appends "column" = and its mark for the columns of a role. */
@@ -89,7 +101,7 @@ static void append_equals(struct driver_bulk_text *text, enum db_role role,
             continue;
         buffer_printf(text->out, "%s\"%s\" = ", *first ? "" : between,
                       text->table->columns[i].name);
-        text->mark(text, i);
+        (role == DB_ADD ? text->sum : text->mark)(text, i);
         *first = false;
     }
 }
@@ -139,9 +151,14 @@ enum status driver_bulk_build(struct driver_bulk_text *text, enum db_bulk what,
         append_insert(text);
         text->conflict(text);
         break;
+    case DB_MERGE:
     case DB_UPDATE:
-        buffer_printf(text->out, "UPDATE \"%s\" SET ", text->table->name);
+        if (count_role(text->table, DB_KEY) == text->table->ncolumns)
+            buffer_printf(text->out, "SELECT 1 FROM \"%s\"", text->table->name);
+        else
+            buffer_printf(text->out, "UPDATE \"%s\" SET ", text->table->name);
         append_equals(text, DB_SET, ", ", &first);
+        append_equals(text, DB_ADD, ", ", &first);
         append_where(text);
         break;
     case DB_DELETE:

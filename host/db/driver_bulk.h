@@ -25,6 +25,10 @@ enum status driver_bulk_check_roles(enum db_bulk what,
 enum status driver_bulk_check_lookup(const struct db_table *table,
                                      struct diag *diag) MUST_CHECK;
 
+/** Writes the fewest digits that read back as the same number. */
+#define DRIVER_BULK_NUMBER_SIZE 32
+void driver_bulk_number(double number, char out[DRIVER_BULK_NUMBER_SIZE]);
+
 struct driver_bulk_text {
     struct buffer *out;
     const struct db_table *table;
@@ -32,11 +36,15 @@ struct driver_bulk_text {
     void (*mark)(struct driver_bulk_text *text, size_t column);
     /** Appends what an insert does when the row is there. */
     void (*conflict)(struct driver_bulk_text *text);
-    void *arg; /* for the two */
+    /** Appends the stored value of a DB_ADD column plus its parameter. */
+    void (*sum)(struct driver_bulk_text *text, size_t column);
+    void *arg; /* for the callbacks */
 };
 
 /** Checks names and roles and puts the statement of one row into text->out,
- * in place of what is there. */
+ * in place of what is there. For DB_MERGE it is the statement to try first: an
+ * UPDATE, or a SELECT if all columns are keys. A row that it does not find
+ * needs the statement of DB_UPSERT. */
 enum status driver_bulk_build(struct driver_bulk_text *text, enum db_bulk what,
                               struct diag *diag) MUST_CHECK;
 

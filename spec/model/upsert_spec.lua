@@ -76,6 +76,27 @@ dialect.each(function(database)
     end)
 
     it("sends one row per key and batch", function()
+      local counter = ({
+        sqlite = "SELECT total_changes() AS n",
+        postgres = "SELECT n_tup_ins + n_tup_upd AS n FROM pg_stat_xact_user_tables WHERE relid = 'cells'::regclass",
+        mysql = "SELECT variable_value AS n FROM information_schema.session_status "
+          .. "WHERE variable_name = 'HANDLER_WRITE'",
+      })[database.name]
+      -- a trigger cannot count here, because it turns merging off
+      start { handlers = ([[
+        local function written(ctx) return tonumber(ctx:query(%q)[1].n) end
+        return moontide.sql_projection "cells" { tables = "sql/cells.sql", on = { Counted = function(_, ctx)
+          local before = written(ctx)
+          for i = 1, 40 do ctx:upsert("cells", { key = "k" .. i %% 4, part = 1 }, { d = i, a = moontide.add(i) }) end
+          ctx:upsert("cells", { key = "written", part = 1 }, { a = written(ctx) - before })
+        end } }]]):format(counter) }
+      rig:append("S", "Counted", {})
+      rig:run()
+      assert.same({ "k0 1: a=220 b=100 c=nil d=40", "k1 1: a=190 b=100 c=nil d=37", "k2 1: a=200 b=100 c=nil d=38",
+        "k3 1: a=210 b=100 c=nil d=39", "written 1: a=4 b=100 c=nil d=nil" }, cells())
+    end)
+
+    it("fires a trigger for every call", function()
       start()
       rig:query "CREATE TABLE written (n INTEGER)"
       for _, kind in ipairs { "INSERT", "UPDATE" } do
@@ -86,7 +107,7 @@ dialect.each(function(database)
       for i = 1, 40 do list[i] = upsert({ set = { d = "v" .. i }, add = { a = i } }, "k" .. i % 4) end
       rig:append_all(list)
       rig:run()
-      assert.equal(4, rig:value "SELECT count(*) AS value FROM written")
+      assert.equal(40, rig:value "SELECT count(*) AS value FROM written")
       assert.same({ "k0 1: a=220 b=100 c=nil d=v40", "k1 1: a=190 b=100 c=nil d=v37",
         "k2 1: a=200 b=100 c=nil d=v38", "k3 1: a=210 b=100 c=nil d=v39" }, cells())
     end)
@@ -250,7 +271,7 @@ end
 
 -- The other databases write such rows one by one.
 dialect.only("postgres", function(database)
-  it("ctx:upsert says why keys that are written differently cannot be one row in one batch", function()
+  it("ctx:upsert takes two spellings of a UUID as one key", function()
     local rig = kit.new { database = database, handlers = [[
 return moontide.sql_projection "ids" { tables = "sql/ids.sql", on = {
   ["spec.Seen"] = function(event, ctx)
@@ -260,12 +281,9 @@ return moontide.sql_projection "ids" { tables = "sql/ids.sql", on = {
     rig:append_all { { "A", "spec.Seen", { ids = { small } } }, { "B", "spec.Seen", { ids = { small:upper() } } },
       { "C", "spec.Seen", { ids = { small, small:upper() } } } }
     rig:run()
-    local waiting, reason, rows = rig:waiting(), rig:undelivered()[1].reason, rig:query "SELECT n FROM ids"
+    local waiting, rows = rig:waiting(), rig:query "SELECT n FROM ids"
     rig:close()
-    assert.same({ "3 C HALTED" }, waiting)
-    assert.same({ { n = 2 } }, rows)
-    assert.matches("a UUID in small and in capital letters, may be one for the database: write a key in one way",
-      reason, 1, true)
-    assert.matches("table ids", reason, 1, true)
+    assert.same({}, waiting)
+    assert.same({ { n = 4 } }, rows)
   end)
 end)

@@ -415,6 +415,7 @@ const struct db_driver db_mysql_driver = {
     .now = now,
     .round_trips = round_trips,
     .deadline = set_deadline,
+    .traits = &mysql_traits,
     .create_table = create_table,
     .describe_table = describe_table,
     .print_name = mysql_shape_name,

@@ -16,6 +16,19 @@ static void append_mark(struct driver_bulk_text *text, size_t column)
     marks->order[marks->count++] = column;
 }
 
+/* A decimal travels as text, which the server would add as a double. */
+static void append_sum(struct driver_bulk_text *text, size_t column)
+{
+    const struct db_column *c = &text->table->columns[column];
+    bool decimal = c->type == DB_DECIMAL;
+
+    buffer_printf(text->out, "COALESCE(\"%s\", 0) + %s", c->name,
+                  decimal ? "CAST(" : "");
+    append_mark(text, column);
+    if (decimal)
+        buffer_append_string(text->out, " AS DECIMAL(65, 30))");
+}
+
 /*
  * ON DUPLICATE KEY UPDATE acts on the row of whichever unique key was hit. A
  * row that holds another key than the one asked for must not be touched: its
@@ -57,6 +70,7 @@ enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
         .table = table,
         .mark = append_mark,
         .conflict = append_conflict,
+        .sum = append_sum,
         .arg = &marks,
     };
     enum status status = driver_bulk_build(&text, what, diag);

@@ -1,6 +1,7 @@
 #include "db/mysql/mysql_session.h"
 
 #include "base/clock.h"
+#include "base/memory.h"
 
 #include <inttypes.h>
 #include <mysqld_error.h>
@@ -24,6 +25,7 @@ struct sent {
     struct mysql_statement *statement; /* in use until it is answered */
     int64_t expect;                    /* rows, or DB_ANY_ROWS */
     const struct db_value *row;        /* the only row of a bulk, or NULL */
+    bool *found; /* receives whether it matched a row; may be NULL */
 };
 
 struct run {
@@ -67,6 +69,8 @@ static enum status check_rows(struct run *run, const struct sent *sent,
 {
     const struct db_queued *item = &run->queue[sent->item];
 
+    if (sent->found != NULL)
+        *sent->found = affected > 0;
     if (sent->expect == DB_ANY_ROWS || affected == sent->expect)
         return STATUS_OK;
     if (item->bulk) {
@@ -84,7 +88,8 @@ static enum status check_rows(struct run *run, const struct sent *sent,
 static void explain_upsert(const struct db_queued *item, unsigned code,
                            struct diag *diag)
 {
-    if (item->bulk && item->what == DB_UPSERT && code == ER_BAD_NULL_ERROR)
+    if (item->bulk && (item->what == DB_UPSERT || item->what == DB_MERGE) &&
+        code == ER_BAD_NULL_ERROR)
         (void)diag_wrap(diag,
                         "an upsert met another row of table %s that has the "
                         "same value of a unique column, or a key is null",
@@ -237,26 +242,34 @@ static enum status run_with_result(struct run *run, size_t index,
     return status == STATUS_OK ? check_rows(run, &sent, affected) : status;
 }
 
+static enum status send_with(struct run *run, const struct sent *sent,
+                             const struct db_value *params, size_t nparams)
+{
+    unsigned array_size = 0;
+    enum status status;
+
+    (void)mysql_stmt_attr_set(sent->statement->handle, STMT_ATTR_ARRAY_SIZE,
+                              &array_size);
+    status = mysql_param_bind(run->session, sent->statement, params, nparams,
+                              run->diag);
+    if (status != STATUS_OK) {
+        untake(run, sent->statement);
+        return status;
+    }
+    return send(run, sent);
+}
+
 static enum status run_statement(struct run *run, size_t index)
 {
     const struct db_queued *item = &run->queue[index];
     struct sent sent = {.item = index, .expect = item->expect};
-    unsigned array_size = 0;
     enum status status = take(run, &item->sql, &sent.statement);
 
     if (status != STATUS_OK)
         return status;
     if (sent.statement->gives_rows)
         return run_with_result(run, index, sent.statement);
-    (void)mysql_stmt_attr_set(sent.statement->handle, STMT_ATTR_ARRAY_SIZE,
-                              &array_size);
-    status = mysql_param_bind(run->session, sent.statement, item->values,
-                              item->count, run->diag);
-    if (status != STATUS_OK) {
-        untake(run, sent.statement);
-        return status;
-    }
-    return send(run, &sent);
+    return send_with(run, &sent, item->values, item->count);
 }
 
 static enum status row_too_large(struct run *run, const struct db_table *table,
@@ -299,22 +312,12 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
 static enum status send_row(struct run *run, struct sent *sent,
                             const struct db_value *row, const size_t *order)
 {
-    struct mysql_statement *statement = sent->statement;
-    size_t count = statement->marks.nparams;
-    enum status status;
+    size_t count = sent->statement->marks.nparams;
     struct db_value values[ORDER_MAX];
-    unsigned array_size = 0;
 
     for (size_t i = 0; i < count; i++)
         values[i] = row[order[i]];
-    (void)mysql_stmt_attr_set(statement->handle, STMT_ATTR_ARRAY_SIZE,
-                              &array_size);
-    status = mysql_param_bind(run->session, statement, values, count,
-                              run->diag);
-    if (status == STATUS_OK)
-        return send(run, sent);
-    untake(run, statement);
-    return status;
+    return send_with(run, sent, values, count);
 }
 
 static enum status send_part(struct run *run, size_t index,
@@ -343,13 +346,113 @@ static enum status send_part(struct run *run, size_t index,
     return send(run, &sent);
 }
 
+/* For a DB_MERGE of keys alone, which has nothing to update. */
+static enum status find_row(struct run *run, const struct db_sql *sql,
+                            const struct db_value *keys, size_t nkeys,
+                            bool *found)
+{
+    struct db_rows *rows;
+    enum status status;
+
+    drain(run);
+    if (run->status != STATUS_OK)
+        return run->status;
+    status = mysql_rows_query(run->session, sql, keys, nkeys, &rows, run->diag);
+    if (status != STATUS_OK)
+        return status;
+    status = mysql_rows_next(rows, found, run->diag);
+    mysql_rows_close(rows);
+    return status;
+}
+
+/* Sends one UPDATE per row, because the answer to an array has only a total. */
+static enum status update_rows(struct run *run, size_t index,
+                               const struct db_sql *sql, const size_t *order,
+                               bool *found)
+{
+    const struct db_queued *item = &run->queue[index];
+    size_t width = item->table->ncolumns;
+    bool keys_only = item->table->columns[order[0]].role == DB_KEY;
+    struct db_value *params = mem_grow(NULL, width, sizeof(*params));
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < item->count; i++) {
+        struct sent sent = {
+            .item = index, .expect = DB_ANY_ROWS, .found = &found[i]};
+
+        for (size_t k = 0; k < width; k++)
+            params[k] = item->values[i * width + order[k]];
+        if (keys_only) {
+            status = find_row(run, sql, params, width, &found[i]);
+            continue;
+        }
+        status = take(run, sql, &sent.statement);
+        if (status == STATUS_OK)
+            status = send_with(run, &sent, params, width);
+    }
+    mem_free(params);
+    drain(run);
+    return run->status != STATUS_OK ? run->status : status;
+}
+
+/* Sends the rows from `first` up to `end`. */
+static enum status send_rows(struct run *run, size_t index,
+                             const struct db_sql *sql, const size_t *order,
+                             size_t first, size_t end)
+{
+    struct db_queued item = run->queue[index];
+    enum status status = STATUS_OK;
+    struct db_session *session = run->session;
+    size_t limit = PART_ROWS;
+
+    /* The server reports matched rows only for single executions. The retry
+     * after a miscount reveals whether this session depends on that report. */
+    if (item.what == DB_UPDATE &&
+        (session->counts_changed || session->recount == sql->hash)) {
+        session->recount = 0;
+        limit = 1;
+    }
+    item.count = end;
+    while (status == STATUS_OK && first < end) {
+        size_t count;
+
+        status = part_rows(run, &item, first, limit, &count);
+        if (status == STATUS_OK)
+            status = send_part(run, index, sql, first, count, order);
+        first += count;
+    }
+    return status;
+}
+
+/* Missing rows are upserted: another session may insert them meanwhile. */
+static enum status merge_rows(struct run *run, size_t index, struct db_sql sql,
+                              size_t *order)
+{
+    const struct db_queued *item = &run->queue[index];
+    bool *found = mem_alloc(item->count * sizeof(*found));
+    size_t norder, first = 0;
+    enum status status = update_rows(run, index, &sql, order, found);
+
+    if (status == STATUS_OK)
+        status = mysql_bulk_text(run->session, DB_UPSERT, item->table, order,
+                                 &norder, run->diag);
+    sql = db_sql_make(buffer_text(&run->session->text), item->table->origin);
+    for (size_t i = 0; status == STATUS_OK && i <= item->count; i++) {
+        if (i < item->count && !found[i])
+            continue;
+        status = send_rows(run, index, &sql, order, first, i);
+        first = i + 1;
+    }
+    mem_free(found);
+    return status;
+}
+
 static enum status run_bulk(struct run *run, size_t index)
 {
     const struct db_queued *item = &run->queue[index];
     struct db_session *session = run->session;
     size_t order[ORDER_MAX];
     size_t norder;
-    size_t limit = PART_ROWS;
     struct db_sql sql;
     enum status status;
 
@@ -363,22 +466,11 @@ static enum status run_bulk(struct run *run, size_t index)
         status = mysql_bulk_text(session, item->what, item->table, order,
                                  &norder, run->diag);
     sql = db_sql_make(buffer_text(&session->text), item->table->origin);
-    /* The server reports matched rows only for single executions. The retry
-     * after a miscount reveals whether this session depends on that report. */
-    if (item->what == DB_UPDATE &&
-        (session->counts_changed || session->recount == sql.hash)) {
-        session->recount = 0;
-        limit = 1;
-    }
-    for (size_t first = 0; status == STATUS_OK && first < item->count;) {
-        size_t count;
-
-        status = part_rows(run, item, first, limit, &count);
-        if (status == STATUS_OK)
-            status = send_part(run, index, &sql, first, count, order);
-        first += count;
-    }
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    if (item->what == DB_MERGE)
+        return merge_rows(run, index, sql, order);
+    return send_rows(run, index, &sql, order, 0, item->count);
 }
 
 static bool any_of_script(const struct db_queued *queue, size_t count)

@@ -141,7 +141,7 @@ struct postgres_params {
 struct postgres_column {
     char name[64]; /* lower case */
     unsigned type;
-    char type_name[64]; /* without length or precision */
+    char type_name[264]; /* may be qualified and quoted; has no length */
 };
 
 struct postgres_columns; /* postgres_columns.c */
@@ -227,6 +227,9 @@ const char *postgres_connect_settings(struct db_session *session);
  */
 enum status postgres_wait(struct db_session *session, bool write,
                           struct diag *diag) MUST_CHECK;
+
+/** Asks the server to stop its statement; the answer comes as an error. */
+void postgres_wait_cancel(struct db_session *session);
 
 /* --- postgres_error.c ---------------------------------------------------- */
 

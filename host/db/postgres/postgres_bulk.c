@@ -109,7 +109,7 @@ static void append_rows(const struct bulk *bulk, bool numbered)
     buffer_append_string(bulk->out, numbered ? ", n)" : ")");
 }
 
-static void append_insert(const struct bulk *bulk)
+static void append_insert(const struct bulk *bulk, bool numbered)
 {
     size_t count = bulk->table->ncolumns;
 
@@ -126,7 +126,18 @@ static void append_insert(const struct bulk *bulk)
         append_value(bulk, i);
     }
     buffer_append_string(bulk->out, " FROM ");
-    append_rows(bulk, false);
+    append_rows(bulk, numbered);
+}
+
+/* The part of an assignment between the column and the new value. */
+static void append_equals(const struct bulk *bulk, size_t i)
+{
+    buffer_append_string(bulk->out, " = ");
+    if (bulk->table->columns[i].role != DB_ADD)
+        return;
+    buffer_append_string(bulk->out, "coalesce(t.");
+    append_column(bulk, i);
+    buffer_append_string(bulk->out, ", '0') + ");
 }
 
 static void append_conflict(const struct bulk *bulk)
@@ -149,12 +160,7 @@ static void append_conflict(const struct bulk *bulk)
         buffer_append_string(bulk->out, any ? ", " : "UPDATE SET ");
         any = true;
         append_column(bulk, i);
-        buffer_append_string(bulk->out, " = ");
-        if (table->columns[i].role == DB_ADD) {
-            buffer_append_string(bulk->out, "coalesce(t.");
-            append_column(bulk, i);
-            buffer_append_string(bulk->out, ", 0) + ");
-        }
+        append_equals(bulk, i);
         buffer_append_string(bulk->out, "excluded.");
         append_column(bulk, i);
     }
@@ -189,7 +195,6 @@ static void append_where(const struct bulk *bulk)
         buffer_printf(bulk->out, " = v.c%zu", i + 1);
         between = " AND ";
     }
-    buffer_append_string(bulk->out, " RETURNING v.n)");
 }
 
 /* The key that tells a reader which row it was. */
@@ -231,20 +236,43 @@ static void append_update(const struct bulk *bulk)
     const struct db_table *table = bulk->table;
     const char *between = " AS t SET ";
 
-    append_numbered(bulk);
     buffer_append_string(bulk->out, "UPDATE ");
     postgres_bulk_append(bulk->out, table->name);
     for (size_t i = 0; i < table->ncolumns; i++) {
-        if (table->columns[i].role != DB_SET)
+        if (table->columns[i].role != DB_SET &&
+            table->columns[i].role != DB_ADD)
             continue;
         buffer_append_string(bulk->out, between);
         append_column(bulk, i);
-        buffer_printf(bulk->out, " = v.c%zu", i + 1);
+        append_equals(bulk, i);
+        buffer_printf(bulk->out, "v.c%zu", i + 1);
         between = ", ";
     }
     buffer_append_string(bulk->out, " FROM v");
     append_where(bulk);
-    append_count(bulk);
+    buffer_append_string(bulk->out, " RETURNING v.n)");
+}
+
+/* Missing rows are upserted: another session may insert them meanwhile. */
+static void append_merge(const struct bulk *bulk)
+{
+    bool sets = false;
+
+    for (size_t i = 0; i < bulk->table->ncolumns; i++)
+        sets |= bulk->table->columns[i].role != DB_KEY;
+    append_numbered(bulk);
+    if (sets) {
+        append_update(bulk);
+    } else {
+        buffer_append_string(bulk->out, "SELECT v.n FROM v, ");
+        postgres_bulk_append(bulk->out, bulk->table->name);
+        buffer_append_string(bulk->out, " AS t");
+        append_where(bulk);
+        buffer_append_char(bulk->out, ')');
+    }
+    append_insert(bulk, true);
+    buffer_append_string(bulk->out, " WHERE u.n NOT IN (SELECT n FROM w)");
+    append_conflict(bulk);
 }
 
 static void append_delete(const struct bulk *bulk)
@@ -254,6 +282,7 @@ static void append_delete(const struct bulk *bulk)
     postgres_bulk_append(bulk->out, bulk->table->name);
     buffer_append_string(bulk->out, " AS t USING v");
     append_where(bulk);
+    buffer_append_string(bulk->out, " RETURNING v.n)");
     append_count(bulk);
 }
 
@@ -262,14 +291,19 @@ static void build(const struct bulk *bulk, enum db_bulk what)
     buffer_clear(bulk->out);
     switch (what) {
     case DB_INSERT:
-        append_insert(bulk);
+        append_insert(bulk, false);
         break;
     case DB_UPSERT:
-        append_insert(bulk);
+        append_insert(bulk, false);
         append_conflict(bulk);
         break;
+    case DB_MERGE:
+        append_merge(bulk);
+        break;
     case DB_UPDATE:
+        append_numbered(bulk);
         append_update(bulk);
+        append_count(bulk);
         break;
     case DB_DELETE:
         append_delete(bulk);

@@ -24,12 +24,13 @@ void postgres_columns_forget(struct db_session *session)
     }
 }
 
-static void copy_text(const PGresult *result, int row, int column, char out[64])
+static void copy_text(const PGresult *result, int row, int column, char *out,
+                      size_t size)
 {
     size_t len = (size_t)PQgetlength(result, row, column);
 
-    if (len > 63)
-        len = 63;
+    if (len >= size)
+        len = size - 1;
     memcpy(out, PQgetvalue(result, row, column), len);
     out[len] = '\0';
 }
@@ -46,10 +47,11 @@ static struct postgres_columns *keep(struct db_session *session,
         struct postgres_column *column = &made->columns[i];
         char number[64];
 
-        copy_text(result, (int)i, 0, column->name);
-        copy_text(result, (int)i, 1, number);
+        copy_text(result, (int)i, 0, column->name, sizeof(column->name));
+        copy_text(result, (int)i, 1, number, sizeof(number));
         column->type = (unsigned)strtoul(number, NULL, 10);
-        copy_text(result, (int)i, 2, column->type_name);
+        copy_text(result, (int)i, 2, column->type_name,
+                  sizeof(column->type_name));
     }
     made->next = session->columns;
     session->columns = made;
@@ -76,11 +78,17 @@ enum status postgres_columns_of(struct db_session *session, const char *table,
     if (status == STATUS_OK)
         status = postgres_statement_ask(
             session,
-            "SELECT a.attname::text, a.atttypid::text,"
-            " format_type(a.atttypid, NULL)"
-            " FROM pg_catalog.pg_attribute AS a"
-            " WHERE a.attrelid = to_regclass(?1::text) AND a.attnum > 0"
-            " AND NOT a.attisdropped ORDER BY a.attnum",
+            /* A cast to a domain or to plain CHARACTER truncates. Values are
+             * cast to the unbounded base type and checked on assignment. */
+            "WITH RECURSIVE c (name, type) AS (SELECT attname, atttypid"
+            " FROM pg_catalog.pg_attribute"
+            " WHERE attrelid = to_regclass(?1::text) AND attnum > 0"
+            " UNION ALL SELECT c.name, y.typbasetype FROM c"
+            " JOIN pg_catalog.pg_type AS y ON y.oid = c.type"
+            " WHERE y.typtype = 'd')"
+            " SELECT c.name::text, c.type::text, format_type(c.type, -1)"
+            " FROM c JOIN pg_catalog.pg_type AS y ON y.oid = c.type"
+            " WHERE y.typtype <> 'd'",
             (struct db_value[]){db_text_value(buffer_text(&name))}, 1, &result,
             diag);
     if (status == STATUS_OK && PQntuples(result) == 0) {

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "db/driver_bulk.h"
 
 #include <endian.h>
 #include <inttypes.h>
@@ -334,7 +335,11 @@ unsigned postgres_param_element(const struct db_table *table,
     if (type == DB_NULL || type == DB_DECIMAL)
         return PG_TEXT;
     /* the server would round it */
-    if (type == DB_DOUBLE && is_integer(target))
+    if (type == DB_DOUBLE && (is_integer(target) || target == PG_NUMERIC))
+        return PG_TEXT;
+    /* there is no cast from a number or boolean to these */
+    if (target == PG_JSON || target == PG_JSONB ||
+        (target == PG_BOOL && type == DB_INT64))
         return PG_TEXT;
     return type_of(type);
 }
@@ -349,6 +354,7 @@ static void put_hex(struct buffer *out, struct text bytes)
 /* Any value as text that its column's type reads. */
 static void put_as_text(struct buffer *out, const struct db_value *value)
 {
+    char number[DRIVER_BULK_NUMBER_SIZE];
     char time[CLOCK_TEXT_SIZE];
     char uuid[UUID_TEXT_LEN + 1];
 
@@ -357,10 +363,11 @@ static void put_as_text(struct buffer *out, const struct db_value *value)
         buffer_printf(out, "%" PRId64, value->as.integer);
         break;
     case DB_DOUBLE:
-        buffer_printf(out, "%.17g", value->as.number);
+        driver_bulk_number(value->as.number, number);
+        buffer_append_string(out, number);
         break;
     case DB_BOOL:
-        buffer_append_char(out, value->as.boolean ? 't' : 'f');
+        buffer_append_string(out, value->as.boolean ? "true" : "false");
         break;
     case DB_TIMESTAMP:
         clock_format(value->as.integer, time);

@@ -11,11 +11,14 @@ static bool begin(struct db_session *session)
 enum status postgres_stream_start(struct db_session *session, struct diag *diag)
 {
     bool failed = false;
+    size_t at = session->ncommands - 1;
     enum status status = postgres_pipe_end(session, diag);
 
+    /* a read-only query is followed by the release of its savepoint */
+    if (session->commands[at].sent == PG_SENT_SETTING)
+        at--;
     if (status == STATUS_OK)
-        status = postgres_pipe_read_to(session, session->ncommands - 1, &failed,
-                                       diag);
+        status = postgres_pipe_read_to(session, at, &failed, diag);
     if (status == STATUS_OK && !failed && begin(session))
         return STATUS_OK;
     if (status == STATUS_OK && failed) {
@@ -64,6 +67,7 @@ bool postgres_stream_start_ahead(struct db_session *session)
 static enum status end_of_part(struct db_session *session, struct diag *diag)
 {
     PGresult *result = NULL;
+    bool failed; /* then the next statement fails, too */
     enum status status = postgres_pipe_result(session, &result, diag);
 
     if (status == STATUS_OK && result != NULL)
@@ -71,6 +75,10 @@ static enum status end_of_part(struct db_session *session, struct diag *diag)
     PQclear(result);
     session->streaming = false;
     session->nread++;
+    if (status == STATUS_OK && session->nread < session->ncommands &&
+        session->commands[session->nread].sent == PG_SENT_SETTING)
+        status = postgres_pipe_read_to(session, session->nread + 1, &failed,
+                                       diag);
     if (session->nread < session->ncommands) /* the end of a part */
         session->nread++;
     return status == STATUS_OK ? postgres_pipe_read_sync(session, diag)
@@ -120,6 +128,10 @@ void postgres_stream_drain(struct db_session *session)
 {
     struct diag diag;
 
+    /* a script that ran into a limit may leave an endless result behind */
+    if (session->streaming &&
+        session->commands[session->nread].origin >= DB_SCRIPT)
+        postgres_wait_cancel(session);
     while (session->streaming) {
         PGresult *row;
 

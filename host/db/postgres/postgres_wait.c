@@ -81,8 +81,7 @@ static bool at_work(struct db_session *session, bool at_deadline)
 
 /* --- waiting ------------------------------------------------------------- */
 
-/* Asks the server to stop what it does; the answer comes as an error. */
-static void cancel(struct db_session *session)
+void postgres_wait_cancel(struct db_session *session)
 {
     PGcancel *request = PQgetCancel(session->conn);
     char error[256];
@@ -126,7 +125,7 @@ static enum status meet_deadline(struct db_session *session, struct pollfd *fd,
                         "interruption");
     status = look(session, fd, true, diag);
     if (status == STATUS_OK)
-        cancel(session);
+        postgres_wait_cancel(session);
     return status;
 }
 

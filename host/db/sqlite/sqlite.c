@@ -370,6 +370,7 @@ const struct db_driver db_sqlite_driver = {
     .burden = sqlite_file_burden,
     .round_trips = round_trips,
     .deadline = set_deadline,
+    .traits = &sqlite_traits,
     .create_table = sqlite_shape_create,
     .describe_table = sqlite_shape_describe,
     .print_name = sqlite_shape_name,

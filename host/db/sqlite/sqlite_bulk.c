@@ -13,24 +13,20 @@ static void append_mark(struct driver_bulk_text *text, size_t column)
  * A sum beyond 64 bits would silently become a REAL in a table that is not
  * STRICT; abs() of the smallest integer makes it an error instead.
  */
-static void append_sum(struct buffer *out, const struct db_table *table,
-                       const struct db_column *column)
+static void append_sum(struct driver_bulk_text *text, size_t column)
 {
-    const char *t = table->name;
-    const char *c = column->name;
+    const char *t = text->table->name;
+    const char *c = text->table->columns[column].name;
+    bool integer = text->table->columns[column].type == DB_INT64;
 
-    if (column->type != DB_INT64) {
-        buffer_printf(out, "coalesce(\"%s\".\"%s\", 0) + excluded.\"%s\"", t, c,
-                      c);
-        return;
-    }
-    buffer_printf(out,
-                  "CASE WHEN typeof(coalesce(\"%s\".\"%s\", 0) +"
-                  " excluded.\"%s\") = 'real'"
-                  " AND typeof(\"%s\".\"%s\") = 'integer'"
-                  " THEN abs(-9223372036854775807 - 1)"
-                  " ELSE coalesce(\"%s\".\"%s\", 0) + excluded.\"%s\" END",
-                  t, c, c, t, c, t, c, c);
+    if (integer)
+        buffer_printf(text->out,
+                      "CASE WHEN typeof(\"%s\".\"%s\" + ?%zu) = 'real'"
+                      " AND typeof(\"%s\".\"%s\") = 'integer'"
+                      " THEN abs(-9223372036854775807 - 1) ELSE ",
+                      t, c, column + 1, t, c);
+    buffer_printf(text->out, "coalesce(\"%s\".\"%s\", 0) + ?%zu%s", t, c,
+                  column + 1, integer ? " END" : "");
 }
 
 static void append_conflict(struct driver_bulk_text *text)
@@ -58,7 +54,7 @@ static void append_conflict(struct driver_bulk_text *text)
                       column->name);
         first = false;
         if (column->role == DB_ADD)
-            append_sum(out, table, column);
+            append_sum(text, i);
         else
             buffer_printf(out, "excluded.\"%s\"", column->name);
     }
@@ -71,7 +67,7 @@ static void append_conflict(struct driver_bulk_text *text)
 static enum status run_row(struct db_session *session,
                            struct sqlite_statement *statement,
                            const struct db_value *row, size_t ncolumns,
-                           struct diag *diag)
+                           bool *found, struct diag *diag)
 {
     enum status status;
     int code;
@@ -84,8 +80,11 @@ static enum status run_row(struct db_session *session,
     }
     session->round_trips++;
     code = sqlite3_step(statement->handle);
-    if (code != SQLITE_DONE)
+    if (code != SQLITE_DONE && code != SQLITE_ROW)
         return sqlite_error(session, code, diag);
+    *found = sqlite3_stmt_readonly(statement->handle)
+                 ? code == SQLITE_ROW
+                 : sqlite3_changes(session->handle) == 1;
     (void)sqlite3_reset(statement->handle);
     return STATUS_OK;
 }
@@ -106,36 +105,55 @@ static enum status row_changed(const struct db_table *table,
                     table->name);
 }
 
-static enum status run_bulk(struct db_session *session,
-                            const struct db_queued *item, struct diag *diag)
+static enum status prepare(struct db_session *session, enum db_bulk what,
+                           const struct db_table *table,
+                           struct sqlite_statement **statement,
+                           struct diag *diag)
 {
-    const struct db_table *table = item->table;
-    bool exact = item->what == DB_UPDATE || item->what == DB_DELETE;
     struct driver_bulk_text text = {
         .out = &session->text,
         .table = table,
         .mark = append_mark,
         .conflict = append_conflict,
+        .sum = append_sum,
     };
-    struct sqlite_statement *statement;
     struct db_sql sql;
-    enum status status;
+    enum status status = driver_bulk_build(&text, what, diag);
 
-    status = driver_bulk_build(&text, item->what, diag);
     if (status != STATUS_OK)
         return status;
     sql = db_sql_make(buffer_text(&session->text), table->origin);
-    status = sqlite_cache_take(session, &sql, &statement, diag);
+    return sqlite_cache_take(session, &sql, statement, diag);
+}
+
+static enum status run_bulk(struct db_session *session,
+                            const struct db_queued *item, struct diag *diag)
+{
+    const struct db_table *table = item->table;
+    bool exact = item->what == DB_UPDATE || item->what == DB_DELETE;
+    struct sqlite_statement *statement, *insert = NULL;
+    enum status status = prepare(session, item->what, table, &statement, diag);
+
     if (status != STATUS_OK)
         return status;
+    if (item->what == DB_MERGE)
+        status = prepare(session, DB_UPSERT, table, &insert, diag);
     for (size_t i = 0; status == STATUS_OK && i < item->count; i++) {
         const struct db_value *row = item->values + i * table->ncolumns;
+        bool found = false;
 
-        status = run_row(session, statement, row, table->ncolumns, diag);
-        if (status == STATUS_OK && exact &&
-            sqlite3_changes(session->handle) != 1)
+        status = run_row(session, statement, row, table->ncolumns, &found,
+                         diag);
+        if (status != STATUS_OK || found)
+            continue;
+        if (insert != NULL)
+            status = run_row(session, insert, row, table->ncolumns, &found,
+                             diag);
+        else if (exact)
             status = row_changed(table, row, diag);
     }
+    if (insert != NULL)
+        sqlite_cache_give(session, insert);
     sqlite_cache_give(session, statement);
     return status;
 }

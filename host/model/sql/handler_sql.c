@@ -2,15 +2,16 @@
 
 #include "base/memory.h"
 #include "db/shape.h"
-#include "model/sql/upsert_group.h"
+#include "model/sql/upsert_plan.h"
+#include "model/sql/upsert_shape.h"
 
 #include <assert.h>
 
 #define WHERE_SIZE 256
 
-/* One thing that the batch will send: a statement, or a group of upserts. */
+/* One thing that the batch will send: a statement, or an upsert. */
 struct entry {
-    struct upsert_group *group; /* NULL: a statement */
+    const struct db_table *upsert; /* NULL: a statement */
     const struct db_sql *sql;
     struct db_value *params;
     size_t nparams;
@@ -23,16 +24,14 @@ struct handler_sql {
     struct arena arena; /* entries' bytes, of the batch */
     struct entry *entries;
     size_t count, capacity;
-    size_t sent;                   /* entries handed to the connection */
-    size_t joinable;               /* groups from here on may take more rows */
-    struct upsert_journal journal; /* how to undo the call's changes */
+    size_t sent;                 /* entries handed to the connection */
+    struct upsert_shape *shapes; /* of the upserts since the last statement */
     /* the call under way */
-    size_t call_first;    /* entries it added start here */
-    size_t call_joinable; /* `joinable` when it began */
-    bool call_ran;        /* it wrote in the database at once */
-    bool doomed;          /* the transaction has failed */
-    bool timed;           /* the connection has a deadline */
-    int tries;            /* savepoints of ctx:try that are open */
+    size_t call_first; /* entries it added start here */
+    bool call_ran;     /* it wrote in the database at once */
+    bool doomed;       /* the transaction has failed */
+    bool timed;        /* the connection has a deadline */
+    int tries;         /* savepoints of ctx:try that are open */
 };
 
 struct handler_sql *handler_sql_new(struct db *db)
@@ -43,32 +42,21 @@ struct handler_sql *handler_sql_new(struct db *db)
     return sql;
 }
 
-static void drop_entries(struct handler_sql *sql, size_t from)
-{
-    for (size_t i = from; i < sql->count; i++)
-        if (sql->entries[i].group != NULL)
-            upsert_group_free(sql->entries[i].group);
-    sql->count = from;
-}
-
 void handler_sql_free(struct handler_sql *sql)
 {
     if (sql == NULL)
         return;
-    drop_entries(sql, 0);
     mem_free(sql->entries);
     arena_free(&sql->arena);
-    upsert_journal_free(&sql->journal);
     mem_free(sql);
 }
 
 void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
 {
-    drop_entries(sql, 0);
+    sql->shapes = NULL;
     arena_reset(&sql->arena);
-    upsert_journal_clear(&sql->journal);
     sql->may_write = may_write;
-    sql->sent = sql->joinable = sql->call_first = sql->call_joinable = 0;
+    sql->count = sql->sent = sql->call_first = 0;
     sql->call_ran = sql->doomed = false;
     sql->tries = 0;
 }
@@ -99,9 +87,7 @@ void handler_sql_call_begin(struct handler_sql *sql)
 {
     assert(sql->tries == 0);
     sql->call_first = sql->count;
-    sql->call_joinable = sql->joinable;
     sql->call_ran = false;
-    upsert_journal_clear(&sql->journal);
 }
 
 bool handler_sql_call_ran(const struct handler_sql *sql)
@@ -113,19 +99,15 @@ bool handler_sql_call_undo(struct handler_sql *sql)
 {
     if (sql->doomed || sql->call_ran)
         return false;
-    drop_entries(sql, sql->call_first);
-    sql->joinable = sql->call_joinable;
-    upsert_journal_undo(&sql->journal);
+    sql->count = sql->call_first;
     return true;
 }
 
 void handler_sql_call_forget(struct handler_sql *sql)
 {
-    drop_entries(sql, sql->call_first);
+    sql->count = sql->call_first;
     if (sql->sent > sql->count)
         sql->sent = sql->count;
-    sql->joinable = sql->count;
-    upsert_journal_clear(&sql->journal);
     sql->doomed = false;
 }
 
@@ -142,10 +124,19 @@ static struct entry *entry_add(struct handler_sql *sql, const char *where)
                                 sizeof(*sql->entries));
     }
     entry = &sql->entries[sql->count++];
-    *entry = (struct entry){
-        .where = arena_string(&sql->arena, text_of(where)),
-    };
+    *entry = (struct entry){.where = where};
     return entry;
+}
+
+static struct db_value keep_value(struct arena *arena,
+                                  const struct db_value *value)
+{
+    struct db_value kept = *value;
+
+    if (value->type == DB_TEXT || value->type == DB_BYTES ||
+        value->type == DB_DECIMAL)
+        kept.as.text = arena_copy(arena, value->as.text);
+    return kept;
 }
 
 static enum status refuse_write(struct diag *diag)
@@ -164,38 +155,15 @@ enum status handler_sql_execute(struct handler_sql *sql,
 
     if (!sql->may_write)
         return refuse_write(diag);
-    entry = entry_add(sql, where);
+    entry = entry_add(sql, arena_string(&sql->arena, text_of(where)));
     entry->sql = statement;
     entry->nparams = nparams;
     entry->params = arena_alloc(&sql->arena,
                                 nparams * sizeof(*entry->params) + 1);
     for (size_t i = 0; i < nparams; i++)
-        entry->params[i] = upsert_keep_value(&sql->arena, &params[i]);
-    sql->joinable = sql->count; /* what follows must not move before it */
+        entry->params[i] = keep_value(&sql->arena, &params[i]);
+    sql->shapes = NULL;
     return STATUS_OK;
-}
-
-/* The place of the newest group that may take the upsert, or the end. Nothing
- * but groups lies from `joinable` on. */
-static size_t find_group(const struct handler_sql *sql, const char *table,
-                         const struct handler_value *keys, size_t nkeys,
-                         const struct handler_value *values, size_t nvalues)
-{
-    size_t from = sql->joinable > sql->sent ? sql->joinable : sql->sent;
-    size_t i = sql->count;
-
-    do {
-        if (i == from)
-            return sql->count;
-        i--;
-    } while (!upsert_group_takes(sql->entries[i].group, table, keys, nkeys,
-                                 values, nvalues));
-    for (size_t later = i + 1; later < sql->count; later++)
-        if (!upsert_group_may_pass(sql->entries[later].group,
-                                   sql->entries[i].group, keys, nkeys, values,
-                                   nvalues))
-            return sql->count;
-    return i;
 }
 
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
@@ -204,44 +172,73 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                size_t nvalues, handler_where_fn where,
                                void *arg, struct diag *diag)
 {
-    struct upsert_group *group;
-    char line[WHERE_SIZE];
-    size_t at;
+    struct upsert_shape *shape;
+    struct entry *entry;
     enum status status;
 
     if (!sql->may_write)
         return refuse_write(diag);
-    at = find_group(sql, table, keys, nkeys, values, nvalues);
-    if (at < sql->count) /* rows of this call's own groups go with the group */
-        return upsert_group_add(sql->entries[at].group, keys, values,
-                                at < sql->call_first ? &sql->journal : NULL,
-                                diag);
-    status = upsert_group_new(table, keys, nkeys, values, nvalues, &group,
-                              diag);
+    status = upsert_shape_of(&sql->shapes, &sql->arena, table, keys, nkeys,
+                             values, nvalues, &shape, diag);
     if (status != STATUS_OK)
         return status;
-    where(arg, line, sizeof(line));
-    entry_add(sql, line)->group = group;
-    return upsert_group_add(group, keys, values, NULL, diag);
+    for (size_t i = 0; i < nkeys; i++)
+        if (keys[i].value.type == DB_NULL)
+            return diag_set(diag, STATUS_INVALID,
+                            "key column '%s' of an upsert may not be nil",
+                            keys[i].column);
+    if (shape->where == NULL) {
+        char line[WHERE_SIZE];
+
+        where(arg, line, sizeof(line));
+        shape->where = arena_string(&sql->arena, text_of(line));
+    }
+    entry = entry_add(sql, shape->where);
+    entry->upsert = &shape->table;
+    entry->params = arena_alloc(&sql->arena,
+                                (nkeys + nvalues) * sizeof(*entry->params));
+    for (size_t i = 0; i < nkeys; i++)
+        entry->params[i] = keep_value(&sql->arena, &keys[i].value);
+    for (size_t i = 0; i < nvalues; i++)
+        entry->params[nkeys + i] = keep_value(&sql->arena, &values[i].value);
+    return STATUS_OK;
 }
 
 /* --- sending
  * -------------------------------------------------------------------- */
 
+/* Queues the upserts up to the next statement. */
+static enum status send_upserts(struct handler_sql *sql, struct diag *diag)
+{
+    struct upsert_plan *plan = upsert_plan_new(sql->db, &sql->arena);
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && sql->sent < sql->count &&
+           sql->entries[sql->sent].upsert != NULL) {
+        const struct entry *e = &sql->entries[sql->sent];
+
+        status = upsert_plan_add(plan, e->upsert, e->params,
+                                 (int64_t)sql->sent++, diag);
+    }
+    if (status == STATUS_OK)
+        status = upsert_plan_queue(plan, diag);
+    upsert_plan_free(plan);
+    return status;
+}
+
 enum status handler_sql_send(struct handler_sql *sql, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
+    sql->shapes = NULL;
     while (status == STATUS_OK && sql->sent < sql->count) {
         const struct entry *e = &sql->entries[sql->sent];
-        int64_t tag = (int64_t)sql->sent;
 
-        if (e->group != NULL)
-            status = upsert_group_queue(e->group, sql->db, tag, diag);
+        if (e->upsert != NULL)
+            status = send_upserts(sql, diag);
         else
             status = db_queue(sql->db, e->sql, e->params, e->nparams,
-                              DB_ANY_ROWS, tag, diag);
-        sql->sent++;
+                              DB_ANY_ROWS, (int64_t)sql->sent++, diag);
     }
     return status;
 }
@@ -261,7 +258,6 @@ static enum status send_before(struct handler_sql *sql, struct diag *diag)
     int64_t tag = -1;
     enum status status = handler_sql_send(sql, diag);
 
-    sql->joinable = sql->count;
     if (status == STATUS_OK)
         status = db_flush(sql->db, &tag, diag);
     if (own)
@@ -321,6 +317,7 @@ enum status handler_sql_query(struct handler_sql *sql,
 
     if (status != STATUS_OK)
         return status;
+    reading.large = true; /* limits.memory counts only rows that reach Lua */
     if (sql->may_write)
         sql->call_ran = true; /* INSERT ... RETURNING is a query, too */
     else
@@ -358,8 +355,7 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
     if (keep)
         return status;
     /* what was queued inside was sent by nobody: forget it, then go back */
-    drop_entries(sql, sql->sent);
-    sql->joinable = sql->count;
+    sql->count = sql->sent;
     status = db_rollback_to(sql->db, diag);
     sql->doomed = status != STATUS_OK;
     return status;

@@ -2,9 +2,8 @@
  * Handler SQL -- what ctx:query, execute, update and upsert do: statements of
  * one batch, queued and sent together, with an undo for the call that failed.
  *
- * Upserts of one table and one set of columns are merged per key until another
- * kind of statement comes between, so a batch writes each row once. Program
- * order is kept between statements of different kinds. Script layer calls the
+ * Calls are recorded in program order; model/sql/upsert_plan.h combines
+ * consecutive upserts when they are sent. Script layer calls the
  * first group; model/projection/sql_projection.c the second.
  */
 #ifndef HOST_MODEL_SQL_HANDLER_SQL_H
@@ -50,7 +49,7 @@ enum status handler_sql_query(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
 /** `keys` and `values` are sorted by column name by the caller, so that the
  * same upsert always has the same shape. INVALID: bad name, key is NULL, no
- * key, sum out of range. */
+ * key. */
 /** Writes "script:line" of the caller; asked for only when it is kept. */
 typedef void (*handler_where_fn)(void *arg, char *out, size_t size);
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,

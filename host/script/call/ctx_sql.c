@@ -162,14 +162,27 @@ int ctx_sql_update(lua_State *L)
     return 1;
 }
 
+static bool next_row(struct handler_code *code, lua_State *L)
+{
+    struct diag diag;
+    bool more = false;
+    enum status status = db_next(code->rows, &more, &diag);
+
+    if (handler_sql_other_done(code->call->sql, status) != STATUS_OK) {
+        waited(code, L);
+        handler_code_close_rows(code);
+        raise(code, L, &diag);
+    }
+    return more;
+}
+
 /* Pushes the list of rows. The result hangs on the code while Lua may raise;
  * the names of the columns are made once, at index `names`. */
 static void push_rows(struct handler_code *code, lua_State *L)
 {
-    size_t ncolumns = db_columns(code->rows);
+    bool more = next_row(code, L); /* a stream has no columns before it */
+    size_t ncolumns = more ? db_columns(code->rows) : 0;
     int names, list, count = 0;
-    struct diag diag;
-    bool more = false;
 
     luaL_checkstack(L, (int)ncolumns + 8, "too many columns");
     names = lua_gettop(L) + 1;
@@ -179,14 +192,7 @@ static void push_rows(struct handler_code *code, lua_State *L)
     list = lua_gettop(L);
     json_tags_push_array(L);
     lua_setmetatable(L, list);
-    for (;;) {
-        if (db_next(code->rows, &more, &diag) != STATUS_OK) {
-            waited(code, L);
-            handler_code_close_rows(code);
-            raise(code, L, &diag);
-        }
-        if (!more)
-            break;
+    for (; more; more = next_row(code, L)) {
         if (++count % ROWS_CHECK == 0) {
             limits_spent(L);
             limits_check(L);

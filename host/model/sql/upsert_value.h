@@ -1,0 +1,35 @@
+/*
+ * Upsert value -- predicts how a column treats a value of ctx:upsert. Every
+ * predicate is conservative: false means that only the database can tell.
+ */
+#ifndef HOST_MODEL_SQL_UPSERT_VALUE_H
+#define HOST_MODEL_SQL_UPSERT_VALUE_H
+
+#include "db/traits.h"
+
+/** Converts the value to the column's type where that loses nothing. New text
+ * is allocated in `arena`. The functions below take converted values. */
+void upsert_value_convert(const struct traits_column *column,
+                          struct db_value *value, struct arena *arena);
+
+/** Appends bytes that are equal exactly when the database finds the keys
+ * equal. */
+bool upsert_value_identify(const struct traits_column *column,
+                           const struct db_value *value, struct buffer *out);
+
+/** Whether `value` can be dropped in favour of `next` without hiding an error.
+ */
+bool upsert_value_replaceable(const struct traits_column *column,
+                              const struct db_value *value,
+                              const struct db_value *next);
+
+/** Whether adding *sum equals adding `a` and `b`, in either order. */
+bool upsert_value_sum(const struct traits_column *column,
+                      const struct db_value *a, const struct db_value *b,
+                      struct db_value *sum);
+
+/** Whether the column accepts the value. */
+bool upsert_value_fits(const struct traits_column *column,
+                       const struct db_value *value);
+
+#endif
