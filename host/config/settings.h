@@ -33,6 +33,8 @@ struct settings {
     int64_t lease_duration_us;  /* an instance lives so long unheard */
     int64_t lease_heartbeat_us; /* and is heard so often */
     int64_t lease_rebalance_us; /* who applies what is looked at so often */
+    bool reload_watch;
+    int64_t reload_settle_us;
     int64_t limit_time_us;
     int64_t limit_memory;
     int64_t limit_payload;

@@ -102,6 +102,37 @@ dialect.each(function(database)
       stop()
     end)
 
+    for _, setting in ipairs { "watch = false", 'settle = "1h"' } do
+      it(("with reload.%s takes a deployment whole, on request"):format(setting), function()
+        app:configure(("partitions = 6, reload = { %s }"):format(setting))
+        start()
+        app:write("handlers/totals.lua", totals "10 *")
+        process.pause(600) -- long enough for the default settings to reload
+        add(1)
+        becomes(1)
+        app:write("handlers/other.lua", (totals():gsub('"totals"', '"other"')))
+        app:ok "reload"
+        add(1)
+        becomes(11)
+        assert.equal(1, count(host:err(), "reloaded the scripts"))
+        stop()
+      end)
+    end
+
+    it("fills a field that was added or changed, after rebuild and reload", function()
+      start()
+      add(7)
+      becomes(7)
+      for _, field in ipairs { { "integer", "7", "7" }, { "text", '"007"', "007" } } do
+        local script = totals(nil, ("fields = { code = moontide.types.%s() },"):format(field[1]))
+        app:write("handlers/totals.lua", (script:gsub("total = 0", "%0, code = " .. field[2])))
+        app:ok("rebuild", "totals")
+        app:ok "reload"
+        wait(function() return app.db:value "SELECT code FROM totals" == field[3] end, "the field " .. field[1])
+      end
+      stop()
+    end)
+
     it("keeps what runs while a save is wrong, and says where, to whoever asks, too", function()
       start()
       app:write("handlers/totals.lua", totals() .. "end")

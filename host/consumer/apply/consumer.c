@@ -11,6 +11,7 @@
 #include "consumer/apply/rebuild.h"
 #include "consumer/apply/retry_turn.h"
 #include "consumer/apply/standing.h"
+#include "db/traits.h"
 
 #include <assert.h>
 
@@ -143,8 +144,10 @@ enum status consumer_reload(struct consumer *c, struct diag *diag)
     take_leases(c);
     if (ran)
         declared_tell_halted(c);
-    if (!ran || c->row.epoch != epoch)
+    if (!ran || c->row.epoch != epoch) {
         c->unchecked = true;
+        traits_expire(c->env->db); /* a rebuild may recreate tables */
+    }
     return STATUS_OK;
 }
 

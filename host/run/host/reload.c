@@ -3,6 +3,7 @@
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/apply/declared.h"
+#include "db/traits.h"
 #include "model/saga/saga_declared.h"
 #include "ops/status/status_declaration.h"
 #include "run/host/host_parts.h"
@@ -196,6 +197,7 @@ enum status host_switch(struct host *host, struct script *script,
         log_limit_forget(app->log.limit);
     host_outbox_close(host, SENDER_BATCH_US);
     db_withdraw(app->db); /* it was asked for in the old one's words */
+    traits_expire(app->db);
     take_over(host, script, terms->accept);
     host_start_workers(host);
     return STATUS_OK; /* the next step knows what they may apply */

@@ -381,6 +381,15 @@ static void take_good(struct reloader *reloader, struct text bundle)
     order_first(reloader);
 }
 
+/* Files changed during an automatic check, so it may have read two versions.
+ * Another round follows. */
+static bool is_outdated(struct reloader *reloader)
+{
+    return !is_first_check(reloader) && !reloader->round.told &&
+           reloader->watch != NULL &&
+           (reloader->wish.wanted || watch_is_settling(reloader->watch));
+}
+
 static void on_checked(void *arg, const struct diag *failure,
                        struct script_version *version, struct text bundle)
 {
@@ -392,6 +401,10 @@ static void on_checked(void *arg, const struct diag *failure,
         return;
     }
     reloader->next = *version;
+    if (is_outdated(reloader)) {
+        end_round(reloader);
+        return;
+    }
     if (failure != NULL) {
         if (is_first_check(reloader))
             supervisor_stop(reloader->supervisor, failure);
@@ -463,6 +476,11 @@ static void on_saved(void *arg)
     wish_for(arg);
 }
 
+static void on_folder_added(void *arg)
+{
+    watch_live(arg);
+}
+
 static void on_asked(void *arg, struct control_asker *asker, const char *line)
 {
     struct reloader *reloader = arg;
@@ -490,7 +508,9 @@ enum status reloader_open(struct supervisor *supervisor,
         .loop = &supervisor->loop,
         .wanted = is_wanted,
         .changed = on_saved,
+        .folder_added = on_folder_added,
         .arg = reloader,
+        .settle_ms = (uint64_t)settings->reload_settle_us / 1000,
     };
     struct diag own;
     enum status status;
@@ -508,7 +528,8 @@ enum status reloader_open(struct supervisor *supervisor,
     reloader->hangup.data = reloader;
     (void)uv_signal_start(&reloader->hangup, on_hangup, SIGHUP);
     /* a host runs without these, too */
-    if (watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
+    if (settings->reload_watch &&
+        watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL,
                   "%s; saved scripts are taken by `moontide reload` only",
                   own.message);

@@ -7,10 +7,6 @@
 #include <sys/inotify.h>
 #include <unistd.h>
 
-/* So long after the last change, and no later than so long after the first. */
-#define QUIET_MS   40
-#define AT_ONCE_MS 400
-
 #define EVENTS                                                                 \
     (IN_CLOSE_WRITE | IN_MOVED_TO | IN_MOVED_FROM | IN_CREATE | IN_DELETE |    \
      IN_DELETE_SELF | IN_MOVE_SELF | IN_ONLYDIR)
@@ -26,8 +22,7 @@ struct watch {
     int fd;
     uv_poll_t poll;
     uv_timer_t timer;
-    int handles;    /* that are not closed yet */
-    uint64_t first; /* loop's time of the first change that is not told; 0 */
+    int handles; /* that are not closed yet */
     struct watched *items;
     size_t count, capacity;
 };
@@ -36,21 +31,12 @@ static void tell(uv_timer_t *timer)
 {
     struct watch *watch = timer->data;
 
-    watch->first = 0;
     watch->options.changed(watch->options.arg);
 }
 
 static void note_change(struct watch *watch)
 {
-    uint64_t now = uv_now(watch->options.loop);
-    uint64_t wait = QUIET_MS;
-
-    if (watch->first == 0)
-        watch->first = now;
-    if (now + wait > watch->first + AT_ONCE_MS)
-        wait = watch->first + AT_ONCE_MS > now ? watch->first + AT_ONCE_MS - now
-                                               : 0;
-    (void)uv_timer_start(&watch->timer, tell, wait, 0);
+    (void)uv_timer_start(&watch->timer, tell, watch->options.settle_ms, 0);
 }
 
 static const struct watched *find(const struct watch *watch, int id)
@@ -77,8 +63,12 @@ static void take_event(struct watch *watch, const struct inotify_event *event)
         return;
     if ((event->mask & (IN_DELETE_SELF | IN_MOVE_SELF)) != 0)
         name = "";
-    if (watch->options.wanted(watch->options.arg, watched->folder, name))
-        note_change(watch);
+    if (!watch->options.wanted(watch->options.arg, watched->folder, name))
+        return;
+    note_change(watch);
+    if ((event->mask & IN_ISDIR) != 0 &&
+        (event->mask & (IN_CREATE | IN_MOVED_TO)) != 0)
+        watch->options.folder_added(watch->options.arg);
 }
 
 static void on_events(uv_poll_t *poll, int status, int events)
@@ -96,6 +86,12 @@ static void on_events(uv_poll_t *poll, int status, int events)
             at += sizeof(*event) + event->len;
         }
     }
+}
+
+bool watch_is_settling(struct watch *watch)
+{
+    on_events(&watch->poll, 0, UV_READABLE);
+    return uv_is_active((uv_handle_t *)&watch->timer) != 0;
 }
 
 enum status watch_open(const struct watch_options *options,

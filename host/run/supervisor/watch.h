@@ -26,7 +26,9 @@ struct watch_options {
     uv_loop_t *loop;
     watch_wanted_fn wanted;
     watch_changed_fn changed;
+    watch_changed_fn folder_added; /* called at once, to watch it too */
     void *arg;
+    uint64_t settle_ms; /* `changed` waits for this long without a change */
 };
 
 /** FAILED: the system does not let it watch. */
@@ -37,6 +39,9 @@ enum status watch_open(const struct watch_options *options,
  * left out. */
 void watch_folders(struct watch *watch, const char *const *folders,
                    size_t count);
+
+/** Whether a change is waiting for the settle time. */
+bool watch_is_settling(struct watch *watch);
 
 /** Ends it; its memory is given back by the loop. NULL is allowed. */
 void watch_close(struct watch *watch);
