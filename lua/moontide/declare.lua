@@ -350,6 +350,10 @@ local function build_consumer(d, spec)
   if d.kind == "projection" then
     d.initial = take.a_function(d, spec, "initial")
     d.fields = take_fields(d, spec.fields)
+    -- A unique value can pass from one key to another, which needs one order over all keys.
+    for _, field in ipairs(d.fields) do
+      if field.unique and spec.distribution == nil then d.single_owner = true end
+    end
     if spec.table ~= nil and not is_identifier(spec.table) then
       fail(d, "table is %s; it must be a table's name (letters, digits and _, not first a digit, at most %d)",
         describe(spec.table), IDENTIFIER_MAX)

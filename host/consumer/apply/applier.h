@@ -55,6 +55,9 @@ struct applier_stale {
 typedef void (*applier_key_fn)(void *arg, struct text key);
 
 struct applier_ops {
+    /** Handlers may act outside the database, so they must not run before the
+     * checkpoints are locked and verified. */
+    bool has_effects;
     /** Whether what is declared fits what the database holds: asked in a
      * transaction before the first batch, and before it works in partitions
      * that others had. REFUSED: it does not, and nothing must be
@@ -105,6 +108,10 @@ struct applier_ops {
     /** Queues the delete of one read model. NULL here: there are none. */
     enum status (*remove)(void *self, struct db *db, struct text key,
                           struct diag *diag);
+    /** After begin, for a single key: continues from the state of the previous
+     * batch, whose write was refused. FAILED with *failure. Set with `remove`.
+     */
+    enum status (*resume)(void *self, struct failure *failure);
     /** When the earliest deadline is due that was set since this was asked
      * last, by the clock of consumer/store/deadline.h, INT64_MAX for none. NULL
      * here: it sets none, and no deadline is ever fired for it. */

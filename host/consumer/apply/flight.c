@@ -28,7 +28,7 @@ static bool all_stand_together(const struct consumer *c)
 
 bool flight_may(const struct consumer *c, const struct poll *poll)
 {
-    return c->env->flight != NULL &&
+    return c->env->flight != NULL && !c->applier.ops->has_effects &&
            (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->quiet &&
            !c->careful && c->singly == 0 && c->conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);

@@ -78,8 +78,8 @@ static enum status key_units(struct consumer *c, struct text key, int partition,
     return STATUS_OK;
 }
 
-static enum status key_apply(struct consumer *c, struct failure *failure,
-                             struct diag *diag)
+static enum status key_apply(struct consumer *c, bool resume,
+                             struct failure *failure, struct diag *diag)
 {
     const struct applier_ops *ops = c->applier.ops;
     void *self = c->applier.self;
@@ -87,6 +87,9 @@ static enum status key_apply(struct consumer *c, struct failure *failure,
     enum status status = ops->begin(self, c->env->db, c->units, c->nunits, 0,
                                     diag);
 
+    if (status == STATUS_OK && resume &&
+        ops->resume(self, failure) != STATUS_OK)
+        status = diag_set(diag, STATUS_FAILED, "%s", failure->reason);
     for (; status == STATUS_OK && unit < c->nunits; unit++) {
         enum apply_verdict verdict = APPLY_DONE;
 
@@ -107,6 +110,22 @@ static enum status key_apply(struct consumer *c, struct failure *failure,
     return status;
 }
 
+/* A past state may have a unique value that another key holds today. Such a
+ * state is carried to the next page, and *refused keeps the error. */
+static enum status key_page(struct consumer *c, struct diag *refused,
+                            struct failure *failure, struct diag *diag)
+{
+    enum status status = db_savepoint(c->env->db, diag);
+
+    if (status == STATUS_OK)
+        status = key_apply(c, refused->status != STATUS_OK, failure, diag);
+    refused->status = STATUS_OK;
+    if (status != STATUS_UNIQUE)
+        return status == STATUS_OK ? db_release(c->env->db, diag) : status;
+    *refused = *diag;
+    return db_rollback_to(c->env->db, diag);
+}
+
 static enum status key_pages(struct consumer *c, struct text key,
                              int64_t *applied, struct failure *failure,
                              struct diag *diag)
@@ -120,6 +139,7 @@ static enum status key_pages(struct consumer *c, struct text key,
         .limit = env->batch,
         .byte_limit = env->batch_bytes,
     };
+    struct diag refused = {.status = STATUS_OK};
     enum status status = STATUS_OK;
 
     if (!c->own_key)
@@ -135,11 +155,14 @@ static enum status key_pages(struct consumer *c, struct text key,
         if (status == STATUS_OK)
             status = key_units(c, key, partition, &keyless, failure, diag);
         if (status == STATUS_OK && c->nunits > 0)
-            status = key_apply(c, failure, diag);
+            status = key_page(c, &refused, failure, diag);
         *applied += (int64_t)c->nunits;
         range.after = c->page.through;
     }
-    return status;
+    if (status != STATUS_OK || refused.status == STATUS_OK)
+        return status;
+    *diag = refused;
+    return refused.status;
 }
 
 /* One read model by another declaration than its neighbours would be the

@@ -91,6 +91,7 @@ static void listener_end(void *self)
 
 /* Without reset, sweep and remove: a listener is never rebuilt. */
 static const struct applier_ops listener_ops = {
+    .has_effects = true,
     .keys = listener_keys,
     .begin = listener_begin,
     .apply = listener_apply,

@@ -4,6 +4,7 @@
 #include "model/handler_unit.h"
 #include "model/projection/projection_delete.h"
 #include "model/projection/projection_slots.h"
+#include "model/projection/projection_unique.h"
 #include "model/sql/handler_sql.h"
 
 #include <assert.h>
@@ -197,8 +198,9 @@ static bool rebuild_slot(struct projection *p, struct projection_slot *slot)
     struct diag diag;
     bool same = true;
 
-    slot->filled = slot->dirty = false;
-    slot->present = slot->stored && !slot->stale;
+    slot->filled = false;
+    slot->dirty = slot->resumed;
+    slot->present = slot->resumed || (slot->stored && !slot->stale);
     slot->changed_by = PROJECTION_NO_UNIT;
     p->retraces = true;
     /* turn the chain round: oldest first */
@@ -256,6 +258,8 @@ static enum status slot_row(struct projection *p, size_t number,
 {
     const struct projection_slot *slot = &p->slots.slots[number];
     struct db_value *fields = new_fields(p);
+    size_t cause = slot->changed_by != PROJECTION_NO_UNIT ? slot->changed_by
+                                                          : slot->last_unit;
     enum status status;
 
     *row = (struct read_model_row){
@@ -263,6 +267,7 @@ static enum status slot_row(struct projection *p, size_t number,
         .read_id = slot->read_id,
         .epoch = p->replay_epoch,
         .made_anew = slot->stale,
+        .changed = UINT64_MAX,
     };
     if (!slot->present)
         return STATUS_OK;
@@ -276,14 +281,84 @@ static enum status slot_row(struct projection *p, size_t number,
     if (p->replay_epoch > 0)
         made_anew_remember(&p->slots.made, slot->key, &row->message_id);
     if (p->topic.on && slot->entry == PROJECTION_TOPIC_NONE)
-        (void)projection_topic_add(
-            &p->topic, slot->changed_by, p->units[slot->changed_by].message,
-            row->message_id, slot->key, row->state, false);
+        (void)projection_topic_add(&p->topic, cause, p->units[cause].message,
+                                   row->message_id, slot->key, row->state,
+                                   false);
     row->fields = fields;
     if (slot->stored)
         row->changed = slot->unknown | read_model_table_changed(
                                            &p->table, slot->fields, fields);
     return STATUS_OK;
+}
+
+static struct projection_delete delete_of(struct projection *p)
+{
+    return (struct projection_delete){
+        .declaration = p->declaration,
+        .catalog = p->catalog,
+        .table = &p->table,
+        .topic = &p->topic,
+        .ids = p->ids,
+        .clock = p->clock,
+        .arena = &p->arena,
+    };
+}
+
+static bool has_message_of_many_keys(const struct projection *p)
+{
+    for (size_t i = 1; i < p->nunits; i++)
+        if (p->units[i].message->position == p->units[i - 1].message->position)
+            return true;
+    return false;
+}
+
+/* No order of updates can exchange two unique values. */
+static void reinsert(const struct map *keys, struct read_model_row *rows[3],
+                     size_t counts[3])
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < counts[READ_MODEL_UPDATE]; i++) {
+        struct read_model_row row = rows[READ_MODEL_UPDATE][i];
+
+        if (map_get(keys, row.key) == MAP_ABSENT) {
+            rows[READ_MODEL_UPDATE][kept++] = row;
+        } else {
+            rows[READ_MODEL_DELETE][counts[READ_MODEL_DELETE]++] = row;
+            rows[READ_MODEL_INSERT][counts[READ_MODEL_INSERT]++] = row;
+        }
+    }
+    counts[READ_MODEL_UPDATE] = kept;
+}
+
+/* Resolves the two conflicts over unique values that repeating the batch unit
+ * by unit cannot: with a row from before a rebuild, and within one message. */
+static enum status free_unique_values(struct projection *p, struct db *db,
+                                      struct read_model_row *rows[3],
+                                      size_t counts[3], struct diag *diag)
+{
+    const struct projection_delete of = delete_of(p);
+    struct projection_holders holders = {.count = 0};
+    size_t others = 0;
+    enum status status = STATUS_OK;
+
+    if (p->replay_epoch == 0 && !has_message_of_many_keys(p))
+        return STATUS_OK;
+    for (int what = 0; status == STATUS_OK && what < READ_MODEL_DELETE; what++)
+        status = projection_unique_find(&of, db, rows[what], counts[what],
+                                        &holders, diag);
+    reinsert(&holders.set, rows, counts);
+    map_free(&holders.set);
+    for (size_t i = 0; i < holders.count; i++) {
+        int64_t slot = map_get(&p->slots.keys, holders.keys[i]);
+
+        if (slot == MAP_ABSENT || !p->slots.slots[slot].dirty)
+            holders.keys[others++] = holders.keys[i];
+    }
+    if (status != STATUS_OK || others == 0 || p->replay_epoch == 0)
+        return status;
+    return projection_unique_evict(&of, db, holders.keys, others,
+                                   p->replay_epoch, diag);
 }
 
 static enum status projection_finish(void *self, struct db *db,
@@ -312,6 +387,7 @@ static enum status projection_finish(void *self, struct db *db,
         if (status != STATUS_OK)
             return status;
     }
+    status = free_unique_values(p, db, rows, counts, diag);
     for (size_t i = 0; status == STATUS_OK && i < 3; i++)
         status = read_model_table_write(&p->table, db, order[i], rows[order[i]],
                                         counts[order[i]], &p->arena, diag);
@@ -349,19 +425,6 @@ static enum status projection_on_error(void *self, const struct unit *unit,
 /* --- rebuild ---------------------------------------------------------------
  */
 
-static struct projection_delete delete_of(struct projection *p)
-{
-    return (struct projection_delete){
-        .declaration = p->declaration,
-        .catalog = p->catalog,
-        .table = &p->table,
-        .topic = &p->topic,
-        .ids = p->ids,
-        .clock = p->clock,
-        .arena = &p->arena,
-    };
-}
-
 static enum status projection_sweep(void *self, struct db *db,
                                     const struct applier_stale *stale,
                                     struct buffer *after, bool *more,
@@ -382,6 +445,19 @@ static enum status projection_remove(void *self, struct db *db, struct text key,
 
     arena_reset(&p->arena);
     return projection_delete_keys(&delete, db, &key, 1, diag);
+}
+
+/* p->json still holds the state that the refused batch encoded last. */
+static enum status projection_resume(void *self, struct failure *failure)
+{
+    struct projection *p = self;
+    struct projection_slot *slot = &p->slots.slots[0];
+    const struct handler_call call = call_of(p, 0);
+
+    slot->json = arena_copy(&p->arena, buffer_text(&p->json));
+    slot->present = slot->filled = slot->dirty = slot->resumed = true;
+    return p->handler.ops->state_decode(p->handler.code, &call, 0, slot->json,
+                                        failure);
 }
 
 static void projection_set_topic(void *self, bool on)
@@ -414,6 +490,7 @@ static const struct applier_ops projection_ops = {
     .apply = projection_apply,
     .finish = projection_finish,
     .sweep = projection_sweep,
+    .resume = projection_resume,
     .remove = projection_remove,
     .on_error = projection_on_error,
     .where = projection_where,

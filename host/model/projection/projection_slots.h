@@ -27,6 +27,7 @@ struct projection_slot {
     bool present;            /* exists after what was applied so far */
     bool filled;             /* the handlers hold its state */
     bool dirty;              /* has to be written */
+    bool resumed;            /* `json` comes from a batch that was refused */
     size_t last_unit;        /* newest applied unit, or ..._NO_UNIT */
     size_t changed_by;       /* newest unit that changed it, or ..._NO_UNIT */
     size_t entry; /* in the topic, of its newest state, or ..._NONE */

@@ -249,6 +249,7 @@ static void saga_end(void *self)
 
 /* Without reset, sweep and remove: a saga is never rebuilt. */
 static const struct applier_ops saga_ops = {
+    .has_effects = true,
     .fits = saga_fits,
     .keys = saga_keys,
     .begin = saga_begin,

@@ -1,0 +1,138 @@
+#include "model/projection/projection_unique.h"
+
+#include "db/placeholder.h"
+#include "db/shape.h"
+
+/* Values per query. Shorter lists are padded, so one statement is prepared. */
+#define LIST_SIZE ((size_t)32)
+
+struct search {
+    const struct projection_delete *of;
+    struct db *db;
+    struct projection_holders *holders;
+};
+
+static enum status take_holder(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    const struct search *search = arg;
+    struct projection_holders *holders = search->holders;
+    struct text key = arena_copy(search->of->arena, db_get_text(row, 0));
+    bool added;
+
+    (void)diag;
+    (void)map_put(&holders->set, key, 0, &added);
+    if (added) {
+        holders->keys = arena_grow(search->of->arena, holders->keys,
+                                   holders->count, sizeof(key));
+        holders->keys[holders->count++] = key;
+    }
+    return STATUS_OK;
+}
+
+/* `values` has pairs of a value and the key that is to get it. */
+static enum status find_values(struct search *search, const char *field,
+                               struct db_value values[2 * LIST_SIZE],
+                               size_t count, struct diag *diag)
+{
+    struct buffer text = BUFFER_EMPTY, native = BUFFER_EMPTY;
+    enum status status;
+
+    buffer_append_string(&text, "SELECT read_model_id FROM ");
+    db_print_name(search->db, search->of->declaration->table, &text);
+    buffer_append_string(&text, " WHERE ");
+    for (size_t i = 0; i < LIST_SIZE; i++) {
+        buffer_append_string(&text, i == 0 ? "(" : " OR (");
+        db_print_name(search->db, field, &text);
+        buffer_append_string(&text, " = ? AND read_model_id <> ?)");
+        if (i >= count)
+            memcpy(&values[2 * i], values, 2 * sizeof(*values));
+    }
+    status = placeholder_rewrite(buffer_text(&text), db_dialect(search->db),
+                                 &native, &count, diag);
+    if (status == STATUS_OK) {
+        /* with this origin, text takes the column's type, such as a date */
+        struct db_sql sql = db_sql_make(buffer_text(&native), DB_PERSON);
+
+        status = db_rows_each(search->db, &sql, values, count, take_holder,
+                              search, diag);
+    }
+    buffer_free(&text);
+    buffer_free(&native);
+    return status;
+}
+
+static enum status find_field(struct search *search, size_t field,
+                              const struct read_model_row *rows, size_t count,
+                              struct diag *diag)
+{
+    const char *name = search->of->declaration->fields[field].name;
+    struct db_value values[2 * LIST_SIZE];
+    size_t n = 0;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        if ((rows[i].changed & READ_MODEL_FIELD_BIT(field)) != 0 &&
+            rows[i].fields[field].type != DB_NULL) {
+            values[2 * n] = rows[i].fields[field];
+            values[2 * n++ + 1] = db_text_value(rows[i].key);
+        }
+        if (n == LIST_SIZE || (n > 0 && i + 1 == count)) {
+            status = find_values(search, name, values, n, diag);
+            n = 0;
+        }
+    }
+    return status;
+}
+
+enum status
+projection_unique_find(const struct projection_delete *of, struct db *db,
+                       const struct read_model_row *rows, size_t count,
+                       struct projection_holders *holders, struct diag *diag)
+{
+    struct search search = {of, db, holders};
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < of->declaration->nfields; i++)
+        if (of->declaration->fields[i].unique)
+            status = find_field(&search, i, rows, count, diag);
+    return status;
+}
+
+struct eviction {
+    const struct text *keys;
+    int64_t epoch;
+    struct text *stale;
+    size_t count;
+};
+
+static void take_epoch(void *arg, size_t index, int64_t epoch)
+{
+    struct eviction *eviction = arg;
+
+    if (epoch < eviction->epoch)
+        eviction->stale[eviction->count++] = eviction->keys[index];
+}
+
+enum status projection_unique_evict(const struct projection_delete *of,
+                                    struct db *db, const struct text *keys,
+                                    size_t count, int64_t epoch,
+                                    struct diag *diag)
+{
+    struct eviction eviction = {
+        keys, epoch, arena_alloc(of->arena, count * sizeof(*keys)), 0};
+    struct projection_delete delete = *of;
+    enum status status = read_model_table_epochs(of->table, db, keys, count,
+                                                 take_epoch, &eviction, diag);
+
+    if (status != STATUS_OK || eviction.count == 0)
+        return status;
+    /* the tombstones precede the batch's changes, which its own topic holds */
+    delete.topic = arena_alloc(of->arena, sizeof(*delete.topic));
+    projection_topic_init(delete.topic, of->declaration, of->topic->cascade,
+                          &of->topic->writer);
+    status = projection_delete_keys(&delete, db, eviction.stale, eviction.count,
+                                    diag);
+    projection_topic_free(delete.topic);
+    return status;
+}
