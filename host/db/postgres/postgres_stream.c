@@ -95,8 +95,10 @@ static enum status stop(struct db_session *session, enum status status,
         status != STATUS_LOST)
         return status;
     postgres_connect_close(session);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK) {
         diag->status = STATUS_LOST;
+        (void)diag_wrap(diag, "the connection to the database was lost");
+    }
     return STATUS_LOST;
 }
 
