@@ -3,14 +3,14 @@
 
 local HELP = [[
 read(projection)              all read models of a projection, by key
-read(projection, key)         the state of one, nil when there is none
-query(sql, ...)               rows of a statement; ? takes a value
+read(projection, key)         the state of one read model, or nil
+query(sql, ...)               runs a query; parameters are ?
 append(type, id, events)      appends events: a list of moontide.event(type, payload)
-run()                         applies what is there; gives applied and failed messages
-status()                      topics and consumers, what is wrong first
+run()                         applies new messages; returns the applied and failed counts
+status()                      problems, topics and consumers
 help()                        this text
-exit()                        the end; so do quit() and Ctrl-D
-Everything else is Lua; `moontide` is loaded, a global stays.]]
+exit()                        exits, as do quit() and Ctrl-D
+Everything else is Lua; `moontide` is loaded, and globals persist.]]
 
 local DEPTH_MAX = 8
 local EXIT = {} -- raised by exit()
