@@ -199,18 +199,14 @@ static enum status check_progress(struct db *db, const struct names *names,
         sql = db_sql_make(buffer_text(&text), DB_HOST);
         status = db_query_int64(db, &sql, &name, 1, &position, &found, diag);
     }
-    if (status == STATUS_OK && found) {
-        buffer_clear(&text);
-        query_table_fit_remedy(names, table, false, &text);
+    if (status == STATUS_OK && found)
         status = diag_set(diag, STATUS_CONFIG,
                           "projection \"%s\" has read up to position %lld, but "
-                          "its table \"%s\" is not there (dropped, or another "
-                          "name in `table`): a new one would lack what was "
-                          "read; bring it back, or let the projection start "
-                          "anew by `moontide rebuild %s`, or by hand:%s",
+                          "its table \"%s\" is missing (dropped, or renamed "
+                          "with `table`): a new table would lack the earlier "
+                          "data; restore it, or run `moontide rebuild %s`",
                           table->projection, (long long)position, table->name,
-                          table->projection, text.data);
-    }
+                          table->projection);
     buffer_free(&text);
     return status;
 }

@@ -41,9 +41,11 @@ static void print_literal(struct buffer *out, const char *text)
     buffer_append_char(out, '\'');
 }
 
-void query_table_fit_remedy(const struct names *names,
-                            const struct query_table *table, bool exists,
-                            struct buffer *out)
+/* With schema.create off, a rebuild cannot recreate the table. The statements
+ * are in an order that the foreign keys allow. */
+static void print_manual_reset(const struct names *names,
+                               const struct query_table *table,
+                               struct buffer *out)
 {
     static const enum table_id rows[] = {TABLE_SKIPPED, TABLE_UNDELIVERED,
                                          TABLE_CHECKPOINTS};
@@ -51,8 +53,7 @@ void query_table_fit_remedy(const struct names *names,
     const char *consumers = names->table[TABLE_CONSUMERS];
 
     print_literal(&name, table->projection);
-    if (exists)
-        buffer_printf(out, "\n  DROP TABLE %s;", table->name);
+    buffer_printf(out, "\n  DROP TABLE %s;", table->name);
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
         buffer_printf(out,
                       "\n  DELETE FROM %s WHERE consumer_id = (SELECT id FROM "
@@ -76,16 +77,16 @@ static enum status wrong_shape(const struct query_table_fit *check,
     enum status status;
 
     *check->wrong = true;
-    if (check->create)
+    if (check->create) {
         buffer_printf(&remedy,
-                      "`moontide rebuild %s` makes the table anew and derives "
-                      "everything again; by hand, to let the projection start "
-                      "anew:",
+                      "run `moontide rebuild %s` to recreate the table and "
+                      "replay its events",
                       check->table->projection);
-    else
+    } else {
         buffer_append_string(&remedy, "schema.create is off, so run these "
                                       "statements and then create the table:");
-    query_table_fit_remedy(check->names, check->table, true, &remedy);
+        print_manual_reset(check->names, check->table, &remedy);
+    }
     status = diag_set(check->diag, STATUS_CONFIG,
                       "projection \"%s\", table \"%s\", column \"%s\": %s; %s",
                       check->table->projection, check->table->name, column,

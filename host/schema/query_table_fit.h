@@ -25,11 +25,4 @@ struct query_table_fit {
 enum status
 query_table_fit_check(const struct query_table_fit *check) MUST_CHECK;
 
-/** Appends the same steps for every fault that needs the table made anew, in an
- * order that the foreign keys allow; ready to be pasted. `exists`: the table is
- * to be dropped, too. */
-void query_table_fit_remedy(const struct names *names,
-                            const struct query_table *table, bool exists,
-                            struct buffer *out);
-
 #endif

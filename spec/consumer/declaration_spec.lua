@@ -463,7 +463,7 @@ dialect.each(function(database)
         declare(MORE, SET)
         local err = app:fails(78, "run", "--until-idle")
         assert.matches('column "g"', err, 1, true)
-        assert.matches("`moontide rebuild models` makes the table anew", err, 1, true)
+        assert.matches("`moontide rebuild models` to recreate the table", err, 1, true)
         assert.same({ "RUNNING", before }, { status().state, stored() })
         app:ok("rebuild", "models")
         append "two"

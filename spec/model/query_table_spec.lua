@@ -52,6 +52,10 @@ dialect.each(function(database)
     end
 
     local function remedy(problem)
+      assert.matches("run `moontide rebuild account-summary`", problem, 1, true)
+      assert.is_nil(problem:find "DROP TABLE" or problem:find "DELETE FROM", problem)
+      -- The statements are shown only if the host may not create tables.
+      problem = tostring(select(2, pcall(rig.open, rig, { schema = { create = false } })))
       assert.matches("DROP TABLE account_summary;", problem, 1, true)
       local last = 0
       for _, name in ipairs {

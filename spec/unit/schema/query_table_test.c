@@ -79,6 +79,11 @@ static void assert_names_the_remedy(struct fixture *f)
         "DELETE FROM CONSUMERS WHERE"};
     const char *at = f->diag.message;
 
+    assert_says(&f->diag, "run `moontide rebuild account-summary`");
+    assert_null(strstr(f->diag.message, "DROP TABLE"));
+    assert_null(strstr(f->diag.message, "DELETE FROM"));
+    /* The statements are shown only if the host may not create tables. */
+    assert_int_equal(prepare(f, false), STATUS_CONFIG);
     for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++) {
         const char *found = strstr(at, steps[i]);
 
@@ -388,6 +393,7 @@ static void remedy_uses_the_configured_table_names(void **state)
 
     assert_ok(names_prefix(&f->names, "acme_", &f->diag), &f->diag);
     assert_refused(f, HEAD ", iban TEXT)" UNIQUE_IBAN);
+    assert_int_equal(prepare(f, false), STATUS_CONFIG);
     assert_says(&f->diag, "DELETE FROM acme_CONSUMER_CHECKPOINTS WHERE");
 }
 
