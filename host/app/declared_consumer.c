@@ -111,7 +111,7 @@ void declared_consumer_init(struct declared_consumer *declared,
                                        declaration->name};
     const struct event_filter filter = {
         .types = declaration->stored,
-        .ntypes = declaration->nstored,
+        .ntypes = declaration_filter_count(declaration),
         .aggregates = declaration->aggregates,
         .naggregates = declaration->naggregates,
     };

@@ -39,6 +39,10 @@ struct json_value {
 enum status json_check(struct text t, size_t *offset,
                        struct diag *diag) MUST_CHECK;
 
+/** The same for an object around payloads: its own level does not count. */
+enum status json_check_envelope(struct text t, size_t *offset,
+                                struct diag *diag) MUST_CHECK;
+
 /** First value of checked text (white space skipped). */
 struct json_value json_first(struct text t);
 

@@ -18,8 +18,8 @@ struct checker {
     const char *at;
     const char *end;
     const char *why;
-    unsigned depth;
-    uint64_t objects[JSON_DEPTH_MAX / 64]; /* bit per level: it is an object */
+    unsigned depth, depth_max;
+    uint64_t objects[JSON_DEPTH_MAX / 64 + 1]; /* bit per level: an object */
 };
 
 static inline enum expect fail(struct checker *c, const char *why)
@@ -39,7 +39,7 @@ static inline enum expect open_level(struct checker *c, bool object)
 {
     unsigned level = c->depth;
 
-    if (level == JSON_DEPTH_MAX)
+    if (level == c->depth_max)
         return fail(c, "nested deeper than 512 levels");
     if (object)
         c->objects[level / 64] |= UINT64_C(1) << level % 64;
@@ -315,10 +315,12 @@ static enum expect check_all(struct checker *c)
     }
 }
 
-enum status json_check(struct text t, size_t *offset, struct diag *diag)
+static enum status check_text(struct text t, unsigned depth_max, size_t *offset,
+                              struct diag *diag)
 {
     const char *data = t.data != NULL ? t.data : "";
-    struct checker checker = {.at = data, .end = data + t.len};
+    struct checker checker = {
+        .at = data, .end = data + t.len, .depth_max = depth_max};
     size_t at;
 
     if (check_all(&checker) == EXPECT_NOTHING)
@@ -327,4 +329,15 @@ enum status json_check(struct text t, size_t *offset, struct diag *diag)
     if (offset != NULL)
         *offset = at;
     return diag_set(diag, STATUS_INVALID, "%s at byte %zu", checker.why, at);
+}
+
+enum status json_check(struct text t, size_t *offset, struct diag *diag)
+{
+    return check_text(t, JSON_DEPTH_MAX, offset, diag);
+}
+
+enum status json_check_envelope(struct text t, size_t *offset,
+                                struct diag *diag)
+{
+    return check_text(t, JSON_DEPTH_MAX + 1, offset, diag);
 }

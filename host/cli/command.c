@@ -2,6 +2,7 @@
 #include "cli/output.h"
 
 #include "app/command_run.h"
+#include "base/encoding.h"
 #include "base/json.h"
 
 #include <errno.h>
@@ -103,7 +104,7 @@ static enum status read_arguments(int64_t limit, struct buffer *json,
                             limit);
         buffer_append(json, bytes, (size_t)got);
     }
-    return STATUS_OK;
+    return encoding_normalize(json, "standard input", diag);
 }
 
 static enum status take_arguments(struct cli *cli, struct buffer *read_json,

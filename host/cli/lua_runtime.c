@@ -1,6 +1,7 @@
 #include "cli/lua_runtime.h"
 
 #include "kit/core_module.h"
+#include "script/vm/guarded.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
 
@@ -28,6 +29,7 @@ static int runtime_body(lua_State *L)
     const struct lua_runtime *runtime = lua_touserdata(L, 1);
 
     luaL_openlibs(L);
+    guarded_replace_tostring(L);
     preload_modules(L);
     lua_pushcfunction(L, runtime->body);
     lua_pushlightuserdata(L, runtime->arg);

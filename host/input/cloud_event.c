@@ -186,6 +186,8 @@ enum status cloud_event_read(enum input_kind kind, struct text json,
         status = event_record_read(kind, buffer_text(&e.record), arena, scratch,
                                    event, diag);
     }
+    if (status == STATUS_OK) /* extensions have moved one level deeper */
+        status = json_check(event->metadata, NULL, diag);
     buffer_free(&e.record);
     if (status != STATUS_OK)
         return diag_wrap(diag, "CloudEvent");

@@ -175,7 +175,7 @@ enum status json_records_next(struct json_records *records,
     while (len > 0 && is_space(stream->window.data[len - 1]))
         len--;
     record->json = (struct text){stream->window.data, len};
-    if (json_check(record->json, &offset, diag) != STATUS_OK)
+    if (json_check_envelope(record->json, &offset, diag) != STATUS_OK)
         return explain(stream, record, offset, diag);
     text_stream_consume(stream, len);
     record->last_line = stream->line;

@@ -1,5 +1,6 @@
 #include "kit/core_module.h"
 
+#include "base/encoding.h"
 #include "db/db.h"
 #include "db/url.h"
 #include "kit/core_command.h"
@@ -331,11 +332,10 @@ static int method_fail(lua_State *L)
     luaL_argcheck(L, times >= 0, 4, "must not be negative");
     if (test_host_declaration(host, consumer, &declaration, &diag) != STATUS_OK)
         return raise_diag(L, &diag);
-    for (size_t i = 0; i < declaration->nstored; i++)
-        if (text_equal(declaration->stored[i], text_of(type))) {
-            script_fail_next(host->app.script, consumer, type, times);
-            return 0;
-        }
+    if (declaration_reads(declaration, text_of(type))) {
+        script_fail_next(host->app.script, consumer, type, times);
+        return 0;
+    }
     return luaL_error(L, "'%s' has no handler for '%s'", consumer, type);
 }
 
@@ -370,6 +370,26 @@ int core_module_answer(lua_State *L, enum status status, struct buffer *out,
 
 /* --- pure checks ------------------------------------------------------ */
 
+/* The list stays on the stack for the rest of the call. */
+static const char *const *grants_at(lua_State *L, int index)
+{
+    int count = lua_istable(L, index) ? (int)lua_objlen(L, index) : 0;
+    const char **grants;
+
+    if (count == 0)
+        return NULL;
+    grants = lua_newuserdata(L, ((size_t)count + 1) * sizeof(*grants));
+    for (int i = 0; i < count; i++) {
+        lua_rawgeti(L, index, i + 1);
+        if (lua_type(L, -1) != LUA_TSTRING)
+            luaL_error(L, "grants must be a list of names");
+        grants[i] = lua_tostring(L, -1);
+        lua_pop(L, 1);
+    }
+    grants[count] = NULL;
+    return grants;
+}
+
 struct script_options core_module_options(lua_State *L,
                                           const struct clock *clock,
                                           const struct log *log)
@@ -377,6 +397,7 @@ struct script_options core_module_options(lua_State *L,
     return (struct script_options){
         .app_dir = luaL_checkstring(L, 1),
         .scripts = luaL_checkstring(L, 2),
+        .grants = grants_at(L, 5),
         .dialect = db_url_dialect(DB_URL_DEFAULT),
         .limits = {.time_us = 5 * CLOCK_SECOND,
                    .memory = INT64_C(256) << 20,
@@ -387,6 +408,20 @@ struct script_options core_module_options(lua_State *L,
 }
 
 /* --- the module ------------------------------------------------------- */
+
+/* core.normalize(bytes, name) -> UTF-8 without a byte order mark */
+static int core_normalize(lua_State *L)
+{
+    size_t len;
+    const char *bytes = luaL_checklstring(L, 1, &len);
+    const char *name = luaL_checkstring(L, 2);
+    struct buffer *text = core_module_scratch(L);
+    struct diag diag;
+
+    buffer_append(text, bytes, len);
+    return core_module_answer(L, encoding_normalize(text, name, &diag), text,
+                              &diag);
+}
 
 /* core.scratch(url) -> URL of an empty database on its server */
 static int core_scratch(lua_State *L)
@@ -451,6 +486,8 @@ int luaopen_moontide_core(lua_State *L)
     lua_setfield(L, -2, "fold");
     lua_pushcfunction(L, core_command_decide);
     lua_setfield(L, -2, "decide");
+    lua_pushcfunction(L, core_normalize);
+    lua_setfield(L, -2, "normalize");
     lua_pushcfunction(L, core_scratch);
     lua_setfield(L, -2, "scratch");
     lua_pushcfunction(L, core_drop_scratch);

@@ -107,13 +107,11 @@ static enum status apply(struct fold *fold, struct text key,
 
 static bool wanted(const struct declaration *d, const struct message *m)
 {
-    bool type = false, aggregate = d->naggregates == 0;
+    bool aggregate = d->naggregates == 0;
 
-    for (size_t i = 0; !type && i < d->nstored; i++)
-        type = text_equal(d->stored[i], m->type);
     for (size_t i = 0; !aggregate && i < d->naggregates; i++)
         aggregate = text_equal(d->aggregates[i], m->aggregate_type);
-    return type && aggregate;
+    return aggregate && declaration_reads(d, m->type);
 }
 
 static enum status apply_message(struct fold *fold, struct diag *diag)

@@ -2,6 +2,22 @@
 
 #include "consumer/store/registry.h"
 
+bool declaration_reads(const struct declaration *declaration, struct text type)
+{
+    for (size_t i = 0; i < declaration->nstored; i++)
+        if (text_equal(declaration->stored[i], type) ||
+            text_equal(declaration->stored[i], DECLARATION_ANY_TYPE))
+            return true;
+    return false;
+}
+
+size_t declaration_filter_count(const struct declaration *declaration)
+{
+    return declaration_reads(declaration, DECLARATION_ANY_TYPE)
+               ? 0
+               : declaration->nstored;
+}
+
 const char *declaration_kind_word(enum declaration_kind kind)
 {
     switch (kind) {

@@ -119,6 +119,15 @@ struct declaration {
     size_t index; /* place in the script's list: names it in handler calls */
 };
 
+/** The handler of this type takes every type that has none of its own. */
+#define DECLARATION_ANY_TYPE TEXT_LITERAL("*")
+
+/** Whether it reads stored messages of this type. */
+bool declaration_reads(const struct declaration *declaration, struct text type);
+
+/** How many of `stored` an event filter needs; 0: it reads every type. */
+size_t declaration_filter_count(const struct declaration *declaration);
+
 /** Word for messages: "projection", "sql_projection", "listener", "saga". */
 const char *declaration_kind_word(enum declaration_kind kind);
 

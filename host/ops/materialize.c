@@ -285,7 +285,7 @@ static enum status fold_range(struct materializer *m, struct topic *topic,
     const struct declaration *d = m->declaration;
     const struct event_filter filter = {
         .types = d->stored,
-        .ntypes = d->nstored,
+        .ntypes = declaration_filter_count(d),
         .aggregates = d->aggregates,
         .naggregates = d->naggregates,
         .key = d->own_key ? TEXT_NONE : m->request->key,

@@ -1,6 +1,7 @@
 #include "script/script.h"
 
 #include "base/buffer.h"
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_call.h"
@@ -23,6 +24,10 @@ struct script {
     struct declare_set set;
     struct handler_code *code;
     char version[DIGEST_LEN + 1];
+    struct state_options state_options;
+    /* After a memory error: the arena and set of the current `state`. The first
+     * set stays, because consumers point into it. */
+    struct script *renewed;
 };
 
 struct file_list {
@@ -152,7 +157,7 @@ static enum status load_file(struct loading *loading, const char *folder,
 
     buffer_printf(&path, "%s/%s", folder, name);
     buffer_printf(&file, "%s/%s", shown, name);
-    status = buffer_read_file(&source, path.data, SOURCE_MAX, diag);
+    status = encoding_read_file(&source, path.data, SOURCE_MAX, diag);
     if (status != STATUS_OK) {
         if (diag != NULL)
             diag->status = STATUS_CONFIG;
@@ -256,6 +261,60 @@ static void close_state(struct script *script)
     source_set_free(sources);
 }
 
+static void free_renewed(struct script *renewed)
+{
+    if (renewed != NULL)
+        arena_free(&renewed->arena);
+    mem_free(renewed);
+}
+
+/* Consumers name functions by index, and a script with grants can declare
+ * something else on each load. */
+static bool declares_same(const struct declare_set *a,
+                          const struct declare_set *b)
+{
+    bool same = a->total == b->total;
+
+    for (size_t i = 0; same && i < a->total; i++) {
+        const struct declaration *x = &a->items[i], *y = &b->items[i];
+
+        same = x->kind == y->kind && strcmp(x->name, y->name) == 0 &&
+               x->ntypes == y->ntypes && x->ncommands == y->ncommands &&
+               x->ndeadlines == y->ndeadlines && x->nsteps == y->nsteps;
+    }
+    return same;
+}
+
+/* Loads the same version again, whatever is on disk by now. */
+static bool renew(void *owner)
+{
+    struct script *script = owner, *fresh = mem_alloc(sizeof(*fresh));
+    const struct script_options kept = {.bundle = TEXT_LITERAL("")};
+    struct diag diag;
+    bool moved = false;
+
+    fresh->set = (struct declare_set){
+        .arena = &fresh->arena,
+        .dialect = script->set.dialect,
+        .partitions = script->set.partitions,
+        .policy = script->set.policy,
+    };
+    if (script_state_open(&script->state_options, &fresh->state, &diag) ==
+        STATUS_OK) {
+        fresh->state->sources = script->state->sources;
+        moved = load_all(fresh, &kept, &diag) == STATUS_OK &&
+                declares_same(&script->set, &fresh->set) &&
+                handler_call_move(script->code, fresh->state, &fresh->set);
+    }
+    script_state_close(moved ? script->state : fresh->state);
+    free_renewed(moved ? script->renewed : fresh);
+    if (moved) {
+        script->state = fresh->state;
+        script->renewed = fresh;
+    }
+    return moved;
+}
+
 enum status script_open(const struct script_options *options,
                         struct script **script_out, struct diag *diag)
 {
@@ -272,6 +331,8 @@ enum status script_open(const struct script_options *options,
     struct script *script = mem_alloc(sizeof(*script));
     struct handler_call_options call_options = {
         .payload = options->limits.payload,
+        .renew = renew,
+        .owner = script,
         .log = options->log,
     };
     enum status status = script_state_open(&state_options, &script->state,
@@ -279,6 +340,8 @@ enum status script_open(const struct script_options *options,
 
     if (status != STATUS_OK)
         goto fail_state;
+    script->state_options = state_options;
+    script->state_options.app_dir = NULL;
     script->set = (struct declare_set){
         .arena = &script->arena,
         .dialect = options->dialect,
@@ -324,6 +387,7 @@ void script_close(struct script *script)
         return;
     handler_call_close(script->code);
     close_state(script);
+    free_renewed(script->renewed);
     arena_free(&script->arena);
     mem_free(script);
 }
@@ -356,15 +420,22 @@ const char *const *script_warnings(const struct script *script)
     return script->set.warnings;
 }
 
+/* The set whose references are valid in script->state, which this may replace.
+ */
+static const struct declare_set *current_set(struct script *script)
+{
+    handler_call_recover(script->code);
+    return script->renewed != NULL ? &script->renewed->set : &script->set;
+}
+
 enum status script_check_events(struct script *script,
                                 struct append_event *events, size_t count,
                                 size_t *bad, struct diag *diag)
 {
-    const struct event_types *types = &script->set.event_types;
+    const struct declare_set *set = current_set(script);
 
-    for (size_t i = 0; types->count > 0 && i < count; i++) {
-        enum status status = event_check(script->state, types, &events[i],
-                                         diag);
+    for (size_t i = 0; set->event_types.count > 0 && i < count; i++) {
+        enum status status = event_check(script->state, set, &events[i], diag);
 
         if (status == STATUS_OK)
             continue;
@@ -396,8 +467,8 @@ struct connector_result script_publish(struct script *script,
                                        const struct cloudevent *event,
                                        struct arena *arena)
 {
-    const struct publisher *found = publishers_find(&script->set.publishers,
-                                                    text_of(publisher));
+    const struct publisher *found = publishers_find(
+        &current_set(script)->publishers, text_of(publisher));
 
     return publish_call_send(script->state, found->function, event, arena);
 }

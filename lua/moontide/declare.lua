@@ -144,7 +144,7 @@ end
 local function check_read_model_types(d)
   if not projection_of(d) then return end
   for _, word in ipairs(d.types) do
-    if not contains(READ_MODEL_TYPES, word) then
+    if word ~= "*" and not contains(READ_MODEL_TYPES, word) then
       local near = native.nearest(word, READ_MODEL_TYPES)
       fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s" and "%s"', d.source, describe(word),
         near and (' (did you mean "%s"?)'):format(near) or "", READ_MODEL_TYPES[1], READ_MODEL_TYPES[2])

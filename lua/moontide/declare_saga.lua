@@ -34,7 +34,10 @@ local function take_starts(d, starts, orchestrated)
   end
   local set = {}
   for _, event_type in ipairs(take.list(d, "starts", starts)) do
-    if not d.handlers[event_type] and not orchestrated then
+    if not d.handlers[event_type] and d.handlers["*"] then
+      d.handlers[event_type] = d.handlers["*"]
+      d.types = take.sorted_keys(d.handlers)
+    elseif not d.handlers[event_type] and not orchestrated then
       local near = native.nearest(event_type, d.types)
       fail(d, 'starts has "%s", which `on` has no handler for%s', event_type,
         near and ('; did you mean "%s"?'):format(near) or "")

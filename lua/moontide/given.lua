@@ -110,7 +110,7 @@ local function decide_here(kit, d, asked)
   local state = d.initial and d.initial(asked.id) or {}
   local function apply(list, from)
     for i, flat in ipairs(list) do
-      local fold = d.handlers[flat.type]
+      local fold = d.handlers[flat.type] or d.handlers["*"]
       if not fold then error(('aggregate "%s" has no apply for "%s"'):format(d.name, flat.type), 0) end
       state = fold(state, kit.event_of(d, flat, from + i)) or state
     end
@@ -142,7 +142,7 @@ end
 local function decide(kit, d, asked)
   if d.file:match "_spec%.lua$" then return decide_here(kit, d, asked) end
   local app, scripts = kit.folders(d.file)
-  return kit.decode(kit.core.decide(app, scripts, asked))
+  return kit.decode(kit.core.decide(app, scripts, asked, nil, kit.grants(app)))
 end
 
 --- when(command[, args[, { metadata }]]): what the command makes of the events.

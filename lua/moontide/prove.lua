@@ -103,7 +103,7 @@ local function chains_of(kit, declaration, events)
   local chains = {}
   for i, flat in ipairs(events) do
     local names = { "stream " .. flat.aggregate_type .. "\0" .. flat.aggregate_id }
-    if declaration.handlers[flat.type] then
+    if declaration.handlers[flat.type] or declaration.handlers["*"] then
       for _, key in ipairs(kit.keys_of(declaration, kit.event_of(declaration, flat, i))) do
         local name, twice = "key " .. tostring(key), false
         for _, other in ipairs(names) do twice = twice or other == name end

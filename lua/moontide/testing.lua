@@ -65,11 +65,11 @@ local function merge(into, from)
 end
 
 --- What the application's moontide.conf.lua says, as the host would read it.
-local function configuration(folder)
+local function configuration(folder, read_file)
   local path = folder .. "/moontide.conf.lua"
   local handle = io.open(path, "rb")
   if not handle then return {} end
-  local source = handle:read "*a"
+  local source = core.normalize(handle:read "*a", path)
   handle:close()
   local chunk = assert(loadstring(source, "@" .. path))
   setfenv(chunk, setmetatable({
@@ -78,11 +78,11 @@ local function configuration(folder)
       if value == nil or value == "" then return default end
       return value
     end,
-    file = function(name)
+    file = read_file or function(name)
       local file = assert(io.open(name:sub(1, 1) == "/" and name or folder .. "/" .. name, "rb"))
       local text = file:read "*a"
       file:close()
-      return (text:gsub("\n$", ""))
+      return (core.normalize(text, name):gsub("\r?\n$", ""))
     end,
   }, {
     __index = function(_, key)
@@ -468,10 +468,30 @@ local function folders(file)
   return app, scripts
 end
 
+--- The grants of the nearest configuration at or above `folder`. Tests without
+-- a database must work without its secrets, so errors are left to the host.
+---@param folder string
+---@return string[]?
+local function grants(folder)
+  local good, settings = pcall(configuration, folder)
+  if not good then good, settings = pcall(configuration, folder, function() return "" end) end
+  if not good or type(settings) ~= "table" then return nil end
+  if next(settings) ~= nil or folder == "." then return settings.grants end
+  return grants(folder:match "^(.+)/[^/]*$" or ".")
+end
+
 local function keys_of(declaration, event)
   if declaration.key == nil then return { event.key } end
-  local keys = { declaration.key(event) }
-  for i, key in ipairs(keys) do keys[i] = type(key) == "number" and ("%d"):format(key) or key end
+  local results, keys, seen = { declaration.key(event) }, {}, {}
+  for i = 1, table.maxn(results) do
+    local list = type(results[i]) == "table" and results[i] or { results[i] }
+    if next(list) ~= nil and table.maxn(list) == 0 then raise "the key function returned a table that is not a list" end
+    for j = 1, table.maxn(list) do
+      local key = list[j]
+      if type(key) == "number" or type(key) == "cdata" then key = ("%d"):format(key) end
+      if key ~= nil and key ~= moontide.null and not seen[key] then keys[#keys + 1], seen[key] = key, true end
+    end
+  end
   return keys
 end
 
@@ -490,7 +510,7 @@ end
 local function fold_here(declaration, events)
   local states = {}
   for i, flat in ipairs(events) do
-    local handler = declaration.handlers[flat.type]
+    local handler = declaration.handlers[flat.type] or declaration.handlers["*"]
     local event = event_of(declaration, flat, i)
     math.randomseed(i) -- the host seeds it by the message, too
     for _, key in ipairs(handler and keys_of(declaration, event) or {}) do
@@ -537,8 +557,8 @@ function testing.project(declaration, events)
     list[i] = flat
   end
   if declaration.file:match "_spec%.lua$" then return project_here(declaration, list) end
-  local first = core.fold(app, scripts, declaration.name, list)
-  local second = core.fold(app, scripts, declaration.name, list)
+  local first = core.fold(app, scripts, declaration.name, list, grants(app))
+  local second = core.fold(app, scripts, declaration.name, list, grants(app))
   if first ~= second then
     error(("projection '%s' gives another result each time: %s and %s"):format(declaration.name, first, second), 2)
   end
@@ -566,7 +586,7 @@ testing.prove = require "moontide.prove" {
 -- when, and the fields outcome, reason, details, events and state.
 testing.given = require "moontide.given" {
   core = core, decode = moontide.json.decode, encode = moontide.json.encode, event_of = event_of, flatten = flatten,
-  folders = folders, object = moontide.object,
+  folders = folders, grants = grants, object = moontide.object,
   plain = function(value)
     if value == nil then return nil end
     return moontide.json.decode(moontide.json.encode(value))

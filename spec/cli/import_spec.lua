@@ -90,6 +90,11 @@ dialect.only("sqlite", function(database)
       assert.equal("04f28eca-351a-55aa-af07-96b0e9a7e4cd", events[2].id)
     end)
 
+    it("accepts a payload of 512 levels, and no more", function()
+      app:append { { payload = ("["):rep(512) .. ("]"):rep(512) } }
+      assert.matches("512 levels", app:refuses({ { payload = ("["):rep(513) .. ("]"):rep(513) } }, 1))
+    end)
+
     it("translates CloudEvents", function()
       local text = CLOUD:format ',"subject":"O-1","time":"2025-01-02T03:04:05Z","revision":"2","zone":1,"data":[1.0]'
         .. CLOUD:gsub("shop", "b"):format ',"datacontenttype":"application/json","data_base64":"WzJd"'

@@ -1,6 +1,7 @@
 -- Checks the manual's links and loads its complete Lua examples.
 --
 -- A `lua` block is a configuration if its first line is "-- moontide.conf.lua",
+-- a file for --map if that line is "-- map.lua",
 -- and a script if it has an unindented `return` and uses the moontide module.
 -- Other blocks are fragments, which only have to compile.
 local folder = require "spec.support.folder"
@@ -59,6 +60,7 @@ local function example_files(code, page)
       ["handlers/example.lua"] = PRELUDE .. 'return moontide.event_type "example.Happened" {}',
     }
   end
+  if code:find "^%-%- map%.lua" then return { ["map.lua"] = code } end
   if not (("\n" .. code):find "\nreturn " and code:find "moontide%.") then return nil end
   local files = { ["handlers/example.lua"] = PRELUDE .. code }
   for name in code:gmatch 'tables = "([^"]+)"' do files[name] = blocks(page, "sql")() end
@@ -77,7 +79,8 @@ local function example_error(code, page)
   end
   local app = folder.new()
   for name, text in pairs(files) do app:write(name, text) end
-  local result = app:moontide("check", "--quiet")
+  local result = files["map.lua"] and app:moontide("append", "--map=map.lua", "--database=sqlite:m.db", { stdin = "" })
+    or app:moontide("check", "--quiet")
   app:close()
   return result.code ~= 0 and result.err or nil
 end

@@ -241,7 +241,7 @@ dialect.each(function(database)
             says("'members' has 0 dead letters with key = \"M-1\"\nits undelivered messages:\n  2 M-1 HALTED, 1 "
               .. "failures: error: handlers/members.lua:9: may not come in",
               function() assert.dead_lettered(host, "members", { key = "M-1" }) end)
-            says("'members' has 0 messages that wait behind another one",
+            says("'members' has 0 messages waiting for an earlier one",
               function() assert.waiting(host, "members") end)
             says("dead_lettered: unknown word 'kee'; known are key, type",
               function() assert.dead_lettered(host, "members", { kee = 1 }) end)

@@ -91,13 +91,13 @@ dialect.each(function(database)
     -- What is no key: documented values mean "none", all else is an error.
     for _, case in ipairs {
       { "false", "false", "boolean" },
-      { "an empty table", "{}", "table" },
-      { "a table", '{ "x" }', "table" },
+      { "an empty object", "moontide.object()", "table" },
+      { "a nested list", '{ { "x" } }', "table" },
       { "an empty string", '""', "empty string" },
       { "a fraction", "1.5", "no exact integer" },
       { "NaN", "0 / 0", "no exact integer" },
       { "true", "true", "boolean" },
-      { "null", "moontide.null", "" },
+      { "a list with false", '{ "x", false }', "boolean" },
       { "NUL in a string", '"a\\0b"', "NUL" },
       { "invalid UTF-8", '"\\255"', "not valid UTF-8" },
       { "256 characters", '("é"):rep(256)', "255 characters" },

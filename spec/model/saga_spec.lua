@@ -405,7 +405,7 @@ dialect.each(function(database)
           retry = { attempts = 1 }, on_error = "dead_letter",
           on = { ["spec.Placed"] = function(saga) saga.state.seen = true end } }]])
       rig:append("A", "spec.Placed", {})
-      rig:append("A", "spec.Placed", { id = {} })
+      rig:append("A", "spec.Placed", { id = { a = 1 } })
       rig:append("A", "spec.Placed", { id = 7 })
       rig:run()
       assert.same({ seen = true }, sagas()["7"].state)

@@ -86,7 +86,7 @@ local function nested(levels, inner)
   return ('{"k]\\":[": '):rep(levels % 2) .. ('[1, {"\195\169" :'):rep(math.floor(levels / 2)) .. inner
     .. ("}]"):rep(math.floor(levels / 2)) .. ("}"):rep(levels % 2)
 end
-for _, levels in ipairs { 28, 29, 30, 31, 33, 200, 511 } do
+for _, levels in ipairs { 28, 29, 30, 31, 33, 200, 511, 512 } do
   vector(("a payload of %d levels among others"):format(levels), { calls = { { events = { { payload = '":[\\\\"' },
     { payload = nested(levels, '"}"'), metadata = '{ "m":[] }' }, { payload = "[ ]", type = "a:{" } } } } })
 end

@@ -173,6 +173,9 @@ fingerprint_compare(struct text stored, const struct fingerprint *declared)
     for (int p = 0; p < FINGERPRINT_PARTS; p++)
         change.part[p] = !good ||
                          strcmp(current.part[p], declared->part[p]) != 0;
+    if (good &&
+        strcmp(current.part[FINGERPRINT_SHAPE], declared->raw_shape) == 0)
+        change.part[FINGERPRINT_SHAPE] = false;
     if (change.part[FINGERPRINT_SOURCES] || change.part[FINGERPRINT_KEY] ||
         change.part[FINGERPRINT_SHAPE]) {
         change.verdict = FINGERPRINT_CHANGED;

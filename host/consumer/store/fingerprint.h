@@ -28,6 +28,9 @@ enum fingerprint_part {
 
 struct fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
+    /* Not stored. Version 0.1.0 hashed the byte order mark of a tables file, so
+     * this shape matches too; "" if the file has no mark. */
+    char raw_shape[FINGERPRINT_PART_MAX + 1];
 };
 
 /** How a declaration stands to what is stored. */

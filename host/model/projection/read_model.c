@@ -2,6 +2,7 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "db/placeholder.h"
 #include "db/shape.h"
 #include "model/field_value.h"
 
@@ -71,14 +72,16 @@ static enum status add_conditions(const struct db *db,
                 buffer_append_string(sql, " OR ");
                 db_print_name(db, field->name, sql);
             }
-            buffer_printf(sql, " = ?%zu", ++*nparams);
+            buffer_append_string(sql, " = ?");
+            ++*nparams;
         }
         buffer_append_char(sql, ')');
     }
     if (request->key != NULL) {
         params[*nparams] = db_string(request->key);
         buffer_append_string(sql, request->nwhere == 0 ? " WHERE " : " AND ");
-        buffer_printf(sql, "\"read_model_id\" = ?%zu", ++*nparams);
+        buffer_append_string(sql, "\"read_model_id\" = ?");
+        ++*nparams;
     }
     return STATUS_OK;
 }
@@ -123,11 +126,20 @@ static enum status run(struct db *db, struct text sql,
                        const struct db_value *params, size_t nparams,
                        read_model_fn fn, void *arg, struct diag *diag)
 {
-    const struct db_sql statement = db_sql_make(sql, DB_HOST);
+    struct buffer text = BUFFER_EMPTY;
     struct taker taker = {fn, arg};
+    size_t count;
+    enum status status = placeholder_rewrite(sql, db_dialect(db), &text, &count,
+                                             diag);
+    /* With this origin the column decides whether a text is a date or a time.
+     */
+    const struct db_sql statement = db_sql_make(buffer_text(&text), DB_PERSON);
 
-    return db_rows_each(db, &statement, params, nparams, take_row, &taker,
-                        diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(db, &statement, params, nparams, take_row, &taker,
+                              diag);
+    buffer_free(&text);
+    return status;
 }
 
 enum status read_model_read(struct db *db,
@@ -155,7 +167,8 @@ enum status read_model_read(struct db *db,
         status = add_order(db, request, &sql, diag);
     if (status == STATUS_OK && request->limit > 0) {
         params[nparams] = db_integer(request->limit);
-        buffer_printf(&sql, " LIMIT ?%zu", ++nparams);
+        buffer_append_string(&sql, " LIMIT ?");
+        ++nparams;
     }
     if (status == STATUS_OK)
         status = run(db, buffer_text(&sql), params, nparams, fn, arg, diag);

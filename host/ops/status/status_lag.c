@@ -144,7 +144,7 @@ enum status status_lag_read(struct application *app, struct status_lag *lag,
 {
     struct event_filter filter = {
         .types = lag->declaration->stored,
-        .ntypes = lag->declaration->nstored,
+        .ntypes = declaration_filter_count(lag->declaration),
         .aggregates = lag->declaration->aggregates,
         .naggregates = lag->declaration->naggregates,
     };

@@ -31,7 +31,7 @@ static void push_state(lua_State *L, const struct handler_job *job)
 static void push_apply(lua_State *L, const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
-    int64_t at = map_get(&job->code->types[d->index], job->type);
+    int64_t at = handler_code_find(job->code, d, job->type);
 
     if (at == MAP_ABSENT) {
         lua_pushlstring(L, job->type.data, job->type.len);
@@ -337,8 +337,7 @@ static void take_event(lua_State *L, struct handler_job *job,
     if (!job->failed)
         out->metadata = take_metadata(L, job, event);
     if (!job->failed &&
-        event_check(job->code->state, &job->code->set->event_types, out,
-                    &diag) != STATUS_OK)
+        event_check(job->code->state, job->code->set, out, &diag) != STATUS_OK)
         bad_decision(L, job,
                      lua_pushfstring(L,
                                      "gives an event that is not as its "

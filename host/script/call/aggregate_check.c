@@ -18,7 +18,7 @@ static const char *check_type(lua_State *L, const struct handler_job *job,
 {
     const char *name;
 
-    if (map_get(&job->code->types[target->index], type) != MAP_ABSENT)
+    if (handler_code_find(job->code, target, type) != MAP_ABSENT)
         return NULL;
     lua_pushlstring(L, type.data, type.len);
     name = lua_tostring(L, -1);

@@ -9,6 +9,7 @@
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
+#include "script/vm/lock.h"
 
 enum field {
     FIELD_UNKNOWN,
@@ -293,6 +294,7 @@ void ctx_register(struct handler_code *code, lua_State *L)
     set_functions(code, L, METHODS);
     lua_newtable(L);
     set_functions(code, L, LOG_FUNCTIONS);
+    lock_library(L, "ctx.log");
     lua_setfield(L, -2, "log");
     lua_newtable(L);
     for (int field = FIELD_UNKNOWN + 1; field < CTX_COUNT; field++) {
@@ -321,6 +323,7 @@ void ctx_push_shared(struct handler_code *code, lua_State *L)
     lua_setfield(L, -2, "now");
     lua_newtable(L);
     set_functions(code, L, LOG_FUNCTIONS);
+    lock_library(L, "ctx.log");
     lua_setfield(L, -2, "log");
 }
 

@@ -1,6 +1,7 @@
 #include "script/call/event_check.h"
 
 #include "base/clock.h"
+#include "script/call/event_renamed.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
 #include "script/value/value.h"
@@ -261,10 +262,11 @@ static int run_check(lua_State *L)
 }
 
 enum status event_check(struct script_state *state,
-                        const struct event_types *types,
+                        const struct declare_set *set,
                         struct append_event *event, struct diag *diag)
 {
-    const struct event_type *type = event_types_find(types, event->type);
+    const struct event_type *type = event_types_find(&set->event_types,
+                                                     event->type);
     struct buffer json = BUFFER_EMPTY;
     struct check check = {
         .type = type,
@@ -280,7 +282,10 @@ enum status event_check(struct script_state *state,
         event->revision = type->revision;
         event->has_revision = true;
     }
-    if (!type->has_fields || event->revision != type->revision)
+    if (event->revision != type->revision)
+        return STATUS_OK;
+    event_renamed_warn(state, set, type, event->payload);
+    if (!type->has_fields)
         return STATUS_OK;
     (void)snprintf(check.path, sizeof(check.path), "payload");
     outcome = lua_call_run(state, run_check, &check, &failure);

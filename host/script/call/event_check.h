@@ -5,18 +5,17 @@
 #ifndef HOST_SCRIPT_CALL_EVENT_CHECK_H
 #define HOST_SCRIPT_CALL_EVENT_CHECK_H
 
-#include "model/event_types.h"
-#include "script/vm/state.h"
+#include "script/declare/declare.h"
 #include "topic/append.h"
 
 /**
  * Gives an event without a revision the newest one of its type, and checks the
  * payload of one that is of the newest by the declared fields; a type that is
  * not declared passes. INVALID: "payload.items[3].price: expected ..., got
- * ...". Not while a handler runs.
+ * ...". See also script/call/event_renamed.h. Not while a handler runs.
  */
 enum status event_check(struct script_state *state,
-                        const struct event_types *types,
+                        const struct declare_set *set,
                         struct append_event *event,
                         struct diag *diag) MUST_CHECK;
 

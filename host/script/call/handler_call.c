@@ -8,6 +8,7 @@
 #include "script/call/handler_keys.h"
 #include "script/call/handler_parts.h"
 #include "script/call/handler_run.h"
+#include "script/call/handler_slots.h"
 #include "script/call/publish_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_call.h"
@@ -89,7 +90,7 @@ static enum status handler_state_decode(void *self,
 static void push_handler(lua_State *L, const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
-    int64_t at = map_get(&job->code->types[d->index], job->type);
+    int64_t at = handler_code_find(job->code, d, job->type);
 
     if (at == MAP_ABSENT)
         luaL_error(L, "%s \"%s\" has no handler for this type of message",
@@ -359,6 +360,13 @@ static int forget_slots(lua_State *L)
 {
     struct handler_code *code = lua_touserdata(L, 1);
 
+    if (code->state->out_of_memory) { /* there may be no room for a new table */
+        lua_rawgeti(L, LUA_REGISTRYINDEX, code->slots);
+        for (lua_pushnil(L); lua_next(L, 2) != 0; lua_pop(L, 1))
+            handler_slots_drop(L, code->slots,
+                               (size_t)lua_tointeger(L, -2) - 1);
+        return 0;
+    }
     lua_newtable(L);
     lua_rawseti(L, LUA_REGISTRYINDEX, code->slots);
     return 0;
@@ -370,6 +378,7 @@ static void handler_batch_end(void *self)
     struct lua_failure failure;
 
     sql_text_trim(&code->texts);
+    code->renew_failed = false;
     /* without memory the old states stay until the next batch's end */
     if (lua_call_run(code->state, forget_slots, code, &failure) != LUA_CALL_OK)
         return;
@@ -384,7 +393,7 @@ static enum status check_events(void *self, struct append_event *events,
     struct diag diag;
 
     for (size_t i = 0; types->count > 0 && i < count; i++) {
-        if (event_check(code->state, types, &events[i], &diag) == STATUS_OK)
+        if (event_check(code->state, code->set, &events[i], &diag) == STATUS_OK)
             continue;
         failure_set(failure, false, "emit", "ctx:emit of %.*s: %s",
                     TEXT_ARGS(events[i].type), diag.message);
@@ -454,23 +463,62 @@ static void index_types(struct handler_code *code)
     }
 }
 
+static bool attach(struct handler_code *code, struct script_state *state,
+                   const struct declare_set *set, struct lua_failure *failure)
+{
+    code->state = state;
+    code->L = state->L;
+    code->set = set;
+    code->arena = ARENA_EMPTY;
+    code->contexts = mem_alloc(set->total * sizeof(*code->contexts) + 1);
+    code->types = mem_alloc(set->total * sizeof(*code->types) + 1);
+    code->wheres = mem_alloc(set->total * sizeof(*code->wheres) + 1);
+    index_types(code);
+    return lua_call_run(state, prepare, code, failure) == LUA_CALL_OK;
+}
+
+static void detach(struct handler_code *code)
+{
+    for (size_t i = 0; i < code->set->total; i++)
+        map_free(&code->types[i]);
+    mem_free(code->types);
+    mem_free((void *)code->wheres);
+    arena_free(&code->arena);
+    mem_free(code->contexts);
+}
+
+bool handler_call_move(struct handler_code *code, struct script_state *state,
+                       const struct declare_set *set)
+{
+    struct handler_code old = *code;
+    struct lua_failure failure;
+    bool moved = attach(code, state, set, &failure) &&
+                 handler_slots_copy(&old, code);
+
+    detach(moved ? &old : code);
+    if (!moved)
+        *code = old;
+    return moved;
+}
+
+void handler_call_recover(struct handler_code *code)
+{
+    if (code->state->out_of_memory && code->state->depth == 0 &&
+        code->renew != NULL && !code->renew_failed)
+        code->renew_failed = !code->renew(code->owner);
+}
+
 enum status handler_call_open(const struct handler_call_options *options,
                               struct handler_code **code, struct diag *diag)
 {
     struct handler_code *made = mem_alloc(sizeof(*made));
-    size_t count = options->set->total;
     struct lua_failure failure;
 
-    made->state = options->state;
-    made->L = options->state->L;
-    made->set = options->set;
     made->payload = options->payload;
     made->log = options->log;
-    made->contexts = mem_alloc(count * sizeof(*made->contexts) + 1);
-    made->types = mem_alloc(count * sizeof(*made->types) + 1);
-    made->wheres = mem_alloc(count * sizeof(*made->wheres) + 1);
-    index_types(made);
-    if (lua_call_run(made->state, prepare, made, &failure) != LUA_CALL_OK) {
+    made->renew = options->renew;
+    made->owner = options->owner;
+    if (!attach(made, options->state, options->set, &failure)) {
         handler_call_close(made);
         return diag_set(diag,
                         failure.outcome == LUA_CALL_MEMORY ? STATUS_LIMIT
@@ -485,17 +533,12 @@ void handler_call_close(struct handler_code *code)
 {
     if (code == NULL)
         return;
-    for (size_t i = 0; i < code->set->total; i++)
-        map_free(&code->types[i]);
+    detach(code);
     for (size_t i = 0; i < code->nasked; i++) {
         mem_free((char *)code->asked[i].consumer);
         mem_free((char *)code->asked[i].type);
     }
     mem_free(code->asked);
-    mem_free(code->types);
-    mem_free((void *)code->wheres);
-    arena_free(&code->arena);
-    mem_free(code->contexts);
     buffer_free(&code->scratch);
     sql_text_free(&code->texts);
     mem_free(code);

@@ -17,6 +17,9 @@ struct handler_call_options {
     const struct declare_set *set; /* must outlive the code */
     int64_t payload;               /* limits.payload: bytes of a stored state */
     const struct log *log;         /* ctx.log; NULL: nowhere */
+    /* Loads a fresh state and calls handler_call_move; may be NULL. */
+    bool (*renew)(void *owner);
+    void *owner;
 };
 
 /** LIMIT or CONFIG when Lua has no memory for it. */
@@ -25,6 +28,14 @@ enum status handler_call_open(const struct handler_call_options *options,
                               struct diag *diag) MUST_CHECK;
 /** Before the Lua state closes. NULL is allowed. */
 void handler_call_close(struct handler_code *code);
+
+/** Continues in another state that has loaded the same scripts, with the states
+ * of the running batch. False: nothing has changed. */
+bool handler_call_move(struct handler_code *code, struct script_state *state,
+                       const struct declare_set *set);
+
+/** Replaces the Lua state after a memory error, unless a call is running. */
+void handler_call_recover(struct handler_code *code);
 
 extern const struct handler_ops handler_call_ops;
 

@@ -35,6 +35,9 @@ struct handler_code {
     const struct declare_set *set;
     const struct log *log;
     int64_t payload;
+    bool (*renew)(void *owner);
+    void *owner;
+    bool renew_failed; /* not tried again until the batch ends */
 
     /* registry references, made once */
     int entries[12]; /* C functions of handler_call.c */
@@ -72,6 +75,17 @@ struct handler_code {
     struct handler_failure_asked *asked;
     size_t nasked;
 };
+
+/** The index of the handler for a type, or MAP_ABSENT. */
+static inline int64_t handler_code_find(const struct handler_code *code,
+                                        const struct declaration *d,
+                                        struct text type)
+{
+    const struct map *types = &code->types[d->index];
+    int64_t at = map_get(types, type);
+
+    return at != MAP_ABSENT ? at : map_get(types, DECLARATION_ANY_TYPE);
+}
 
 /** Closes an open result: after every protected call, for a raise may have
  * left it. */

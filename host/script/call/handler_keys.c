@@ -2,6 +2,7 @@
 
 #include "script/call/handler_parts.h"
 #include "script/value/int64.h"
+#include "script/value/json_codec.h"
 
 #include <stdio.h>
 
@@ -83,6 +84,36 @@ static void drop_repeated(lua_State *L, int first)
     lua_settop(L, top);
 }
 
+/* Replaces each list from `first` on by its items, and each null by nil. */
+static void spread_lists(lua_State *L, int first)
+{
+    int last = lua_gettop(L);
+    bool moving = false; /* values after a list follow its items */
+
+    for (int i = first; i <= last; i++) {
+        int count;
+
+        if (!moving && !lua_istable(L, i))
+            continue;
+        moving = true;
+        luaL_checkstack(L, 8, "too many keys");
+        count = json_codec_list_length(L, i);
+        luaL_checkstack(L, count + 8, "too many keys");
+        if (count < 0)
+            lua_pushvalue(L, i);
+        for (int item = 1; item <= count; item++)
+            lua_rawgeti(L, i, item);
+        lua_pushnil(L);
+        lua_replace(L, i);
+    }
+    for (int i = first; i <= lua_gettop(L); i++) {
+        if (lua_islightuserdata(L, i) && lua_touserdata(L, i) == NULL) {
+            lua_pushnil(L);
+            lua_replace(L, i);
+        }
+    }
+}
+
 /* Pushes the keys that the key function gives for what the message is. */
 static void push_keys(lua_State *L, struct handler_job *job)
 {
@@ -92,6 +123,7 @@ static void push_keys(lua_State *L, struct handler_job *job)
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
     handler_parts_push_event(L, job);
     lua_call(L, 1, LUA_MULTRET);
+    spread_lists(L, first);
     for (int i = first; i <= lua_gettop(L); i++) {
         const char *wrong = lua_isnil(L, i) ? NULL : make_key(L, i);
 

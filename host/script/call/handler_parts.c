@@ -16,7 +16,10 @@ static void push_parts(lua_State *L, struct handler_job *job)
         luaL_error(L, "%s; an event that is split must be readable",
                    diag.message);
     }
-    upcast_parts(job->code, L, job->splits, message->revision);
+    /* At the newest revision it was renamed: script/call/event_renamed.h. */
+    upcast_parts(job->code, L, job->splits,
+                 message->revision -
+                     (message->revision == job->splits->revision));
 }
 
 /* The type of the part at the top; its string lives with the part. */
@@ -36,7 +39,7 @@ static bool is_wanted(const struct handler_job *job)
 
     if (d->kind == DECLARATION_ROUTE && d->ntypes == 0)
         return true;
-    return map_get(&job->code->types[d->index], job->type) != MAP_ABSENT;
+    return handler_code_find(job->code, d, job->type) != MAP_ABSENT;
 }
 
 void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,

@@ -1,6 +1,8 @@
 #include "script/call/handler_run.h"
 
 #include "consumer/apply/attempt_slot.h"
+#include "script/call/event_renamed.h"
+#include "script/call/handler_slots.h"
 #include "script/call/returned.h"
 #include "script/value/value.h"
 #include "script/vm/lua_call.h"
@@ -234,7 +236,7 @@ static const char *where_of(const struct handler_job *job,
         return code->wheres[d->index][d->ntypes + ENTRY_COUNT + d->ncommands +
                                       own_of_saga(d, job->saga)];
     if (is_by_type(entry))
-        at = map_get(&code->types[d->index], job->type);
+        at = handler_code_find(code, d, job->type);
     return code->wheres[d->index][at == MAP_ABSENT ? d->ntypes + (size_t)entry
                                                    : (size_t)at];
 }
@@ -265,6 +267,13 @@ static uint64_t seed_of(const struct message *message)
     return seed;
 }
 
+static bool reads_event(enum handler_entry entry)
+{
+    return entry == ENTRY_KEYS || entry == ENTRY_APPLY ||
+           entry == ENTRY_APPLY_STATE || entry == ENTRY_APPLY_EVENT ||
+           entry == ENTRY_SAGA || entry == ENTRY_SAGA_PARTS;
+}
+
 /* What the script's event types say of the message. FAILED: it is of a
  * revision that cannot be read. */
 static enum status judge(struct handler_code *code, enum handler_entry entry,
@@ -282,6 +291,9 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
         return STATUS_OK;
     switch (event_type_age(type, message->revision)) {
     case EVENT_CURRENT:
+        if (reads_event(entry) &&
+            event_renamed(code->state, code->set, type, message->payload))
+            job->splits = type;
         return STATUS_OK;
     case EVENT_OLDER:
         if (type->ninto == 0)
@@ -292,9 +304,7 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
     default:
         break;
     }
-    if (entry != ENTRY_KEYS && entry != ENTRY_APPLY &&
-        entry != ENTRY_APPLY_STATE && entry != ENTRY_APPLY_EVENT &&
-        entry != ENTRY_SAGA && entry != ENTRY_SAGA_PARTS)
+    if (!reads_event(entry))
         return STATUS_OK;
     event_type_refuse(type, message->revision, "is stored", job->failure);
     return STATUS_FAILED;
@@ -391,6 +401,7 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     enum status status;
     bool told;
 
+    handler_call_recover(code);
     frame_save(code, &frame);
     job->code = code;
     code->rows = NULL;
@@ -423,6 +434,11 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
         frame_restore(code, &frame);
         return STATUS_OK;
     }
+    /* The half-changed state is undefined and may be what fills the memory. */
+    if (outcome == LUA_CALL_MEMORY &&
+        (entry == ENTRY_APPLY_STATE || entry == ENTRY_APPLY_EVENT ||
+         entry == ENTRY_SAGA))
+        handler_slots_drop(code->L, handler_run_slots(job), job->slot);
     status = outcome == LUA_CALL_OK
                  ? STATUS_FAILED
                  : report(code, &failure, job->failure, diag);

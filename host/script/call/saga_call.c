@@ -302,7 +302,7 @@ void saga_call_register(struct handler_code *code, lua_State *L)
 static int note_part(lua_State *L, struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
-    int64_t at = map_get(&job->code->types[d->index], job->type);
+    int64_t at = handler_code_find(job->code, d, job->type);
 
     (void)L;
     if (at == MAP_ABSENT) { /* an earlier version of the script took it */

@@ -1,6 +1,7 @@
 #include "script/declare/declare.h"
 
 #include "base/buffer.h"
+#include "base/encoding.h"
 #include "schema/names.h"
 #include "schema/query_table.h"
 #include "script/declare/declare_build.h"
@@ -77,6 +78,10 @@ static void take_handlers(const struct declare_build *b)
     for (size_t i = 0; i < d->ntypes; i++) {
         lua_pushlstring(b->L, d->types[i].data, d->types[i].len);
         lua_rawget(b->L, -2);
+        if (lua_isnil(b->L, -1)) { /* a saga's start or reply type */
+            lua_pop(b->L, 1);
+            lua_getfield(b->L, -1, DECLARATION_ANY_TYPE.data);
+        }
         b->code->handlers[i] = luaL_ref(b->L, LUA_REGISTRYINDEX);
     }
     lua_pop(b->L, 1);
@@ -203,13 +208,35 @@ static void take_tables(const struct declare_build *b)
     }
 }
 
+/* Returns the bytes as they were read if they differ, otherwise TEXT_NONE. */
+static struct text normalize_tables(const struct declare_build *b)
+{
+    struct declaration *d = b->declaration;
+    struct text raw = d->tables_sql;
+    struct buffer text = BUFFER_EMPTY;
+    struct diag diag;
+    enum status status;
+
+    if (d->tables_file == NULL)
+        return TEXT_NONE;
+    buffer_append_text(&text, raw);
+    status = encoding_normalize(&text, d->tables_file, &diag);
+    d->tables_sql = arena_copy(b->set->arena, buffer_text(&text));
+    buffer_free(&text);
+    if (status != STATUS_OK)
+        declare_fail(b, diag.message);
+    return text_equal(raw, d->tables_sql) ? TEXT_NONE : raw;
+}
+
 /* Without the files' sources (tests) there is no fingerprint. */
-static void take_fingerprint(const struct declare_build *b)
+static void take_fingerprint(const struct declare_build *b,
+                             struct text raw_tables)
 {
     const struct fingerprint_code code = {
         .file = declare_text(b, "returned_by").data,
         .key_field = declare_text(b, "key_field").data,
         .key = b->code->key,
+        .raw_tables = raw_tables,
     };
 
     if (script_state_of(b->L)->sources != NULL)
@@ -358,7 +385,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     else if (d->kind == DECLARATION_SAGA)
         take_saga(b);
     if (declaration_is_projection(d))
-        take_fingerprint(b);
+        take_fingerprint(b, normalize_tables(b));
 }
 
 /* A database may not tell upper from lower case in a table's name. */

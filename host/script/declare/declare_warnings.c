@@ -166,6 +166,7 @@ static void warn_of_slips(const struct declare_set *set,
         const char *near;
 
         if (event_types_find(&set->event_types, d->types[t]) != NULL ||
+            text_equal(d->types[t], DECLARATION_ANY_TYPE) ||
             is_applied(set, d->types[t]))
             continue;
         near = text_nearest_within(d->types[t].data, declared, SLIPS_MAX);

@@ -216,7 +216,8 @@ static void add_tables(struct digest *digest, struct text sql,
     buffer_free(&tokens);
 }
 
-static void compute_shape(struct declaration *declaration, const char *dialect)
+static void compute_shape(const struct declaration *declaration,
+                          struct text tables, const char *dialect, char *out)
 {
     struct digest digest;
 
@@ -227,8 +228,8 @@ static void compute_shape(struct declaration *declaration, const char *dialect)
     for (size_t i = 0; i < declaration->nfields; i++)
         add_field(&digest, &declaration->fields[i]);
     if (declaration->tables_file != NULL)
-        add_tables(&digest, declaration->tables_sql, dialect);
-    end_part(&digest, declaration, FINGERPRINT_SHAPE);
+        add_tables(&digest, tables, dialect);
+    digest_end(&digest, out);
 }
 
 /* --- code
@@ -256,11 +257,10 @@ static void compute_code(lua_State *L, struct declaration *declaration,
     size_t count = 0;
 
     source_set_digest(state->sources, state, file, digest);
-    for (size_t i = 0; i < declaration->nstored; i++) {
-        const struct event_type *type = event_types_find(
-            types, declaration->stored[i]);
+    for (size_t i = 0; i < types->count; i++) {
+        const struct event_type *type = &types->items[i];
 
-        if (type == NULL)
+        if (!declaration_reads(declaration, text_of(type->name)))
             continue;
         source_set_digest(state->sources, state, type->returned_by, other);
         if (strcmp(other, digest) != 0 && !has_text(digests, count, other))
@@ -283,6 +283,10 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
 {
     compute_sources(declaration);
     compute_key(L, declaration, code, set->partitions);
-    compute_shape(declaration, set->dialect);
+    compute_shape(declaration, declaration->tables_sql, set->dialect,
+                  declaration->fingerprint.part[FINGERPRINT_SHAPE]);
+    if (code->raw_tables.data != NULL)
+        compute_shape(declaration, code->raw_tables, set->dialect,
+                      declaration->fingerprint.raw_shape);
     compute_code(L, declaration, code->file, set);
 }

@@ -10,9 +10,10 @@
 
 /** Where the code of a declaration comes from. */
 struct fingerprint_code {
-    const char *file;      /* chunk of the file that returned it */
-    const char *key_field; /* of moontide.by, else NULL */
-    int key;               /* reference of the key function, or LUA_NOREF */
+    const char *file;       /* chunk of the file that returned it */
+    const char *key_field;  /* of moontide.by, else NULL */
+    int key;                /* reference of the key function, or LUA_NOREF */
+    struct text raw_tables; /* the DDL file before conversion, if it differs */
 };
 
 /** Fills declaration->fingerprint; the state's source set is open. */

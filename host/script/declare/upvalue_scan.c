@@ -1,6 +1,7 @@
 #include "script/declare/upvalue_scan.h"
 
 #include "base/buffer.h"
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
@@ -120,7 +121,7 @@ static bool load_source(struct upvalue_scan *scan, const char *chunk)
     if (len < 0 || (size_t)len >= sizeof(path))
         return false;
     snprintf(scan->chunk, sizeof(scan->chunk), "%s", chunk);
-    return buffer_read_file(&scan->source, path, SOURCE_LIMIT, &diag) ==
+    return encoding_read_file(&scan->source, path, SOURCE_LIMIT, &diag) ==
                STATUS_OK &&
            scan->source.len > 0;
 }

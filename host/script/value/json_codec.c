@@ -2,6 +2,7 @@
 
 #include "script/value/int64.h"
 #include "script/value/json_tags.h"
+#include "script/vm/lock.h"
 
 #include <lauxlib.h>
 
@@ -48,6 +49,8 @@ static void take_table(lua_State *L)
         return;
     }
     luaL_checktype(L, 1, LUA_TTABLE);
+    if (lock_push_real(L, 1)) /* a tag would replace its metatable */
+        luaL_argerror(L, 1, "this table is read-only");
     lua_settop(L, 1);
 }
 

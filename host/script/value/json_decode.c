@@ -349,6 +349,8 @@ static enum status enter(struct decoder *d, const struct json_place *up,
     if (place->depth > JSON_DEPTH_MAX || !lua_checkstack(d->L, 8))
         return json_place_fail(NULL, d->root, d->diag,
                                "nested deeper than %d levels", JSON_DEPTH_MAX);
+    if (place->depth > JSON_PLACE_SHALLOW && json_tags_stack_is_full(d->L))
+        return json_place_fail(NULL, d->root, d->diag, JSON_PLACE_NO_STACK);
     return STATUS_OK;
 }
 

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 
 #define STACK_MEMBERS 16 /* of an object; more are sorted in a userdata */
-#define STACK_DEPTH   64 /* deeper objects spare the Lua stack */
+#define STACK_DEPTH   16 /* deeper objects spare the Lua and C stacks */
 
 struct encoder {
     lua_State *L;
@@ -256,17 +256,17 @@ static enum status encode_large_object(struct encoder *e, int index,
     return status;
 }
 
-/* Keeps keys and values on the Lua stack, so that nothing is looked up. */
-static enum status encode_object(struct encoder *e, int index,
-                                 struct json_place *place)
+/* Keeps keys and values on the Lua stack, so that nothing is looked up.
+ * Inlined, its array would enlarge the frame of every level. */
+__attribute__((noinline)) static enum status
+encode_object(struct encoder *e, int index, struct json_place *place)
 {
     struct member members[STACK_MEMBERS];
     int top = lua_gettop(e->L);
     size_t n = 0;
     enum status status;
 
-    if (place->depth > STACK_DEPTH ||
-        !lua_checkstack(e->L, 2 * STACK_MEMBERS + 8))
+    if (!lua_checkstack(e->L, 2 * STACK_MEMBERS + 8))
         return encode_large_object(e, index, place);
     lua_pushnil(e->L);
     while (lua_next(e->L, index) != 0) {
@@ -320,6 +320,8 @@ static enum status encode_table(struct encoder *e, int index,
     if (place.depth > JSON_DEPTH_MAX || !lua_checkstack(e->L, 8))
         return json_place_fail(NULL, e->root, e->diag,
                                "nested deeper than %d levels", JSON_DEPTH_MAX);
+    if (place.depth > JSON_PLACE_SHALLOW && json_tags_stack_is_full(e->L))
+        return json_place_fail(NULL, e->root, e->diag, JSON_PLACE_NO_STACK);
     for (const struct json_place *p = up; p != NULL; p = p->up)
         if (p->table == place.table)
             return json_place_fail(up, e->root, e->diag,
@@ -342,6 +344,8 @@ static enum status encode_table(struct encoder *e, int index,
     if (tag == e->tags->array ||
         (tag != e->tags->object && looks_like_array(e, index)))
         return encode_array(e, index, &place);
+    if (place.depth > STACK_DEPTH)
+        return encode_large_object(e, index, &place);
     return encode_object(e, index, &place);
 }
 

@@ -17,19 +17,13 @@ static bool is_identifier(struct text key)
     return true;
 }
 
-/* Writes the steps from the root down; returns the end. A path that gets too
- * long for the message loses its middle steps to "...". */
-static size_t write_path(const struct json_place *place, char *out, size_t size)
+/* Returns the new end. A path that gets too long ends with "...". */
+static size_t write_step(const struct json_place *place, char *out, size_t at,
+                         size_t size)
 {
     char key[PATH_KEY_SIZE];
-    size_t at;
     int n;
 
-    if (place == NULL)
-        return strlen(out);
-    at = write_path(place->up, out, size);
-    if (at + PATH_KEY_SIZE + 8 > size)
-        return at;
     if (place->index != 0) {
         n = snprintf(out + at, size - at, "[%lld]", (long long)place->index);
     } else {
@@ -46,8 +40,18 @@ static size_t write_path(const struct json_place *place, char *out, size_t size)
 void json_place_path(const struct json_place *place, const char *root,
                      char out[JSON_PLACE_SIZE])
 {
-    snprintf(out, JSON_PLACE_SIZE, "%.100s", root);
-    (void)write_path(place, out, JSON_PLACE_SIZE);
+    size_t at = (size_t)snprintf(out, JSON_PLACE_SIZE, "%.100s", root);
+    const struct json_place *written = NULL;
+
+    /* No recursion: the stack may be nearly full. */
+    while (written != place && at + PATH_KEY_SIZE + 8 <= JSON_PLACE_SIZE) {
+        const struct json_place *next = place;
+
+        while (next->up != written)
+            next = next->up;
+        at = write_step(next, out, at, JSON_PLACE_SIZE);
+        written = next;
+    }
 }
 
 enum status json_place_fail(const struct json_place *place, const char *root,

@@ -18,6 +18,9 @@ struct json_place {
     int depth;
 };
 
+#define JSON_PLACE_SHALLOW  16 /* levels that need no check of the C stack */
+#define JSON_PLACE_NO_STACK "nested too deeply for the stack; raise `ulimit -s`"
+
 #define JSON_PLACE_SIZE 512 /* of a path as text */
 
 /** "state.items[3].price"; a long one loses its middle steps. */

@@ -1,5 +1,10 @@
 #include "script/value/json_tags.h"
 
+#include <pthread.h>
+
+/* For the innermost value, an error message and a signal handler. */
+#define STACK_RESERVE ((uintptr_t)32 * 1024)
+
 /* Addresses that name entries of the registry. */
 static const char TAGS_KEY, ARRAY_KEY, OBJECT_KEY;
 
@@ -82,4 +87,22 @@ void json_tags_push_object(lua_State *L)
 {
     lua_pushlightuserdata(L, (void *)&OBJECT_KEY);
     lua_rawget(L, LUA_REGISTRYINDEX);
+}
+
+bool json_tags_stack_is_full(lua_State *L)
+{
+    struct json_tags *tags = json_tags_get(L);
+
+    if (tags->stack_floor == 0) {
+        pthread_attr_t attributes;
+        void *lowest = NULL;
+        size_t size;
+
+        if (pthread_getattr_np(pthread_self(), &attributes) == 0) {
+            pthread_attr_getstack(&attributes, &lowest, &size);
+            pthread_attr_destroy(&attributes);
+        }
+        tags->stack_floor = (uintptr_t)lowest + STACK_RESERVE;
+    }
+    return (uintptr_t)__builtin_frame_address(0) < tags->stack_floor;
 }

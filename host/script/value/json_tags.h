@@ -16,6 +16,7 @@ struct json_tags {
     /* memory of the encoder, freed by __gc */
     struct buffer scratch;
     struct table_set seen;
+    uintptr_t stack_floor; /* 0: not determined yet */
 };
 
 /** Makes them. From protected code. */
@@ -27,5 +28,8 @@ bool json_tags_is_list(lua_State *L, int index);
 /** Pushes the metatable of arrays, of objects. */
 void json_tags_push_array(lua_State *L);
 void json_tags_push_object(lua_State *L);
+
+/** Whether the C stack has no room for another level of nesting. */
+bool json_tags_stack_is_full(lua_State *L);
 
 #endif

@@ -193,3 +193,24 @@ void guarded_push_calls(lua_State *L, int hidden)
     lua_pushcfunction(L, check_limits);
     lua_call(L, 2, 2);
 }
+
+/* Lua prints 14 digits, which makes different ids the same text. */
+static const char EXACT_TOSTRING[] =
+    "local base, type, format = tostring, type, string.format\n"
+    "return function(...)\n"
+    "  local n = ...\n"
+    "  if type(n) == 'number' and (n >= 1e14 or n <= -1e14)\n"
+    "      and n > -1e21 and n < 1e21 and n % 1 == 0 then\n"
+    "    return format('%.0f', n)\n"
+    "  end\n"
+    "  return base(...)\n"
+    "end\n";
+
+void guarded_replace_tostring(lua_State *L)
+{
+    if (luaL_loadbufferx(L, EXACT_TOSTRING, sizeof(EXACT_TOSTRING) - 1,
+                         "=tostring", "t") != 0)
+        (void)lua_error(L);
+    lua_call(L, 0, 1);
+    lua_setglobal(L, "tostring");
+}

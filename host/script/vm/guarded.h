@@ -22,4 +22,8 @@ int guarded_sort(lua_State *L);
 /** Pushes pcall and xpcall, made of the pcall in the globals at `hidden`. */
 void guarded_push_calls(lua_State *L, int hidden);
 
+/** Makes the global tostring keep all digits of whole numbers. Call it before
+ * the globals are locked. */
+void guarded_replace_tostring(lua_State *L);
+
 #endif

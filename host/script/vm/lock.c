@@ -49,6 +49,23 @@ void lock_library(lua_State *L, const char *name)
     lock(L);
 }
 
+void lock_members(lua_State *L, const char *name)
+{
+    int table = lua_gettop(L), key = table + 1, value = table + 2;
+
+    for (lua_pushnil(L); lua_next(L, table) != 0; lua_settop(L, key)) {
+        const char *path;
+
+        if (!lua_istable(L, value) || lock_push_real(L, value))
+            continue;
+        path = lua_pushfstring(L, "%s.%s", name, lua_tostring(L, key));
+        lua_pushvalue(L, key);
+        lua_pushvalue(L, value);
+        lock_library(L, path);
+        lua_rawset(L, table);
+    }
+}
+
 void lock_globals(lua_State *L)
 {
     lua_pushcfunction(L, refuse_global);

@@ -12,7 +12,10 @@
  * protected code. */
 void lock_library(lua_State *L, const char *name);
 
-/** The same for the globals: "assignment to global 'x' (...)". */
+/** Locks each table inside the table on the top. */
+void lock_members(lua_State *L, const char *name);
+
+/** lock_library for the globals: "assignment to global 'x' (...)". */
 void lock_globals(lua_State *L);
 
 /** Pushes the real table when the value at `index` is a lock of it. */

@@ -345,6 +345,7 @@ static void tell(lua_State *L, bool raised, bool memory,
         compose(failure, limits->where, text_of(text));
     } else if (memory || limits->refused) {
         failure->outcome = LUA_CALL_MEMORY;
+        state->out_of_memory = true;
         limits_memory_text(limits, text);
         compose(failure, "", text_of(text));
     } else {

@@ -1,6 +1,7 @@
 #include "script/vm/require.h"
 
 #include "base/buffer.h"
+#include "base/encoding.h"
 #include "script/vm/lock.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
@@ -183,7 +184,7 @@ static bool push_file(lua_State *L, const char *name)
     if (found == FOUND_NOT)
         return false;
     require_chunk_name(state, path, chunk, sizeof(chunk));
-    status = buffer_read_file(&source, path, REQUIRE_SOURCE_LIMIT, &diag);
+    status = encoding_read_file(&source, path, REQUIRE_SOURCE_LIMIT, &diag);
     if (status == STATUS_OK)
         status = lua_call_load(L, buffer_text(&source), chunk, &diag);
     if (status == STATUS_OK && state->sources != NULL)
@@ -337,6 +338,8 @@ int require_module(lua_State *L)
         lua_pushlightuserdata(L, (void *)(uintptr_t)&LOADING_KEY);
         lua_setfield(L, 2, name);
         run_module(L, name, true);
+        if (strcmp(name, "moontide") == 0)
+            lock_members(L, name);
         if (lua_istable(L, -1))
             lock_library(L, name);
     } else if (push_file(L, name)) {
@@ -354,4 +357,20 @@ int require_module(lua_State *L)
     lua_pushvalue(L, -1);
     lua_setfield(L, 2, name);
     return 1;
+}
+
+int require_from_script(lua_State *L)
+{
+    static const char internal[] = "moontide.declare", own[] = "@moontide/";
+    const char *name = luaL_checkstring(L, 1);
+    lua_Debug caller;
+
+    if (strncmp(name, internal, sizeof(internal) - 1) == 0 &&
+        (lua_getstack(L, 1, &caller) == 0 ||
+         lua_getinfo(L, "S", &caller) == 0 ||
+         strncmp(caller.source, own, sizeof(own) - 1) != 0))
+        return luaL_error(
+            L, "require \"%s\": the module is internal; use \"moontide\"",
+            name);
+    return require_module(L);
 }

@@ -144,7 +144,7 @@ static void add_base(lua_State *L, int hidden, int globals)
     lua_pushvalue(L, hidden);
     lua_pushcclosure(L, guarded_print, 1);
     lua_setfield(L, globals, "print");
-    lua_pushcfunction(L, require_module);
+    lua_pushcfunction(L, require_from_script);
     lua_setfield(L, globals, "require");
     guarded_push_calls(L, hidden);
     lua_setfield(L, globals, "xpcall");
@@ -281,6 +281,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     lua_pushvalue(L, LUA_GLOBALSINDEX);
     hidden = lua_gettop(L);
     open_libraries(L);
+    guarded_replace_tostring(L);
     if (jit)
         open_compiler(L);
     lua_newtable(L);

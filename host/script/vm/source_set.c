@@ -1,5 +1,6 @@
 #include "script/vm/source_set_parts.h"
 
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "script/vm/lua_token.h"
 #include "script/vm/require.h"
@@ -279,7 +280,7 @@ static const struct module *module_of(struct source_set *set,
     if (!set->sealed && require_find(state, name, path)) {
         require_chunk_name(state, path, chunk, sizeof(chunk));
         if (find_file(set, chunk) == NULL &&
-            buffer_read_file(&source, path, REQUIRE_SOURCE_LIMIT, NULL) ==
+            encoding_read_file(&source, path, REQUIRE_SOURCE_LIMIT, NULL) ==
                 STATUS_OK) {
             source_set_add(set, chunk, name, buffer_text(&source));
             set->files->late = true;

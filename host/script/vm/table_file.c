@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/buffer.h"
 #include "base/clock.h"
+#include "base/encoding.h"
 #include "base/memory.h"
 #include "script/vm/lua_call.h"
 
@@ -236,12 +237,14 @@ static int env_file(lua_State *L)
 
     if (n < 0 || (size_t)n >= sizeof(full))
         return luaL_error(L, "file: the path is too long");
-    if (buffer_read_file(&content, full, SOURCE_MAX, &diag) != STATUS_OK) {
+    if (encoding_read_file(&content, full, SOURCE_MAX, &diag) != STATUS_OK) {
         buffer_free(&content);
         return luaL_error(L, "file: %s", diag.message);
     }
     if (content.len > 0 && content.data[content.len - 1] == '\n')
-        content.len--;
+        content.len -= content.len > 1 && content.data[content.len - 2] == '\r'
+                           ? 2
+                           : 1;
     lua_pushlstring(L, content.len > 0 ? content.data : "", content.len);
     buffer_free(&content);
     return 1;
@@ -312,7 +315,7 @@ static enum status run_file(struct file_run *run, struct diag *diag)
 enum status table_file_read(const char *path, struct buffer *source,
                             struct diag *diag)
 {
-    enum status status = buffer_read_file(source, path, SOURCE_MAX, diag);
+    enum status status = encoding_read_file(source, path, SOURCE_MAX, diag);
 
     if (status == STATUS_OK)
         return STATUS_OK;

@@ -140,7 +140,7 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@class moontide.Add
 ---@class moontide.Bytes
 
----@alias moontide.Key string | integer | nil
+---@alias moontide.Key string | integer | (string | integer)[] | lightuserdata | nil
 ---@alias moontide.StateHandler fun(state: table, event: moontide.Event, ctx: moontide.Ctx): table | userdata | nil
 ---@alias moontide.SqlHandler fun(event: moontide.Event, ctx: moontide.Ctx)
 

@@ -535,7 +535,7 @@ static void a_value_that_is_no_key_fails(void **state)
     expect_keys("function() return 'a', '' end",
                 "key: handlers/x.lua:4: the key function returned an empty "
                 "string; a key is text of 1 to 255 characters or an integer");
-    expect_keys("function() return {} end",
+    expect_keys("function() return { a = 1 } end",
                 "key: handlers/x.lua:4: the key function returned a table; a "
                 "key is text of 1 to 255 characters or an integer");
     expect_keys("function() return ('x'):rep(256) end",

@@ -1,0 +1,22 @@
+/*
+ * Event renamed -- keeps an event that is written under the former name of a
+ * type readable. At the newest revision no upcast step would run, so it would
+ * be stored and then ignored.
+ */
+#ifndef HOST_SCRIPT_CALL_EVENT_RENAMED_H
+#define HOST_SCRIPT_CALL_EVENT_RENAMED_H
+
+#include "script/declare/declare.h"
+
+/** Whether an event at the newest revision of `type` must be read as one of the
+ * revision before: no declaration handles the type, and its last step replaces
+ * the event by other types. */
+bool event_renamed(struct script_state *state, const struct declare_set *set,
+                   const struct event_type *type, struct text payload);
+
+/** Warns the writer of an event that looks renamed but will not be upcast. */
+void event_renamed_warn(struct script_state *state,
+                        const struct declare_set *set,
+                        const struct event_type *type, struct text payload);
+
+#endif
