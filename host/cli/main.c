@@ -9,6 +9,7 @@
 #include "cli/parse.h"
 
 #include "base/json_member.h"
+#include "db/url.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -55,10 +56,11 @@ static void write_message(struct buffer *out, const char *message)
     }
 }
 
-static void print_error(const struct cli *cli, const struct diag *diag)
+static void print_error(const struct cli *cli, struct diag *diag)
 {
     struct buffer line = BUFFER_EMPTY;
 
+    db_url_mask_message(diag);
     buffer_append_string(&line, cli->color_err ? "\033[1;31mmoontide:\033[0m "
                                                : "moontide: ");
     write_message(&line, diag->message);

@@ -417,8 +417,10 @@ static enum status load_end(struct load *load, enum status status,
         status = apply_names(load, diag);
     if (status == STATUS_OK)
         status = check_together(load->settings, diag);
-    if (status != STATUS_OK)
+    if (status != STATUS_OK) {
+        db_url_mask_message(diag);
         settings_free(load->settings);
+    }
     mem_free(load->prefix);
     mem_free(load->names_where);
     table_names_free(&load->tables);

@@ -158,6 +158,29 @@ void db_url_mask(const char *url, struct buffer *out)
     }
 }
 
+void db_url_mask_message(struct diag *diag)
+{
+    struct buffer out = BUFFER_EMPTY;
+    struct buffer word = BUFFER_EMPTY;
+
+    if (diag == NULL || strstr(diag->message, "://") == NULL)
+        return;
+    for (const char *at = diag->message; *at != '\0'; at += word.len) {
+        size_t len = strcspn(at, " \n");
+
+        buffer_clear(&word);
+        buffer_append(&word, at, len > 0 ? len : 1);
+        if (strstr(word.data, "://") != NULL &&
+            strstr(word.data, PASSWORD_MASK) == NULL)
+            db_url_mask(word.data, &out);
+        else
+            buffer_append_string(&out, word.data);
+    }
+    (void)diag_set(diag, diag->status, "%s", out.data);
+    buffer_free(&word);
+    buffer_free(&out);
+}
+
 static bool has_any(struct text text, const char *chars)
 {
     return text.data != NULL && strcspn(text.data, chars) < text.len;

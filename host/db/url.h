@@ -33,6 +33,9 @@ void db_url_resolve(const char *url, const char *folder, struct buffer *out);
 /** Appends the URL with the password, if there is one, masked. */
 void db_url_mask(const char *url, struct buffer *out);
 
+/** Masks every URL in a message that quotes arguments or configuration. */
+void db_url_mask_message(struct diag *diag);
+
 #define DB_URL_ENCODING                                                        \
     "percent-encode special characters in the password: @ as %%40, / as "      \
     "%%2F, ? as %%3F, & as %%26, = as %%3D and %% as %%25"

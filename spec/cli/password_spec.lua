@@ -11,6 +11,17 @@ local FORMS = {
 }
 
 dialect.only("sqlite", function()
+  it("hides the password of a misplaced URL", function()
+    local app = application.new {}
+    finally(function() app:close() end)
+    local url, masked = "postgresql://u:QQQ@/d", "postgresql://u:***@/d"
+    assert.matches(masked, app:fails(64, "run", url), 1, true)
+    for _, config in ipairs { "database = { '%s' }", "database = '%s", "batch = '%s'" } do
+      app:configure(config:format(url))
+      assert.matches(masked, app:fails(78, "check"), 1, true)
+    end
+  end)
+
   for _, form in ipairs(FORMS) do
     it("hides the password of " .. form, function()
       local app = application.new {}

@@ -145,6 +145,21 @@ dialect.only("postgres", function()
     end)
   end
 
+  it("reloads its checkpoints when the mark moves back on an open connection", function()
+    app:append { {}, {}, {} }
+    local host = app:start("run", "--workers", "0")
+    local function await(condition) process.wait_until(condition, 60, function() return host:err() end) end
+    await(function() return ledger.count(app) == 3 end)
+    -- The state of a standby that had not received the checkpoints yet. The lease keeps the mark low.
+    server:value [[DELETE FROM ledger; UPDATE consumer_checkpoints SET position = 0;
+      UPDATE high_water_mark_store SET high_water_mark = 1, lease_owner = 'other', lease_expires_at = now() + '59s'
+       WHERE topic_name = 'event-store']]
+    await(function() return host:err():find "moved back" end)
+    server:value "UPDATE high_water_mark_store SET lease_owner = NULL"
+    await(function() return ledger.count(app) == 3 end)
+    assert.same({}, ledger.faults(app))
+  end)
+
   local function version(number)
     -- The server's user may have no access to the usual cache.
     local pipe = assert(io.popen(("XDG_CACHE_HOME=%s scripts/lib/conda postgresql=%d"):format(
