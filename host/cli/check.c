@@ -305,8 +305,8 @@ static void print_policy(struct buffer *out, const struct failure_policy *own,
 
     if (retry)
         buffer_printf(out,
-                      "    attempts %d, the second after %g s, each delay %g "
-                      "times the one before, at most %g s\n",
+                      "    attempts %d, first delay %g s, factor %g, maximum "
+                      "delay %g s\n",
                       a->attempts, (double)a->delay_us / (double)CLOCK_SECOND,
                       a->factor,
                       (double)a->max_delay_us / (double)CLOCK_SECOND);
@@ -344,7 +344,7 @@ static void print_declaration(struct buffer *out,
     if (declaration->kind == DECLARATION_PROJECTION)
         print_fields(out, declaration);
     else if (declaration->tables_file != NULL)
-        buffer_printf(out, "    tables of %s\n", declaration->tables_file);
+        buffer_printf(out, "    tables from %s\n", declaration->tables_file);
 }
 
 static void print_event_type(struct buffer *out, const struct event_type *type)
@@ -443,7 +443,8 @@ static void print_text(const struct settings *settings,
     if (warnings != NULL && warnings[0] != NULL)
         buffer_append_string(out, "\nWarnings\n");
     print_warnings(warnings, "  ", out);
-    buffer_append_string(out, "\nConfiguration and scripts are good.\n");
+    buffer_append_string(out, "\n"
+                              "Configuration and scripts are valid.\n");
 }
 
 enum status cli_check(struct cli *cli, struct diag *diag)

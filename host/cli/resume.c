@@ -7,7 +7,7 @@ static void print_result(struct cli *cli, const struct op_call *call)
     const struct operate_result *result = call->data;
     struct buffer sentence = BUFFER_EMPTY;
 
-    buffer_append_string(&sentence, "runs again");
+    buffer_append_string(&sentence, "is running again");
     if (result->retried > 0) {
         buffer_append_string(&sentence, "; ");
         operator_count(&sentence, result->retried, "message");

@@ -38,8 +38,8 @@ void config_change_tell(struct config_change *change, const struct log *log)
     same = strcmp(now, change->read) == 0;
     if (!same && !change->told)
         log_write(log, LOG_WARN, NULL,
-                  "%s has changed: a reload takes scripts only, so restart "
-                  "the host to take the configuration",
+                  "%s has changed: a reload covers only scripts, so restart "
+                  "the host to apply the configuration",
                   change->settings->config_path);
     change->told = !same;
 }

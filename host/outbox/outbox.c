@@ -117,8 +117,8 @@ static enum status take_as_staged(struct staging *staging, size_t i,
     *staging->bad = i;
     uuid_format(&m->event_id, id);
     return diag_set(diag, STATUS_REFUSED,
-                    "the message %s for '%.*s' is in the outbox with another "
-                    "%s; give the new one an id of its own",
+                    "the message %s for '%.*s' is in the outbox with a "
+                    "different %s; give the new message a different id",
                     id, TEXT_ARGS(m->route), differs);
 }
 
@@ -160,7 +160,7 @@ static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
 
     if (!uuid_parse(db_get_text(row, 0), &was.event_id))
         return diag_set(diag, STATUS_PERMANENT,
-                        "the outbox holds an event id that is no UUID: %.*s",
+                        "the outbox holds an event id that is not a UUID: %.*s",
                         TEXT_ARGS(db_get_text(row, 0)));
     for (int64_t i = map_get(&staging->named,
                              name_of(staging, &was.event_id, was.route));

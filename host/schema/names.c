@@ -210,8 +210,8 @@ enum status names_table_name(const char *what, const char *name,
 
     if (status == STATUS_OK && kept != NULL)
         return diag_set(diag, STATUS_CONFIG,
-                        "%s \"%s\" begins with %s, which databases keep for "
-                        "themselves: choose another name",
+                        "%s \"%s\" begins with %s, which databases reserve: "
+                        "choose another name",
                         what, name, kept);
     return status;
 }

@@ -61,8 +61,8 @@ static enum status find_version(struct db *db, const struct names *names,
     if (finding->version > SCHEMA_VERSION)
         return diag_set(diag, STATUS_REFUSED,
                         "the schema of this database has version %" PRId64
-                        " (table %s) and this program knows %d: it belongs "
-                        "to a newer moontide; use that one",
+                        " (table %s) and this program supports %d: it belongs "
+                        "to a newer moontide; upgrade this program",
                         finding->version, table, SCHEMA_VERSION);
     return STATUS_OK;
 }
@@ -124,9 +124,9 @@ static enum status check_columns(const struct names *names,
         lacking = columns_merging(&finding->columns, name, like, &collation);
         if (lacking != NULL)
             return diag_set(diag, STATUS_REFUSED,
-                            "table %s compares column %s by %s, which takes "
-                            "keys for one that differ, such as A-1 and a-1 or "
-                            "one with a blank at its end: alter the column to "
+                            "table %s compares column %s by %s, which treats "
+                            "different keys as equal, such as A-1 and a-1 or "
+                            "keys with trailing spaces: alter the column to "
                             "what `moontide schema print` shows",
                             name, lacking, collation);
     }
@@ -183,8 +183,8 @@ static enum status is_missing(struct db *db, const struct names *names,
 
     return diag_set(
         diag, status,
-        "table %s is missing in %s, or its user has no right on "
-        "it (%zu of %zu tables are there)%s; sql/%s/schema/*-%s.sql creates it",
+        "table %s is missing in %s, or its user has no privileges on it (%zu "
+        "of %zu tables found)%s; sql/%s/schema/*-%s.sql creates it",
         table, db_url_shown(db), finding->tables,
         finding->tables + finding->missing, remedy, db_dialect(db),
         script != NULL ? script : "?");
@@ -406,11 +406,11 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
     enum status status = look(db, options, &finding, diag);
 
     if (status == STATUS_OK && finding.tables == 0)
-        status = diag_set(diag, STATUS_REFUSED,
-                          "%s has no tables of moontide: `moontide append`, "
-                          "`moontide run` or `moontide schema upgrade` "
-                          "creates them",
-                          db_url_shown(db));
+        status = diag_set(
+            diag, STATUS_REFUSED,
+            "%s has no Moontide tables: `moontide append`, `moontide run` or "
+            "`moontide schema upgrade` creates them",
+            db_url_shown(db));
     else if (status == STATUS_OK && finding.version < SCHEMA_VERSION)
         status = is_older(&finding, diag);
     else if (status == STATUS_OK && finding.missing > 0)

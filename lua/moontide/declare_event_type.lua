@@ -60,7 +60,7 @@ local function check_step(d, key, step)
   for _, from in ipairs(take.sorted_keys(step.rename or {})) do
     local to = step.rename[from]
     if given[to] then
-      fail(d, '%s.rename calls both "%s" and "%s" "%s", and one of them would be lost', key, given[to], from, to)
+      fail(d, '%s.rename renames both "%s" and "%s" to "%s", and one of them would be lost', key, given[to], from, to)
     end
     given[to] = from
   end
@@ -128,7 +128,7 @@ local function take_steps(d, upcast)
   local oldest = d.revision
   for from in pairs(upcast) do
     if type(from) ~= "number" or from % 1 ~= 0 or from < 0 then
-      fail(d, "upcast[%s]: a step is named by the revision it starts from, a whole number", tostring(from))
+      fail(d, "upcast[%s]: a step's key must be the revision it starts from, a whole number", tostring(from))
     elseif from >= d.revision then
       fail(d, "upcast[%d] starts from a revision that is not below revision = %d", from, d.revision)
     end
@@ -172,7 +172,7 @@ return function(d, spec)
   d.into = take.list(d, "into", spec.into) or {}
   table.sort(d.into)
   if #d.into > 0 and #d.steps == 0 then
-    fail(d, "into names the types that a step of upcast splits an event into, and there is no step")
+    fail(d, "into lists the types that an upcast step splits an event into, but there is no step")
   end
   if spec.fields ~= nil then
     if type(spec.fields) ~= "table" or types.is(spec.fields) then

@@ -20,7 +20,7 @@ local TO_MAX = 1000
 local function check_url(d, url)
   local host = url:match "^https?://([^/?#]+)"
   if not host or url:find "[%s%c]" then
-    fail(d, 'to = "%s": %s is no URL; it looks like "%s"', d.to, describe(url), EXAMPLES.http)
+    fail(d, 'to = "%s": %s is not a URL; for example, use "%s"', d.to, describe(url), EXAMPLES.http)
   end
 end
 
@@ -34,15 +34,15 @@ local function check_to(d, to)
   local scheme, rest = to:match "^([^:]*):?(.*)$"
   if not EXAMPLES[scheme] then
     local near = native.nearest(scheme, take.sorted_keys(EXAMPLES))
-    fail(d, 'to = "%s": %s is no scheme that is known%s', to, describe(scheme),
+    fail(d, 'to = "%s": %s is not a known scheme%s', to, describe(scheme),
       near and ('; did you mean "%s", as in "%s"?'):format(near, EXAMPLES[near])
-      or "; known are amqp, http, kafka, nats, redis, stdout, or give a function")
+      or "; expected one of: amqp, http, kafka, nats, redis, stdout, or give a function")
   elseif scheme == "http" or scheme == "https" then
     check_url(d, rest:sub(1, 2) == "//" and to or rest)
   elseif scheme == "stdout" and rest ~= "" then
-    fail(d, 'to = "%s": stdout has no destination; say "%s"', to, EXAMPLES.stdout)
+    fail(d, 'to = "%s": stdout has no destination; use "%s"', to, EXAMPLES.stdout)
   elseif scheme ~= "stdout" and rest:match "^%s*$" then
-    fail(d, 'to = "%s" names no destination; it looks like "%s"', to, EXAMPLES[scheme])
+    fail(d, 'to = "%s" names no destination; for example, use "%s"', to, EXAMPLES[scheme])
   end
 end
 
@@ -84,7 +84,7 @@ return function(d, spec)
   elseif type(spec.to) == "string" then
     check_to(d, spec.to)
   else
-    fail(d, 'to is %s; it says where messages go, as in to = "kafka:payments", or is a function',
+    fail(d, 'to is %s; it must be a destination, as in to = "kafka:payments", or a function',
       spec.to == nil and "missing" or describe(spec.to))
   end
   take_options(d, spec)

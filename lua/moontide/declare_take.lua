@@ -133,7 +133,7 @@ function take.list(d, key, value)
   elseif type(value) ~= "table" then
     fail(d, "%s is %s; it must be a list of strings", key, describe(value))
   elseif next(value) == nil then
-    fail(d, "%s is empty; leave it out to take all", key)
+    fail(d, "%s is empty; omit it to select all", key)
   end
   local copy, seen, count = {}, {}, 0
   for _ in pairs(value) do
@@ -185,10 +185,11 @@ function take.by_type(d, key, on, word)
   local handlers, types = {}, sorted_keys(on)
   for _, event_type in ipairs(types) do
     if not is_text(event_type, take.TYPE_MAX) then
-      fail(d, "%s[%s]: an event type is UTF-8 text of 1 to %d characters", key, tostring(event_type), take.TYPE_MAX)
+      fail(d, "%s[%s]: an event type must be UTF-8 text of 1 to %d "
+        .. "characters", key, tostring(event_type), take.TYPE_MAX)
     end
     if type(on[event_type]) ~= "function" then
-      fail(d, '%s["%s"] is %s; %s is a function', key, event_type, describe(on[event_type]), word)
+      fail(d, '%s["%s"] is %s; %s must be a function', key, event_type, describe(on[event_type]), word)
     end
     handlers[event_type] = on[event_type]
   end

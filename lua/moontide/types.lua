@@ -53,7 +53,7 @@ local function take_options(kind, options, known)
       fail("t.%s has no option %s%s", kind, tostring(key), near and ('; did you mean "%s"?'):format(near) or "")
     end
     if type(value) ~= "boolean" then
-      fail("option %s of t.%s is true or false, not a %s", key, kind, type(value))
+      fail("option %s of t.%s must be true or false, not a %s", key, kind, type(value))
     end
     taken[key] = value
   end
@@ -91,10 +91,10 @@ function types.decimal(precision, scale, options)
     return type(value) == "number" and value % 1 == 0 and value >= low and value <= high
   end
   if not whole(precision, 1, PRECISION_MAX) then
-    fail("t.decimal(precision, scale): precision is a whole number from 1 to %d", PRECISION_MAX)
+    fail("t.decimal(precision, scale): precision must be a whole number from 1 to %d", PRECISION_MAX)
   end
   if not whole(scale, 0, math.min(SCALE_MAX, precision)) then
-    fail("t.decimal(precision, scale): scale is a whole number from 0 to %d", math.min(SCALE_MAX, precision))
+    fail("t.decimal(precision, scale): scale must be a whole number from 0 to %d", math.min(SCALE_MAX, precision))
   end
   return make("decimal", true, options, { precision = precision, scale = scale })
 end
@@ -117,7 +117,7 @@ function types.enum(values, options)
       fail("t.enum: word %d is not UTF-8 text of 1 to %d characters", index, TEXT_MAX)
     end
     if seen[word] then
-      fail('t.enum: "%s" is there twice', word)
+      fail('t.enum: "%s" appears twice', word)
     end
     seen[word] = true
     words[index] = word

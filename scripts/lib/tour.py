@@ -41,7 +41,7 @@ VARIABLE = [
     (r"declared as [^,]+, missing", "declared as TYPE, missing"),
     (r" in \d+\.\d+ s", " in TIME"),
     (r"the oldest \d+ s old", "the oldest AGE old"),
-    (r"next attempt is (at MOMENT, in \d+ s|due: a host does it)",
+    (r"next attempt is (at MOMENT, in \d+ s|due now)",
      "next attempt is at MOMENT"),
     (r"FAILED \(\d+(\.\d)? m?s\)", "FAILED (AGE)"),
 ]

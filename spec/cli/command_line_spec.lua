@@ -194,7 +194,7 @@ dialect.each(function(database)
       folder:shell [[sed -i 's/order.paid = true/error "no payment"/' handlers/orders.lua]]
       local code, _, err = fill()
       assert.equal(75, code)
-      assert.matches("messages of projection 'orders' wait for another attempt, the next one in %d+%.%d s", err)
+      assert.matches("messages of projection 'orders' are waiting for a retry, due in %d+%.%d s", err)
       folder:shell [[sed -i 's/error "no payment"/order.paid = true/' handlers/orders.lua]]
       assert.equal(0, (folder:run("dead-letters", "retry", "--all"))) -- need not wait
       assert.equal(0, (folder:run("run", "--until-idle")))

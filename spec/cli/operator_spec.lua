@@ -284,13 +284,13 @@ dialect.each(function(database)
     it("are what status tells to use, with the consumer's name", function()
       halt()
       local function problem() return world.app:json("status").problems[1] end
-      assert.matches("`moontide resume notes` or the next start tries it again; with --past it is skipped", problem(),
+      assert.matches("`moontide resume notes` or restart the host; add %-%-past to skip the message", problem(),
         1, true)
       world.app:ok("resume", "notes", "--past")
       world.app:ok("run", "--until-idle")
       assert.is_nil(problem())
       world.app:ok("pause", "notes")
-      assert.matches("^projection 'notes' is paused since .*; `moontide resume notes` lets it go on$", problem())
+      assert.matches("^projection 'notes' is paused since .*; run `moontide resume notes` to continue$", problem())
       world.app:ok("resume", "notes")
       world.append { { "A", '{"bad":true}' } }
       world.app:expect(1, "run", "--until-idle")

@@ -177,9 +177,10 @@ dialect.each(function(database)
     it("does not blame a script for a load that somebody killed", function()
       app:configure 'partitions = 6, grants = { "os" }'
       app:write("handlers/totals.lua", "os.execute 'kill -KILL $PPID'")
-      assert.matches("was killed by somebody", app:expect(75, "run", "--workers", "1").err, 1, true)
+      assert.matches("was killed, possibly for lack of memory", app:expect(75, "run", "--workers", "1").err, 1, true)
       app:write("handlers/totals.lua", "os.exit(0)")
-      assert.matches("has crashed: a script does something", app:expect(78, "run", "--workers", "1").err, 1, true)
+      assert.matches("has crashed: check the top-level code of the "
+        .. "scripts", app:expect(78, "run", "--workers", "1").err, 1, true)
     end)
 
     it("ends the load of a file that loops or ends its process, and goes on", function()
@@ -253,7 +254,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       end, "the refusal")
       local now, problems = scripts()
       assert.equal(second.version, now.version)
-      assert.matches("has not taken the saved scripts and goes on with version", problems, 1, true)
+      assert.matches("refused the saved scripts and is still running version", problems, 1, true)
       app:write("handlers/totals.lua", totals "10 *")
       wait(function() return type(scripts().error) ~= "string" end, "the end of that")
       stop()
@@ -263,9 +264,9 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
     it("answers SIGHUP, and says what is the same, and that a configuration takes a restart", function()
       start()
       host:signal "HUP"
-      logged "the scripts are those that run"
+      logged "the scripts are unchanged"
       app:configure "partitions = 6, batch = 7"
-      logged "moontide.conf.lua has changed: a reload takes scripts only, so restart the host"
+      logged "moontide.conf.lua has changed: a reload covers only scripts, so restart the host"
       assert.matches("nothing has changed", app:ok "reload", 1, true)
       app:write("moontide.conf.lua", "return {") -- scripts are taken all the same, by what the host has read
       app:write("handlers/totals.lua", totals "10 *")
@@ -281,7 +282,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       logged "the scripts folder"
       host:signal "HUP"
       process.signal(host:workers()[1], "KILL")
-      logged "runs again"
+      logged "is running again"
       add(1)
       becomes(1)
       app:exec("mv", "aside", "handlers")

@@ -122,7 +122,7 @@ return moontide.projection "own" {
   on = { ["t"] = function() end } }]])
       local out = app:ok "check"
       local own = out:match "projection own .*"
-      assert.matches("attempts 2, the second after 3 s, each delay 2 times the one before, at most 300 s", own, 1, true)
+      assert.matches("attempts 2, first delay 3 s, factor 2, maximum delay 300 s", own, 1, true)
       assert.matches("on error function", own, 1, true)
       assert.matches("sql_projection days.-no reset: it cannot be rebuilt", out)
       local _, mentions = out:gsub("    attempts ", "")
@@ -133,7 +133,7 @@ return moontide.projection "own" {
       local out = app:ok "check"
       assert.matches("projection orders (handlers/orders.lua:4)", out, 1, true)
       assert.matches("sql_projection days (handlers/days.lua:2)", out, 1, true)
-      assert.matches("Configuration and scripts are good.", out, 1, true)
+      assert.matches("Configuration and scripts are valid.", out, 1, true)
       assert.is_false(app.db:made())
     end)
 
@@ -596,7 +596,7 @@ return moontide.projection "doors" {
       fill_and_run()
       app:exec("rm", "handlers/days.lua")
       local found = app:json "status"
-      assert.matches("'days' is known to the database, but no script declares it", found.problems[1], 1, true)
+      assert.matches("'days' is registered in the database, but no script declares it", found.problems[1], 1, true)
     end)
 
     it("works while the scripts are broken, and says so", function()

@@ -56,9 +56,9 @@ dialect.each(function(database)
       app:expect(1, "run", "--until-idle")
       local halted = problems()[1]
       assert.matches("is halted since .* by the message at position %d+, key '[ABC]': .*cannot take [ABC]", halted)
-      assert.matches("; 2 more halt it, too; correct the handler", halted)
+      assert.matches("; 2 more halt it, too; to retry, fix and save the handler", halted)
       app:ok("dead-letters", "delete", "--consumer", "notes", "--all")
-      assert.matches("is halted since .*; what halted it was settled since: `moontide resume notes` lets it go on",
+      assert.matches("is halted since .*; the cause has been resolved: run `moontide resume notes` to continue",
         problems()[1])
     end)
 
@@ -76,8 +76,7 @@ dialect.each(function(database)
       local said = problems()[1]
       assert.matches("projection 'notes' has 2 dead letters: 2 DEAD_LETTER_KEY, the oldest %d+ s old; 2 messages lie "
         .. "behind; the last failed at position 4, key 'B': error: handlers/notes.lua:6: cannot take B; `moontide "
-        .. "dead%-letters %-%-consumer notes` lists them, with retry they are tried again, with delete they are "
-        .. "skipped", said)
+        .. "dead%-letters %-%-consumer notes` lists them, `retry` retries them, `delete` skips them", said)
       -- it does what it says
       app:ok("dead-letters", "delete", "--consumer", "notes", "--all")
       app:ok("run", "--until-idle")
@@ -97,11 +96,11 @@ dialect.each(function(database)
         .. "attempt is at " .. due:gsub("%p", "%%%0") .. ", in %d+ min; the last failed at position 1, key 'A': error: "
         .. "handlers/notes.lua:6: cannot take A$", problems()[1])
       app:ok("dead-letters", "retry", "--consumer", "notes", "--all")
-      assert.matches("; the next attempt is due: a host does it;", problems()[1], 1, true)
+      assert.matches("; the next attempt is due now;", problems()[1], 1, true)
       app:ok("pause", "notes")
       assert.equal(2, #problems())
-      assert.matches("; none is tried while it is PAUSED;", problems()[1], 1, true)
-      assert.matches("^projection 'notes' is paused since .*; `moontide resume notes` lets it go on$", problems()[2])
+      assert.matches("; none is retried while it is PAUSED;", problems()[1], 1, true)
+      assert.matches("^projection 'notes' is paused since .*; run `moontide resume notes` to continue$", problems()[2])
     end)
 
     it("promises no attempt of a consumer that no script declares", function()
@@ -109,9 +108,9 @@ dialect.each(function(database)
       put { { "A", true } }
       app:fails(75, "run", "--until-idle")
       app:write("handlers/notes.lua", [[return require("moontide").projection "others" { on = { x = print } }]])
-      assert.matches("1 FAILED, the oldest %d+ s old; none is tried while no script declares it; the last failed",
+      assert.matches("1 FAILED, the oldest %d+ s old; none is retried while no script declares it; the last failed",
         problems()[1])
-      assert.matches("'notes' is known to the database, but no script declares it", problems()[2], 1, true)
+      assert.matches("'notes' is registered in the database, but no script declares it", problems()[2], 1, true)
     end)
 
     it("says which messages hold partitions because their keys are not known", function()
@@ -122,15 +121,14 @@ dialect.each(function(database)
       local notes = consumer "notes"
       assert.equal(12, notes.blocked_partitions) -- with a key of its own, every partition reads it
       assert.equal(1, notes.undelivered.DEAD_LETTER_KEY)
-      assert.matches("^projection 'notes' cannot tell the keys of 1 message and applies nothing behind in 12 "
-        .. "partitions: correct its key function, or `moontide dead%-letters delete 1 %-%-consumer notes`"
-        .. " skips the message$",
+      assert.matches("^projection 'notes' cannot determine the keys of 1 message and is blocked in 12 partitions: fix "
+        .. "its key function, or run `moontide dead%-letters delete 1 %-%-consumer notes` to skip the message$",
         problems()[1])
       for _, reason in ipairs { "the host that made this attempt ended without a word",
         "the host that had this message, or some behind it, in hand ended without a word" } do
         app.db:execute(("UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_reason = 'crash: %s'"):format(reason))
-        assert.matches("applies nothing behind in 12 partitions: a host ended while it had this in hand, so it is "
-          .. "tried by itself, which is no fault yet, or `moontide dead-letters delete 1 --consumer notes`",
+        assert.matches("is blocked in 12 partitions: a host crashed while processing it, so it will be retried alone; "
+          .. "wait for that retry, or run `moontide dead-letters delete 1 --consumer notes`",
           problems()[1], 1, true)
       end
       app:ok("dead-letters", "delete", "1", "--consumer", "notes")
@@ -185,8 +183,8 @@ dialect.each(function(database)
       put { { "A" } }
       app:ok("run", "--until-idle")
       app.db:execute "UPDATE CONSUMERS SET state = 'REBUILDING' WHERE consumer_name = 'notes'"
-      assert.matches("projection 'notes' is REBUILDING since .* and not reset yet; a host that starts or `moontide "
-        .. "rebuild notes` does it, `moontide rebuild notes %-%-cancel` takes it back", problems()[1])
+      assert.matches("projection 'notes' is REBUILDING since .* and not reset yet; start a host or run `moontide "
+        .. "rebuild notes` to continue, or cancel with `moontide rebuild notes %-%-cancel`", problems()[1])
     end)
 
     it("remembers where history was missing", function()
@@ -292,8 +290,8 @@ dialect.each(function(database)
         local watching = app:start("status", "notes", "--watch=0.1", "--json")
         local found = documents(watching, 5)
         assert.same({ {}, {}, {} }, { found[1].problems, found[2].problems, found[3].problems })
-        assert.equal("projection 'notes' has 2 messages to apply and does not move from position 1: does "
-          .. "`moontide run` run?", found[4].problems[1])
+        assert.equal("projection 'notes' has 2 messages to apply and is not advancing from position 1: check that "
+          .. "`moontide run` is running", found[4].problems[1])
         watching:signal "TERM"
         assert.equal(0, watching:wait(10).code)
       end)
@@ -312,11 +310,11 @@ dialect.each(function(database)
           watching:signal "CONT"
           found = documents(watching, #found + 1)
           for _, report in ipairs(found) do
-            said = said or (report.problems[1] or ""):match "falls behind.*"
+            said = said or (report.problems[1] or ""):match "is falling behind.*"
           end
           return said
         end, 60, function() return watching:out() end)
-        assert.matches("^falls behind: from %d+ to %d+ messages in %d+ s, it applies %d+ a second$", said)
+        assert.matches("^is falling behind: from %d+ to %d+ messages in %d+ s, applying %d+ per second$", said)
         watching:signal "TERM"
         watching:wait(10)
       end)

@@ -40,7 +40,7 @@ dialect.each(function(database)
 
     it("is told by the status, with its sagas that are under way, and by what it says all can be mended", function()
       rename()
-      local known = " is known to the database, but no script declares it: nobody runs it"
+      local known = " is registered in the database, but no script declares it: it is not running"
       assert.same({ "projection 'counts'" .. known .. COUNTS_REST, "saga 'order'" .. known .. SAGA_REST },
         app:json "status".problems)
       app:ok("unsubscribe", "order")

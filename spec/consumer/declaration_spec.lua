@@ -483,7 +483,7 @@ dialect.each(function(database)
         declare(ON_CHANGE, MORE, SET)
         append "two"
         local err = app:expect(0, "run", "--until-idle").err
-        assert.matches("its table had another shape and was made anew", err, 1, true)
+        assert.matches("its table had a different shape and was recreated", err, 1, true)
         rebuilt(before, 1)
         assert.equal("2", columns())
         run()

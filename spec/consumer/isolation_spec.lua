@@ -60,7 +60,7 @@ dialect.each(function(database)
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = 100 WHERE partition_no = 3"
       local good, problem = pcall(rig.restart, rig)
       assert.is_false(good)
-      assert.matches("in partition 3 stands at 100", tostring(problem), 1, true)
+      assert.matches("in partition 3 is at 100", tostring(problem), 1, true)
       assert.matches("ends at position 1", tostring(problem), 1, true)
       rig.host = nil
     end)

@@ -63,7 +63,7 @@ dialect.each(function(database)
       assert.matches("APPLY_ERROR", result.err, 1, true)
       assert.matches("handlers/notes.lua:9: cannot price this", result.err, 1, true)
       assert.matches("position=2", result.err, 1, true)
-      assert.matches("tries it again", result.err, 1, true)
+      assert.matches("retries it", result.err, 1, true)
       assert.equal("2", value "SELECT count(*) FROM ledger")
       -- and again, for it tries again
       app:expect(1, "run", "--until-idle")

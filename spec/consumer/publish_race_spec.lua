@@ -60,7 +60,7 @@ dialect.each(function(database)
 
     it("fails its event when its content is another one", function()
       race '{"n":2}'
-      assert.matches("is in the outbox with another payload", app.db:value [[SELECT failure_reason
+      assert.matches("is in the outbox with a different payload", app.db:value [[SELECT failure_reason
         FROM CONSUMER_UNDELIVERED_MESSAGES]], 1, true)
     end)
   end)

@@ -135,8 +135,8 @@ dialect.each(function(database)
         { "B", "spec.Put", { text = { a = 2 }, options = { id = ID } } }, { "C", "spec.Put", {} } }
       rig:run()
       assert.equal(2, #rig.host:published())
-      assert.matches(("publish: the message %s for 'mail' is in the outbox with another payload; give the new one "
-        .. "an id of its own"):format(ID):gsub("%-", "%%-"), reason())
+      assert.matches(("publish: the message %s for 'mail' is in the outbox with a different payload; give the new "
+        .. "message a different id"):format(ID):gsub("%-", "%%-"), reason())
     end)
 
     for name, case in pairs {

@@ -91,7 +91,7 @@ dialect.each(function(database)
         assert.equal("HALTED DECLARATION_CHANGED", rig:state "sums")
         local function all_refused()
           assert.error_matches(function() rig.host:rebuild("sums", { key = "A" }) end,
-            "was derived by another declaration: .* `moontide rebuild sums` without %-%-key")
+            "was derived by a different declaration: .* `moontide rebuild sums` without %-%-key")
         end
         all_refused()
         rig:query "UPDATE CONSUMERS SET state = NULL, halt_reason = NULL"

@@ -100,7 +100,7 @@ describe("a database in one file", function()
       function() return host:err() end)
     for _, ending in ipairs { "-wal", "-shm" } do os.remove(app.db.path .. ending) end
     assert.equal(0, app:exec("mv", "copy.db", app.db.path).code)
-    process.wait_until(function() return host:err():find("another file now lies", 1, true) end, 30,
+    process.wait_until(function() return host:err():find("was replaced after it was opened", 1, true) end, 30,
       function() return host:err() end)
     app:append { { aggregate_id = "B" }, { aggregate_id = "C" } }
     process.wait_until(function() return app.db:value "SELECT count(*) FROM ledger" == "3" end, 30,

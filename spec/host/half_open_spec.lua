@@ -40,7 +40,7 @@ dialect.only("postgres", function(database)
       app:append { { aggregate_id = "A-2" }, {}, { aggregate_id = "A-3" } }
       wait_for(5, other)
       process.wait_until(function()
-        local _, lines = host:err():gsub("does not answer, and is not at work", "")
+        local _, lines = host:err():gsub("does not answer and is not working", "")
         return lines >= 2 -- the worker's and the supervisor's
       end, 30, function() return host:err() end)
       proxied.process:signal "CONT"

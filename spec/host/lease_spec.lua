@@ -114,7 +114,7 @@ dialect.each(function(database)
           first:wait(30)
         end
         local said = app:expect(75, "run", "--until-idle").err
-        assert.matches("messages of projection 'notes' wait for another attempt, the next one in [12]%d%d%.%d s", said)
+        assert.matches("messages of projection 'notes' are waiting for a retry, due in [12]%d%d%.%d s", said)
       end
     end)
 

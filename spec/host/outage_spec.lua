@@ -97,7 +97,7 @@ dialect.each(function(database)
       if not file then
         process.wait_until(function() return count "the database is available again for all 2 workers" == 1 end, 60,
           function() return host:err() end)
-        assert.equal(1, count "the database works again", host:err())
+        assert.equal(1, count "the database is available again", host:err())
       end
       host:signal "TERM"
       assert.equal(0, host:wait(30).code, host:err())

@@ -122,7 +122,7 @@ dialect.each(function(database)
           function() return host:err() end)
         app.db:execute "DROP TABLE notes"
         append()
-        process.wait_until(function() return host:err():find("stands still: its table 'notes' is missing", 1, true) end,
+        process.wait_until(function() return host:err():find("is stalled: its table 'notes' is missing", 1, true) end,
           30, function() return host:err() end)
         process.wait_until(function() return number "SELECT count(*) FROM others" == 1 end, 30,
           function() return host:err() end)

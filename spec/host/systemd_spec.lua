@@ -78,7 +78,7 @@ describe("a service manager", function()
       local host = app:start("run", { env = { NOTIFY_SOCKET = name } })
       process.wait_until(function() return host:err():find("running", 1, true) end, 20,
         function() return host:err() end)
-      assert.matches("service manager is told nothing", host:err(), 1, true)
+      assert.matches("cannot notify the service manager", host:err(), 1, true)
       host:signal "TERM"
       assert.equal(0, host:wait(20).code)
     end

@@ -128,9 +128,9 @@ dialect.each(function(database)
       rig:append_all { { "A", "spec.Named", { x = "1" }, { revision = 2 } }, { "B", "spec.Named", { x = "2" } } }
       rig:run()
       local problem = rig.app:json("status").problems[1]
-      assert.matches("^projection 'keyed' cannot read 1 message and applies nothing behind in %d+ partitions?: newer "
-        .. "revision: spec.Named is stored with revision 2, and this script knows up to 1 %(.-:%d+%); it waits for a "
-        .. "script that knows it: update the scripts, or `moontide dead%-letters delete 1 %-%-consumer keyed` skips "
+      assert.matches("^projection 'keyed' cannot read 1 message and is blocked in %d+ partitions?: newer revision: "
+        .. "spec.Named is stored with revision 2, and this script knows up to 1 %(.-:%d+%); it waits for a script "
+        .. "that knows it: update the scripts, or run `moontide dead%-letters delete 1 %-%-consumer keyed` to skip "
         .. "the message$", problem)
     end)
 

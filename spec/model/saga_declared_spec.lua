@@ -70,8 +70,8 @@ dialect.each(function(database)
 
     it("is refused by a reload, which says whose", function()
       tell("X-1", "order.Placed")
-      reload_fails("saga 'order' would stand still: " .. SENT, order(SHIPMENT))
-      reload_fails("saga 'order' would stand still: " .. SENT, order())
+      reload_fails("saga 'order' would stall: " .. SENT, order(SHIPMENT))
+      reload_fails("saga 'order' would stall: " .. SENT, order())
       tell("X-1", "payment.Done")
       assert.same({ "payment SUCCEEDED", "shipment SENT" }, steps "X-1")
       -- it may have to be undone

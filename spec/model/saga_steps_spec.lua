@@ -203,7 +203,7 @@ dialect.each(function(database)
       assert.equal(1, #pending)
       assert.equal(id, pending[1].event_id)
       assert.equal("shipment 1 OVERDUE", steps()[3])
-      assert.matches("shipment.* of saga .*O%-1.* has no answer in time", rig:log())
+      assert.matches("shipment.* of saga .*O%-1.* timed out", rig:log())
       rig:query "DELETE FROM OUTBOX" -- what was published is not kept for ever
       rig.host:advance "1h"
       rig:run()

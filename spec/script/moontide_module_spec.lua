@@ -59,7 +59,7 @@ describe("a name that the module does not have", function()
     why = problem(function() return moontide.types.string() end)
     assert.matches('moontide_module_spec.lua:%d+: there is no moontide.types.string; did you mean "text"%?', why)
     why = problem(function() return moontide.types.zzzz() end)
-    assert.matches("known are .*boolean, .*uuid", why)
+    assert.matches("expected one of: .*boolean, .*uuid", why)
   end)
 end)
 

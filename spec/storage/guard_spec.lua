@@ -77,7 +77,8 @@ dialect.each(function(database)
         other:write("events.ndjson", application.ndjson { {} })
         for _, verb in ipairs { { "append", "events.ndjson" }, { "run", "--until-idle" }, { "events" }, { "status" },
           { "schema", "upgrade" } } do
-          assert.matches(("table EVENT_STORE compares column aggregate_id by %s, which takes"):format(collation),
+          assert.matches(("table EVENT_STORE compares column aggregate_id by %s, which treats "
+            .. "different"):format(collation),
             other:fails(3, unpack(verb)), 1, true)
         end
       end

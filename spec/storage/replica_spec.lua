@@ -149,7 +149,7 @@ dialect.only("mysql", function()
         FROM EVENT_STORE WHERE global_position < 3;
       COMMIT]]
     assert.equal(5, app:count())
-    process.wait_until(function() return host:err():find("takes no writes", 1, true) end, LONG,
+    process.wait_until(function() return host:err():find("is not accepting writes", 1, true) end, LONG,
       function() return "the host to see it\n" .. host:err() end)
     assert.is_true(host:alive())
     assert.equal(3, ledger.count(app))

@@ -196,7 +196,7 @@ dialect.each(function(database)
         end
         local now = state "late"
         assert.same({ "HALTED", "MISSING_HISTORY" }, { now[1], now[2] })
-        assert.matches("`moontide resume late --accept` goes on", now[3], 1, true)
+        assert.matches("`moontide resume late --accept` to continue", now[3], 1, true)
         app:fails(3, "resume", "late")
         app:ok("resume", "late", "--accept")
         run()

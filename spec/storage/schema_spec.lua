@@ -218,8 +218,8 @@ dialect.each(function(database)
 
     it("that is not there in a database of others is refused by verbs that only read", function()
       app.db:execute(app.db:ddl "CREATE TABLE mine (x INTEGER)")
-      assert.matches("has no tables of moontide", app:fails(3, "events"), 1, true)
-      assert.matches("has no tables of moontide", app:fails(3, "status"), 1, true)
+      assert.matches("has no Moontide tables", app:fails(3, "events"), 1, true)
+      assert.matches("has no Moontide tables", app:fails(3, "status"), 1, true)
       assert.same({ "mine" }, { app.db:tables()[1]:lower(), app.db:tables()[2] })
     end)
 

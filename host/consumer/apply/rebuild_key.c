@@ -69,7 +69,7 @@ static enum status key_units(struct consumer *c, struct text key, int partition,
         if (status == STATUS_FAILED)
             return diag_set(diag, STATUS_FAILED,
                             "the keys of the message at position %lld cannot "
-                            "be told: %s",
+                            "be determined: %s",
                             (long long)search.message->position,
                             failure->reason);
         if (status != STATUS_OK)
@@ -177,10 +177,9 @@ static enum status refuse_change(const struct consumer *c, struct diag *diag)
         return STATUS_OK;
     fingerprint_describe(&change, &what);
     (void)diag_set(diag, STATUS_REFUSED,
-                   "%s '%s' was derived by another declaration: %s changed "
-                   "since, and one read model of the new kind among the "
-                   "others would mix the two; `moontide rebuild %s` without "
-                   "--key derives all of them anew",
+                   "%s '%s' was derived by a different declaration: %s "
+                   "changed, so rebuilding one key would mix old and new read "
+                   "models; run `moontide rebuild %s` without --key",
                    c->name.type, c->name.name, what.data, c->name.name);
     buffer_free(&what);
     return STATUS_REFUSED;
@@ -196,12 +195,12 @@ static enum status refuse_gap(const struct consumer *c, struct text key,
 
     if (status != STATUS_OK || mark.start == 0)
         return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "topic '%s' no longer holds positions up to %lld, so "
-                    "'%.*s' of %s '%s' cannot be made anew from all of its "
-                    "messages: it stays as it is",
-                    c->source, (long long)mark.start, (int)key.len, key.data,
-                    c->name.type, c->name.name);
+    return diag_set(
+        diag, STATUS_REFUSED,
+        "topic '%s' no longer holds positions up to %lld, so '%.*s' of %s '%s' "
+        "cannot be rebuilt from all of its messages: it is unchanged",
+        c->source, (long long)mark.start, (int)key.len, key.data, c->name.type,
+        c->name.name);
 }
 
 static enum status key_within(struct consumer *c,
@@ -215,10 +214,10 @@ static enum status key_within(struct consumer *c,
     enum status status;
 
     if (lock->replay_through != CHECKPOINT_NONE)
-        return diag_set(diag, STATUS_REFUSED,
-                        "%s '%s' is being rebuilt as a whole: its keys come "
-                        "with that",
-                        c->name.type, c->name.name);
+        return diag_set(
+            diag, STATUS_REFUSED,
+            "%s '%s' is already being rebuilt, including all its keys",
+            c->name.type, c->name.name);
     status = refuse_change(c, diag);
     if (status == STATUS_OK)
         status = refuse_gap(c, key, diag);
@@ -248,8 +247,7 @@ enum status rebuild_key(struct consumer *c, struct text key, int64_t *applied,
     *applied = 0;
     if (c->applier.ops->remove == NULL)
         return diag_set(diag, STATUS_REFUSED,
-                        "'%s' keeps no state per key: only the whole of it "
-                        "can be rebuilt",
+                        "'%s' keeps no state per key: rebuild it without --key",
                         c->name.name);
     status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)

@@ -151,7 +151,7 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
     if (got != 1)
         return diag_set(diag, STATUS_CONFLICT,
                         "another program is creating tables in this database; "
-                        "it was waited for %.1f seconds",
+                        "timed out after %.1f seconds",
                         (double)session->busy_timeout / CLOCK_SECOND);
     begun(session);
     session->schema = true;
@@ -190,8 +190,8 @@ static enum status commit(struct db_session *session, struct diag *diag)
     if (session->gone) {
         (void)roll_back(session);
         return diag_set(diag, STATUS_CONFLICT,
-                        "the server rolled the transaction back before its "
-                        "end; nothing of it was kept");
+                        "the server rolled the transaction back early; nothing "
+                        "was committed");
     }
     status = end_transaction(session, "COMMIT", diag);
     if (status != STATUS_OK && status != STATUS_CONFLICT) {

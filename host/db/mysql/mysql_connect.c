@@ -335,9 +335,9 @@ enum status mysql_connect_limit(struct db_session *session,
     if (origin != DB_HOST && session->deadline != 0) {
         limit = session->deadline - clock_monotonic();
         if (limit <= 0)
-            return diag_set(diag, STATUS_FAILED,
-                            "the time limit was over before the statement "
-                            "began");
+            return diag_set(
+                diag, STATUS_FAILED,
+                "the time limit expired before the statement began");
         if (session->time_limit != 0 && limit_fits(session->time_limit, limit))
             return STATUS_OK;
         limit += limit / 8;

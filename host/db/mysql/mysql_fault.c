@@ -188,7 +188,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
             break;
         session->broken = true; /* after a switch another server writes */
         return diag_set(diag, STATUS_LOST,
-                        "the server takes no writes now: %s (%u)", copy, code);
+                        "the server is not accepting writes: %s (%u)", copy,
+                        code);
     case CLASS_UNAVAILABLE:
         return diag_set(diag, STATUS_UNAVAILABLE, "%s (%u)", copy, code);
     case CLASS_TIME:
@@ -228,9 +229,9 @@ enum status mysql_fault_statement(struct db_session *session, MYSQL_STMT *stmt,
 enum status mysql_fault_size(const struct db_session *session, const char *what,
                              uint64_t size, struct diag *diag)
 {
-    return diag_set(diag, STATUS_PERMANENT,
-                    "%s has %" PRIu64 " bytes, and the server takes %" PRIu64
-                    " at most (max_allowed_packet); shorten it or raise that "
-                    "setting of the server",
-                    what, size, session->packet_max);
+    return diag_set(
+        diag, STATUS_PERMANENT,
+        "%s has %" PRIu64 " bytes, and the server accepts at most %" PRIu64
+        " (max_allowed_packet); shorten it or raise that server setting",
+        what, size, session->packet_max);
 }

@@ -56,11 +56,11 @@ static enum status row_changed(const struct db_table *table,
         if (table->columns[i].role == DB_KEY && row[i].type == DB_TEXT)
             return diag_set(diag, STATUS_CONFLICT,
                             "the row \"" TEXT_FORMAT
-                            "\" of table %s was changed by somebody else",
+                            "\" of table %s was changed by another process",
                             TEXT_ARGS(row[i].as.text), table->name);
     }
     return diag_set(diag, STATUS_CONFLICT,
-                    "a row of table %s was changed by somebody else",
+                    "a row of table %s was changed by another process",
                     table->name);
 }
 
@@ -79,7 +79,7 @@ static enum status check_rows(struct run *run, const struct sent *sent,
     }
     return diag_set(run->diag, STATUS_CONFLICT,
                     "a statement touched %" PRId64 " rows instead of %" PRId64
-                    ": somebody else changed them",
+                    ": another process changed them",
                     affected, sent->expect);
 }
 
@@ -90,10 +90,11 @@ static void explain_upsert(const struct db_queued *item, unsigned code,
 {
     if (item->bulk && (item->what == DB_UPSERT || item->what == DB_MERGE) &&
         code == ER_BAD_NULL_ERROR)
-        (void)diag_wrap(diag,
-                        "an upsert met another row of table %s that has the "
-                        "same value of a unique column, or a key is null",
-                        item->table->name);
+        (void)diag_wrap(
+            diag,
+            "an upsert conflicts with another row of table %s that has the "
+            "same value in a unique column, or a key is null",
+            item->table->name);
 }
 
 static void take_answer(struct run *run, const struct sent *sent)
@@ -112,7 +113,7 @@ static void take_answer(struct run *run, const struct sent *sent)
     } else if (mysql_field_count(handle) > 0) {
         run->session->broken = true; /* rows that nobody can read now */
         status = diag_set(run->diag, STATUS_PERMANENT,
-                          "a queued statement gave rows");
+                          "a queued statement returned rows");
     } else if (run->status == STATUS_OK) {
         status = check_rows(run, sent, mysql_statement_matched(run->session));
     } else {

@@ -133,12 +133,12 @@ static enum status check(const struct db_shape *shape, struct diag *diag)
         if (column->kind == DB_KIND_DECIMAL &&
             (column->precision > DECIMAL_DIGITS ||
              column->scale > DECIMAL_SCALE))
-            status = diag_set(
-                diag, STATUS_PERMANENT,
-                "column %s of table %s asks for a decimal of %d digits, %d of "
-                "them behind the point; this database holds at most %d and %d",
-                column->name, shape->name, column->precision, column->scale,
-                DECIMAL_DIGITS, DECIMAL_SCALE);
+            status = diag_set(diag, STATUS_PERMANENT,
+                              "column %s of table %s needs a decimal of %d "
+                              "digits, %d of them after the decimal point; "
+                              "this database holds at most %d and %d",
+                              column->name, shape->name, column->precision,
+                              column->scale, DECIMAL_DIGITS, DECIMAL_SCALE);
     }
     return status;
 }

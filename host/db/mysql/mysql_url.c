@@ -263,12 +263,12 @@ static enum status parse_option(struct mysql_url *parsed, struct text option,
     while (i < count && !same_word(name, options[i].name))
         i++;
     if (i == count)
-        return diag_set(diag, STATUS_CONFIG,
-                        "the database URL: unknown option \"" TEXT_FORMAT
-                        "\"; known are user, password, socket, "
-                        "connect_timeout, ssl-mode, tls_verify, ssl_ca, "
-                        "ssl_cert and ssl_key",
-                        TEXT_ARGS(name));
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "the database URL: unknown option \"" TEXT_FORMAT
+            "\"; expected one of: user, password, socket, connect_timeout, "
+            "ssl-mode, tls_verify, ssl_ca, ssl_cert and ssl_key",
+            TEXT_ARGS(name));
     switch (options[i].kind) {
     case OPTION_TIMEOUT:
         return parse_number(option, "connect_timeout", TIMEOUT_MAX,

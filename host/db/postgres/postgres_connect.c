@@ -119,14 +119,14 @@ static enum status parse_url(const char *url, struct diag *diag)
     enum status status = STATUS_OK;
 
     if (parsed == NULL) {
-        struct text text = text_of(error != NULL ? error : "no memory");
+        struct text text = text_of(error != NULL ? error : "out of memory");
         char clean[512];
 
         while (text.len > 0 && text.data[text.len - 1] == '\n')
             text.len--;
         text_clean(text, clean, sizeof(clean));
         status = diag_set(diag, STATUS_CONFIG,
-                          "the database URL is not right: %s", clean);
+                          "the database URL is invalid: %s", clean);
     }
     PQconninfoFree(parsed);
     PQfreemem(error);
@@ -237,14 +237,14 @@ static enum status judge_server(const struct db_session *session,
                         "target_session_attrs=read-write",
                         PQhost(session->conn));
     if (PQgetisnull(about, 0, 1) == 0)
-        return diag_set(diag, STATUS_UNAVAILABLE,
-                        "the search_path of database '%s' is %s, and no schema "
-                        "of it is there for role '%s': make one with CREATE "
-                        "SCHEMA, let the role use it with GRANT USAGE ON "
-                        "SCHEMA, or name another one in the URL "
-                        "(options=-csearch_path%%3DNAME) or by ALTER ROLE",
-                        PQdb(session->conn), PQgetvalue(about, 0, 1),
-                        PQgetvalue(about, 0, 2));
+        return diag_set(
+            diag, STATUS_UNAVAILABLE,
+            "the search_path of database '%s' is %s, and none of these schemas "
+            "is available to role '%s': create one with CREATE SCHEMA, let the "
+            "role use it with GRANT USAGE ON SCHEMA, or name another one in "
+            "the URL (options=-csearch_path%%3DNAME) or by ALTER ROLE",
+            PQdb(session->conn), PQgetvalue(about, 0, 1),
+            PQgetvalue(about, 0, 2));
     return STATUS_OK;
 }
 

@@ -69,17 +69,17 @@ static enum status read_only(const struct db_session *session,
                              struct diag *diag)
 {
     if (session->origin == DB_SCRIPT_READ)
-        return diag_set(diag, STATUS_PERMANENT,
-                        "a script's statement tried to write, and here it may "
-                        "only read");
+        return diag_set(
+            diag, STATUS_PERMANENT,
+            "a script's statement tried to write, but here it may only read");
     if (session->read_only || !session->writes)
         return diag_set(diag, STATUS_PERMANENT,
                         "the statement writes, but the %s was opened for "
                         "reading only",
                         session->read_only ? "database" : "transaction");
     return diag_set(diag, STATUS_LOST,
-                    "the server takes no writes: it is a replica, or it was "
-                    "set to read-only; the host needs the primary");
+                    "the server is not accepting writes: it is a replica, or "
+                    "it was set to read-only; the host needs the primary");
 }
 
 /* What a statement with an expected number of rows says when it fails. */
@@ -231,8 +231,7 @@ enum status postgres_error_conn(const PGconn *conn, enum status status,
 {
     const char *message = PQerrorMessage(conn);
 
-    return connection_message(message[0] != '\0' ? message
-                                                 : "it gives no answer",
+    return connection_message(message[0] != '\0' ? message : "no response",
                               status, what, diag);
 }
 

@@ -77,7 +77,7 @@ static void set32(struct buffer *out, size_t at, uint32_t value)
 static const char *text_fault(struct text text, enum db_origin origin)
 {
     if (text.len > INT32_MAX / 2)
-        return "is longer than the database takes";
+        return "is longer than the database allows";
     if (text.len > 0 && memchr(text.data, '\0', text.len) != NULL)
         return "is text with a NUL byte in it";
     /* the host's own text was checked where it came in */
@@ -103,7 +103,7 @@ static const char *value_fault(const struct db_value *value,
         return text_fault(value->as.text, origin);
     case DB_BYTES:
         return value->as.text.len > INT32_MAX / 2
-                   ? "is longer than the database takes"
+                   ? "is longer than the database allows"
                    : NULL;
     case DB_TEXT_ARRAY:
         for (size_t i = 0; i < value->as.texts.count; i++) {
@@ -434,7 +434,7 @@ enum status postgres_param_columns(struct postgres_params *params,
         if (params->bytes.len > INT32_MAX / 2)
             return diag_set(diag, STATUS_PERMANENT,
                             "table %s: the rows of one statement are longer "
-                            "than the database takes",
+                            "than the database allows",
                             table->name);
         params->types[i] = elements_known[known(elements[i])].array;
         params->formats[i] = 1;

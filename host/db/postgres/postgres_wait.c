@@ -107,9 +107,9 @@ static enum status look(struct db_session *session, struct pollfd *fd,
 {
     if (at_work(session, at_deadline) || poll(fd, 1, 0) > 0)
         return STATUS_OK;
-    return diag_set(diag, STATUS_LOST,
-                    "the database does not answer, and is not at work on what "
-                    "it was asked");
+    return diag_set(
+        diag, STATUS_LOST,
+        "the database does not answer and is not working on the request");
 }
 
 /* libpq waits for the answer to an interruption without a limit, so a server
@@ -120,9 +120,9 @@ static enum status meet_deadline(struct db_session *session, struct pollfd *fd,
     enum status status;
 
     if (session->cancelled)
-        return diag_set(diag, STATUS_LOST,
-                        "the database does not answer, not even to an "
-                        "interruption");
+        return diag_set(
+            diag, STATUS_LOST,
+            "the database does not answer, not even to a cancel request");
     status = look(session, fd, true, diag);
     if (status == STATUS_OK)
         postgres_wait_cancel(session);

@@ -117,9 +117,9 @@ static bool in_transaction(const struct db_session *session)
 
 static enum status rolled_back(struct diag *diag)
 {
-    return diag_set(diag, STATUS_PERMANENT,
-                    "SQLite rolled the transaction back before its end; "
-                    "nothing of it was kept");
+    return diag_set(
+        diag, STATUS_PERMANENT,
+        "SQLite rolled the transaction back early; nothing was committed");
 }
 
 static bool roll_back(struct db_session *session)
@@ -154,8 +154,8 @@ static enum status other_file(const struct db_session *session,
                               struct diag *diag)
 {
     return diag_set(diag, STATUS_PERMANENT,
-                    "another file now lies at %s than the one that was "
-                    "opened; start again to use it",
+                    "the file %s was replaced after it was opened; restart to "
+                    "use the new file",
                     session->path);
 }
 

@@ -97,11 +97,11 @@ static enum status row_changed(const struct db_table *table,
         if (table->columns[i].role == DB_KEY && row[i].type == DB_TEXT)
             return diag_set(diag, STATUS_CONFLICT,
                             "the row \"" TEXT_FORMAT
-                            "\" of table %s was changed by somebody else",
+                            "\" of table %s was changed by another process",
                             TEXT_ARGS(row[i].as.text), table->name);
     }
     return diag_set(diag, STATUS_CONFLICT,
-                    "a row of table %s was changed by somebody else",
+                    "a row of table %s was changed by another process",
                     table->name);
 }
 
@@ -171,7 +171,7 @@ static enum status run_statement(struct db_session *session,
         affected != item->expect)
         return diag_set(diag, STATUS_CONFLICT,
                         "a statement touched %lld rows instead of %lld: "
-                        "somebody else changed them",
+                        "another process changed them",
                         (long long)affected, (long long)item->expect);
     return status;
 }

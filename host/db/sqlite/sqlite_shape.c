@@ -127,12 +127,11 @@ static enum status check(const struct db_shape *shape, struct diag *diag)
 
         if (column->kind == DB_KIND_DECIMAL &&
             column->precision > DECIMAL_DIGITS_MAX)
-            status = diag_set(
-                diag, STATUS_PERMANENT,
-                "column %s of table %s asks for a decimal of %d digits; this "
-                "database holds at most %d",
-                column->name, shape->name, column->precision,
-                DECIMAL_DIGITS_MAX);
+            status = diag_set(diag, STATUS_PERMANENT,
+                              "column %s of table %s needs a decimal of %d "
+                              "digits; this database holds at most %d",
+                              column->name, shape->name, column->precision,
+                              DECIMAL_DIGITS_MAX);
     }
     return status;
 }

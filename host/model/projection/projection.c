@@ -116,9 +116,8 @@ static enum status last_state(struct projection *p, size_t number,
     }
     if (!rebuild_slot(p, slot) || !slot->filled) {
         failure_set(failure, false, "state",
-                    "the last state of a read model that was deleted cannot be "
-                    "told: its handlers gave another one when they were called "
-                    "again");
+                    "cannot determine the last state of a deleted read model: "
+                    "its handlers gave a different result when called again");
         return STATUS_FAILED;
     }
     return encode(p, number, slot->last_unit, new_fields(p), json, failure);

@@ -121,30 +121,30 @@ static void tell(const struct saga_batch *b, const struct saga_slot *slot,
     switch (alert->alarm) {
     case SAGA_STEPS_SILENT:
         log_write(b->options.log, LOG_WARN, &about,
-                  "step '%.*s' of saga '%.*s' has no answer in time: its "
-                  "command was sent again; silence does not undo it",
+                  "step '%.*s' of saga '%.*s' timed out: its command was "
+                  "resent, because a timeout does not undo this step",
                   TEXT_ARGS(step), TEXT_ARGS(saga));
         break;
     case SAGA_STEPS_DECLINED:
         log_write(b->options.log, LOG_WARN, &about,
-                  "step '%.*s' of saga '%.*s' was declined (%.*s) and "
-                  "cannot be undone any more: its command will be sent again",
+                  "step '%.*s' of saga '%.*s' was declined (%.*s) and can no "
+                  "longer be undone: its command will be resent",
                   TEXT_ARGS(step), TEXT_ARGS(saga),
                   TEXT_ARGS(alert->row.reason));
         break;
     case SAGA_STEPS_STUCK:
         log_write(b->options.log, LOG_ERROR, &about,
                   "the %s of step '%.*s' of saga '%.*s' was sent %d times "
-                  "without an answer; it goes on being sent; see `moontide "
-                  "sagas show`, retry and confirm",
+                  "without a reply; resending continues; see `moontide sagas "
+                  "show`, retry and confirm",
                   back ? "compensation" : "command", TEXT_ARGS(step),
                   TEXT_ARGS(saga),
                   back ? alert->row.compensation_sends : alert->row.sends);
         break;
     case SAGA_STEPS_BEYOND:
         log_write(b->options.log, LOG_ERROR, &about,
-                  "step '%.*s' of saga '%.*s' has succeeded after the saga "
-                  "was taken back, and nothing undoes it: somebody has to",
+                  "step '%.*s' of saga '%.*s' succeeded after the saga was "
+                  "cancelled and has no compensation: undo it manually",
                   TEXT_ARGS(step), TEXT_ARGS(saga));
         break;
     }

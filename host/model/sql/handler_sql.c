@@ -142,8 +142,8 @@ static struct db_value keep_value(struct arena *arena,
 static enum status refuse_write(struct diag *diag)
 {
     return diag_set(diag, STATUS_INVALID,
-                    "a projection with state may only query: its state is "
-                    "what it writes; use sql_projection for tables");
+                    "a projection with state may only query; use "
+                    "sql_projection to write tables");
 }
 
 enum status handler_sql_execute(struct handler_sql *sql,

@@ -33,16 +33,14 @@ static void halted_remedy(const struct status_consumer *consumer,
 {
     if (is_halted_with(consumer, HALT_APPLY_ERROR))
         buffer_printf(sentence,
-                      "; correct the handler, and a host that runs tries it "
-                      "again once it is saved, or the data, and `moontide "
-                      "resume %s` or the next start tries it again; with "
-                      "--past it is skipped",
+                      "; to retry, fix and save the handler, or fix the data "
+                      "and run `moontide resume %s` or restart the host; add "
+                      "--past to skip the message",
                       consumer->name);
     else if (is_halted_with(consumer, HALT_MISSING_HISTORY))
         buffer_printf(sentence,
-                      ": its topic no longer holds messages that it has not "
-                      "read; `moontide resume %s --accept` goes on without "
-                      "them",
+                      ": unread messages were deleted from its topic; run "
+                      "`moontide resume %s --accept` to continue without them",
                       consumer->name);
     else if (is_halted_with(consumer, HALT_DECLARATION_CHANGED))
         status_declaration_halted(consumer, sentence);
@@ -91,8 +89,8 @@ static void halted_problem(const struct status_consumer *consumer,
                   consumer->name, since, consumer->halt_reason);
     if (is_halted_with(consumer, HALT_APPLY_ERROR) && halting == 0) {
         buffer_printf(sentence,
-                      "; what halted it was settled since: `moontide resume "
-                      "%s` lets it go on",
+                      "; the cause has been resolved: run `moontide resume %s` "
+                      "to continue",
                       consumer->name);
         return;
     }
@@ -182,13 +180,12 @@ static void dead_problem(const struct status_report *report,
     if (behind > 0) {
         buffer_append_string(sentence, "; ");
         status_word_count(sentence, behind, "message");
-        buffer_printf(sentence, " %s behind", behind == 1 ? "lies" : "lie");
+        buffer_printf(sentence, " %s blocked", behind == 1 ? "lies" : "lie");
     }
     last_failure(consumer, true, sentence);
     buffer_printf(sentence,
-                  "; `moontide dead-letters --consumer %s` lists them, "
-                  "with retry they are tried again, with delete they are "
-                  "skipped",
+                  "; `moontide dead-letters --consumer %s` lists them, `retry` "
+                  "retries them, `delete` skips them",
                   consumer->name);
 }
 
@@ -216,14 +213,14 @@ static void next_attempt(const struct status_request *request,
     char at[CLOCK_TEXT_SIZE];
 
     if (is_undeclared(request, consumer)) {
-        buffer_append_string(out, "; none is tried while no script declares "
-                                  "it");
+        buffer_append_string(out,
+                             "; none is retried while no script declares it");
     } else if (!status_word_is_in(consumer, CONSUMER_RUNNING)) {
-        buffer_printf(out, "; none is tried while it is %s", consumer->state);
+        buffer_printf(out, "; none is retried while it is %s", consumer->state);
     } else if (consumer->retry_at_once ||
                (consumer->next_retry_at != 0 &&
                 consumer->next_retry_at <= report->now_us)) {
-        buffer_append_string(out, "; the next attempt is due: a host does it");
+        buffer_append_string(out, "; the next attempt is due now");
     } else if (consumer->next_retry_at != 0) {
         clock_format(consumer->next_retry_at, at);
         buffer_printf(out, "; the next attempt is at %s, in ", at);
@@ -268,17 +265,18 @@ static void blocked_problem(const struct status_consumer *consumer,
     /* nobody has asked its key function yet, or heard of it */
     if (strcmp(consumer->blocked_reason, FAILURE_UNTOLD) == 0 ||
         strcmp(consumer->blocked_reason, FAILURE_UNTOLD_PAGE) == 0)
-        reason = "a host ended while it had this in hand, so it is tried by "
-                 "itself, which is no fault yet";
+        reason = "a host crashed while processing it, so it will be retried "
+                 "alone; wait for that retry";
     buffer_printf(sentence, "%s '%s' cannot %s ", consumer->type,
-                  consumer->name, reason != NULL ? "read" : "tell the keys of");
+                  consumer->name,
+                  reason != NULL ? "read" : "determine the keys of");
     status_word_count(sentence, consumer->blocking, "message");
-    buffer_append_string(sentence, " and applies nothing behind in ");
+    buffer_append_string(sentence, " and is blocked in ");
     status_word_count(sentence, consumer->blocked_partitions, "partition");
     buffer_printf(sentence,
-                  ": %s, or `moontide dead-letters delete %" PRId64
-                  " --consumer %s` skips the%s",
-                  reason != NULL ? reason : "correct its key function",
+                  ": %s, or run `moontide dead-letters delete %" PRId64
+                  " --consumer %s` to skip the%s",
+                  reason != NULL ? reason : "fix its key function",
                   consumer->blocked_by, consumer->name,
                   consumer->blocking == 1 ? " message" : " first");
 }
@@ -289,10 +287,10 @@ static void paused_problem(const struct status_consumer *consumer,
     char since[CLOCK_TEXT_SIZE];
 
     clock_format(consumer->state_since, since);
-    buffer_printf(sentence,
-                  "%s '%s' is paused since %s; `moontide resume %s` lets it go "
-                  "on",
-                  consumer->type, consumer->name, since, consumer->name);
+    buffer_printf(
+        sentence,
+        "%s '%s' is paused since %s; run `moontide resume %s` to continue",
+        consumer->type, consumer->name, since, consumer->name);
 }
 
 static void rebuilding_problem(const struct status_consumer *consumer,
@@ -302,9 +300,9 @@ static void rebuilding_problem(const struct status_consumer *consumer,
 
     clock_format(consumer->state_since, since);
     buffer_printf(sentence,
-                  "%s '%s' is REBUILDING since %s and not reset yet; a host "
-                  "that starts or `moontide rebuild %s` does it, `moontide "
-                  "rebuild %s --cancel` takes it back",
+                  "%s '%s' is REBUILDING since %s and not reset yet; start a "
+                  "host or run `moontide rebuild %s` to continue, or cancel "
+                  "with `moontide rebuild %s --cancel`",
                   consumer->type, consumer->name, since, consumer->name,
                   consumer->name);
 }
@@ -354,12 +352,13 @@ static void rising_problem(const struct status_report *report,
                            const struct status_consumer *consumer,
                            struct buffer *sentence)
 {
-    buffer_printf(
-        sentence,
-        "%s '%s' falls behind: from %" PRId64 " to %" PRId64 " messages in ",
-        consumer->type, consumer->name, consumer->rising_lag, consumer->lag);
+    buffer_printf(sentence,
+                  "%s '%s' is falling behind: from %" PRId64 " to %" PRId64
+                  " messages in ",
+                  consumer->type, consumer->name, consumer->rising_lag,
+                  consumer->lag);
     status_word_age(sentence, report->taken_us - consumer->rising_us);
-    buffer_printf(sentence, ", it applies %.0f a second", consumer->rate);
+    buffer_printf(sentence, ", applying %.0f per second", consumer->rate);
 }
 
 /* What may be wrong with a consumer, the worst first. */
@@ -449,8 +448,8 @@ static void consumer_problem(const struct status_request *request,
         return;
     default:
         buffer_printf(sentence,
-                      "%s '%s' is known to the database, but no script "
-                      "declares it: nobody runs it",
+                      "%s '%s' is registered in the database, but no script "
+                      "declares it: it is not running",
                       consumer->type, consumer->name);
         undeclared_remedy(consumer->type, consumer->name, consumer->sagas,
                           sentence);

@@ -79,8 +79,8 @@ void status_scripts_problems(struct status_report *report)
         if (host->error == NULL)
             continue;
         buffer_printf(&sentence,
-                      "the host on %s has not taken the saved scripts and goes "
-                      "on with version %.*s: %s",
+                      "the host on %s refused the saved scripts and is still "
+                      "running version %.*s: %s",
                       host->host, SCRIPT_VERSION_SHOWN, host->version,
                       host->error);
         status_word_keep(&report->arena, &report->problems, &report->nproblems,

@@ -66,10 +66,10 @@ static enum status check_checkpoint(const struct host *host,
         if (c->stored.position[p] > mark->end)
             return diag_set(
                 diag, STATUS_REFUSED,
-                "the checkpoint of %s '%s' in partition %d stands at %lld "
-                "(table %s), and the topic '%s' ends at position %lld: the "
-                "events were restored from an older copy; restore both from "
-                "one copy, or start the consumer anew",
+                "the checkpoint of %s '%s' in partition %d is at %lld (table "
+                "%s), and the topic '%s' ends at position %lld: the events "
+                "were restored from an older copy; restore both from one copy, "
+                "or reset the consumer",
                 c->name.type, c->name.name, p, (long long)c->stored.position[p],
                 host->env.names->table[TABLE_CHECKPOINTS], c->source,
                 (long long)mark->end);
@@ -133,8 +133,8 @@ static enum status start_worker(struct host *host, struct worker *worker,
     if (anew)
         log_write(&host->app->log, LOG_INFO,
                   &(struct log_about){.consumer = declared->declaration->name},
-                  "is rebuilt, as on_change says: its table had another shape "
-                  "and was made anew");
+                  "is being rebuilt because of on_change: its table had a "
+                  "different shape and was recreated");
     status = start_consumer(&declared->consumer, diag);
     if (status == STATUS_OK)
         status = host_keep_source(host, declared->declaration, &ready, diag);
@@ -354,7 +354,7 @@ static void tell_fenced(struct host *host, struct worker *worker,
     log_write(
         &host->app->log, LOG_WARN,
         &(struct log_about){.consumer = worker->declared.consumer.name.name},
-        "%s (%lld times since this was last told)", diag->message,
+        "%s (%lld times since the last report)", diag->message,
         (long long)worker->fenced);
     worker->fenced = 0;
     worker->fenced_told_at = now;

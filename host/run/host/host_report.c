@@ -28,7 +28,7 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     else if (halted > 0)
         diag_set(diag, STATUS_FAILED,
                  "%.1500s%s; `moontide status %s` shows the %s and the script "
-                 "%s, and `moontide resume` or the next start tries %s again",
+                 "%s, and `moontide resume` or the next start retries %s",
                  list.data, list.len > 1500 ? " ..." : "",
                  halted == 1 ? first->name.name : "CONSUMER",
                  halted == 1 ? "message" : "messages",
@@ -92,9 +92,8 @@ static enum status report_waiting(const struct host *host, struct diag *diag)
     wait = first_at - consumer_clock(first->env);
     return diag_set(
         diag, STATUS_BUSY,
-        "messages of %s '%s'%s wait for another attempt, the next one in "
-        "%.1f s; `moontide status %s` shows why, and a run after that tries "
-        "again",
+        "messages of %s '%s'%s are waiting for a retry, due in %.1f s; see "
+        "`moontide status %s`, and run again after that time",
         first->name.type, first->name.name, waiting > 1 ? " and others" : "",
         wait > 0 ? (double)wait / (double)CLOCK_SECOND : 0, first->name.name);
 }
@@ -106,7 +105,7 @@ enum status host_stuck(const struct host *host, struct diag *diag)
 
         if (worker->stuck)
             return diag_set(
-                diag, worker->trouble.status, "%s '%s' stands still: %s",
+                diag, worker->trouble.status, "%s '%s' is stalled: %s",
                 worker->declared.consumer.name.type,
                 worker->declared.consumer.name.name, worker->trouble.message);
     }
@@ -126,7 +125,7 @@ void host_tell_trouble(struct host *host, const struct diag *why)
     else if (why != NULL)
         log_write(log, LOG_ERROR, NULL, "%s; trying again", why->message);
     else
-        log_write(log, LOG_INFO, NULL, "the database works again");
+        log_write(log, LOG_INFO, NULL, "the database is available again");
 }
 
 enum status host_report(const struct host *host, struct diag *diag)

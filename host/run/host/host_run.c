@@ -129,7 +129,7 @@ static void tell_waiting(struct host *host)
 {
     if (!host->lease.waits_told)
         log_write(&host->app->log, LOG_INFO, NULL,
-                  "waits for partitions that other hosts apply");
+                  "waiting for partitions that other hosts own");
     host->lease.waits_told = true;
 }
 

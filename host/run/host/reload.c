@@ -66,9 +66,9 @@ static enum status refuse_halting(const struct halting *halting,
         buffer_printf(&others, " (and %zu more)", halting->count - 1);
     diag_set(diag, STATUS_REFUSED,
              "%s:%d: %s '%s'%s would be halted with DECLARATION_CHANGED: %s "
-             "changed since its read models were derived; say on_change = "
-             "\"rebuild\" there, or `moontide rebuild %s` and reload again to "
-             "derive them anew, or `moontide reload --accept` to keep them%s",
+             "changed since its read models were derived; set on_change = "
+             "\"rebuild\", or run `moontide rebuild %s` and reload again, or "
+             "keep them with `moontide reload --accept`%s",
              first->file, first->line, declaration_kind_word(first->kind),
              first->name, buffer_text(&others).data, buffer_text(&what).data,
              first->name, tables.data);
@@ -91,9 +91,9 @@ static enum status check_sagas(struct application *app,
         status = saga_declared_look(app->db, app->catalog, &list[i], &missing,
                                     diag);
         if (status == STATUS_OK && missing.len > 0)
-            status = diag_set(
-                diag, STATUS_REFUSED, "%s:%d: saga '%s' would stand still: %s",
-                list[i].file, list[i].line, list[i].name, missing.data);
+            status = diag_set(diag, STATUS_REFUSED,
+                              "%s:%d: saga '%s' would stall: %s", list[i].file,
+                              list[i].line, list[i].name, missing.data);
     }
     db_rollback(app->db);
     buffer_free(&missing);

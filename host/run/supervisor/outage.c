@@ -62,7 +62,8 @@ void outage_over(struct outage *outage, int workers,
                  char line[OUTAGE_LINE_SIZE])
 {
     if (workers == 1)
-        (void)snprintf(line, OUTAGE_LINE_SIZE, "the database works again");
+        (void)snprintf(line, OUTAGE_LINE_SIZE,
+                       "the database is available again");
     else
         (void)snprintf(line, OUTAGE_LINE_SIZE,
                        "the database is available again for all %d workers",

@@ -142,9 +142,10 @@ static void refuse(struct reloader *reloader, const struct diag *why)
 
     about = about_save(reloader);
     about.every = true; /* each save may be wrong in another way */
-    log_write(log_of(reloader), LOG_ERROR, &about,
-              "the saved scripts are not taken, and version %.*s goes on: %s",
-              SCRIPT_VERSION_SHOWN, reloader->live.hash, why->message);
+    log_write(
+        log_of(reloader), LOG_ERROR, &about,
+        "the saved scripts were refused, and version %.*s keeps running: %s",
+        SCRIPT_VERSION_SHOWN, reloader->live.hash, why->message);
     record(reloader, "", why->message);
     answer(reloader, &reloader->round, why->status, false, "", why->message);
     if (reloader->next_place.length > 0)
@@ -278,8 +279,7 @@ static void take_kept(struct reloader *reloader, struct worker_process *worker,
     }
     /* the others run the new version: it takes it at its start */
     log_write(log_of(reloader), LOG_WARN, NULL,
-              "worker %d cannot switch to the new scripts and is started "
-              "again: %s",
+              "worker %d cannot switch to the new scripts and is restarted: %s",
               worker->number, why.message);
     worker_process_send(worker, CHANNEL_STOP);
 }
@@ -300,8 +300,7 @@ void reloader_worker_answer(struct reloader *reloader,
         return;
     }
     if (!text_equal(message->text, text_of(place->hash))) {
-        worker_process_kill(worker,
-                            "it runs other scripts than it was told to");
+        worker_process_kill(worker, "it loaded the wrong script version");
         return;
     }
     memcpy(worker->scripts, place->hash, sizeof(worker->scripts));
@@ -331,8 +330,7 @@ void reloader_worker_gone(struct reloader *reloader,
         order_first(reloader);
         return;
     }
-    diag_set(&diag, STATUS_FAILED,
-             "%d workers have ended while they switched to them",
+    diag_set(&diag, STATUS_FAILED, "%d workers exited while switching to them",
              reloader->tries);
     refuse(reloader, &diag);
 }
@@ -419,10 +417,10 @@ static void on_checked(void *arg, const struct diag *failure,
     about = about_save(reloader);
     if (reloader->round.told)
         log_write(log_of(reloader), LOG_INFO, &about,
-                  "the scripts are those that run, version %.*s",
+                  "the scripts are unchanged, version %.*s",
                   SCRIPT_VERSION_SHOWN, reloader->live.hash);
     if (reloader->refused)
-        record(reloader, "as before again", NULL);
+        record(reloader, "reverted to the running version", NULL);
     answer(reloader, &reloader->round, STATUS_OK, false, "", "");
     end_round(reloader);
 }
@@ -531,7 +529,7 @@ enum status reloader_open(struct supervisor *supervisor,
     if (settings->reload_watch &&
         watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL,
-                  "%s; saved scripts are taken by `moontide reload` only",
+                  "%s; run `moontide reload` to load saved scripts",
                   own.message);
     if (control_open(&supervisor->loop, settings->app_dir, on_asked, reloader,
                      &reloader->control, &own) != STATUS_OK)
@@ -551,9 +549,9 @@ void reloader_stop(struct reloader *reloader)
         return;
     reloader->stopped = true;
     answer(reloader, &reloader->round, STATUS_STOPPED, false, "",
-           "the host stops");
+           "the host is stopping");
     answer(reloader, &reloader->wish, STATUS_STOPPED, false, "",
-           "the host stops");
+           "the host is stopping");
     script_child_close(&reloader->child);
     watch_close(reloader->watch);
     control_close(reloader->control);

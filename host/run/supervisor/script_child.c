@@ -53,8 +53,8 @@ static void tell(struct script_child *child)
 
     if (!child->failed && !child->loaded)
         fail(child, STATUS_CONFIG,
-             "the process that loaded the scripts has crashed: a script does "
-             "something at its load that ends a process");
+             "the process that loaded the scripts has crashed: check the "
+             "top-level code of the scripts");
     if (!child->failed &&
         script_check_take(child->out, &version, &bundle, &diag) != STATUS_OK)
         fail(child, STATUS_FAILED, diag.message);
@@ -128,8 +128,8 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
     /* no script is known to be at fault, so who starts hosts may try again */
     if (!child->loaded && (number == SIGKILL || number == SIGTERM))
         fail(child, STATUS_BUSY,
-             "the process that loaded the scripts was killed by somebody, or "
-             "by the system for want of memory: try again");
+             "the process that loaded the scripts was killed, possibly for "
+             "lack of memory: try again");
     close_handles(child);
 }
 

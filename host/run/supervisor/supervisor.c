@@ -457,7 +457,7 @@ enum status supervisor_run(const struct supervisor_options *options,
     open_log(supervisor);
     if (notify_systemd_open(&supervisor->notify, diag) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL,
-                  "the service manager is told nothing: %s", diag->message);
+                  "cannot notify the service manager: %s", diag->message);
     /* what it was started with goes to the workers with its environment: a URL
      * with a password is not for everybody's eyes */
     if (options->database != NULL)

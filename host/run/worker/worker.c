@@ -89,7 +89,7 @@ enum status worker_attach(pid_t supervisor, struct diag *diag)
     /* it may have died before that */
     if (getppid() != supervisor)
         return diag_set(diag, STATUS_USAGE,
-                        "the supervisor %d of this worker is gone",
+                        "the supervisor %d of this worker has exited",
                         (int)supervisor);
     return STATUS_OK;
 }

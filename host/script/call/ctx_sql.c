@@ -217,9 +217,8 @@ static void refuse_own_table(const struct handler_code *code, lua_State *L)
 
     text.data = lua_tolstring(L, 2, &text.len);
     if (table != NULL && sql_text_names(text, table))
-        luaL_error(L, "ctx:query: a projection cannot query its own table: "
-                      "what its handlers changed in this batch is not there "
-                      "yet");
+        luaL_error(L, "ctx:query: a projection cannot query its own table: the "
+                      "changes of this batch are not written yet");
 }
 
 /* ctx:query(sql, ...) -> list of { column = value } */

@@ -1,27 +1,27 @@
 ---@meta moontide
 
---- What `require "moontide"` gives. For editors only; nothing loads this file.
+--- Editor annotations for `require "moontide"`. This file is never loaded.
 ---@class moontide
 local moontide = {}
 
---- An event as a handler sees it. It is readable while its handler runs.
+--- An event passed to a handler. It is valid only during the call.
 ---@class moontide.Event
 ---@field id string UUID, lower case
 ---@field type string
----@field revision integer of the payload's shape: the newest of a declared event type
+---@field revision integer payload revision; the newest one if the event type is declared
 ---@field part integer 1, or the number of the part of an event that was split
 ---@field payload any decoded when it is first read
 ---@field metadata table? decoded when it is first read
----@field position integer its place in the topic
+---@field position integer position in the topic
 ---@field topic string
 ---@field key string
 ---@field occurred_at string RFC 3339 in UTC
 ---@field aggregate_type string
 ---@field aggregate_id string
----@field sequence integer place in the stream of its aggregate, from 0
+---@field sequence integer sequence number in the stream, from 0
 local Event = {} -- luacheck: ignore 241
 
---- A plain table with every field, to keep beyond the call.
+--- Returns a plain table with every field, which remains valid after the call.
 ---@return table
 function Event:copy() end
 
@@ -44,7 +44,7 @@ function Log.error(text, fields) end
 ---@alias moontide.Parameter nil | boolean | number | string | ffi.cdata* | lightuserdata | moontide.Bytes
 ---@alias moontide.Row table<string, any>
 
---- The call a handler runs in. Usable only inside its handler.
+--- The context of a handler call. It is valid only during the call.
 ---@class moontide.Ctx
 ---@field key string?
 ---@field partition integer
@@ -55,61 +55,60 @@ function Log.error(text, fields) end
 ---@field log moontide.Log
 local Ctx = {} -- luacheck: ignore 241
 
---- Rows; costs a round trip. NULL is nil, integers beyond 2^53 are int64.
+--- Returns rows; costs a round trip. NULL is nil; integers beyond 2^53 are int64.
 ---@param sql moontide.Sql parameters are `?`, a literal question mark is `??`
 ---@param ... moontide.Parameter
 ---@return moontide.Row[]
 function Ctx:query(sql, ...) end
 
---- Queued; a failure fails the message and names this line.
+--- Queues a statement. An error fails the message and reports this line.
 ---@param sql moontide.Sql
 ---@param ... moontide.Parameter
 function Ctx:execute(sql, ...) end
 
---- Number of rows touched; costs a round trip.
+--- Runs a statement immediately and returns the row count; costs a round trip.
 ---@param sql moontide.Sql
 ---@param ... moontide.Parameter
 ---@return integer
 function Ctx:update(sql, ...) end
 
---- Inserts the row or updates the one with these keys; goes out in bulk.
+--- Inserts a row, or updates the row with these keys. Upserts are sent in bulk.
 ---@param table string
 ---@param keys table<string, moontide.Parameter>
 ---@param values? table<string, moontide.Parameter | moontide.Add>
 function Ctx:upsert(table, keys, values) end
 
---- Runs fn under a savepoint: the way to go on after an SQL error. What fn
---- wrote, emitted or published before it failed is undone.
+--- Runs fn in a savepoint, so that the handler can continue after a SQL error. If fn fails,
+--- its writes, events and messages are undone.
 ---@param fn fun(): any
----@return boolean good, any ... what fn returned, or the error's text
+---@return boolean good, any ... the results of fn, or the error message
 function Ctx:try(fn) end
 
---- The time of the event: projections have no other clock. In listeners and
---- sagas the host's time.
+--- Returns the event's time in projections, and the host's time in listeners and sagas.
 ---@return string
 function Ctx:now() end
 
 ---@class moontide.EmitOptions
----@field key? string what the event is ordered by
+---@field key? string the ordering key
 ---@field id? string a UUID
 ---@field metadata? table correlation_id and causation_id are added
 ---@field revision? integer
 ---@field occurred_at? string RFC 3339
 
---- Listeners and sagas only: a captured event, in the processing transaction.
+--- Emits a captured event in the current transaction. Listeners and sagas only.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.EmitOptions
 function Ctx:emit(type, payload, options) end
 
---- Listeners and sagas only: the state of a read model, or nil.
+--- Returns the state of a read model, or nil. Listeners and sagas only.
 ---@param projection string
 ---@param key string
 ---@return table?
 function Ctx:read(projection, key) end
 
---- Listeners and sagas only: runs a command in the processing transaction. The
---- events, or nil, reason and details when it was rejected.
+--- Runs a command in the current transaction. Returns its events, or nil, reason and details
+--- if it is rejected. Listeners and sagas only.
 ---@param aggregate string
 ---@param id string
 ---@param command string
@@ -118,17 +117,17 @@ function Ctx:read(projection, key) end
 ---@return table[]? events, string? reason, any details
 function Ctx:dispatch(aggregate, id, command, args, options) end
 
---- The id makes a message repeatable: the same again with the same content is
---- one message, with other content an error.
+--- Repeating an id with the same content stages one message. Repeating it with different
+--- content is an error.
 ---@class moontide.PublishOptions
 ---@field id? string UUID
----@field ordering_key? string one key's go out in order; else the event's aggregate id, or a deadline's saga id
+---@field ordering_key? string orders messages; default: the event's aggregate id, or a deadline's saga id
 ---@field tenant_id? string UUID
 ---@field execution_id? string UUID
 ---@field traceparent? string defaults to that in the event's metadata
 
---- Listeners only: stages a message for a declared publisher, in the processing
---- transaction.
+--- Stages a message for a declared publisher in the current transaction. Listeners and sagas
+--- only.
 ---@param publisher string
 ---@param type string
 ---@param payload? any
@@ -146,7 +145,7 @@ function Ctx:publish(publisher, type, payload, options) end
 
 --- Durations are seconds or text like "250ms".
 ---@class moontide.Retry
----@field attempts? integer the first one included
+---@field attempts? integer including the first
 ---@field delay? number | string
 ---@field factor? number
 ---@field max_delay? number | string
@@ -171,17 +170,17 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@field retry? moontide.Retry
 ---@field on_error? moontide.OnError
 ---@field source? moontide.Source
----@field aggregates? string[] aggregate types; all when left out
----@field revision? integer raised to ask for a rebuild
----@field on_change? "rebuild" a changed declaration is rebuilt instead of halted
----@field on_missing_history? "halt" | "continue" when its topic no longer holds what it has not read
----@field distribution? "partitions" | "single-owner" spread over the hosts, or all of it on one
----@field key? fun(event: moontide.Event): moontide.Key, ... the message's own key when left out
+---@field aggregates? string[] aggregate types; default: all
+---@field revision? integer raise it to request a rebuild
+---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
+---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
+---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key
 ---@field fields? table<string, moontide.Type> columns of the query table
 ---@field initial? fun(key: string): table
 ---@field table? string name of the query table
----@field topic? boolean its read models go to "read-model:NAME" though nothing declared reads it
----@field changes? "last" | "every" what that topic gets: the last state of a transaction, or each
+---@field topic? boolean write changes to "read-model:NAME" even without a declared reader
+---@field changes? "last" | "every" write the last state per transaction, or every state
 ---@field on table<string, moontide.StateHandler>
 
 ---@class moontide.SqlProjectionSpec
@@ -189,60 +188,60 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@field on_error? moontide.OnError
 ---@field source? moontide.Source
 ---@field aggregates? string[]
----@field revision? integer raised to ask for a rebuild
----@field on_change? "rebuild" a changed declaration is rebuilt instead of halted
----@field on_missing_history? "halt" | "continue" when its topic no longer holds what it has not read
----@field distribution? "partitions" | "single-owner" spread over the hosts, or all of it on one
+---@field revision? integer raise it to request a rebuild
+---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
+---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
+---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
 ---@field key? fun(event: moontide.Event): moontide.Key, ...
 ---@field tables? moontide.Sql path of a DDL file, or one per dialect
 ---@field reset? fun(ctx: moontide.Ctx) empties the tables
 ---@field on table<string, moontide.SqlHandler>
 
---- Keeps a state per key in a query table.
+--- Declares a projection that keeps one state per key in a query table.
 ---@param name string
 ---@return fun(spec: moontide.ProjectionSpec): moontide.Declaration
 function moontide.projection(name) end
 
---- Writes tables of its own through ctx.
+--- Declares a projection that writes your own tables through ctx.
 ---@param name string
 ---@return fun(spec: moontide.SqlProjectionSpec): moontide.Declaration
 function moontide.sql_projection(name) end
 
 ---@class moontide.ListenerSpec
----@field start "now" | "beginning" whether what was there before its first start is for it
+---@field start "now" | "beginning" skip or process the messages that exist at its first start
 ---@field source? moontide.Source
 ---@field aggregates? string[]
----@field key? fun(event: moontide.Event): moontide.Key, ... what it is ordered by
+---@field key? fun(event: moontide.Event): moontide.Key, ... the ordering key
 ---@field retry? moontide.Retry
 ---@field on_error? moontide.OnError
 ---@field on_missing_history? "halt" | "continue"
 ---@field distribution? "partitions" | "single-owner"
 ---@field on table<string, moontide.SqlHandler>
 
---- Causes effects, once per message.
+--- Declares a listener. Its database effects happen once per message.
 ---@param name string
 ---@return fun(spec: moontide.ListenerSpec): moontide.Declaration
 function moontide.listener(name) end
 
---- One saga, in its handlers.
+--- The saga instance passed to a handler.
 ---@class moontide.Saga
 ---@field id string
----@field state table changed in place, or assigned
----@field history? moontide.SagaStepRow[] of a saga with steps
+---@field state table change it in place or assign a new table
+---@field history? moontide.SagaStepRow[] only for a saga with steps
 local Saga = {} -- luacheck: ignore 241
 
---- Sets a deadline, or moves the one of this name.
---- Set by a deadline's handler it is due a second later at the earliest.
----@param name string one that the declaration's `deadlines` have a handler for
+--- Sets a deadline, or moves the one with this name. A deadline set by a deadline handler is
+--- due after one second at the earliest.
+---@param name string must have a handler in the declaration's `deadlines`
 ---@param when number | string seconds or "30m" from now, at most ten years, or a time "2027-01-31T12:00:00Z"
----@param payload? any what its handler gets
+---@param payload? any passed to the deadline's handler
 function Saga:deadline(name, when, payload) end
 
---- Takes a deadline back; there need not be one.
+--- Cancels a deadline, if it exists.
 ---@param name string
 function Saga:cancel(name) end
 
---- Ends the saga after this handler; its deadlines go.
+--- Ends the saga after this handler and deletes its deadlines.
 function Saga:complete() end
 
 ---@class moontide.Deadline
@@ -253,17 +252,17 @@ function Saga:complete() end
 ---@alias moontide.SagaHandler fun(saga: moontide.Saga, event: moontide.Event, ctx: moontide.Ctx)
 ---@alias moontide.DeadlineHandler fun(saga: moontide.Saga, deadline: moontide.Deadline, ctx: moontide.Ctx)
 
---- One round of a step, as it is now.
+--- The current state of one round of a step.
 ---@class moontide.SagaStepRow
 ---@field step string its name
----@field round integer from 1; another one begins with a late success
+---@field round integer from 1; a late success starts a new round
 ---@field state "SENT" | "OVERDUE" | "SUCCEEDED" | "FAILED" | "TIMED_OUT" | "COMPENSATING" | "STUCK" | "COMPENSATED"
 ---@field command_id string
 ---@field compensation_id? string
 ---@field sends integer how often its command was sent
 ---@field compensation_sends integer
 ---@field reason? string why it failed
----@field deadline_at? string RFC 3339: when what it awaits is overdue
+---@field deadline_at? string RFC 3339: when the reply is overdue
 ---@field sent_at string
 ---@field answered_at? string
 ---@field compensation_sent_at? string
@@ -273,32 +272,32 @@ function Saga:complete() end
 
 ---@class moontide.Compensation
 ---@field command string type of the message that undoes the step
----@field succeeds string | string[] what confirms it
----@field to? string publisher; the step's
----@field timeout? number | string the step's
+---@field succeeds string | string[] the reply types that confirm it
+---@field to? string publisher; default: the step's
+---@field timeout? number | string default: the step's timeout
 ---@field message? moontide.StepMessage
 
 ---@class moontide.Step
 ---@field name string
 ---@field to string publisher
 ---@field command string type of the message
----@field message? moontide.StepMessage its payload
----@field succeeds? string | string[] without: it is done once it is staged
+---@field message? moontide.StepMessage returns the payload
+---@field succeeds? string | string[] success reply types; if omitted, the step is done once staged
 ---@field fails? string | string[]
----@field timeout? number | string how long an answer may take
+---@field timeout? number | string how long to wait for a reply
 ---@field compensate? moontide.Compensation | false
 ---@field pivot? boolean nothing is undone once it has succeeded
----@field retriable? boolean behind the pivot: sent until it succeeds
+---@field retriable? boolean after the pivot: sent until it succeeds
 
 ---@class moontide.SagaSpec
----@field id fun(event: moontide.Event): moontide.Key, ... which saga an event is for
----@field starts string[] types that begin a saga
+---@field id fun(event: moontide.Event): moontide.Key, ... selects the saga for an event
+---@field starts string[] types that start a saga
 ---@field on? table<string, moontide.SagaHandler> required without steps
----@field steps? moontide.Step[] the host sends their commands in this order, and undoes what was done
+---@field steps? moontide.Step[] sent in order, and compensated in reverse after a failure
 ---@field on_end? fun(saga: moontide.Saga, outcome: "Completed" | "Cancelled", ctx: moontide.Ctx)
 ---@field deadlines? table<string, moontide.DeadlineHandler> by name
 ---@field initial? fun(id: string): table
----@field unknown? "ignore" | "dead_letter" | "error" of an event that begins none and finds none
+---@field unknown? "ignore" | "dead_letter" | "error" the policy for events without a saga
 ---@field start? "now" | "beginning"
 ---@field source? moontide.Source
 ---@field aggregates? string[]
@@ -307,7 +306,7 @@ function Saga:complete() end
 ---@field on_missing_history? "halt" | "continue"
 ---@field distribution? "partitions" | "single-owner"
 
---- Keeps the state of a process per id, and causes effects.
+--- Declares a saga, which keeps state per id and causes effects.
 ---@param name string
 ---@return fun(spec: moontide.SagaSpec): moontide.Declaration
 function moontide.saga(name) end
@@ -339,7 +338,7 @@ function moontide.saga(name) end
 ---@field on_park? "hold" | "continue"
 ---@field relay? boolean false: another program sends the staged messages
 
---- Where messages go: the name is what ctx:publish takes.
+--- Declares a destination for ctx:publish.
 ---@param name string
 ---@return fun(spec: moontide.PublisherSpec): moontide.Declaration
 function moontide.publisher(name) end
@@ -362,7 +361,7 @@ function moontide.publisher(name) end
 ---@return fun(spec: moontide.RouteSpec): moontide.Declaration
 function moontide.route(name) end
 
---- Done in this order; `default` fills what is missing.
+--- Applied in this order; `default` fills in missing fields.
 ---@class moontide.UpcastTable
 ---@field rename? table<string, string>
 ---@field default? table<string, any>
@@ -371,25 +370,25 @@ function moontide.route(name) end
 ---@alias moontide.UpcastStep moontide.UpcastTable | fun(payload: any): any
 
 ---@class moontide.EventTypeSpec
----@field revision? integer the newest one, 0 when left out
----@field upcast? table<integer, moontide.UpcastStep> by the revision a step starts from, without a gap
+---@field revision? integer the newest revision; default 0
+---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
 ---@field into? string[] types of the parts that a step may split an event into
----@field fields? table<string, moontide.Type> of the payload, checked at append
+---@field fields? table<string, moontide.Type> payload fields, validated on append
 ---@field store? "log"
 
---- How older payloads of a type become the newest, and what a payload has.
+--- Declares the payload of an event type and how to upcast older revisions.
 ---@param type string
 ---@return fun(spec: moontide.EventTypeSpec): moontide.Declaration
 function moontide.event_type(type) end
 
---- Returned by a step of upcast: the event becomes these.
----@param events table[] of moontide.event
+--- Return this from an upcast step to replace the event with several.
+---@param events table[] created by moontide.event
 ---@return table
 function moontide.split(events) end
 
---- What a command sees beside its aggregate and its arguments.
+--- The context of a command.
 ---@class moontide.CommandCtx
----@field metadata table of the command; what is changed in it changes nothing
+---@field metadata table a copy of the command's metadata
 ---@field command_id string
 ---@field log moontide.Log
 local CommandCtx = {} -- luacheck: ignore 241
@@ -405,23 +404,23 @@ function CommandCtx:now() end
 ---@alias moontide.Apply fun(state: table, event: moontide.Event): table | nil
 
 ---@class moontide.SnapshotSpec
----@field every integer events after which the state is stored
----@field version? integer raised when the state's shape or `apply` changes; 1 when left out
+---@field every integer number of events between snapshots
+---@field version? integer raise it when the state's shape or `apply` changes; default 1
 
 ---@class moontide.AggregateSpec
----@field initial? fun(id: string): table the state before the first event, {} when left out
+---@field initial? fun(id: string): table the state before the first event; default {}
 ---@field commands? table<string, moontide.Command>
----@field apply table<string, moontide.Apply> by event type: every type of its stream
+---@field apply table<string, moontide.Apply> one for every event type in the stream
 ---@field snapshot? moontide.SnapshotSpec
 
---- Decides on commands, by what its events say.
+--- Declares an aggregate, which accepts or rejects commands based on its events.
 ---@param name string the aggregate type
 ---@return fun(spec: moontide.AggregateSpec): moontide.Declaration
 function moontide.aggregate(name) end
 
---- Returned by a command: it is refused, and nothing is appended.
----@param reason string for a person
----@param details? any for programs, as JSON
+--- Return this from a command to reject it. Nothing is appended.
+---@param reason string human-readable text
+---@param details? any machine-readable data, stored as JSON
 ---@return moontide.Rejection
 function moontide.reject(reason, details) end
 
@@ -430,7 +429,7 @@ function moontide.reject(reason, details) end
 ---@return fun(event: moontide.Event): moontide.Key
 function moontide.by(field) end
 
---- Returned by a handler: the read model goes away.
+--- Return this from a handler to delete the read model.
 ---@type userdata
 moontide.delete = nil
 
@@ -459,7 +458,7 @@ function moontide.add(n) end
 ---@return moontide.Bytes
 function moontide.bytes(s) end
 
---- To be raised: `error(moontide.permanent("why"))` is not retried.
+--- An error that is not retried: `error(moontide.permanent("why"))`.
 ---@param message string
 ---@return table
 function moontide.permanent(message) end
@@ -468,7 +467,7 @@ function moontide.permanent(message) end
 ---@field id? string
 ---@field key? string
 ---@field metadata? table
----@field revision? integer of the payload, the newest of a declared event type when left out
+---@field revision? integer default: the newest revision of the declared event type
 ---@field occurred_at? string
 ---@field aggregate_type? string
 ---@field aggregate_id? string
@@ -482,11 +481,11 @@ function moontide.event(type, payload, options) end
 
 ---@class moontide.json
 moontide.json = {}
---- Exact: arrays stay arrays, null stays null, large integers are int64.
+--- Decodes JSON exactly: arrays and null are preserved, and large integers become int64.
 ---@param text string
 ---@return any
 function moontide.json.decode(text) end
---- Keys sorted; raises with a path for what JSON cannot say.
+--- Encodes JSON with sorted keys. An unsupported value raises an error with its path.
 ---@param value any
 ---@return string
 function moontide.json.encode(value) end
@@ -532,9 +531,9 @@ function moontide.types.integer(options) end
 ---@param options? moontide.ColumnOptions
 ---@return moontide.Type
 function moontide.types.double(options) end
---- Strings in and out: no money in doubles. SQLite keeps up to 18 digits.
----@param precision integer all digits
----@param scale integer digits behind the point
+--- An exact decimal, represented as a string. SQLite allows up to 18 digits.
+---@param precision integer total number of digits
+---@param scale integer digits after the decimal point
 ---@param options? moontide.ColumnOptions
 ---@return moontide.Type
 function moontide.types.decimal(precision, scale, options) end

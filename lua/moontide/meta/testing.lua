@@ -1,12 +1,11 @@
 ---@meta moontide.testing
 
---- What `require "moontide.testing"` gives. For editors only; nothing loads
---- this file.
+--- Editor annotations for `require "moontide.testing"`. This file is never loaded.
 ---@class moontide.testing
 local testing = {}
 
 ---@class moontide.testing.Letter
----@field id string of its row
+---@field id string the row id
 ---@field consumer string
 ---@field topic string
 ---@field position integer
@@ -20,7 +19,7 @@ local testing = {}
 ---@field unresolved boolean
 ---@field message table?
 
---- All that is there must hold.
+--- All given fields must match.
 ---@class moontide.testing.Filter
 ---@field consumer? string
 ---@field type? string
@@ -31,9 +30,9 @@ local testing = {}
 ---@field newer_than? number | string
 ---@field position? integer
 ---@field id? string
----@field all? boolean retry and delete: all of them
+---@field all? boolean for retry and delete: select all failed messages
 
---- What assert.dead_lettered, retried, waiting and skipped compare.
+--- The filter for assert.dead_lettered, retried, waiting and skipped.
 ---@class moontide.testing.Expected
 ---@field key? string
 ---@field type? string
@@ -41,51 +40,51 @@ local testing = {}
 ---@field status? string
 ---@field failures? integer
 ---@field error? string contained in the reason
----@field count? integer exactly so many
+---@field count? integer the exact number of matches
 
 --- The URL of a fresh database.
 ---@return string
 function testing.database() end
 
---- A host of the application in `options.app`, the working folder by default.
+--- Opens a host for the application in `options.app` (default: the working folder).
 ---@param options? table configuration keys
 ---@return moontide.testing.Host
 function testing.host(options) end
 
---- The events with their stream, for project and prove.
+--- Assigns events to a stream, for project and prove.
 ---@param aggregate string
 ---@param id string
 ---@param events table[]
 ---@return table[]
 function testing.stream(aggregate, id, events) end
 
---- Folds a keyed projection without a database: states by key.
+--- Runs a keyed projection without a database and returns the states by key.
 ---@param declaration table
 ---@param events table[]
 ---@return table<string, table>
 function testing.project(declaration, events) end
 
---- Shows that a projection gives the same after a rebuild, in another
---- interleaving of keys, and when batches are delivered again.
+--- Checks that a projection gives the same result after a rebuild, with keys interleaved
+--- differently, and with batches redelivered.
 ---@param declaration table
 ---@param events table[]
 ---@param options? { seed?: integer, shuffles?: integer, read?: fun(host: moontide.testing.Host): table }
 ---@return table
 function testing.prove(declaration, events, options) end
 
---- What became of a command.
+--- The outcome of a command.
 ---@class moontide.testing.CommandOutcome
 ---@field outcome "accepted" | "rejected"
 ---@field command_id string
----@field repeated boolean it was done before
----@field reason string? of a rejected one, with details
+---@field repeated boolean whether the command had already run
+---@field reason string? set if the command was rejected
 ---@field details any
----@field events table[]? of an accepted one, as they were appended
+---@field events table[]? the appended events, if the command was accepted
 ---@field version integer? sequence number of the aggregate's last event
----@field loaded integer? events that were read to decide
----@field snapshot integer? sequence number of the snapshot that reading began after
+---@field loaded integer? number of events read
+---@field snapshot integer? sequence number of the snapshot used
 
---- What a command has made of the given events.
+--- The outcome of a command after the given events.
 ---@class moontide.testing.Outcome
 ---@field outcome "accepted" | "rejected"
 ---@field reason string?
@@ -94,14 +93,14 @@ function testing.prove(declaration, events, options) end
 ---@field state table after these events
 local Outcome = {} -- luacheck: ignore 241
 
---- Each of these raises when it is not so, and gives the outcome.
+--- Each check raises an error on a mismatch, and returns the outcome.
 ---@param reason string
 ---@param details? any
 ---@return moontide.testing.Outcome
 function Outcome:rejects(reason, details) end
 ---@return moontide.testing.Outcome
 function Outcome:accepts() end
----@param ... table of moontide.event, exactly these; payload and what else is named is compared
+---@param ... table the exact events expected; payloads and given options are compared
 ---@return moontide.testing.Outcome
 function Outcome:emits(...) end
 ---@return moontide.testing.Outcome
@@ -109,7 +108,7 @@ function Outcome:emits_nothing() end
 ---@param state table
 ---@return moontide.testing.Outcome
 function Outcome:leaves(state) end
---- Another command, after the events of this one.
+--- Runs another command on the resulting state.
 ---@param command string
 ---@param args? any
 ---@param options? { metadata?: table }
@@ -124,10 +123,10 @@ local Given = {} -- luacheck: ignore 241
 ---@return moontide.testing.Outcome
 function Given:when(command, args, options) end
 
---- An aggregate to which these events have happened, without a database.
+--- Creates an aggregate from these events, without a database.
 ---@param aggregate table
 ---@param events? table[]
----@param id? string "A-1" when left out
+---@param id? string default "A-1"
 ---@return moontide.testing.Given
 function testing.given(aggregate, events, id) end
 
@@ -175,7 +174,7 @@ function Host:sent(publisher) end
 ---@param options? { type?: string, times?: integer, outage?: boolean }
 function Host:fail_publisher(publisher, options) end
 
---- Applies what is there; raises when a handler failed, unless it was asked for.
+--- Applies the available messages. Raises an error on an unexpected handler failure.
 ---@param options? { failures?: boolean }
 ---@return integer applied
 function Host:run(options) end
@@ -199,12 +198,12 @@ function Host:undelivered(consumer) end
 ---@param times? integer
 function Host:fail(consumer, event_type, times) end
 
---- When the next message is tried again; nil: none is.
+--- Returns the time of the next retry, or nil.
 ---@param consumer? string
 ---@return string?
 function Host:next_retry(consumer) end
 
---- Moves the clock there.
+--- Advances the clock to the next retry.
 ---@param consumer? string
 ---@return string
 function Host:advance_to_retry(consumer) end
@@ -215,14 +214,14 @@ function Host:advance(duration) end
 ---@return string
 function Host:now() end
 
---- Commits the next batch, throws the answer away, and delivers it once more.
+--- Commits the next batch, discards the response, and delivers the batch again.
 function Host:redeliver() end
 
 --- Stops and starts the host.
 function Host:restart() end
 
---- Takes the scripts as they lie in the folder now; raises, and goes on with
---- the ones before, when they are not good or would halt a consumer.
+--- Reloads the scripts. If they are invalid or would halt a consumer, it raises an error and
+--- keeps the previous version.
 ---@param options? { accept?: boolean }
 ---@return { changed: boolean, version: string, changes: string }
 function Host:reload(options) end
@@ -264,19 +263,19 @@ function Host:rebuild(consumer, options) end
 ---@return table
 function Host:unsubscribe(consumer, options) end
 
---- Lets an aggregate decide.
+--- Sends a command to an aggregate.
 ---@param aggregate string
 ---@param id string
 ---@param command string
 ---@param args? any
----@param options? { id?: string, metadata?: table } id: the command's own, under which it is done once
+---@param options? { id?: string, metadata?: table } an id makes the command idempotent
 ---@return moontide.testing.CommandOutcome
 function Host:command(aggregate, id, command, args, options) end
 
 function Host:close() end
 
 ---@class moontide.testing.ReplyOptions
----@field to? string type of the message that is answered; the newest one when left out
+---@field to? string type of the message to reply to; default: the newest message
 ---@field metadata? table
 ---@field aggregate_type? string
 ---@field aggregate_id? string
@@ -299,47 +298,47 @@ function Host:close() end
 ---@field id string
 local Saga = {} -- luacheck: ignore 241
 
---- Gives the event that begins the saga.
+--- Delivers the event that starts the saga.
 ---@param event table
----@param work? fun(host: moontide.testing.Host) instead of a run
+---@param work? fun(host: moontide.testing.Host) called instead of host:run
 ---@return moontide.testing.Saga
 function Saga:start(event, work) end
 
---- Gives any event to the saga.
+--- Delivers any event to the saga.
 ---@param event table
----@param work? fun(host: moontide.testing.Host) instead of a run
+---@param work? fun(host: moontide.testing.Host) called instead of host:run
 ---@return moontide.testing.Saga
 function Saga:give(event, work) end
 
---- The messages that were staged since the last call; they count as sent.
+--- Returns the messages staged since the last call and marks them as sent.
 ---@return moontide.testing.Published[]
 function Saga:relay() end
 
---- An event for the saga, as the receiver of its newest message would answer.
+--- Replies to the saga's newest message.
 ---@param type string
----@param payload? any its id is filled in where moontide.by takes it from
+---@param payload? any the saga id is filled into the field named by moontide.by
 ---@param options? moontide.testing.ReplyOptions
 ---@return moontide.testing.Saga
 function Saga:reply(type, payload, options) end
 
---- What was given last comes once more.
+--- Delivers the last event again.
 ---@return moontide.testing.Saga
 function Saga:duplicate() end
 
---- A reply behind the deadline that was next.
+--- Lets the next deadline pass, then replies.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.testing.ReplyOptions
 ---@return moontide.testing.Saga
 function Saga:late(type, payload, options) end
 
---- Time passes from one deadline or timeout of the saga to the next, and what became due happens.
+--- Advances time, firing each deadline and timeout at its due time.
 ---@param duration number | string seconds or "30m"
 ---@return moontide.testing.Saga
 function Saga:advance(duration) end
 
---- Up to its next deadline, or the next timeout of its steps.
----@param work? fun(host: moontide.testing.Host) instead of a run
+--- Advances to the next deadline or step timeout.
+---@param work? fun(host: moontide.testing.Host) called instead of host:run
 ---@return moontide.testing.Saga
 function Saga:advance_to_deadline(work) end
 
@@ -365,14 +364,14 @@ function Saga:published(publisher, status) end
 ---@return { position: integer, id: string, type: string, key?: string, payload: any, metadata?: table }[]
 function Saga:emitted(event_type) end
 
---- What it remembers; nil: there is no such saga.
+--- Returns the state, or nil if the saga does not exist.
 ---@return table?
 function Saga:state() end
 
 ---@return boolean
 function Saga:ended() end
 
----@param all? boolean those of the host too, such as timeouts of steps
+---@param all? boolean include internal deadlines, such as step timeouts
 ---@return moontide.testing.Deadline[]
 function Saga:deadlines(all) end
 
@@ -380,7 +379,7 @@ function Saga:deadlines(all) end
 ---@return table[]
 function Saga:history() end
 
---- When its next deadline or timeout is.
+--- Returns the time of the next deadline or timeout.
 ---@return string?
 function Saga:next_due() end
 
@@ -389,27 +388,27 @@ function Saga:now() end
 
 function Saga:close() end
 
---- One saga in a host of its own.
+--- Opens a test host that drives one saga.
 ---@param declaration moontide.Declaration
 ---@param options? { id?: string, host?: moontide.testing.Host, app?: string, database?: string, [string]: any }
 ---@return moontide.testing.Saga
 function testing.saga(declaration, options) end
 
 ---@class moontide.testing.WalkOptions
----@field start table the event that begins the saga
----@field replies? table<string, table | fun(message: moontide.testing.Published): table> payloads of answers by type
+---@field start table the event that starts the saga
+---@field replies? table<string, table | fun(message: moontide.testing.Published): table> reply payloads by type
 ---@field receivers? table<string, fun(message: moontide.testing.Published, delivery: integer): table?, boolean?>
 ---@field check? fun(saga: moontide.testing.Saga, outcome: "completed" | "cancelled")
----@field only? string a part of the scenarios' names
+---@field only? string run only scenarios whose names contain this text
 
---- Takes an orchestrated saga through every single point of failure.
+--- Tests an orchestrated saga against every single failure.
 ---@param declaration moontide.Declaration
 ---@param options moontide.testing.WalkOptions
 ---@return string[] scenarios
 function testing.walk_failures(declaration, options) end
 
 ---@class moontide.testing.Published
----@field id string that receivers know it by
+---@field id string identifies the message to receivers
 ---@field publisher string
 ---@field type string
 ---@field payload any
@@ -425,42 +424,42 @@ function testing.walk_failures(declaration, options) end
 ---@class luassert
 local luassert = {} -- luacheck: ignore 241
 
---- A command's outcome, of host:command or of testing.given.
+--- Asserts that a command from host:command or testing.given was rejected.
 ---@param outcome table
 ---@param reason? string
 ---@param details? any
 function luassert.rejected(outcome, reason, details) end
 
---- An event among those of a command's outcome; of a host, a captured event.
+--- Asserts that a command produced an event, or that a host captured one.
 ---@param outcome table | moontide.testing.Host
 ---@param type string
----@param payload? any of a host: { key, payload, count }
+---@param payload? any for a host: { key, payload, count }
 function luassert.emitted(outcome, type, payload) end
 
---- A message that is staged for a publisher; `key` is its ordering key.
+--- Asserts that a message was staged for a publisher; `key` is its ordering key.
 ---@param host moontide.testing.Host
 ---@param publisher string
 ---@param type? string
 ---@param expected? { key?: string, payload?: any, count?: integer }
 function luassert.published(host, publisher, type, expected) end
 
---- The saga's deadline stands, due so long after what it has done last.
+--- Asserts that the deadline is due this long after the saga's last action.
 ---@param saga moontide.testing.Saga
 ---@param name string
 ---@param duration? number | string
 ---@param expected? { payload?: any }
 function luassert.scheduled_in(saga, name, duration, expected) end
 
---- What the saga remembers is exactly that.
+--- Asserts that the saga has exactly this state.
 ---@param saga moontide.testing.Saga
 ---@param state table
 function luassert.saga_state(saga, state) end
 
---- The saga is completed.
+--- Asserts that the saga is completed.
 ---@param saga moontide.testing.Saga
 function luassert.ended(saga) end
 
---- An event of the stream that a listener's command has made.
+--- Asserts that a listener's command appended an event to the stream.
 ---@param host moontide.testing.Host
 ---@param aggregate string
 ---@param id string

@@ -94,7 +94,8 @@ static void refuses_an_id_with_other_content(void **state)
 
     assert_int_equal(stage(f, messages, 3, &bad), STATUS_REFUSED);
     assert_int_equal(bad, 2);
-    expect_message(f, ID_1 " for 'mail' is in the outbox with another payload");
+    expect_message(f, ID_1
+                   " for 'mail' is in the outbox with a different payload");
     check_ok(f, stage(f, messages, 2, &bad));
     messages[1].ordering_key = TEXT_LITERAL("K");
     assert_int_equal(stage(f, messages, 2, &bad), STATUS_REFUSED);

@@ -84,7 +84,7 @@ static void a_host_of_one_worker_does_not_count(void **state)
     assert_string_equal(line, "it is gone; trying again");
     assert_true(outage_end(&outage));
     outage_over(&outage, 1, line);
-    assert_string_equal(line, "the database works again");
+    assert_string_equal(line, "the database is available again");
 }
 
 static void the_longest_reason_fits(void **state)

@@ -542,7 +542,7 @@ static void verify_refuses_an_empty_database_and_leaves_it_empty(void **state)
 
     assert_int_equal(schema_verify(f->temp.db, &f->options, &f->diag),
                      STATUS_REFUSED);
-    assert_says(&f->diag, "no tables of moontide");
+    assert_says(&f->diag, "no Moontide tables");
     assert_int_equal(table_count(f), 0);
 }
 

@@ -336,8 +336,7 @@ static void expect_own_table(const char *sql, bool refused)
         assert_string_equal(
             b.failure.reason,
             "error: handlers/x.lua:5: ctx:query: a projection cannot query its "
-            "own table: what its handlers changed in this batch is not there "
-            "yet");
+            "own table: the changes of this batch are not written yet");
     bench_close(&b);
 }
 

@@ -94,12 +94,11 @@ static void names_that_databases_keep_are_refused(void **state)
         "local moontide = require 'moontide'\n"
         "return moontide.projection 'sqlite_stats' { " ON " }\n",
         "handlers/x.lua:2: projection \"sqlite_stats\": projection "
-        "\"sqlite_stats\"; set `table`: table name \"sqlite_stats\" "
-        "begins with sqlite_, which databases keep for themselves: "
-        "choose another name");
+        "\"sqlite_stats\"; set `table`: table name \"sqlite_stats\" begins "
+        "with sqlite_, which databases reserve: choose another name");
     expect_refused(ON ", table = 'PG_x'",
                    "projection \"p\": table \"PG_x\" begins with pg_, which "
-                   "databases keep for themselves: choose another name");
+                   "databases reserve: choose another name");
     fixture_expect_error("local moontide = require 'moontide'\n"
                          "return moontide.sql_projection 'sqlite_stats' { " ON
                          " }\n",
@@ -142,11 +141,12 @@ static void every_wrong_member_is_named(void **state)
     expect_refused("on = {}", "projection \"p\": no handlers: on is empty");
     expect_refused("on = 3", "projection \"p\": on is a number; it must be a "
                              "table of event types and functions");
-    expect_refused("on = { ['a.B'] = 'x' }",
-                   "projection \"p\": on[\"a.B\"] is \"x\"; a handler is a "
-                   "function");
-    expect_refused("on = { print }", "projection \"p\": on[1]: an event type "
-                                     "is UTF-8 text of 1 to 255 characters");
+    expect_refused(
+        "on = { ['a.B'] = 'x' }",
+        "projection \"p\": on[\"a.B\"] is \"x\"; a handler must be a function");
+    expect_refused("on = { print }",
+                   "projection \"p\": on[1]: an event type must be UTF-8 text "
+                   "of 1 to 255 characters");
     expect_refused(ON ", inital = print",
                    "projection \"p\": unknown key inital; did you mean "
                    "\"initial\"?");
@@ -214,8 +214,9 @@ static void every_wrong_member_is_named(void **state)
     expect_refused(ON ", initial = {}",
                    "projection \"p\": initial is a table; it must be a "
                    "function");
-    expect_refused(ON ", aggregates = {}", "projection \"p\": aggregates is "
-                                           "empty; leave it out to take all");
+    expect_refused(
+        ON ", aggregates = {}",
+        "projection \"p\": aggregates is empty; omit it to select all");
     expect_refused(ON ", aggregates = { 'a', 'a' }",
                    "projection \"p\": aggregates has \"a\" twice");
     expect_refused(ON ", aggregates = { 1 }",
@@ -256,19 +257,20 @@ static void every_wrong_field_is_named(void **state)
                    "column to a database");
     expect_refused(ON ", fields = { a = t.text { uniqe = true } }",
                    "t.text has no option uniqe; did you mean \"unique\"?");
-    expect_refused(ON ", fields = { a = t.text { unique = 1 } }",
-                   "option unique of t.text is true or false, not a number");
+    expect_refused(
+        ON ", fields = { a = t.text { unique = 1 } }",
+        "option unique of t.text must be true or false, not a number");
     expect_refused(ON ", fields = { a = t.decimal() }",
-                   "t.decimal(precision, scale): precision is a whole number "
-                   "from 1 to 65");
+                   "t.decimal(precision, scale): precision must be a whole "
+                   "number from 1 to 65");
     expect_refused(ON ", fields = { a = t.decimal(4, 5) }",
-                   "t.decimal(precision, scale): scale is a whole number from "
-                   "0 to 4");
+                   "t.decimal(precision, scale): scale must be a whole number "
+                   "from 0 to 4");
     expect_refused(ON ", fields = { a = t.enum {} }",
                    "t.enum takes a list of words, as in t.enum { \"open\", "
                    "\"closed\" }");
     expect_refused(ON ", fields = { a = t.enum { 'x', 'x' } }",
-                   "t.enum: \"x\" is there twice");
+                   "t.enum: \"x\" appears twice");
 }
 
 #define ELSEWHERE                                                              \
@@ -376,26 +378,25 @@ static void a_publisher_says_where_messages_go(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof(good) / sizeof(good[0]); i++)
         expect_publisher_refused(good[i], "");
-    expect_publisher_refused("", "to is missing; it says where messages go, as "
-                                 "in to = \"kafka:payments\", or is a "
-                                 "function");
+    expect_publisher_refused("", "to is missing; it must be a destination, as "
+                                 "in to = \"kafka:payments\", or a function");
     expect_publisher_refused("to = 7",
-                             "to is a number; it says where messages go, as in "
-                             "to = \"kafka:payments\", or is a function");
-    expect_publisher_refused("to = 'kafak:payments'",
-                             "to = \"kafak:payments\": \"kafak\" is no scheme "
-                             "that is known; did you mean \"kafka\", as in "
-                             "\"kafka:payments\"?");
+                             "to is a number; it must be a destination, as in "
+                             "to = \"kafka:payments\", or a function");
+    expect_publisher_refused(
+        "to = 'kafak:payments'",
+        "to = \"kafak:payments\": \"kafak\" is not a known scheme; did you "
+        "mean \"kafka\", as in \"kafka:payments\"?");
     expect_publisher_refused("to = 'kafka:'",
-                             "to = \"kafka:\" names no destination; it looks "
-                             "like \"kafka:payments\"");
-    expect_publisher_refused("to = 'http:mail.example'",
-                             "to = \"http:mail.example\": \"mail.example\" is "
-                             "no URL; it looks like "
-                             "\"http:https://mail.example/hook\"");
-    expect_publisher_refused("to = 'stdout:x'",
-                             "to = \"stdout:x\": stdout has no destination; "
-                             "say \"stdout:\"");
+                             "to = \"kafka:\" names no destination; for "
+                             "example, use \"kafka:payments\"");
+    expect_publisher_refused(
+        "to = 'http:mail.example'",
+        "to = \"http:mail.example\": \"mail.example\" is not a URL; for "
+        "example, use \"http:https://mail.example/hook\"");
+    expect_publisher_refused(
+        "to = 'stdout:x'",
+        "to = \"stdout:x\": stdout has no destination; use \"stdout:\"");
     expect_publisher_refused("to = 'kafka:a', too = 1",
                              "unknown key too; did you mean \"to\"?");
     fixture_expect_error(
@@ -432,7 +433,7 @@ static void the_steps_of_an_event_type_have_no_gap(void **state)
                         "upcast[1] starts from a revision that is not below "
                         "revision = 1");
     expect_type_refused("upcast = { [0.5] = print }, revision = 1",
-                        "upcast[0.5]: a step is named by the revision it "
+                        "upcast[0.5]: a step's key must be the revision it "
                         "starts from, a whole number");
 }
 
@@ -449,14 +450,13 @@ static void every_wrong_member_of_an_event_type_is_named(void **state)
     expect_type_refused("revision = 1, upcast = { [0] = {} }",
                         "upcast[0] is empty; it takes rename, default and "
                         "remove, or is a function");
-    expect_type_refused(
-        "revision = 1, upcast = { [0] = { rename = { "
-        "b = 'd', c = 'd' } } }",
-        "upcast[0].rename calls both \"b\" and \"c\" \"d\", and "
-        "one of them would be lost");
+    expect_type_refused("revision = 1, upcast = { [0] = { rename = { "
+                        "b = 'd', c = 'd' } } }",
+                        "upcast[0].rename renames both \"b\" and \"c\" \"d\", "
+                        "and one of them would be lost");
     expect_type_refused("into = { 'a.C' }",
-                        "into names the types that a step of upcast splits an "
-                        "event into, and there is no step");
+                        "into lists the types that an upcast step splits an "
+                        "event into, but there is no step");
     expect_type_refused("fields = { a = t.text }",
                         "fields.a is a function, not a type of moontide.types; "
                         "call the type, as in t.text()");
