@@ -32,7 +32,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--full", action="store_true", help="every test in every configuration")
     # Most jobs spend much of their time waiting for leases and timers.
     parser.add_argument("--lanes", type=int, metavar="N", help="jobs to run at once",
-                        default=min(2 * len(os.sched_getaffinity(0)) + 1, 12))
+                        default=min(3 * len(os.sched_getaffinity(0)), 12))
     options = parser.parse_args()
     options.steps = {name for name in options.names if name in steps}
     options.subjects = {os.path.relpath(name, ROOT) if os.path.isfile(name) else name

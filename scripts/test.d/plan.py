@@ -56,7 +56,8 @@ def spec_file(file: str, preset: str, dialect: str, excluded: list[str], log: Lo
     words = [f"--exclude-tags={tag}" for tag in excluded]
     code, output = busted(log, preset, ".", [*words, file], MOONTIDE_DIALECTS=dialect, **urls)
     # A file whose specs are all for other databases, or all excluded, has nothing to run.
-    reasons = "|".join([r"dialect\.(servers|only)\b", *(f"#{tag}" for tag in excluded)])
+    reasons = "|".join([r"dialect\.(servers|only)\b|database\.name",
+                        *(f"#{tag}" for tag in excluded)])
     if "1..0" in output.splitlines() and re.search(reasons, (ROOT / file).read_text()):
         return Outcome()
     return count_tap(code, output)
