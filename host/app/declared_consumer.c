@@ -164,9 +164,8 @@ enum status declared_consumer_find(const struct application *app,
     near = text_nearest(name, names);
     mem_free(names);
     return diag_set(diag, STATUS_USAGE,
-                    "no script declares a consumer '%.200s', so nothing can "
-                    "rebuild it%s%s%s; `moontide check` lists what is "
-                    "declared",
+                    "no script declares a consumer '%.200s', so it cannot be "
+                    "rebuilt%s%s%s; `moontide check` lists the declarations",
                     name, near != NULL ? "; did you mean '" : "",
                     near != NULL ? near : "", near != NULL ? "'?" : "");
 }

@@ -14,11 +14,10 @@ static enum status check(const struct declaration *declaration,
     bool sql = declaration->kind == DECLARATION_SQL_PROJECTION;
 
     if (!declaration_is_projection(declaration))
-        return diag_set(diag, STATUS_REFUSED,
-                        "%s '%s' is never rebuilt: its effects are done, "
-                        "and would be done again",
-                        declaration_kind_word(declaration->kind),
-                        declaration->name);
+        return diag_set(
+            diag, STATUS_REFUSED,
+            "%s '%s' cannot be rebuilt: that would repeat its effects",
+            declaration_kind_word(declaration->kind), declaration->name);
     if (order->cancel)
         return STATUS_OK;
     if (sql && order->key != NULL)

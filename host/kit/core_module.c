@@ -70,8 +70,8 @@ static void take_sequence(lua_State *L, struct append_event *event)
 
     if (lua_type(L, -1) != LUA_TNUMBER || !(number >= 0) ||
         number > SEQUENCE_MAX || number != floor(number))
-        luaL_error(L, "event: expected is \"any\", \"none\" or the sequence "
-                      "number of the stream's last event, from 0");
+        luaL_error(L, "event: expected must be \"any\", \"none\" or the "
+                      "sequence number of the stream's last event, from 0");
     event->expect = APPEND_AT;
     event->expected = (int64_t)number;
 }
@@ -86,7 +86,7 @@ static void take_expected(lua_State *L, struct append_event *event)
             event->expect = APPEND_NONE;
         else if (strcmp(word, "any") != 0)
             luaL_error(L,
-                       "event: expected is \"any\", \"none\" or a number, "
+                       "event: expected must be \"any\", \"none\" or a number, "
                        "not '%s'",
                        word);
     } else if (!lua_isnil(L, -1)) {
@@ -276,7 +276,7 @@ static int method_advance(lua_State *L)
     if (clock_parse_duration(text, &us, &diag) != STATUS_OK)
         return raise_diag(L, &diag);
     if (us > CLOCK_MAX - clock_now(&host->app.clock))
-        return luaL_error(L, "advance: %s would lead behind the year 9999",
+        return luaL_error(L, "advance: %s would go past the year 9999",
                           text.data);
     clock_advance(&host->app.clock, us);
     return 0;

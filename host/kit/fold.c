@@ -248,8 +248,8 @@ enum status fold_messages(const struct script_options *options,
     if (status == STATUS_OK &&
         !text_equal(buffer_text(&first), buffer_text(&second)))
         status = diag_set(diag, STATUS_FAILED,
-                          "projection '%s' gives another result when it runs "
-                          "again: a handler changes a local of its file, "
+                          "projection '%s' gives a different result when it "
+                          "runs again: a handler changes a local of its file, "
                           "which outlives messages and rollbacks",
                           projection);
     if (status == STATUS_OK)

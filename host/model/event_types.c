@@ -45,8 +45,8 @@ enum status event_types_admit(const struct event_types *types, struct text name,
     if (age == EVENT_CURRENT || age == EVENT_OLDER)
         return STATUS_OK;
     return diag_set(diag, STATUS_INVALID,
-                    "an event of type \"%s\" with revision %d, which nothing "
-                    "could read: its event type (%s:%d) has %d to %d",
+                    "an event of type \"%s\" with revision %d, which cannot be "
+                    "read: its event type (%s:%d) supports %d to %d",
                     type->name, revision, type->file, type->line, type->oldest,
                     type->revision);
 }

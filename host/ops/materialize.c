@@ -189,7 +189,7 @@ static enum status find_keys(struct materializer *m,
     m->found = false;
     if (m->declaration->own_key)
         return tell(
-            message, "does not tell its keys", &failure,
+            message, "has unknown keys", &failure,
             m->handler.ops->keys(m->handler.code, &call, take_key, m, &failure),
             diag);
     if (message->key.data != NULL)
@@ -336,7 +336,7 @@ static enum status fold(struct materializer *m, struct diag *diag)
     result->state = state_now(m);
     if (m->incomplete > 0)
         result->incomparable = clause(
-            m, "the messages up to position %lld are gone",
+            m, "the messages up to position %lld were deleted",
             (long long)m->incomplete);
     else if (result->incomparable == NULL && !materialized_fits(result) &&
              read_model_topic_projection(m->declaration->source) != NULL)

@@ -64,7 +64,7 @@ static enum status list_files(const char *folder, struct file_list *list,
     if (dir == NULL)
         return diag_set(diag, STATUS_CONFIG,
                         "the scripts folder %s cannot be read: %s; set "
-                        "`scripts` or make the folder",
+                        "`scripts` or create the folder",
                         folder, strerror(errno));
     while ((entry = readdir(dir)) != NULL) {
         if (!is_script(entry->d_name))

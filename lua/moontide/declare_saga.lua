@@ -21,16 +21,16 @@ local saga = { KEYS = { "id", "starts", "unknown", "initial", "deadlines", "star
 
 local function take_id(d, spec)
   if spec.key ~= nil then
-    fail(d, 'key is no key of a saga; its id is: id = moontide.by "order_id"')
+    fail(d, 'key is not a saga option; use id, as in id = moontide.by "order_id"')
   elseif spec.id == nil then
-    fail(d, 'id is missing: which saga an event is for, as in id = moontide.by "order_id"')
+    fail(d, 'id is missing: it selects the saga for an event, as in id = moontide.by "order_id"')
   end
   return take.a_function(d, spec, "id")
 end
 
 local function take_starts(d, starts, orchestrated)
   if starts == nil or type(starts) == "table" and next(starts) == nil then
-    fail(d, 'starts is missing: the types that begin a saga, as in starts = { "order.Placed" }')
+    fail(d, 'starts is missing: list the types that start a saga, as in starts = { "order.Placed" }')
   end
   local set = {}
   for _, event_type in ipairs(take.list(d, "starts", starts)) do
@@ -52,7 +52,7 @@ local function take_unknown(d, word)
     return "ignore"
   elseif not take.contains(UNKNOWN, word) then
     local near = type(word) == "string" and native.nearest(word, UNKNOWN)
-    fail(d, "unknown is %s%s; what becomes of an event that finds no saga is one of %s", describe(word),
+    fail(d, "unknown is %s%s; the policy for events without a saga must be one of %s", describe(word),
       near and (' (did you mean "%s"?)'):format(near) or "", table.concat(UNKNOWN, ", "))
   end
   return word
@@ -67,12 +67,13 @@ local function take_deadlines(d, deadlines)
   local names, functions = take.sorted_keys(deadlines), {}
   for _, deadline in ipairs(names) do
     if not take.is_text(deadline, take.NAME_MAX) then
-      fail(d, "deadlines[%s]: a deadline's name is UTF-8 text of 1 to %d characters", tostring(deadline), take.NAME_MAX)
+      fail(d, "deadlines[%s]: a deadline's name must be UTF-8 text of 1 to %d "
+        .. "characters", tostring(deadline), take.NAME_MAX)
     elseif type(deadlines[deadline]) ~= "function" then
-      fail(d, 'deadlines["%s"] is %s; the handler of a deadline is a function', deadline,
+      fail(d, 'deadlines["%s"] is %s; a deadline handler must be a function', deadline,
         describe(deadlines[deadline]))
     elseif deadline:sub(1, #RESERVED) == RESERVED then
-      fail(d, 'deadlines["%s"]: names that begin with "%s" are the host\'s own', deadline, RESERVED)
+      fail(d, 'deadlines["%s"]: names that begin with "%s" are reserved', deadline, RESERVED)
     end
     functions[deadline] = deadlines[deadline]
   end

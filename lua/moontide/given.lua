@@ -48,7 +48,7 @@ end
 --- rejects(reason[, details]): the command is rejected so.
 function Outcome:rejects(reason, details)
   if self.outcome ~= "rejected" or self.reason ~= reason then
-    fail(self, "expected that it rejects with %q", reason)
+    fail(self, "expected it to reject with %q", reason)
   end
   if details ~= nil then
     local path, x, y = difference(self.details, self.kit.plain(details), "details")
@@ -59,7 +59,7 @@ end
 
 --- accepts(): the command is accepted, whatever it emits.
 function Outcome:accepts()
-  if self.outcome ~= "accepted" then fail(self, "expected that it accepts") end
+  if self.outcome ~= "accepted" then fail(self, "expected it to accept") end
   return self
 end
 
@@ -67,11 +67,11 @@ end
 -- payload; what else an expected event names is compared too.
 function Outcome:emits(...)
   local expected = { ... }
-  if self.outcome ~= "accepted" then fail(self, "expected that it accepts") end
+  if self.outcome ~= "accepted" then fail(self, "expected it to accept") end
   if #expected ~= #self.events then fail(self, "expected %d events", #expected) end
   for i, event in ipairs(expected) do
     if type(event) ~= "table" or type(event.type) ~= "string" then
-      error("emits takes what moontide.event(type, payload) gives", 2)
+      error("emits takes events created by moontide.event(type, payload)", 2)
     end
     for key, value in pairs(event) do
       local path, x, y = difference(self.events[i][key], self.kit.plain(value), key)
@@ -85,7 +85,7 @@ end
 
 --- emits_nothing(): the command is accepted without an event.
 function Outcome:emits_nothing()
-  if self.outcome ~= "accepted" or #self.events > 0 then fail(self, "expected that it accepts without an event") end
+  if self.outcome ~= "accepted" or #self.events > 0 then fail(self, "expected it to accept without an event") end
   return self
 end
 
@@ -124,7 +124,7 @@ local function decide_here(kit, d, asked)
     log = setmetatable({}, { __index = function() return function() end end }),
   })
   if kit.encode(state) ~= before then
-    error(("command '%s' changes the state; only apply does"):format(asked.command), 0)
+    error(("command '%s' changes the state; only apply may do that"):format(asked.command), 0)
   end
   if type(result) == "table" and getmetatable(result) == "moontide.reject" then
     return { outcome = "rejected", reason = result[1], details = kit.plain(result[2]), events = {}, state = state }

@@ -163,7 +163,7 @@ local function prove_on_hosts(kit, declaration, events, chains, options)
       end
     end, read, options.settings)
     other:close()
-    compare(name, reference, found, ("when keys interleave in another way and batches are delivered again (seed = %d)")
+    compare(name, reference, found, ("when keys interleave differently and batches are delivered again (seed = %d)")
       :format(seed))
   end
   return reference
@@ -176,7 +176,7 @@ local function prove_here(kit, declaration, events, chains, options)
   for round = 1, options.shuffles do
     local seed = options.seed + round - 1
     compare(declaration.name, reference, kit.fold_here(declaration, shuffle(events, chains, generator(seed))),
-      ("when keys interleave in another way (seed = %d)"):format(seed))
+      ("when keys interleave differently (seed = %d)"):format(seed))
   end
   return reference
 end

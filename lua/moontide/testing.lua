@@ -14,7 +14,7 @@ local testing = {}
 local Host = {}
 Host.__index = Host
 
-local INJECTED = "failure asked for by the test"
+local INJECTED = "failure injected by the test"
 
 -- What `project` gives an event that has none: the same in every fold.
 local EVENT_ID = "00000000-0000-7000-8000-%012x"
@@ -132,7 +132,7 @@ local function check_words(options, known, what)
     local found = false
     for _, word in ipairs(known) do found = found or key == word end
     if not found then
-      raise(("%s: unknown word %s; known are %s"):format(what, tostring(key), table.concat(known, ", ")))
+      raise(("%s: unknown option %s; expected one of: %s"):format(what, tostring(key), table.concat(known, ", ")))
     end
   end
   return options
@@ -147,7 +147,7 @@ end
 --- An event of the kit as the core takes it: payload and metadata as text.
 local function flatten(event, aggregate_type, aggregate_id)
   if type(event) ~= "table" or type(event.type) ~= "string" then
-    error("an event is what moontide.event(type, payload) gives", 3)
+    error("create events with moontide.event(type, payload)", 3)
   end
   local flat = {}
   for key, value in pairs(event) do
@@ -324,7 +324,7 @@ end
 function Host:advance_to_retry(consumer)
   local at = self:next_retry(consumer)
   if at == nil then
-    error(("no message %swaits for another attempt"):format(consumer and ("of '%s' "):format(consumer) or ""), 2)
+    error(("no message %sis waiting for a retry"):format(consumer and ("of '%s' "):format(consumer) or ""), 2)
   end
   self.core:advance_to(at)
   return at
@@ -369,7 +369,7 @@ end
 local FILTER = { "consumer", "type", "key", "error", "status", "older_than", "newer_than", "id", "position", "all" }
 
 local function filter_of(filter)
-  if type(filter) ~= "table" then error("dead letters are named by a table, such as { consumer = NAME }", 3) end
+  if type(filter) ~= "table" then error("dead letters are selected by a table, such as { consumer = NAME }", 3) end
   return copy(check_words(filter, FILTER, "dead letters"))
 end
 
@@ -532,7 +532,7 @@ local function project_here(declaration, events)
   local first, second = fold_here(declaration, events), fold_here(declaration, events)
   local a, b = encode(moontide.object(first), "states"), encode(moontide.object(second), "states")
   if a ~= b then
-    error(("projection '%s' gives another result when it runs again: %s and %s"):format(declaration.name, a, b), 3)
+    error(("projection '%s' gives a different result when it runs again: %s and %s"):format(declaration.name, a, b), 3)
   end
   return first
 end
@@ -560,7 +560,7 @@ function testing.project(declaration, events)
   local first = core.fold(app, scripts, declaration.name, list, grants(app))
   local second = core.fold(app, scripts, declaration.name, list, grants(app))
   if first ~= second then
-    error(("projection '%s' gives another result each time: %s and %s"):format(declaration.name, first, second), 2)
+    error(("projection '%s' gives a different result each time: %s and %s"):format(declaration.name, first, second), 2)
   end
   local states = {}
   for _, model in ipairs(moontide.json.decode(first)) do

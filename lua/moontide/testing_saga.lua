@@ -36,7 +36,7 @@ end
 
 local function copy_event(event)
   if type(event) ~= "table" or type(event.type) ~= "string" then
-    error("an event is what moontide.event(type, payload) gives", 4)
+    error("create events with moontide.event(type, payload)", 4)
   end
   local copy = {}
   for key, value in pairs(event) do copy[key] = value end

@@ -148,7 +148,7 @@ dialect.each(function(database)
       app:configure "partitions = 12, capture = { max_rows = 1 }"
       app:ok("run", "--until-idle")
       local model = materialize(0, "seen", "k")
-      assert.same({ 1, false, "the messages up to position 3 are gone" },
+      assert.same({ 1, false, "the messages up to position 3 were deleted" },
         { model.state.n, model.compared, model.reason })
     end)
 

@@ -162,10 +162,10 @@ return moontide.projection "warn" { on = {
     state.day, sum = day, total(event)
     if os then print(tostring(_G.pairs), _VERSION) end
   end } }]])
-      local OS = 'handlers/warn.lua:8: "os" is read, and nobody declares it: it is nil'
+      local OS = 'handlers/warn.lua:8: "os" is read but never declared: it is nil'
       local others = {
-        'handlers/warn.lua:3: "mony" is read, and nobody declares it: it is nil',
-        'handlers/warn.lua:7: "sum" is assigned and no local: that fails when it runs; declare it with local',
+        'handlers/warn.lua:3: "mony" is read but never declared: it is nil',
+        'handlers/warn.lua:7: "sum" is assigned but is not a local, which fails at run time; declare it with local',
       }
       assert.same({ others[1], others[2], OS }, app:json("check").warnings)
       app:configure 'grants = { "os" }'
@@ -183,10 +183,10 @@ return moontide.event_type "t" { upcast = { [0] = function(e) return money.total
       app:write("handlers/warn.lua", [[local moontide = require "moontide"
 return moontide.projection "warn" { on = { ["t"] = function() require("shared.days")() end } }]])
       assert.same({
-        'handlers/lib/late.lua:1: "unheard" is read, and nobody declares it: it is nil',
-        'handlers/lib/money.lua:1: "rat" is read, and nobody declares it: it is nil',
-        'handlers/types.lua:3: "tax" is read, and nobody declares it: it is nil',
-        'shared/days.lua:2: "days" is assigned and no local: that fails when it runs; declare it with local',
+        'handlers/lib/late.lua:1: "unheard" is read but never declared: it is nil',
+        'handlers/lib/money.lua:1: "rat" is read but never declared: it is nil',
+        'handlers/types.lua:3: "tax" is read but never declared: it is nil',
+        'shared/days.lua:2: "days" is assigned but is not a local, which fails at run time; declare it with local',
       }, app:json("check").warnings)
     end)
 

@@ -310,7 +310,7 @@ dialect.each(function(database)
             m.list[#m.list + 1] = { at = event.position }
           end } }]],
           "projection 'members': key \"M%-%d\", member 'list%[%d%]%.at' is %d+ in order and %d+ when keys interleave "
-            .. "in another way and batches are delivered again %(seed = 7%)")
+            .. "differently and batches are delivered again %(seed = 7%)")
       end)
 
       it("finds a read model that is missing", function()

@@ -56,7 +56,7 @@ dialect.each(function(database)
       for _, state in ipairs { "NULL", "'PAUSED'", "'REBUILDING'" } do
         app.db:execute("UPDATE CONSUMERS SET state = " .. state)
         for _, word in ipairs { "--restart", "--cancel" } do
-          assert.matches("no script declares a consumer 'counts', so nothing can rebuild it", app:fails(64, "rebuild",
+          assert.matches("no script declares a consumer 'counts', so it cannot be rebuilt", app:fails(64, "rebuild",
             "counts", word), 1, true)
         end
       end

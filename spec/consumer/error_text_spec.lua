@@ -33,19 +33,19 @@ local CASES = {
   { "the event", "event", nil, "^error: " .. WHERE:gsub("%p", "%%%0") .. "." },
   { "an object", "setmetatable({}, { __tostring = function() return 'a \"story\"\\n' end })", "a \"story\"\n" },
   { "an object whose text fails", "setmetatable({}, { __tostring = function() error 'again' end })",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
   { "an object whose text fails with such an object",
     "(function() local m = {} m.__tostring = function() error(setmetatable({}, m)) end "
       .. "return setmetatable({}, m) end)()",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
   { "an object whose text is none", "setmetatable({}, { __tostring = function() return {} end })",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
   { "an object whose __tostring is no function", "setmetatable({}, { __tostring = 5 })",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
   { "an object whose text calls itself",
     "(function() local m = {} m.__tostring = function(o) return '' .. tostring(o) end "
       .. "return setmetatable({}, m) end)()",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
   { "an object whose text never ends", "setmetatable({}, { __tostring = function() while true do end end })",
     nil, "^timeout: handlers/spec.lua:%d+: handler ran longer than limits.time = 300ms$" },
   { "an object whose text never ends and catches its end",
@@ -53,7 +53,7 @@ local CASES = {
     nil, "^timeout: handlers/spec.lua:%d+: handler ran longer than limits.time = 300ms$" },
   { "an object whose text eats all memory",
     "setmetatable({}, { __tostring = function() local t = {} for i = 1, 1e9 do t[i] = ('x'):rep(1e5) .. i end end })",
-    "error value whose __tostring gives no text" },
+    "error value whose __tostring does not return a string" },
 }
 
 -- Texts of 1 MB whose cut would fall on each byte of a character.

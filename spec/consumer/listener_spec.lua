@@ -297,8 +297,8 @@ dialect.each(function(database)
       local reasons = {}
       for _, row in ipairs(rig.host:undelivered "relay") do reasons[row.key] = row.reason end
       for key, revision in pairs { A = 3, B = 0 } do
-        assert.matches(('^error: handlers/spec.lua:6: ctx:emit: this is an event of type "spec.Seen" with revision %d, '
-          .. "which nothing could read: its event type %%(.-handlers/spec.lua:3%%) has 1 to 2$"):format(revision),
+        assert.matches(('^error: handlers/spec.lua:6: ctx:emit: this is an event of type "spec.Seen" with revision '
+          .. '%d, which cannot be read: its event type %%(.-handlers/spec.lua:3%%) supports 1 to 2$'):format(revision),
           reasons[key])
         reasons[key] = nil
       end
@@ -331,7 +331,7 @@ dialect.each(function(database)
         C = 'payload.items[1] has no field prise; did you mean "price"?' } do
         assert.matches("emit: ctx:emit of spec.Seen: ", reasons[key], 1, true)
         assert.matches(text, reasons[key], 1, true)
-        assert.matches('event type "spec.Seen" (handlers/spec.lua:3) says what it is', reasons[key], 1, true)
+        assert.matches('see event type "spec.Seen" (handlers/spec.lua:3)', reasons[key], 1, true)
       end
       local made = {}
       for i, event in ipairs(rig.host:emitted()) do made[i] = event.key .. " " .. event.type end
@@ -440,7 +440,7 @@ dialect.each(function(database)
       rig.host:resume "relay"
       rig:run()
       assert.same({ "1:1 A" }, emitted())
-      assert.error_matches(function() rig.host:rebuild "relay" end, "is never rebuilt")
+      assert.error_matches(function() rig.host:rebuild "relay" end, "cannot be rebuilt")
       assert.same({ { consumer_type = "listener", declaration_fingerprint = nil } },
         rig:query "SELECT consumer_type, declaration_fingerprint FROM CONSUMERS")
       local shown = rig.app:json("status").consumers[1]

@@ -172,8 +172,8 @@ dialect.each(function(database)
       start()
       for word, verb in pairs(VERBS) do
         assert.has_error(function() verb(rig.host, "note") end, word:find "^rebuild"
-          and "no script declares a consumer 'note', so nothing can rebuild it; did you mean 'notes'?; "
-            .. "`moontide check` lists what is declared"
+          and "no script declares a consumer 'note', so it cannot be rebuilt; did you mean 'notes'?; `moontide check` "
+            .. "lists the declarations"
           or "no consumer is called 'note'; did you mean 'notes'?; moontide status lists them")
       end
       assert.has_error(function() rig.host:retry { consumer = "other" } end,

@@ -72,7 +72,7 @@ dialect.each(function(database)
 
     it("returns one value: nil and a reason is no acceptance", function()
       start()
-      assert.matches('command "lua_style" returned several values; it returns one: moontide.reject(reason)',
+      assert.matches('command "lua_style" returned several values; return one of: moontide%.reject%(reason%)',
         refused "lua_style", 1, true)
       assert.matches("returned several values", refused "two", 1, true)
       assert.equal(0, events())
@@ -102,8 +102,9 @@ dialect.each(function(database)
           return moontide.split(parts)
         end } }]])
       for _, id in ipairs { "A", "B" } do
-        assert.matches('handlers/spec.lua:%d+: command "change" gives an event of type "purse.Burnt", but aggregate '
-          .. '"spec.purse" has no apply for "purse.Burnt"', refused("change", { by = 1, burnt = true, id = id }))
+        assert.matches('handlers/spec.lua:%d+: command "change" returned an event of type "purse.Burnt", but '
+          .. 'aggregate "spec.purse" has no apply for '
+          .. '"purse.Burnt"', refused("change", { by = 1, burnt = true, id = id }))
         assert.matches("unlucky", refused("change", { by = 13, id = id }), 1, true)
       end
       assert.equal(0, events())
@@ -126,8 +127,8 @@ dialect.each(function(database)
       start(nil, nil, [[moontide.event_type "purse.Filled" { revision = 3, upcast = { [2] = function() end } }]])
       for _, revision in ipairs { 1, 4 } do
         for _, id in ipairs { "A", "B" } do
-          assert.matches(('gives an event of type "purse.Filled" with revision %d, which nothing could read: its '
-            .. "event type %%(handlers/spec.lua:%%d+%%) has 2 to 3"):format(revision),
+          assert.matches(('returned an event of type "purse.Filled" with revision %d, which cannot be read: its event '
+            .. 'type %%(handlers/spec.lua:%%d+%%) supports 2 to 3'):format(revision),
             refused("of_revision", { revision = revision, id = id }))
         end
       end
@@ -140,10 +141,10 @@ dialect.each(function(database)
       start()
       for text, args in pairs {
         ["an event whose aggregate_id is a number, not a string"] = { aggregate_id = 7 },
-        ["an event whose metadata is a list, not a table by name"] = { metadata = moontide.array { 1 } },
-        ["an event whose metadata is 7 (a number), not a table by name"] = { metadata = 7 },
-        ["an event whose occurred_at is no RFC 3339 time"] = { occurred_at = "noon" },
-        ["an event whose id is no UUID"] = { id = "7" },
+        ["an event whose metadata is a list, not a table with string keys"] = { metadata = moontide.array { 1 } },
+        ["an event whose metadata is 7 (a number), not a table with string keys"] = { metadata = 7 },
+        ["an event whose occurred_at is not an RFC 3339 time"] = { occurred_at = "noon" },
+        ["an event whose id is not a UUID"] = { id = "7" },
         ['moontide.event: unknown option aggregat_id; did you mean "aggregate_id"?'] = { aggregat_id = "B" },
       } do
         assert.matches(text, refused("with", args), 1, true)

@@ -292,13 +292,13 @@ dialect.each(function(database)
         assert.matches("payload.items[2].price", refused(placed(nil)), 1, true)
         local payload = placed "1"
         payload.colours = array { "red", "blue", "red" }
-        assert.matches("payload.colours[3] is there as item 1 already", refused(payload), 1, true)
+        assert.matches("payload.colours[3] duplicates item 1;", refused(payload), 1, true)
         payload.colours = { a = 1 }
         assert.matches("payload.colours: expected a list, got an object", refused(payload), 1, true)
         payload = placed "1"
         payload.nota = "x"
         assert.matches('payload has no field nota; did you mean "note"?', refused(payload), 1, true)
-        assert.matches('event type "spec.Placed" (handlers/spec.lua:3) says what it is', refused(payload), 1, true)
+        assert.matches('see event type "spec.Placed" (handlers/spec.lua:3)', refused(payload), 1, true)
         payload = placed "1"
         payload.at = "yesterday"
         assert.matches("payload.at: expected an RFC 3339 time", refused(payload), 1, true)
@@ -318,7 +318,7 @@ dialect.each(function(database)
           "2024-02-30T23:59:59.123456789Z", "2024-02-29T23:59:59.Z", "2024-02-29T23:59:59.123.456789Z", 5 } do
           local good, problem = pcall(rig.append, rig, "A", "spec.Placed", at(time))
           assert.is_false(good)
-          assert.matches("payload.at: expected an RFC 3339 time, with at most nine digits behind the point, got",
+          assert.matches("payload.at: expected an RFC 3339 time, with at most nine digits after the decimal point, got",
             problem, 1, true)
         end
         assert.equal(4, rig:value "SELECT count(*) AS value FROM EVENT_STORE")
@@ -340,12 +340,12 @@ dialect.each(function(database)
         for path, wrong in pairs { ["places[2]"] = placed(1, 1), ["numbers[2]"] = placed(2, 2 ^ 53) } do
           good, problem = pcall(rig.append, rig, "A", "spec.Placed", wrong)
           assert.is_false(good)
-          assert.matches(("payload.%s is there as item 1 already"):format(path), problem, 1, true)
+          assert.matches(("payload.%s duplicates item 1;"):format(path), problem, 1, true)
         end
         local file = [[{"aggregate_type":"spec.thing","aggregate_id":"A","type":"spec.Placed",]]
           .. [["payload":{"places":[],"numbers":[%s]}}]]
         problem = rig.app:refuses(file:format "9223372036854775807,9223372036854775807", 1)
-        assert.matches("payload.numbers[2] is there as item 1 already", problem, 1, true)
+        assert.matches("payload.numbers[2] duplicates item 1;", problem, 1, true)
       end)
 
       it("looks at a set of any size in the time that reading it takes", function()

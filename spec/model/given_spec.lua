@@ -74,7 +74,7 @@ for _, where in ipairs { "in a file", "in a spec" } do
       local rejected = given(purse, {}):when("drain", { amount = 9 })
       assert.matches([['drain' rejects with "too much" {"missing":9}; expected that it accepts]],
         problem(rejected.accepts, rejected), 1, true)
-      assert.matches('expected that it rejects with "to much"', problem(rejected.rejects, rejected, "to much"), 1, true)
+      assert.matches('expected it to reject with "to much"', problem(rejected.rejects, rejected, "to much"), 1, true)
       assert.matches("expected details.missing = 8, not 9", problem(rejected.rejects, rejected, "too much",
         { missing = 8 }), 1, true)
       local filled = given(purse, {}):when("fill", { amount = 5 })

@@ -147,7 +147,7 @@ dialect.each(function(database)
         assert.equal(1, #rows)
         assert.equal("DEAD_LETTER", rows[1].status)
         assert.equal(1, rows[1].failures)
-        assert.matches("unknown: handlers/spec.lua:3: there is no saga 'A' to take spec.Paid", rows[1].reason, 1, true)
+        assert.matches("unknown: handlers/spec.lua:3: there is no saga 'A' for spec.Paid", rows[1].reason, 1, true)
         assert.same({ "B placed" }, emitted())
       end)
 
@@ -326,7 +326,7 @@ dialect.each(function(database)
         rows[1].reason)
       assert.matches("state: handlers/spec.lua:5: saga.state is nil; it must be a table", rows[2].reason, 1, true)
       assert.matches("state: handlers/spec.lua:5: state.value", rows[3].reason, 1, true)
-      assert.matches("a saga's handler changes saga.state and returns nothing", rows[4].reason, 1, true)
+      assert.matches("a saga's handler must change saga.state in place and return nothing", rows[4].reason, 1, true)
       assert.same({ value = "good" }, sagas().A.state)
     end)
 
@@ -353,15 +353,15 @@ dialect.each(function(database)
           end } }]])
       local cases = {
         { "read", 'a saga has no "stat"; did you mean "state"?' },
-        { "write", 'a saga takes no "total"; what it remembers is kept in saga.state' },
-        { "id", "saga.id is read only; what the saga remembers is kept in saga.state" },
+        { "write", 'a saga takes no "total"; keep your data in saga.state' },
+        { "id", "saga.id is read only; keep your data in saga.state" },
         { "name", 'saga:deadline: no deadline is called "paymnt"; did you mean "payment"?' },
         { "when", 'saga:deadline: "soon" is neither a duration like "30m" nor a time' },
         { "far", 'saga:deadline: "9999999999d" is more than ten years ahead' },
         { "farther", 'saga:deadline: "3651d" is more than ten years ahead' },
-        { "negative", 'saga:deadline: "-5s" is negative; a deadline is 0 seconds to ten years ahead' },
-        { "nothing", "saga:deadline takes when it is due second" },
-        { "late", "the saga is complete, and its deadlines are gone" },
+        { "negative", 'saga:deadline: "-5s" is negative; a deadline must be 0 seconds to ten years ahead' },
+        { "nothing", "saga:deadline takes the due time as its second" },
+        { "late", "the saga is complete, so it cannot have deadlines" },
         { "kept", "a saga is only usable inside its handler" },
       }
       rig:append("0", "spec.Placed", { order = "0" })
@@ -591,7 +591,7 @@ dialect.each(function(database)
       rig.host:resume "order"
       rig:run()
       assert.same({ "A placed" }, emitted())
-      assert.error_matches(function() rig.host:rebuild "order" end, "is never rebuilt")
+      assert.error_matches(function() rig.host:rebuild "order" end, "cannot be rebuilt")
       local shown = rig.app:json("status").consumers[1]
       assert.equal("saga", shown.type)
       assert.equal("RUNNING", shown.state)

@@ -303,7 +303,7 @@ dialect.each(function(database)
           saga:start(placed()):reply("payment.Authorized", { order_id = "O-2" })
         end,
         ["has published no payment.Void"] = function() saga:reply("payment.Voided", {}, { to = "payment.Void" }) end,
-        ["unknown word key_of"] = function() saga:reply("payment.Authorized", {}, { key_of = 1 }) end,
+        ["unknown option key_of"] = function() saga:reply("payment.Authorized", {}, { key_of = 1 }) end,
         ["takes a declaration of moontide.saga"] = function() testing.saga {} end,
       } do
         local good, why = pcall(call)

@@ -306,7 +306,7 @@ return moontide.projection "totals" { on = { ["spec.Added"] = function(state)
   state.total = require("lib." .. "factor")
 end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       added(1)
-      assert.matches("no part of the loaded version", rig:undelivered()[1].reason, 1, true)
+      assert.matches("not part of the loaded version", rig:undelivered()[1].reason, 1, true)
     end)
 
     it("tries what a handler failed on again, by the new code", function()

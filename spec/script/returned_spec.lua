@@ -17,8 +17,8 @@ local HANDLERS = {
     on = { ["spec.Put"] = function(saga, event, ctx) %s end } }]],
 }
 
-local NOTHING = "it returns nothing: it acts through its ctx, and fails by error(\"why\")"
-local OF_SAGA = "a saga's handler changes saga.state and returns nothing"
+local NOTHING = 'it must return nothing: use ctx for effects and error("why") to fail'
+local OF_SAGA = "a saga's handler must change saga.state in place and return nothing"
 local OF_STATE = "return nothing, a table or moontide.delete"
 
 dialect.each(function(database)
@@ -146,10 +146,11 @@ dialect.each(function(database)
         assert.is_false(good)
         return problem
       end
-      assert.matches('handlers/spec.lua:5: command "list" gives an event with "agregate_id" (did you mean '
-        .. '"aggregate_id"?), which no event has', refused("list", { type = "purse.Filled", agregate_id = "B" }), 1,
+      assert.matches('handlers/spec.lua:5: command "list" returned an event with "agregate_id" (did you mean '
+        .. '"aggregate_id"?), which is not an event '
+        .. 'field', refused("list", { type = "purse.Filled", agregate_id = "B" }), 1,
         true)
-      assert.matches('handlers/spec.lua:6: command "one" gives an event with "amount", which no event has',
+      assert.matches('handlers/spec.lua:6: command "one" returned an event with "amount", which is not an event field',
         refused("one", { type = "purse.Filled", payload = {}, amount = 5 }), 1, true)
       assert.equal(0, rig:value "SELECT count(*) AS value FROM EVENT_STORE")
       rig.host:command("spec.purse", "A", "one", { type = "purse.Filled", payload = {}, metadata = { a = 1 },

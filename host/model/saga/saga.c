@@ -71,8 +71,8 @@ static enum status refuse(const struct declaration *d, size_t type,
     bool dead = d->unknown == SAGA_UNKNOWN_DEAD_LETTER;
 
     failure_set(failure, dead, "unknown",
-                "%s:%d: there is no saga '%.*s' to take %.*s, and this type "
-                "begins none (unknown = \"%s\")",
+                "%s:%d: there is no saga '%.*s' for %.*s, and this type does "
+                "not start one (unknown = \"%s\")",
                 d->file, d->line, TEXT_ARGS(slot->row.saga_id),
                 TEXT_ARGS(d->types[type]),
                 declaration_unknown_word(d->unknown));

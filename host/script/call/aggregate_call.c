@@ -66,7 +66,7 @@ static int apply_part(lua_State *L, struct handler_job *job)
     handler_run_where(L, lua_gettop(L), where, sizeof(where));
     failure_set(job->failure, false, "state",
                 "%s: apply returned %s; change the state and return nothing, "
-                "or return another one",
+                "or return a new state",
                 where, shown);
     return handler_run_fail(job);
 }
@@ -107,11 +107,11 @@ static int ctx_unknown(lua_State *L)
                           "the ctx of a command has no \"%s\"; did you mean "
                           "\"%s\"?",
                           key, near);
-    return luaL_error(L,
-                      "the ctx of a command has no \"%s\": a command decides "
-                      "on its aggregate alone, it has now, metadata, "
-                      "command_id and log",
-                      key);
+    return luaL_error(
+        L,
+        "the ctx of a command has no \"%s\": a command decides on its "
+        "aggregate alone, and has only now, metadata, command_id and log",
+        key);
 }
 
 void aggregate_call_register(struct handler_code *code, lua_State *L)
@@ -198,10 +198,9 @@ static struct text take_string(lua_State *L, struct handler_job *job, int event,
         text = arena_copy(job->arena, text);
     } else if (!lua_isnil(L, -1)) {
         bad_decision(L, job,
-                     lua_pushfstring(L,
-                                     "gives an event whose %s is a %s, not a "
-                                     "string",
-                                     key, luaL_typename(L, -1)));
+                     lua_pushfstring(
+                         L, "returned an event whose %s is a %s, not a string",
+                         key, luaL_typename(L, -1)));
     }
     lua_settop(L, event);
     return text;
@@ -255,8 +254,8 @@ static struct text take_metadata(lua_State *L, struct handler_job *job,
         lua_settop(L, event);
         bad_decision(L, job,
                      lua_pushfstring(L,
-                                     "gives an event whose metadata is %s, not "
-                                     "a table by name",
+                                     "returned an event whose metadata is %s, "
+                                     "not a table with string keys",
                                      shown));
         return TEXT_NONE;
     }
@@ -269,9 +268,9 @@ static void take_revision(lua_State *L, struct handler_job *job, int event,
     lua_getfield(L, event, "revision");
     out->has_revision = !lua_isnil(L, -1);
     if (out->has_revision && !value_revision(L, -1, &out->revision))
-        bad_decision(L, job,
-                     "gives an event whose revision is no whole number from "
-                     "0");
+        bad_decision(
+            L, job,
+            "returned an event whose revision is not a whole number from 0");
     lua_settop(L, event);
 }
 
@@ -289,13 +288,13 @@ static void take_options(lua_State *L, struct handler_job *job, int event,
     take_revision(L, job, event, out);
     out->has_id = id.data != NULL;
     if (out->has_id && !uuid_parse(id, &out->id))
-        bad_decision(L, job, "gives an event whose id is no UUID");
+        bad_decision(L, job, "returned an event whose id is not a UUID");
     out->has_occurred_at = at.data != NULL;
     if (out->has_occurred_at &&
         clock_parse(at, &out->occurred_at, &diag) != STATUS_OK)
-        bad_decision(L, job,
-                     "gives an event whose occurred_at is no RFC 3339 "
-                     "time");
+        bad_decision(
+            L, job,
+            "returned an event whose occurred_at is not an RFC 3339 time");
 }
 
 /* The event at the top of the stack, which stays. */
@@ -314,16 +313,17 @@ static void take_event(lua_State *L, struct handler_job *job,
         return;
     if (out->type.data == NULL) {
         bad_decision(L, job,
-                     "gives something that is no event; an event is made by "
-                     "moontide.event(type, payload)");
+                     "returned a value that is not an event; create events "
+                     "with moontide.event(type, payload)");
         return;
     }
     stranger = returned_stranger(L, event, returned_event_names);
     if (stranger != NULL) {
         bad_decision(
             L, job,
-            lua_pushfstring(L, "gives an event with %s, which no event has",
-                            stranger));
+            lua_pushfstring(
+                L, "returned an event with %s, which is not an event field",
+                stranger));
         return;
     }
     lua_getfield(L, event, "payload");
@@ -339,10 +339,10 @@ static void take_event(lua_State *L, struct handler_job *job,
     if (!job->failed &&
         event_check(job->code->state, job->code->set, out, &diag) != STATUS_OK)
         bad_decision(L, job,
-                     lua_pushfstring(L,
-                                     "gives an event that is not as its "
-                                     "type says: %s",
-                                     diag.message));
+                     lua_pushfstring(
+                         L,
+                         "returned an event that does not match its type: %s",
+                         diag.message));
     if (job->failed)
         return;
     wrong = aggregate_check_event(L, job, out);
@@ -364,7 +364,7 @@ static int take_events(lua_State *L, struct handler_job *job)
     }
     if (members != count)
         return bad_decision(L, job,
-                            "returned a table that is no list of events; "
+                            "returned a table that is not a list of events; "
                             "return { moontide.event(type, payload) }");
     decision->events = arena_alloc(job->arena,
                                    count * sizeof(*decision->events) + 1);
@@ -409,7 +409,7 @@ static int take_decision(lua_State *L, struct handler_job *job, int first)
     for (int i = first + 1; i <= lua_gettop(L); i++)
         if (!lua_isnil(L, i))
             return bad_decision(L, job,
-                                "returned several values; it returns one: "
+                                "returned several values; return one of: "
                                 "moontide.reject(reason), a list of "
                                 "moontide.event(type, payload), or nothing");
     lua_settop(L, first);
@@ -430,13 +430,12 @@ static int take_decision(lua_State *L, struct handler_job *job, int first)
         return take_events(L, job);
     }
     value_describe(L, -1, shown, sizeof(shown));
-    return bad_decision(L, job,
-                        lua_pushfstring(L,
-                                        "returned %s; it returns "
-                                        "moontide.reject(reason), a list of "
-                                        "moontide.event(type, payload), or "
-                                        "nothing",
-                                        shown));
+    return bad_decision(
+        L, job,
+        lua_pushfstring(L,
+                        "returned %s; return moontide.reject(reason), a list "
+                        "of moontide.event(type, payload), or nothing",
+                        shown));
 }
 
 int aggregate_call_enter_command(lua_State *L)

@@ -22,12 +22,11 @@ static const char *check_type(lua_State *L, const struct handler_job *job,
         return NULL;
     lua_pushlstring(L, type.data, type.len);
     name = lua_tostring(L, -1);
-    return lua_pushfstring(L,
-                           "gives an event of type \"%s\", but aggregate "
-                           "\"%s\" has no apply for \"%s\" (%s:%d): every "
-                           "type of its stream needs one",
-                           name, target->name, name, target->file,
-                           target->line);
+    return lua_pushfstring(
+        L,
+        "returned an event of type \"%s\", but aggregate \"%s\" has no apply "
+        "for \"%s\" (%s:%d): every type of its stream needs one",
+        name, target->name, name, target->file, target->line);
 }
 
 /* An older event is what the steps of its type make of it. */
@@ -67,7 +66,7 @@ const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
 
     if (event_types_admit(&set->event_types, event->type, event->revision,
                           &diag) != STATUS_OK)
-        return lua_pushfstring(L, "gives %s", diag.message);
+        return lua_pushfstring(L, "returned %s", diag.message);
     target = find_aggregate(set, event->aggregate_type.data != NULL
                                      ? event->aggregate_type
                                      : text_of(job->call->declaration->name));

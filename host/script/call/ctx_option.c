@@ -8,8 +8,8 @@ struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
 {
     if (code->call->effects == NULL)
         luaL_error(L,
-                   "ctx:%s is not there in a projection: only listeners and "
-                   "sagas may cause effects",
+                   "ctx:%s is not available in a projection: only listeners "
+                   "and sagas may cause effects",
                    method);
     return code->call->effects;
 }

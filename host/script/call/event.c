@@ -69,8 +69,8 @@ static void push_json(struct handler_code *code, lua_State *L, struct text json,
     } else if (json_codec_decode(L, json, root, &diag) != STATUS_OK) {
         code->decode_failed = true;
         luaL_error(L,
-                   "%s; only a handler that does not look at event.%s can "
-                   "handle this event",
+                   "%s; only a handler that does not read event.%s can handle "
+                   "this event",
                    diag.message, root);
     }
 }
@@ -139,7 +139,7 @@ static struct handler_code *check_live(lua_State *L, int event)
     struct handler_code *code = lua_touserdata(L, lua_upvalueindex(UP_CODE));
 
     if (code->call == NULL || lua_topointer(L, event) != code->event)
-        luaL_error(L, "an event is only readable inside its handler; take "
+        luaL_error(L, "an event is only readable inside its handler; call "
                       "event:copy() there to keep it");
     return code;
 }

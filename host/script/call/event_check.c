@@ -160,10 +160,10 @@ static bool check_distinct(lua_State *L, struct check *check, int seen,
     lua_pushvalue(L, -1);
     lua_rawget(L, seen);
     if (!lua_isnil(L, -1)) {
-        check->status = diag_set(&check->diag, STATUS_INVALID,
-                                 "%s is there as item %d already, and a set "
-                                 "has each value once",
-                                 check->path, (int)lua_tointeger(L, -1));
+        check->status = diag_set(
+            &check->diag, STATUS_INVALID,
+            "%s duplicates item %d; a set cannot contain duplicates",
+            check->path, (int)lua_tointeger(L, -1));
         lua_pop(L, 2);
         return false;
     }
@@ -215,9 +215,9 @@ static bool check_timestamp(lua_State *L, struct check *check, int index)
         if (clock_parse(text, &us, NULL) == STATUS_OK)
             return true;
     }
-    return refuse(L, check, index,
-                  "an RFC 3339 time, with at most nine digits behind the "
-                  "point");
+    return refuse(
+        L, check, index,
+        "an RFC 3339 time, with at most nine digits after the decimal point");
 }
 
 static bool check_value(lua_State *L, struct check *check, int index,
@@ -295,7 +295,7 @@ enum status event_check(struct script_state *state,
         return diag_set(diag, STATUS_INVALID, "payload: %s", failure.message);
     if (check.status != STATUS_OK)
         return diag_set(diag, STATUS_INVALID,
-                        "%s; event type \"%s\" (%s:%d) says what it is",
-                        check.diag.message, type->name, type->file, type->line);
+                        "%s; see event type \"%s\" (%s:%d)", check.diag.message,
+                        type->name, type->file, type->line);
     return STATUS_OK;
 }

@@ -21,7 +21,7 @@
 
 /* Lua's way to tell that something failed, or an event, would be dropped. */
 #define RETURNS_NOTHING                                                        \
-    "it returns nothing: it acts through its ctx, and fails by error(\"why\")"
+    "it must return nothing: use ctx for effects and error(\"why\") to fail"
 
 /* --- state -------------------------------------------------------------------
  */
@@ -61,7 +61,7 @@ static int enter_decode(lua_State *L)
     }
     if (!lua_istable(L, -1)) {
         failure_set(job->failure, false, "decode",
-                    "the stored state is no JSON object");
+                    "the stored state is not a JSON object");
         return handler_run_fail(job);
     }
     handler_run_fill(L, job);

@@ -19,7 +19,7 @@ static const char *make_key(lua_State *L, int index)
     case LUA_TNUMBER:
     case INT64_CDATA:
         if (int64_read(L, index, &integer) != INT64_VALUE)
-            return "a number that is no exact integer";
+            return "a number that is not an exact integer";
         snprintf(digits, sizeof(digits), "%lld", (long long)integer);
         lua_pushstring(L, digits);
         lua_replace(L, index);

@@ -43,8 +43,7 @@ static int unknown_name(lua_State *L, const char *what)
     if (near != NULL)
         return luaL_error(L, "%s \"%s\"; did you mean \"%s\"?", what, key,
                           near);
-    return luaL_error(L, "%s \"%s\"; what it remembers is kept in saga.state",
-                      what, key);
+    return luaL_error(L, "%s \"%s\"; keep your data in saga.state", what, key);
 }
 
 /* __index(saga, key); `state` is there unless a handler took it away */
@@ -84,10 +83,8 @@ static int saga_newindex(lua_State *L)
         while (*name != NULL && !text_equal(key, text_of(*name)))
             name++;
         if (*name != NULL)
-            return luaL_error(L,
-                              "saga.%s is read only; what the saga remembers "
-                              "is kept in saga.state",
-                              *name);
+            return luaL_error(
+                L, "saga.%s is read only; keep your data in saga.state", *name);
         return unknown_name(L, "a saga takes no");
     }
     lua_rawset(L, 1);
@@ -100,8 +97,8 @@ static int saga_complete(lua_State *L)
     struct handler_code *code = check_saga(L, "complete");
 
     if (code->call->declaration->nsteps > 0)
-        return luaL_error(L, "saga:complete: this saga has steps, and ends "
-                             "when they have");
+        return luaL_error(
+            L, "saga:complete: this saga has steps, and ends when they finish");
     code->saga->completed = true;
     return 0;
 }
@@ -133,8 +130,8 @@ static size_t check_name(struct handler_code *code, lua_State *L,
         near = text_nearest(name.data, names);
     }
     luaL_error(L,
-               "saga:%s: no deadline is called \"%s\"%s%s%s; the saga's "
-               "`deadlines` have a handler for each",
+               "saga:%s: no deadline is called \"%s\"%s%s%s; each deadline "
+               "needs a handler in the saga's `deadlines`",
                method, value_name(L, 2),
                near != NULL ? "; did you mean \"" : "",
                near != NULL ? near : "", near != NULL ? "\"?" : "");
@@ -177,8 +174,8 @@ static void take_when(lua_State *L, struct handler_deadline *deadline)
         us = floor(lua_tonumber(L, 3) * MICROSECONDS + 0.5);
         if (!(us >= 0 && us <= (double)AHEAD_MAX))
             luaL_error(L,
-                       "saga:deadline: %s seconds; a deadline is 0 seconds "
-                       "to ten years ahead",
+                       "saga:deadline: %s seconds; a deadline must be 0 "
+                       "seconds to ten years ahead",
                        lua_tostring(L, 3));
         deadline->from_now = true;
         deadline->at_us = (int64_t)us;
@@ -186,9 +183,9 @@ static void take_when(lua_State *L, struct handler_deadline *deadline)
     }
     if (lua_type(L, 3) != LUA_TSTRING)
         luaL_error(L,
-                   "saga:deadline takes when it is due second: seconds, text "
-                   "like \"30m\", or a time like \"2027-01-31T12:00:00Z\"; not "
-                   "a %s",
+                   "saga:deadline takes the due time as its second argument: "
+                   "seconds, text like \"30m\", or a time like "
+                   "\"2027-01-31T12:00:00Z\"; not a %s",
                    luaL_typename(L, 3));
     text.data = lua_tolstring(L, 3, &text.len);
     if (clock_parse_duration(text, &deadline->at_us, NULL) == STATUS_OK) {
@@ -199,8 +196,8 @@ static void take_when(lua_State *L, struct handler_deadline *deadline)
         luaL_error(L, TOO_FAR, text.data);
     } else if (is_negative(text)) {
         luaL_error(L,
-                   "saga:deadline: \"%s\" is negative; a deadline is 0 seconds "
-                   "to ten years ahead",
+                   "saga:deadline: \"%s\" is negative; a deadline must be 0 "
+                   "seconds to ten years ahead",
                    text.data);
     } else if (clock_parse(text, &deadline->at_us, &diag) != STATUS_OK) {
         luaL_error(L,
@@ -245,8 +242,9 @@ static int saga_deadline(lua_State *L)
         .name = check_name(code, L, "deadline")};
 
     if (code->saga->completed)
-        return luaL_error(L, "saga:deadline: the saga is complete, and its "
-                             "deadlines are gone");
+        return luaL_error(
+            L,
+            "saga:deadline: the saga is complete, so it cannot have deadlines");
     lua_settop(L, 4);
     luaL_checkstack(L, 24, NULL);
     take_when(L, &deadline);
@@ -440,9 +438,9 @@ static int call_function(lua_State *L, struct handler_job *job, int index)
         lua_settop(L, top);
         return 0;
     }
-    (void)returned_nothing(L, job, top + 1, top + 2,
-                           "a saga's handler changes saga.state and returns "
-                           "nothing");
+    (void)returned_nothing(
+        L, job, top + 1, top + 2,
+        "a saga's handler must change saga.state in place and return nothing");
     lua_settop(L, top);
     return 0;
 }

@@ -131,12 +131,11 @@ static void warn_of_uses(lua_State *L, struct warnings *w)
         buffer_printf(&text, "%s:%d: ", use->chunk, use->line);
         if (use->assigned)
             buffer_printf(&text,
-                          "\"%s\" is assigned and no local: that fails when "
-                          "it runs; declare it with local",
+                          "\"%s\" is assigned but is not a local, which fails "
+                          "at run time; declare it with local",
                           use->variable);
         else
-            buffer_printf(&text,
-                          "\"%s\" is read, and nobody declares it: it is nil",
+            buffer_printf(&text, "\"%s\" is read but never declared: it is nil",
                           use->variable);
         add(w, buffer_text(&text));
         buffer_free(&text);

@@ -409,7 +409,7 @@ static enum status decode_member(struct decoder *d, const struct json_place *up,
     place->key.data = lua_tolstring(d->L, -1, &place->key.len);
     skip_space(d);
     if (d->at == d->end || *d->at != ':')
-        return fail(d, place, "expected : behind a name");
+        return fail(d, place, "expected : after a name");
     d->at++;
     status = decode_value(d, place);
     if (status != STATUS_OK)
@@ -507,7 +507,7 @@ enum status json_codec_decode(lua_State *L, struct text json, const char *root,
     if (status == STATUS_OK) {
         skip_space(&d);
         if (d.at != d.end)
-            status = fail(&d, NULL, "something follows the value");
+            status = fail(&d, NULL, "unexpected text after the value");
     }
     if (status != STATUS_OK)
         lua_settop(L, top);

@@ -186,7 +186,7 @@ static enum status string_field(lua_State *L, int index,
         return STATUS_OK;
     if (field->type == FIELD_DECIMAL)
         return diag_set(diag, STATUS_INVALID,
-                        "field %s: \"%.40s\" is no decimal(%d, %d)",
+                        "field %s: \"%.40s\" is not a decimal(%d, %d)",
                         field->name, text.data, field->precision, field->scale);
     return expected(L, index, field, wants, diag);
 }

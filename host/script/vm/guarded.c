@@ -112,8 +112,8 @@ int guarded_random(lua_State *L)
 
 int guarded_randomseed(lua_State *L)
 {
-    return luaL_error(L, "math.randomseed: the host seeds math.random by the"
-                         " message, so that a replay gives the same");
+    return luaL_error(L, "math.randomseed: the host seeds math.random from the "
+                         "message, so that a replay gives the same numbers");
 }
 
 /* The library's own returns "" or fills the machine for a huge result. */

@@ -217,8 +217,8 @@ static const char *hint_of(const char *message)
         (void)snprintf(index, sizeof(index), "index global '%s' (a nil",
                        granted[i]);
         if (strstr(message, index) != NULL)
-            return " (scripts do not see this library unless grants in"
-                   " moontide.conf.lua names it)";
+            return " (this library is unavailable unless grants in "
+                   "moontide.conf.lua lists it)";
     }
     return "";
 }
@@ -285,7 +285,7 @@ static void tell_error(lua_State *L, struct lua_failure *failure)
         lua_pushvalue(L, value);
         if (lua_pcall(L, 2, 1, 0) != 0)
             description.text = TEXT_LITERAL(
-                "error value whose __tostring gives no text");
+                "error value whose __tostring does not return a string");
         if (state->limits.expired) {
             failure->outcome = LUA_CALL_TIMEOUT;
             limits_time_text(&state->limits, late);
@@ -433,7 +433,7 @@ enum status lua_call_foreign(lua_State *L, lua_CFunction fn, void *arg,
     text_clean((struct text){message, len}, text, sizeof(text));
     lua_pop(L, 1);
     return diag_set(diag, STATUS_CONFIG, "%s",
-                    text[0] != '\0' ? text : "an error that is no text");
+                    text[0] != '\0' ? text : "an error that is not a string");
 }
 
 enum status lua_call_load(lua_State *L, struct text source, const char *name,
@@ -450,7 +450,8 @@ enum status lua_call_load(lua_State *L, struct text source, const char *name,
                         name);
     if (source.len > 0 && source.data[0] == LUA_SIGNATURE[0])
         return diag_set(diag, STATUS_CONFIG,
-                        "%s: is bytecode; scripts are Lua text", name);
+                        "%s: is bytecode; scripts must be Lua source text",
+                        name);
     if (lua_checkstack(L, 4) == 0)
         return diag_set(diag, STATUS_CONFIG, "%s: not enough memory", name);
     if (luaL_loadbufferx(L, source.data != NULL ? source.data : "", source.len,

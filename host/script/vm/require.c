@@ -149,12 +149,12 @@ static bool push_kept(lua_State *L, const char *name)
 
     if (!source_set_module(state->sources, name, &chunk, &source)) {
         if (find_file(state, name, path) == FOUND_FILE)
-            luaL_error(L,
-                       "require \"%s\": a file that only a handler asks for,"
-                       " by a name that is put together, is no part of the"
-                       " loaded version; require it at the top of the file, or"
-                       " write the name out",
-                       name);
+            luaL_error(
+                L,
+                "require \"%s\": a module that a handler requires by a "
+                "computed name is not part of the loaded version; require it "
+                "at the top of the file, or use a literal name",
+                name);
         return false;
     }
     if (lua_call_load(L, source, chunk, &diag) != STATUS_OK)
@@ -177,9 +177,7 @@ static bool push_file(lua_State *L, const char *name)
         return push_kept(L, name);
     found = find_file(state, name, path);
     if (found == FOUND_OUTSIDE)
-        luaL_error(L,
-                   "require \"%s\": the file lies outside of the"
-                   " application",
+        luaL_error(L, "require \"%s\": the file is outside the application",
                    name);
     if (found == FOUND_NOT)
         return false;
@@ -258,8 +256,8 @@ static bool push_known(lua_State *L, const char *name)
     lua_getfield(L, -1, name);
     if (lua_touserdata(L, -1) == (void *)(uintptr_t)&LOADING_KEY)
         luaL_error(L,
-                   "require \"%s\": it is being loaded already (the files"
-                   " require each other)",
+                   "require \"%s\": it is already being loaded (the files "
+                   "require each other)",
                    name);
     if (!lua_isnil(L, -1))
         return true;
@@ -277,8 +275,8 @@ static int not_found(lua_State *L, const char *name)
 
     if (is_library(name) || strcmp(name, "ffi") == 0)
         return luaL_error(L,
-                          "require \"%s\": scripts do not see this library"
-                          " unless grants in moontide.conf.lua names it",
+                          "require \"%s\": this library is unavailable unless "
+                          "grants in moontide.conf.lua lists it",
                           name);
     if (state->scripts == NULL)
         return luaL_error(L, "require \"%s\": there is no such module", name);

@@ -71,11 +71,11 @@ enum status sandbox_check_grants(const char *const *grants, struct diag *diag)
             return diag_set(diag, STATUS_CONFIG,
                             "grants: unknown name \"%s\"; did you mean \"%s\"?",
                             *grants, nearest);
-        return diag_set(diag, STATUS_CONFIG,
-                        "grants: unknown name \"%s\"; there are collectgarbage,"
-                        " debug, ffi, io, jit, load, newproxy, os, package,"
-                        " setfenv",
-                        *grants);
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "grants: unknown name \"%s\"; expected one of: collectgarbage, "
+            "debug, ffi, io, jit, load, newproxy, os, package, setfenv",
+            *grants);
     }
     return STATUS_OK;
 }

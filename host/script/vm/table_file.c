@@ -209,10 +209,10 @@ static int env_unknown(lua_State *L)
     const char *name = lua_tostring(L, 2);
 
     if (name != NULL && strcmp(name, "os") == 0)
-        return luaL_error(L,
-                          "the configuration has no `os`; env \"NAME\" gives "
-                          "an environment variable, env(\"NAME\", \"other\") "
-                          "one with a default");
+        return luaL_error(
+            L,
+            "the configuration has no `os`; env \"NAME\" reads an environment "
+            "variable, and env(\"NAME\", \"other\") adds a default");
     if (name != NULL &&
         (strcmp(name, "io") == 0 || strcmp(name, "require") == 0 ||
          strcmp(name, "dofile") == 0))
@@ -369,7 +369,7 @@ static int step_visit(lua_State *L)
     lua_pushlightuserdata(L, (void *)(uintptr_t)&VISIT_KEY);
     lua_rawget(L, LUA_REGISTRYINDEX);
     if (!lua_istable(L, -1))
-        return luaL_error(L, "a table is wanted, not a %s",
+        return luaL_error(L, "expected a table, not a %s",
                           luaL_typename(L, -1));
     take_table(L, lua_gettop(L), 0, flat);
     return 0;

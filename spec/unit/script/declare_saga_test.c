@@ -17,18 +17,19 @@ static void every_wrong_member_is_named(void **state)
         const char *members, *wanted;
     } cases[] = {
         {"on = { ['a.B'] = run }, starts = { 'a.B' }",
-         "id is missing: which saga an event is for, as in id = moontide.by "
-         "\"order_id\""},
+         "id is missing: it selects the saga for an event, as in id = "
+         "moontide.by \"order_id\""},
         {"key = id, on = { ['a.B'] = run }, starts = { 'a.B' }",
-         "key is no key of a saga; its id is: id = moontide.by \"order_id\""},
+         "key is not a saga option; use id, as in id = moontide.by "
+         "\"order_id\""},
         {"id = 'id', on = { ['a.B'] = run }, starts = { 'a.B' }",
          "id is \"id\"; it must be a function"},
         {"id = id, on = { ['a.B'] = run }",
-         "starts is missing: the types that begin a saga, as in starts = { "
-         "\"order.Placed\" }"},
+         "starts is missing: list the types that start a saga, as in starts = "
+         "{ \"order.Placed\" }"},
         {"id = id, on = { ['a.B'] = run }, starts = {}",
-         "starts is missing: the types that begin a saga, as in starts = { "
-         "\"order.Placed\" }"},
+         "starts is missing: list the types that start a saga, as in starts = "
+         "{ \"order.Placed\" }"},
         {"id = id, on = { ['a.B'] = run }, starts = 'a.B'",
          "starts is \"a.B\"; it must be a list of strings"},
         {"id = id, on = { ['a.Begun'] = run }, starts = { 'a.Begum' }",
@@ -36,27 +37,27 @@ static void every_wrong_member_is_named(void **state)
          "\"a.Begun\"?"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, unknown = "
          "'deadletter'",
-         "unknown is \"deadletter\" (did you mean \"dead_letter\"?); what "
-         "becomes of an event that finds no saga is one of ignore, "
-         "dead_letter, error"},
+         "unknown is \"deadletter\" (did you mean \"dead_letter\"?); the "
+         "policy for events without a saga must be one of ignore, dead_letter, "
+         "error"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, unknown = 1",
-         "unknown is a number; what becomes of an event that finds no saga is "
+         "unknown is a number; the policy for events without a saga must be "
          "one of ignore, dead_letter, error"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, deadlines = 1",
          "deadlines is a number; it must be a table of names and functions"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, deadlines = { "
          "[''] = run }",
-         "deadlines[]: a deadline's name is UTF-8 text of 1 to 255 "
+         "deadlines[]: a deadline's name must be UTF-8 text of 1 to 255 "
          "characters"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, deadlines = { "
          "late = 1 }",
-         "deadlines[\"late\"] is a number; the handler of a deadline is a "
+         "deadlines[\"late\"] is a number; a deadline handler must be a "
          "function"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, start = "
          "'begin'",
          "start is \"begin\"; it is \"now\" or \"beginning\""},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, zzz = 1",
-         "unknown key zzz; known are source, aggregates, on, "
+         "unknown key zzz; expected one of: source, aggregates, on, "
          "on_missing_history, retry, on_error, distribution, id, starts, "
          "unknown, initial, deadlines, start, steps, on_end"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, initial = {}",

@@ -109,7 +109,7 @@ static void every_wrong_step_is_named(void **state)
          "on_end is a number; it must be a function"},
         {"steps = { " A " }, deadlines = { ['moontide:x'] = run }",
          "deadlines[\"moontide:x\"]: names that begin with \"moontide:\" are "
-         "the host's own"},
+         "reserved"},
     };
 
     (void)state;

@@ -150,11 +150,11 @@ static void every_wrong_member_is_named(void **state)
     expect_refused(ON ", inital = print",
                    "projection \"p\": unknown key inital; did you mean "
                    "\"initial\"?");
-    expect_refused(ON ", 7", "projection \"p\": unknown key [1]; known are "
-                             "source, aggregates, key, on, "
-                             "on_missing_history, retry, on_error, "
-                             "distribution, revision, on_change, fields, "
-                             "initial, table, topic, changes");
+    expect_refused(ON ", 7",
+                   "projection \"p\": unknown key [1]; expected one of: "
+                   "source, aggregates, key, on, on_missing_history, retry, "
+                   "on_error, distribution, revision, on_change, fields, "
+                   "initial, table, topic, changes");
     expect_refused(ON ", on_change = 'rebuilt'",
                    "projection \"p\": on_change is \"rebuilt\"; it is "
                    "\"rebuild\" or left out: then a changed declaration halts "

@@ -205,7 +205,7 @@ static void a_stored_state_that_is_no_object_fails(void **state)
     assert_int_equal(decode(&b, "5"), STATUS_FAILED);
     assert_string_equal(
         b.failure.reason,
-        "decode: handlers/x.lua:5: the stored state is no JSON object");
+        "decode: handlers/x.lua:5: the stored state is not a JSON object");
     assert_int_equal(decode(&b, "{\"n\":1"), STATUS_FAILED);
     assert_string_equal(
         b.failure.reason,
@@ -388,16 +388,16 @@ static void a_value_of_another_type_fails(void **state)
         "12.5 (a number)");
     expect_field_refused(
         "decimal(4, 2)", "\"123.4\"",
-        "state: handlers/x.lua:5: field f: \"123.4\" is no decimal(4, 2)");
+        "state: handlers/x.lua:5: field f: \"123.4\" is not a decimal(4, 2)");
     expect_field_refused(
         "decimal(4, 2)", "\"1.234\"",
-        "state: handlers/x.lua:5: field f: \"1.234\" is no decimal(4, 2)");
+        "state: handlers/x.lua:5: field f: \"1.234\" is not a decimal(4, 2)");
     expect_field_refused(
         "decimal(4, 2)", "\"1e2\"",
-        "state: handlers/x.lua:5: field f: \"1e2\" is no decimal(4, 2)");
+        "state: handlers/x.lua:5: field f: \"1e2\" is not a decimal(4, 2)");
     expect_field_refused(
         "decimal(4, 2)", "\"\"",
-        "state: handlers/x.lua:5: field f: \"\" is no decimal(4, 2)");
+        "state: handlers/x.lua:5: field f: \"\" is not a decimal(4, 2)");
     expect_field_refused(
         "date()", "\"2023-02-29\"",
         "state: handlers/x.lua:5: field f: expected a date YYYY-MM-DD, got "
@@ -550,10 +550,10 @@ static void a_value_that_is_no_key_fails(void **state)
                 "key: handlers/x.lua:4: the key function returned a string "
                 "that is not valid UTF-8; a key is text of 1 to 255 "
                 "characters or an integer");
-    expect_keys("function() return 1.5 end",
-                "key: handlers/x.lua:4: the key function returned a number "
-                "that is no exact integer; a key is text of 1 to 255 "
-                "characters or an integer");
+    expect_keys(
+        "function() return 1.5 end",
+        "key: handlers/x.lua:4: the key function returned a number that is not "
+        "an exact integer; a key is text of 1 to 255 characters or an integer");
     expect_keys("moontide.by 'order_id'",
                 "error: handlers/x.lua:4: the payload of a.B has no "
                 "\"order_id\" to take the key from");
@@ -610,7 +610,7 @@ static void a_kept_event_or_ctx_is_an_error_afterwards(void **state)
     assert_string_equal(
         b.json.data,
         "{\"copied\":7,\"event\":\"handlers/x.lua:10: an event is only "
-        "readable inside its handler; take event:copy() there to keep "
+        "readable inside its handler; call event:copy() there to keep "
         "it\",\"type\":\"a.B\",\"unknown\":\"handlers/x.lua:11: an event has "
         "no field \\\"typ\\\"; did you mean \\\"type\\\"?\"}");
     bench_close(&b);
@@ -631,16 +631,16 @@ static void a_payload_is_read_only_when_a_handler_looks(void **state)
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_string_equal(b.failure.reason,
                         "decode: handlers/x.lua:7: payload[2].n: the integer "
-                        "99999999999999999999 does not fit into 64 bits; "
-                        "write such values as text; only a handler that does "
-                        "not look at event.payload can handle this event");
+                        "99999999999999999999 does not fit into 64 bits; write "
+                        "such values as text; only a handler that does not "
+                        "read event.payload can handle this event");
     b.message.payload = TEXT_LITERAL("{\"a\":{\"n\":1e400}}");
     assert_int_equal(apply(&b), STATUS_FAILED);
-    assert_string_equal(b.failure.reason,
-                        "decode: handlers/x.lua:7: payload.a.n: the number "
-                        "1e400 does not fit into a double; write such values "
-                        "as text; only a handler that does not look at "
-                        "event.payload can handle this event");
+    assert_string_equal(
+        b.failure.reason,
+        "decode: handlers/x.lua:7: payload.a.n: the number 1e400 does not fit "
+        "into a double; write such values as text; only a handler that does "
+        "not read event.payload can handle this event");
     bench_close(&b);
 }
 
@@ -675,7 +675,7 @@ static void errors_carry_class_and_place(void **state)
                    "error: handlers/x.lua:6: ctx:execute needs a database, "
                    "and this call has none");
     expect_failure("ctx:publish('x')",
-                   "error: handlers/x.lua:6: ctx:publish is not there in a "
+                   "error: handlers/x.lua:6: ctx:publish is not available in a "
                    "projection: only listeners and sagas may cause effects");
     expect_failure("ctx.qurey('x')",
                    "error: handlers/x.lua:6: ctx has no \"qurey\"; did you "
@@ -712,7 +712,7 @@ static void failures_can_be_asked_for(void **state)
     assert_int_equal(decode(&b, "{}"), STATUS_OK);
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_string_equal(b.failure.reason,
-                        "error: failure asked for by the test");
+                        "error: failure injected by the test");
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_int_equal(apply(&b), STATUS_OK);
     bench_close(&b);

@@ -165,8 +165,8 @@ static void faults_of_a_module_name_it_and_who_requires_it(void **state)
                  "handlers/x.lua:1: require \"lib.mony\": there is neither"
                  " handlers/lib/mony.lua nor lib/mony.lua in the application");
     expect_error(*state, "require 'lib.code'",
-                 "handlers/x.lua:1: require \"lib.code\": lib/code.lua: is"
-                 " bytecode; scripts are Lua text");
+                 "handlers/x.lua:1: require \"lib.code\": lib/code.lua: is "
+                 "bytecode; scripts must be Lua source text");
     /* a module that failed is tried again, not taken as loaded */
     expect_error(*state, "pcall(require, 'lib.raises') require 'lib.raises'",
                  "handlers/x.lua:1: require \"lib.raises\": lib/raises.lua:2:"
@@ -179,8 +179,8 @@ static void modules_that_require_each_other_are_an_error(void **state)
 
     assert_int_equal(run(*state, "require 'lib.first'", &failure),
                      LUA_CALL_ERROR);
-    assert_non_null(
-        strstr(failure.message, "require \"lib.first\": it is being loaded"));
+    assert_non_null(strstr(
+        failure.message, "require \"lib.first\": it is already being loaded"));
 }
 
 static void a_module_that_hangs_ends_at_the_time_limit(void **state)
@@ -212,8 +212,8 @@ static void names_lead_nowhere_else(void **state)
     expect_error(*state, "require(('a'):rep(1e5))",
                  "handlers/x.lua:1: require: the name is too long");
     expect_error(*state, "require 'lib.link'",
-                 "handlers/x.lua:1: require \"lib.link\": the file lies outside"
-                 " of the application");
+                 "handlers/x.lua:1: require \"lib.link\": the file is outside "
+                 "the application");
 }
 
 static void cjson_is_loaded_when_asked_for_and_locked(void **state)

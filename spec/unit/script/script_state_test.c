@@ -344,10 +344,12 @@ static void what_is_raised_becomes_text(void **state)
          "handlers/x.lua:1: own"},
         {"error(setmetatable({}, { __tostring = function()"
          " error('again') end }))",
-         "handlers/x.lua:1: error value whose __tostring gives no text"},
+         "handlers/x.lua:1: error value whose __tostring does not return a "
+         "string"},
         {"error(setmetatable({}, { __tostring = function()"
          " return {} end }))",
-         "handlers/x.lua:1: error value whose __tostring gives no text"},
+         "handlers/x.lua:1: error value whose __tostring does not return a "
+         "string"},
         {"error(print)", "handlers/x.lua:1: error value is function"},
         {"error('a\\0b\\255c')", "handlers/x.lua:1: a?b?c"},
         {"local t = nil\nt.x = 1",
@@ -355,9 +357,8 @@ static void what_is_raised_becomes_text(void **state)
         {"coroutine.wrap(function() error('deep') end)()",
          "handlers/x.lua:1: handlers/x.lua:1: deep"},
         {"os.exit(1)",
-         "handlers/x.lua:1: attempt to index global 'os' (a nil value)"
-         " (scripts do not see this library unless grants in"
-         " moontide.conf.lua names it)"},
+         "handlers/x.lua:1: attempt to index global 'os' (a nil value) (this "
+         "library is unavailable unless grants in moontide.conf.lua lists it)"},
     };
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
@@ -690,8 +691,8 @@ static void what_is_locked_cannot_be_changed(void **state)
         {"setmetatable(math, nil)",
          "handlers/x.lua:1: cannot change a protected metatable"},
         {"math.randomseed(1)",
-         "handlers/x.lua:1: math.randomseed: the host seeds math.random by"
-         " the message, so that a replay gives the same"},
+         "handlers/x.lua:1: math.randomseed: the host seeds math.random from "
+         "the message, so that a replay gives the same numbers"},
     };
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
@@ -731,8 +732,9 @@ static void bytecode_is_refused(void **state)
     assert_int_equal(lua_call_load(script->L, TEXT_LITERAL("\033LJ\2\0"),
                                    "handlers/x.lua", &diag),
                      STATUS_CONFIG);
-    assert_string_equal(diag.message,
-                        "handlers/x.lua: is bytecode; scripts are Lua text");
+    assert_string_equal(
+        diag.message,
+        "handlers/x.lua: is bytecode; scripts must be Lua source text");
     /* also behind the marks that LuaJIT skips */
     assert_int_equal(lua_call_load(script->L,
                                    TEXT_LITERAL("\xef\xbb\xbf\033LJ\2\0"),

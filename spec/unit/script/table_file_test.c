@@ -170,8 +170,8 @@ static void faults_have_file_and_line(void **state)
         {"\nlocal x = nil + 1\nreturn {}",
          ":2: attempt to perform arithmetic on a nil value"},
         {"return { x = os.time() }",
-         ":1: the configuration has no `os`; env \"NAME\" gives an "
-         "environment variable, env(\"NAME\", \"other\") one with a default"},
+         ":1: the configuration has no `os`; env \"NAME\" reads an environment "
+         "variable, and env(\"NAME\", \"other\") adds a default"},
         {"return { x = io.open('a') }",
          ":1: the configuration has no `io`; file \"NAME\" gives the content "
          "of a file"},
@@ -205,7 +205,7 @@ static void faults_have_file_and_line(void **state)
                cases[i].message != NULL ? cases[i].message : message);
     }
     refuse(folder, TEXT_LITERAL("\033LJ\2\0"),
-           ": is bytecode; scripts are Lua text");
+           ": is bytecode; scripts must be Lua source text");
 }
 
 static void a_table_that_holds_itself_is_refused(void **state)
