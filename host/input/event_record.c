@@ -108,6 +108,10 @@ static enum status read_identifier(struct line_reader *r, enum field field,
 {
     if (value.kind != JSON_NUMBER)
         return read_string(r, field, value, out);
+    /* pandas writes 42.0; up to 15 digits a double has lost none. */
+    if (value.raw.len > 2 && value.raw.len <= 17 &&
+        memcmp(text_end(value.raw) - 2, ".0", 2) == 0)
+        value.raw.len -= 2;
     if (strspn(value.raw.data, "-0123456789") < value.raw.len)
         return diag_set(r->diag, STATUS_INVALID,
                         "%s must be a string or an integer; a number with a "
@@ -357,6 +361,12 @@ static enum status write_cell(struct line_reader *r, enum field field,
     struct text json = cell.raw, text = TEXT_NONE;
     enum status status = read_string(r, field, cell, &text);
 
+    if (text.len > 0 && field != FIELD_PAYLOAD && field != FIELD_METADATA &&
+        (text.data[0] == ' ' || text.data[text.len - 1] == ' '))
+        return diag_set(r->diag, STATUS_INVALID,
+                        "column %s has spaces around its value; remove them, "
+                        "or use --map to keep them",
+                        field_names[field]);
     if (text.len == 0) {
         if (field == FIELD_PAYLOAD)
             json = TEXT_LITERAL("{}");

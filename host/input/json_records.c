@@ -103,6 +103,31 @@ static bool contains(struct text text, char c)
     return memchr(text.data, c, text.len) != NULL;
 }
 
+/* Names a construct that other tools write but JSON lacks, or returns NULL. */
+static const char *foreign_syntax(struct text rest, bool after_comma)
+{
+    static const struct {
+        const char *start, *name;
+    } known[] = {
+        {"NaN", "NaN"},
+        {"Infinity", "Infinity"},
+        {"//", "comments"},
+        {"/*", "comments"},
+        {"#", "comments"},
+        {"'", "single quotes"},
+        {"```", "Markdown fences"},
+    };
+
+    if (after_comma && rest.len > 0 &&
+        (rest.data[0] == '}' || rest.data[0] == ']'))
+        return "trailing commas";
+    for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++)
+        if (rest.len >= strlen(known[i].start) &&
+            memcmp(rest.data, known[i].start, strlen(known[i].start)) == 0)
+            return known[i].name;
+    return NULL;
+}
+
 /* Improves the message of json_check, and names the line of the fault. */
 static enum status explain(struct text_stream *stream,
                            struct text_record *record, size_t offset,
@@ -111,6 +136,8 @@ static enum status explain(struct text_stream *stream,
     struct text json = record->json;
     int64_t first = record->line;
     bool object = json.len > 0 && json.data[0] == '{';
+    size_t before = offset;
+    const char *foreign;
 
     text_stream_consume(stream, offset);
     record->line = stream->line;
@@ -123,9 +150,16 @@ static enum status explain(struct text_stream *stream,
         return diag_set(diag, STATUS_INVALID, "NUL byte at offset %zu", offset);
     if (object && offset == json.len)
         diag_set(diag, STATUS_INVALID, "the line ends before its object does");
+    while (before > 0 && is_space(json.data[before - 1]))
+        before--;
+    foreign = foreign_syntax(stream->window,
+                             json.len == 0 ||
+                                 (before > 0 && json.data[before - 1] == ','));
+    if (foreign != NULL)
+        diag_append(diag, "; JSON does not allow %s", foreign);
     if (record->line > first)
         diag_append(diag, " (the record starts on line %" PRId64 ")", first);
-    if (first == 1 && !object &&
+    if (first == 1 && !object && foreign == NULL &&
         (contains(json, ',') || contains(json, ';') || contains(json, '\t')))
         diag_append(diag, "; for CSV, use --format csv");
     return diag_wrap(diag, "not JSON");

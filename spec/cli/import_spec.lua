@@ -16,6 +16,7 @@ local function rows(delimiter) return (ROWS:gsub("|", delimiter)) end
 local FORMS = {
   ["NDJSON"] = { "json", ONE .. "\n" .. TWO },
   ["concatenated files"] = { "json", ONE .. "\n\239\187\191[\n" .. TWO .. "\n][]" },
+  ["an id with a point"] = { "json", ONE .. "\n" .. TWO:gsub(":7,", ":7.0,") },
   ["an array"] = { "json", "[" .. ONE .. "," .. TWO .. "]" },
   ["a pretty array"] = { "json", "[\n" .. pretty(ONE) .. ",\n" .. pretty(TWO) .. "\n]\n" },
   ["pretty objects"] = { "json", pretty(ONE) .. "\n" .. pretty(TWO) .. "\n" },
@@ -42,6 +43,10 @@ local ERRORS = {
   { "json", "\255\254\0\0", "UTF-32" },
   { "json", '{"specversion":"1.0","id":"1","type":"T"}', ':1: CloudEvent: "source" is required' },
   { "json", CLOUD:format ',"data":1,"data_base64":"MQ=="', "only one of" },
+  { "json", '{"a":1, }', "trailing commas" },
+  { "json", '{"a":NaN}', "does not allow NaN" },
+  { "json", "// a, b\n{}", "does not allow comments" },
+  { "csv", HEADER .. "\na,1,T ", ":2: column type has spaces around its value" },
   { "csv", "PK\3\4", "ZIP" },
   { "csv", "a,b;c\n1,2;3", ":1: the delimiter is ambiguous" },
   { "csv", "a,a\n1,2", ':1: the header has two columns named "a"' },

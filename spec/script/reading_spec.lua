@@ -78,7 +78,7 @@ dialect.each(function(database)
       local files = {
         ["moontide.conf.lua"] = app:shell("cat moontide.conf.lua").out,
         ["secret"] = "twelve\n",
-        ["t.ddl"] = "CREATE TABLE IF NOT EXISTS x (\nid INT PRIMARY KEY);\n",
+        ["t.ddl"] = "-- x\nCREATE TABLE IF NOT EXISTS x (\nid INT PRIMARY KEY);\n",
         ["lib.lua"] = 'return function()\nend, "é"\n',
         ["handlers/p.lua"] = HEAD .. 'return m.sql_projection "p" { tables = "t.ddl", on = { E = require "lib" } }',
       }
@@ -89,6 +89,8 @@ dialect.each(function(database)
         assert.same(first, fingerprint, name)
         app:ok("run", "--until-idle")
       end
+      app:write("t.ddl", (files["t.ddl"]:gsub("\n", "\r")))
+      assert.same(first, app:json("check").declarations[1].fingerprint)
     end)
 
     for kind, declaration in pairs {

@@ -221,6 +221,10 @@ static struct text normalize_tables(const struct declare_build *b)
         return TEXT_NONE;
     buffer_append_text(&text, raw);
     status = encoding_normalize(&text, d->tables_file, &diag);
+    /* With CR line endings, the first comment would hide the whole file. */
+    if (text.len > 0 && memchr(text.data, '\n', text.len) == NULL)
+        for (char *cr = text.data; (cr = strchr(cr, '\r')) != NULL;)
+            *cr = '\n';
     d->tables_sql = arena_copy(b->set->arena, buffer_text(&text));
     buffer_free(&text);
     if (status != STATUS_OK)
