@@ -1,12 +1,14 @@
 #include "app/publishing.h"
 
 #include "app/optional_tables.h"
+#include "outbox/foreign_source.h"
+#include "outbox/foreign_table.h"
 #include "outbox/outbox_source.h"
 #include "outbox/publisher_state.h"
 #include "schema/rights.h"
 
-bool publishing_relays(const struct application *app,
-                       const struct publisher *publisher)
+static bool relays(const struct application *app,
+                   const struct publisher *publisher)
 {
     return app->settings->outbox_relay && publisher->relay && !app->stages_only;
 }
@@ -14,13 +16,28 @@ bool publishing_relays(const struct application *app,
 static bool is_used(const struct application *app, const struct script *script,
                     const struct publisher *publisher)
 {
+    const struct publishers *publishers = script_publishers(script);
     size_t count;
     const struct declaration *list = script_declarations(script, &count);
 
     for (size_t i = 0; i < count; i++)
         if (list[i].publisher == publisher)
             return true;
-    return publishing_relays(app, publisher);
+    for (size_t i = 0; i < publishers->noutboxes; i++)
+        if (publishers->outboxes[i].publisher == publisher)
+            return true;
+    return relays(app, publisher);
+}
+
+bool publishing_sends(const struct application *app,
+                      const struct script *script)
+{
+    const struct publishers *publishers = script_publishers(script);
+
+    for (size_t i = 0; i < publishers->count; i++)
+        if (is_used(app, script, &publishers->items[i]))
+            return true;
+    return false;
 }
 
 enum status publishing_check(const struct application *app,
@@ -54,9 +71,18 @@ enum status publishing_prepare(struct application *app,
     uint64_t tables = stamps ? TABLE_BIT(TABLE_HLC_CHECKPOINT) : 0;
     enum status status = publishing_check(app, script, diag);
 
-    for (size_t i = 0; i < publishers->count; i++)
-        if (is_used(app, script, &publishers->items[i]))
-            tables |= TABLE_BIT(TABLE_OUTBOX_PUBLISHERS);
+    if (publishing_sends(app, script))
+        tables |= TABLE_BIT(TABLE_OUTBOX_PUBLISHERS);
+    for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++) {
+        struct foreign_table table;
+
+        if (app->stages_only || publishers->outboxes[i].table == NULL)
+            continue;
+        tables |= TABLE_BIT(TABLE_OUTBOX_CLAIMS);
+        status = foreign_table_open(&app->outbox, &publishers->outboxes[i],
+                                    &table, diag);
+        foreign_table_close(&table);
+    }
     if (status == STATUS_OK)
         status = optional_tables_require(app, tables, diag);
     if (status == STATUS_OK && stamps)
@@ -165,6 +191,23 @@ static enum status add_publisher(const struct opening *opening,
     return status;
 }
 
+static enum status add_foreign(const struct opening *opening,
+                               const struct foreign_outbox *declared,
+                               struct diag *diag)
+{
+    const struct publishing_lane lane = {.type = "outbox",
+                                         .name = declared->lease};
+    struct relay_source source;
+    enum status status = add_lane(opening, declared->publisher, lane, diag);
+
+    if (status == STATUS_OK)
+        status = foreign_source_open(&opening->app->outbox, declared, &source,
+                                     diag);
+    if (status == STATUS_OK)
+        add_relay(opening, source, "/moontide/outboxes/", declared->name);
+    return status;
+}
+
 enum status publishing_open(struct application *app, void (*wake)(void *),
                             void *wake_data, struct publishing *out,
                             struct diag *diag)
@@ -186,8 +229,11 @@ enum status publishing_open(struct application *app, void (*wake)(void *),
 
     *out = (struct publishing){.count = 0};
     for (size_t i = 0; status == STATUS_OK && i < publishers->count; i++)
-        if (publishing_relays(app, &publishers->items[i]))
+        if (relays(app, &publishers->items[i]))
             status = add_publisher(&opening, &publishers->items[i], diag);
+    for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++)
+        if (!app->stages_only)
+            status = add_foreign(&opening, &publishers->outboxes[i], diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].kind == DECLARATION_ROUTE)
             status = add_lane(&opening, list[i].publisher,

@@ -25,9 +25,9 @@ struct publishing {
     size_t count;
 };
 
-/** Whether the host relays this publisher's rows of OUTBOX. */
-bool publishing_relays(const struct application *app,
-                       const struct publisher *publisher);
+/** Whether a host with this script sends to any publisher. */
+bool publishing_sends(const struct application *app,
+                      const struct script *script);
 
 /** Validates the destinations in use, without network or database. CONFIG. */
 enum status publishing_check(const struct application *app,

@@ -199,6 +199,21 @@ static void write_aggregate(struct buffer *out,
         buffer_append_string(out, "null}");
 }
 
+static void write_outboxes(struct buffer *out,
+                           const struct publishers *publishers)
+{
+    for (size_t i = 0; i < publishers->noutboxes; i++) {
+        const struct foreign_outbox *outbox = &publishers->outboxes[i];
+        bool first = true;
+
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        write_place(out, &first, outbox->name, outbox->file, outbox->line);
+        json_member_string(out, &first, "route", outbox->route);
+        json_member_string(out, &first, "to", outbox->publisher->name);
+        buffer_append_char(out, '}');
+    }
+}
+
 static void write_publisher(struct buffer *out,
                             const struct publisher *publisher)
 {
@@ -243,6 +258,8 @@ static void write_json(const struct settings *settings,
             buffer_append_char(out, ',');
         write_event_type(out, &types->items[i]);
     }
+    buffer_append_string(out, "],\"outboxes\":[");
+    write_outboxes(out, publishers);
     buffer_append_string(out, "],\"publishers\":[");
     for (size_t i = 0; i < publishers->count; i++) {
         if (i > 0)
@@ -373,6 +390,15 @@ static void print_aggregate(struct buffer *out,
                       aggregate->snapshot_every, aggregate->snapshot_version);
 }
 
+static void print_outbox(struct buffer *out,
+                         const struct foreign_outbox *outbox)
+{
+    buffer_append_string(out, "  outbox ");
+    output_safe(out, text_of(outbox->lease));
+    buffer_printf(out, " (%s:%d)\n    to publisher %s\n", outbox->file,
+                  outbox->line, outbox->publisher->name);
+}
+
 static void print_publisher(struct buffer *out,
                             const struct publisher *publisher)
 {
@@ -436,6 +462,8 @@ static void print_text(const struct settings *settings,
         print_event_type(out, &types->items[i]);
     for (size_t i = 0; i < publishers->count; i++)
         print_publisher(out, &publishers->items[i]);
+    for (size_t i = 0; i < publishers->noutboxes; i++)
+        print_outbox(out, &publishers->outboxes[i]);
     if (publishers->count > 0 && !settings->outbox_relay)
         buffer_append_string(out, "  " PUBLISHING_OFF "\n");
     if (count + naggregates + types->count + publishers->count == 0)

@@ -66,18 +66,54 @@ static void print_whole(struct cli *cli, const struct outbox_row *row)
     print_field(cli, "payload", row->payload);
 }
 
-static void print_retried(struct cli *cli, int64_t count)
+static void print_foreign(struct cli *cli, const struct outbox_rows *rows)
 {
+    static const char *const headings[] = {"row",       "publisher",  "status",
+                                           ">attempts", "last error", NULL};
+    struct output_table table;
+
+    output_table_begin(&table, headings, cli->color_out);
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct outbox_row *row = &rows->items[i];
+
+        output_cell_string(&table, row->id);
+        output_cell_string(&table, row->route);
+        output_cell_string(&table, row->status);
+        output_cell_int64(&table, row->attempts);
+        output_cell_string(&table,
+                           row->last_error != NULL ? row->last_error : "");
+    }
+    output_table_end(&table, cli->out);
+    if (rows->more && !cli->quiet)
+        fprintf(cli->err, "the first %zu; --limit shows more\n", rows->count);
+}
+
+static bool names_publisher(const struct cli *cli)
+{
+    return operator_is(cli, "pause") || operator_is(cli, "resume");
+}
+
+static void print_changed(struct cli *cli, const struct op_call *call)
+{
+    int64_t count = *(const int64_t *)call->data;
     struct buffer line = BUFFER_EMPTY;
 
-    if (cli->quiet)
-        return;
-    if (count == 0) {
-        fputs("no parked message matches: nothing changed\n", cli->out);
-        return;
+    if (names_publisher(cli)) {
+        buffer_printf(&line, "publisher '%s' is %s%s",
+                      op_text(call, "publisher"), count == 0 ? "already " : "",
+                      operator_is(cli, "pause") ? "paused" : "running");
+    } else if (count == 0) {
+        const char *status = op_text(call, "status");
+
+        buffer_printf(&line, "no %s message matches: nothing changed",
+                      status != NULL ? status : "parked");
+    } else {
+        operator_count(&line, count, "message");
+        buffer_append_string(&line, operator_is(cli, "retry") ? " pending again"
+                                                              : " deleted");
     }
-    operator_count(&line, count, "message");
-    fprintf(cli->out, "%s pending again\n", line.data);
+    if (!cli->quiet)
+        fprintf(cli->out, "%s\n", line.data);
     buffer_free(&line);
 }
 
@@ -85,7 +121,9 @@ static void print_result(struct cli *cli, const struct op_call *call)
 {
     const struct outbox_rows *rows = call->data;
 
-    if (operator_is(cli, "list")) {
+    if (operator_is(cli, "list") && op_text(call, "from") != NULL) {
+        print_foreign(cli, rows);
+    } else if (operator_is(cli, "list")) {
         print_table(cli, rows, clock_now(call->env.clock));
     } else if (operator_is(cli, "show")) {
         for (size_t i = 0; i < rows->count; i++) {
@@ -93,13 +131,15 @@ static void print_result(struct cli *cli, const struct op_call *call)
             print_whole(cli, &rows->items[i]);
         }
     } else {
-        print_retried(cli, *(const int64_t *)call->data);
+        print_changed(cli, call);
     }
 }
 
 enum status cli_outbox(struct cli *cli, struct diag *diag)
 {
     static const char *const positional[] = {"id", NULL};
+    static const char *const publisher[] = {"publisher", NULL};
 
-    return operator_run(cli, positional, print_result, diag);
+    return operator_run(cli, names_publisher(cli) ? publisher : positional,
+                        print_result, diag);
 }

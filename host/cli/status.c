@@ -177,6 +177,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     /* a broken script is a problem to show, not a reason to show nothing */
     loaded = cli_open(cli, APPLICATION_SCRIPTS, &scripts, &script_diag) ==
              STATUS_OK;
+    look.request.script = loaded ? scripts.script : NULL;
     if (loaded)
         look.request.declarations = script_declarations(
             scripts.script, &look.request.ndeclarations);

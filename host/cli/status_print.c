@@ -229,8 +229,8 @@ static void print_deadlines(FILE *out, bool color,
 static void print_pending(FILE *out, bool color,
                           const struct status_report *report)
 {
-    static const char *const headings[] = {"publisher", ">staged", ">oldest",
-                                           NULL};
+    static const char *const headings[] = {"publisher", ">staged", ">sending",
+                                           ">parked",   ">oldest", NULL};
     struct output_table table;
 
     if (report->npending == 0)
@@ -241,9 +241,12 @@ static void print_pending(FILE *out, bool color,
         const struct outbox_pending *pending = &report->pending[i];
         struct buffer age = BUFFER_EMPTY;
 
-        output_duration(&age, report->now_us - pending->oldest_at);
+        if (pending->oldest_at != 0)
+            output_duration(&age, report->now_us - pending->oldest_at);
         output_cell_string(&table, pending->route);
         output_cell_int64(&table, pending->count);
+        output_cell_int64(&table, pending->processing);
+        output_cell_int64(&table, pending->parked);
         output_cell(&table, buffer_text(&age));
         buffer_free(&age);
     }

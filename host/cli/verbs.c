@@ -138,7 +138,8 @@ static const char *const deadlines_words[] = {"list",  "show",   "fire",
 static const char *const dead_letters_words[] = {"list", "show", "retry",
                                                  "delete", NULL};
 
-static const char *const outbox_words[] = {"list", "show", "retry", NULL};
+static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
+                                           "pause", "resume", NULL};
 
 static const char *const topics_words[] = {"list", "off", NULL};
 
@@ -281,13 +282,13 @@ const struct cli_verb cli_verbs[] = {
      .ops = "dead-letters",
      .run = cli_dead_letters},
     {.name = "outbox",
-     .arguments = "[list|show|retry] [ID]",
-     .doc = "inspect or retry outbox messages",
-     .details = "In the order of staging. ID is that of the message, or of its "
-                "row; `show` prints it with its payload. `retry` makes parked "
-                "messages pending again with a fresh budget; it needs ID, "
-                "--publisher, --type or --all. This version stages messages "
-                "and sends none.",
+     .arguments = "[list|show|retry|delete|pause|resume] [ID|PUBLISHER]",
+     .doc = "manage outgoing messages and publishers",
+     .details = "Lists messages in staging order. ID is a message id or row "
+                "id; `show` adds the payload. `retry` makes parked messages "
+                "pending again. `delete` deletes parked messages, or those "
+                "with --status. Both need ID, --publisher, --type or --all. "
+                "`pause` and `resume` stop and continue sending to PUBLISHER.",
      .options = no_options,
      .max_args = 2,
      .words = outbox_words,

@@ -22,9 +22,31 @@ struct publisher {
     struct retry_policy retry;
 };
 
+struct foreign_column {
+    const char *role; /* the column of OUTBOX with the same meaning */
+    const char *name;
+    bool required;
+};
+
+/** The rows of another program's outbox that go to one publisher. */
+struct foreign_outbox {
+    const char *name;
+    const char *file;
+    int line;
+    const char *route; /* only rows with this route; NULL: all */
+    const char *lease; /* name and route */
+    const struct publisher *publisher;
+    const char *schema; /* optional */
+    const char *table;
+    const struct foreign_column *columns;
+    size_t ncolumns;
+};
+
 struct publishers {
     const struct publisher *items; /* sorted by name */
     size_t count;
+    struct foreign_outbox *outboxes;
+    size_t noutboxes;
 };
 
 /** NULL when none has that name. */

@@ -1,12 +1,14 @@
 #include "ops/op_outbox.h"
 
+#include "app/optional_tables.h"
 #include "base/json_member.h"
 #include "outbox/outbox_retry.h"
+#include "outbox/publisher_state.h"
 
 #include <inttypes.h>
 
 static const char *const statuses[] = {"pending", "processing", "published",
-                                       "parked", NULL};
+                                       "parked",  "cancelled",  NULL};
 
 /* clang-format off */
 #define FILTER_PARAMS                                                          \
@@ -15,6 +17,9 @@ static const char *const statuses[] = {"pending", "processing", "published",
     {.name = "publisher", .argument = "NAME",                                  \
      .doc = "only messages for this publisher"},                               \
     {.name = "type", .argument = "T", .doc = "only messages of this type"},    \
+    {.name = "from", .argument = "OUTBOX",                                     \
+     .doc = "act on this outbox of another program"},                          \
+    {.name = "row", .argument = "ID", .doc = "with --from: only this row"},    \
     {.name = "status", .argument = "S", .choices = statuses,                   \
      .doc = "only this status"}
 /* clang-format on */
@@ -32,6 +37,14 @@ static const struct op_param retry_params[] = {
     {.name = NULL},
 };
 
+static const struct op_param pause_params[] = {
+    {.name = "publisher",
+     .argument = "NAME",
+     .required = true,
+     .doc = "the publisher"},
+    {.name = NULL},
+};
+
 static struct outbox_filter filter_of(const struct op_call *call)
 {
     return (struct outbox_filter){
@@ -39,7 +52,22 @@ static struct outbox_filter filter_of(const struct op_call *call)
         .route = op_text(call, "publisher"),
         .status = op_text(call, "status"),
         .type = op_text(call, "type"),
+        .from = op_text(call, "from"),
+        .row = op_text(call, "row"),
     };
+}
+
+static enum status check_filter(struct op_call *call, struct diag *diag)
+{
+    const struct outbox_filter f = filter_of(call);
+
+    if (f.from == NULL && f.row != NULL)
+        return diag_set(diag, STATUS_USAGE, "--row requires --from");
+    if (f.from != NULL && (f.id != NULL || f.type != NULL))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "with --from, select messages by --row, --publisher or --status");
+    return STATUS_OK;
 }
 
 static void write_row(struct buffer *out, const struct outbox_row *row)
@@ -99,7 +127,7 @@ static enum status check_show(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "outbox show takes the id of a message; moontide "
                         "outbox lists them");
-    return STATUS_OK;
+    return check_filter(call, diag);
 }
 
 static enum status run_show(struct op_call *call, struct diag *diag)
@@ -115,22 +143,47 @@ static enum status run_show(struct op_call *call, struct diag *diag)
                     op_text(call, "id"));
 }
 
-static enum status check_retry(struct op_call *call, struct diag *diag)
+static enum status check_selection(struct op_call *call, struct diag *diag)
 {
     const struct outbox_filter f = filter_of(call);
     bool all = op_flag(call, "all");
 
-    if (f.status != NULL && strcmp(f.status, "parked") != 0)
-        return diag_set(diag, STATUS_USAGE,
-                        "only parked messages can be retried; omit --status");
-    if (all && f.id != NULL)
+    if (all && (f.id != NULL || f.row != NULL))
         return diag_set(diag, STATUS_USAGE,
                         "--all and a single message cannot be combined");
-    if (all || f.id != NULL || f.route != NULL || f.type != NULL)
-        return STATUS_OK;
+    if (all || f.id != NULL || f.route != NULL || f.type != NULL ||
+        f.row != NULL)
+        return check_filter(call, diag);
     return diag_set(
         diag, STATUS_USAGE,
         "specify which messages: an id, --publisher, --type, or --all");
+}
+
+static bool has_status(const struct op_call *call, const char *word)
+{
+    const char *status = op_text(call, "status");
+
+    return strcmp(status != NULL ? status : "parked", word) == 0;
+}
+
+static enum status check_retry(struct op_call *call, struct diag *diag)
+{
+    if (!has_status(call, "parked"))
+        return diag_set(diag, STATUS_USAGE,
+                        "only parked messages can be retried; omit --status");
+    return check_selection(call, diag);
+}
+
+static enum status check_delete(struct op_call *call, struct diag *diag)
+{
+    if (has_status(call, "processing"))
+        return diag_set(diag, STATUS_USAGE,
+                        "messages that are being sent cannot be deleted; pause "
+                        "the publisher and use --status pending");
+    if (op_text(call, "from") != NULL && !has_status(call, "parked"))
+        return diag_set(diag, STATUS_USAGE,
+                        "with --from, only parked messages can be deleted");
+    return check_selection(call, diag);
 }
 
 static enum status run_retry(struct op_call *call, struct diag *diag)
@@ -143,10 +196,62 @@ static enum status run_retry(struct op_call *call, struct diag *diag)
     return status;
 }
 
+static enum status run_delete(struct op_call *call, struct diag *diag)
+{
+    const struct outbox_filter filter = filter_of(call);
+    int64_t *changed = op_data(call, sizeof(*changed));
+    enum status status = outbox_delete(&call->env, &filter, changed, diag);
+
+    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
+    return status;
+}
+
+static enum status set_paused(struct op_call *call, bool paused,
+                              struct diag *diag)
+{
+    struct application *app = call->context.app;
+    const char *name = op_text(call, "publisher");
+    int64_t *changed = op_data(call, sizeof(*changed));
+    struct publisher_states states;
+    enum status status;
+
+    call->missing = app->script != NULL &&
+                    publishers_find(script_publishers(app->script),
+                                    text_of(name)) == NULL;
+    if (call->missing)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "no publisher is called '%.255s'; `moontide check` lists them",
+            name);
+    status = optional_tables_require(app, TABLE_BIT(TABLE_OUTBOX_PUBLISHERS),
+                                     diag);
+    if (status == STATUS_OK)
+        status = publisher_states_read(&app->outbox, &call->arena, &states,
+                                       diag);
+    if (status != STATUS_OK)
+        return status;
+    *changed = publisher_states_find(&states, name).paused != paused;
+    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
+    return *changed
+               ? publisher_state_pause(&app->outbox, name, paused, NULL, diag)
+               : STATUS_OK;
+}
+
+static enum status run_pause(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, true, diag);
+}
+
+static enum status run_resume(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, false, diag);
+}
+
 const struct op op_outbox[] = {
     {.name = "outbox.list",
      .doc = "List outbox messages in staging order",
      .params = list_params,
+     .check = check_filter,
      .run = run_list},
     {.name = "outbox.show",
      .doc = "Show an outbox message with its payload",
@@ -159,5 +264,21 @@ const struct op op_outbox[] = {
      .needs = OP_WRITES | OP_STOPPABLE,
      .check = check_retry,
      .run = run_retry},
+    {.name = "outbox.delete",
+     .doc = "Delete outbox messages, by default parked ones",
+     .params = retry_params,
+     .needs = OP_WRITES | OP_STOPPABLE,
+     .check = check_delete,
+     .run = run_delete},
+    {.name = "outbox.pause",
+     .doc = "Stop sending to a publisher",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_pause},
+    {.name = "outbox.resume",
+     .doc = "Continue sending to a publisher",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_resume},
     {.name = NULL},
 };

@@ -1,6 +1,6 @@
 /*
  * Operations on the outbox. The data of list and show is a struct outbox_rows,
- * and that of retry an int64_t count.
+ * and that of the others an int64_t count.
  */
 #ifndef HOST_OPS_OP_OUTBOX_H
 #define HOST_OPS_OP_OUTBOX_H

@@ -424,3 +424,25 @@ struct outgoing_stage outbox_outgoing(struct outbox *outbox)
 {
     return (struct outgoing_stage){.stage = stage, .self = outbox};
 }
+
+int64_t outbox_time(struct db_rows *row, size_t column)
+{
+    enum db_type type = db_column_type(row, column);
+    int64_t time = 0;
+    char zoned[48];
+
+    if (type == DB_TIMESTAMP)
+        return db_get_timestamp(row, column);
+    if (type == DB_INT64) {
+        time = db_get_int64(row, column);
+        if (time < 0 || time > CLOCK_MAX / 1000)
+            return 0;
+        return time * (time > CLOCK_MAX / CLOCK_SECOND ? 1000 : CLOCK_SECOND);
+    }
+    if (type != DB_TEXT ||
+        clock_parse(db_get_text(row, column), &time, NULL) == STATUS_OK)
+        return time;
+    snprintf(zoned, sizeof(zoned), "%.*sZ",
+             TEXT_ARGS(db_get_text(row, column)));
+    return clock_parse(text_of(zoned), &time, NULL) == STATUS_OK ? time : 0;
+}

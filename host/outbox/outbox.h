@@ -50,10 +50,9 @@ static inline struct text outbox_text(struct db_rows *row, size_t column)
     return db_is_null(row, column) ? TEXT_NONE : db_get_text(row, column);
 }
 
-static inline int64_t outbox_time(struct db_rows *row, size_t column)
-{
-    return db_is_null(row, column) ? 0 : db_get_timestamp(row, column);
-}
+/** A time as any program may have stored it, or 0. Text without a zone is UTC,
+ * and an integer is in seconds or, if too large for that, in milliseconds. */
+int64_t outbox_time(struct db_rows *row, size_t column);
 
 /** Commits if `status` is OK, and rolls back otherwise. */
 static inline enum status outbox_commit(struct db *db, enum status status,

@@ -1,5 +1,6 @@
 #include "outbox/outbox_list.h"
 
+#include "outbox/outbox.h"
 #include "sql_statements.h"
 
 struct reading {
@@ -71,11 +72,27 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
         string_or_null(filter->type),  string_or_null(filter->id),
         db_boolean(payloads),          db_integer((int64_t)limit + 1),
     };
+    const struct db_value foreign[] = {db_string(filter->from), params[0],
+                                       db_string(filter->row), params[1],
+                                       params[5]};
     struct reading reading = {arena, rows, limit};
 
     *rows = (struct outbox_rows){.count = 0};
+    if (filter->from != NULL)
+        return db_rows_each(db, catalog_sql(catalog, SQL_CLAIMS_LIST), foreign,
+                            5, take_row, &reading, diag);
     return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_LIST), params, 6,
                         take_row, &reading, diag);
+}
+
+struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column)
+{
+    return (struct outbox_pending){
+        .count = db_get_int64(row, column),
+        .processing = db_get_int64(row, column + 1),
+        .parked = db_get_int64(row, column + 2),
+        .oldest_at = outbox_time(row, column + 3),
+    };
 }
 
 struct counting {
@@ -87,15 +104,13 @@ struct counting {
 static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct counting *counting = arg;
+    struct outbox_pending pending = outbox_list_counts(row, 1);
 
     (void)diag;
     *counting->items = arena_grow(counting->arena, *counting->items,
                                   *counting->count, sizeof(**counting->items));
-    (*counting->items)[(*counting->count)++] = (struct outbox_pending){
-        .route = arena_string(counting->arena, db_get_text(row, 0)),
-        .count = db_get_int64(row, 1),
-        .oldest_at = db_get_timestamp(row, 2),
-    };
+    pending.route = arena_string(counting->arena, db_get_text(row, 0));
+    (*counting->items)[(*counting->count)++] = pending;
     return STATUS_OK;
 }
 

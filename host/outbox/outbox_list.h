@@ -14,7 +14,9 @@ struct outbox_filter {
     const char *route;  /* NULL: any */
     const char *status; /* pending, processing, published, parked; NULL: any */
     const char *type;
-    const char *id; /* of the row or of its event, lower case */
+    const char *id;   /* of the row or of its event, lower case */
+    const char *from; /* another program's outbox, instead of OUTBOX */
+    const char *row;  /* the id of a row there */
 };
 
 /** Texts are NULL where the column is. */
@@ -54,9 +56,15 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
 /** What waits for one publisher. */
 struct outbox_pending {
     const char *route;
-    int64_t count;
-    int64_t oldest_at; /* when the oldest was staged */
+    int64_t count; /* pending */
+    int64_t processing, parked;
+    int64_t oldest_at; /* when the oldest of these was staged; 0: unknown */
+    bool paused;
+    const char *error; /* of an outage or an automatic pause, or NULL */
 };
+
+/** Reads the three counts and the time, beginning at `column`. */
+struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column);
 
 /** Those with anything, by name, into `arena`. */
 enum status outbox_list_pending(struct db *db, const struct catalog *catalog,

@@ -23,7 +23,7 @@ static enum status take_candidate(void *arg, struct db_rows *row,
                                   struct diag *diag)
 {
     const struct reading *reading = arg;
-    const struct relay_candidate candidate = {
+    struct relay_candidate candidate = {
         .id = db_get_text(row, 0),
         .key = outbox_text(row, 1),
         .state = (enum relay_state)db_get_int64(row, 2),
@@ -31,6 +31,8 @@ static enum status take_candidate(void *arg, struct db_rows *row,
     };
 
     (void)diag;
+    if (db_columns(row) > 4 && outbox_time(row, 4) > candidate.due_at)
+        candidate.due_at = outbox_time(row, 4);
     reading->candidate(reading->arg, &candidate);
     return STATUS_OK;
 }

@@ -12,7 +12,7 @@
 struct relay_source outbox_source(const struct outbox *outbox,
                                   const char *publisher, int64_t keep_us);
 
-/** Runs a query for id, key, enum relay_state and due time. */
+/** Runs a query for id, key, enum relay_state and one or two due times. */
 enum status outbox_source_scan(struct db *db, const struct db_sql *sql,
                                const struct db_value *params, size_t nparams,
                                relay_candidate_fn fn, void *arg,

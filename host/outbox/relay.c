@@ -19,6 +19,7 @@ struct relay {
     /* Monotonic times. */
     int64_t poll_us, poll_at, rest_until, error_until, prune_at;
     int64_t drained_at; /* of the first empty scan in a row; 0: none */
+    int64_t scan_us;    /* the duration of the previous empty scan */
     int64_t sent;
 
     /* The job owns these while the sender is busy. */
@@ -196,8 +197,9 @@ static void schedule(struct relay *relay)
     relay->poll_at = now + wait;
     relay->poll_us = sooner(2 * relay->poll_us, relay->options.poll_max_us);
     /* The second bound keeps one slow answer from causing a long rest. */
-    relay->rest_until = now + REST_FACTOR * sooner(window->scan_us,
-                                                   (int64_t)window->skipped);
+    relay->rest_until = now +
+                        REST_FACTOR * sooner(window->scan_us, relay->scan_us);
+    relay->scan_us = window->scan_us;
 }
 
 static void back_off(struct relay *relay)

@@ -57,6 +57,8 @@
     X(SCHEMA_VERSION, "schema_version_table", "MOONTIDE_SCHEMA", "messaging")  \
     X(OUTBOX_PUBLISHERS, "outbox_publishers_table",                            \
       "MOONTIDE_OUTBOX_PUBLISHERS", "outbox")                                  \
+    X(OUTBOX_CLAIMS, "outbox_claims_table", "MOONTIDE_OUTBOX_CLAIMS",          \
+      "outbox")                                                                \
     X(HLC_CHECKPOINT, "hlc_checkpoint_table", "MOONTIDE_HLC_CHECKPOINT",       \
       "outbox")
 

@@ -386,6 +386,7 @@ local KINDS = {
   route = { build = build_consumer, names = "projection" },
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
+  outbox = { build = require "moontide.declare_outbox", names = "outbox" },
   publisher = { build = require "moontide.declare_publisher", names = "publisher" },
 }
 
@@ -543,6 +544,8 @@ function declare.finish()
   end
   local consumers, aggregates, event_types, publishers = {}, {}, {}, {}
   local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers }
+  publishers.outboxes = {}
+  lists.outbox = publishers.outboxes
   for _, d in ipairs(ordered) do
     local list = lists[d.kind] or consumers
     list[#list + 1] = d

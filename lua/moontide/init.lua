@@ -28,7 +28,7 @@ local moontide = {
 }
 
 for _, kind in ipairs {
-  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate", "publisher", "route",
+  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate", "publisher", "route", "outbox",
 } do
   moontide[kind] = declare.kind(kind)
 end

@@ -90,7 +90,7 @@ dialect.each(function(database)
       assert.same({ "log 1", "mail 2" }, { status.outbox[1].publisher .. " " .. status.outbox[1].pending,
         status.outbox[2].publisher .. " " .. status.outbox[2].pending })
       local text = app:ok "status"
-      assert.matches("note: 3 messages are staged in the outbox, and this version sends none", text)
+      assert.matches("note: 3 messages are staged in the outbox, and the relay is off", text)
       assert.matches("mail +2 ", text)
     end)
   end)

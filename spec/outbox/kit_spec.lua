@@ -40,10 +40,10 @@ dialect.each(function(database)
       host:run()
       assert.same({}, host:sent())
       host:fail_publisher("out", { type = "A1" })
-      assert.equal("B1", types(host:relay()))
-      assert.equal("", types(host:relay()))
+      assert.equal("B1", types(rig:relay()))
+      assert.equal("", types(rig:relay()))
       host:advance "2d"
-      assert.equal("A1 A2", types(host:relay()))
+      assert.equal("A1 A2", types(rig:relay()))
       assert.equal("B1 A1 A2", types(host:sent "out"))
       assert.equal("A1 A2", types(host:published()))
       assert.error_matches(function() host:fail_publisher "uot" end, 'no publisher is called "uot"')
@@ -54,23 +54,23 @@ dialect.each(function(database)
       rig:append("a", "Said", { type = "Held", times = 11000 })
       for index = 1, 3 do rig:append("b", "Said", { type = "B" .. index, size = 900000, times = 4 }) end
       host:fail_publisher("out", { type = "Held" })
-      assert.equal("B1 B1 B1 B1 B2 B2 B2 B2 B3 B3 B3 B3", types(host:relay()))
+      assert.equal("B1 B1 B1 B1 B2 B2 B2 B2 B3 B3 B3 B3", types(rig:relay()))
     end)
 
     it("cancels a parked command for its compensation, and counts resends", function()
       open(SAGA, { keep = "1d" })
       rig:append("a", "Said", {})
       host:fail_publisher "out"
-      assert.equal("", types(host:relay()))
+      assert.equal("", types(rig:relay()))
       host:advance "2h"
-      local first = host:relay()[1]
+      local first = rig:relay()[1]
       assert.same({ "Cancel", 0, "cancelled" }, { first.type, first.resend, host:published()[1].status })
       for resend, pause in ipairs { "2h", "2d" } do
         host:call("consumers.pause", { consumer = "trip" })
         host:advance(pause)
-        host:relay()
+        rig:relay()
         host:call("consumers.resume", { consumer = "trip" })
-        local again = host:relay()[1]
+        local again = rig:relay()[1]
         assert.same({ first.id, resend, "a" }, { again.id, again.resend, again.metadata.saga_id })
       end
       assert.equal("Cancel", types(host:published()))
@@ -87,7 +87,7 @@ dialect.each(function(database)
       rig:append("a", "Said", { who = "x", message = { type = "Refused" } })
       rig:append("a", "Said", { who = "x", message = { type = "Public", payload = { n = 1 }, revision = 3 } })
       host:fail_publisher("out", { type = "Refused" })
-      rig:run { failures = true }
+      rig:run()
       assert.equal("Public", types(host:sent()))
       local sent = host:sent()[1]
       assert.same({ "x", { n = 1 }, 3, "/moontide/routes/feed" },

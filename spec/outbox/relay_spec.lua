@@ -75,6 +75,22 @@ dialect.each(function(database)
       assert.same({ a = "a1 a2 a3", b = "b1 b2", c = "c1" }, sink:accepted())
     end)
 
+    it("reports parked messages, and releases their key when they are deleted", function()
+      declare(LISTENER)
+      sink:answer { a1 = 413, b1 = 413 }
+      say "a1 a2 b1 b2"
+      run()
+      local status = application.lines(app:moontide("status", "--json").out)[1]
+      assert.same({ 2, 2, app:json("outbox").messages[1].created_at },
+        { status.outbox[1].pending, status.outbox[1].parked, status.outbox[1].oldest_at })
+      assert.matches("publisher 'hook' has 2 parked messages", status.problems[1])
+      app:fails(64, "outbox", "delete")
+      assert.equal(1, app:json("outbox", "delete", app:json("outbox").messages[4].id, "--status", "pending").changed)
+      assert.matches("2 messages deleted", app:ok("outbox", "delete", "--all"))
+      run()
+      assert.same({ a = "a2" }, sink:accepted())
+    end)
+
     it("stamps above the stored mark when the clock goes back", function()
       declare(LISTENER, "relay = false")
       app:configure 'outbox = { relay = true }, clock_offset = "1h",'
@@ -145,10 +161,31 @@ dialect.each(function(database)
         sink:answer { ["*"] = 503 }
         say "a1 a2"
         for _ = 1, 3 do assert.matches("publisher 'hook' is unavailable.*503", run(75).err) end
+        assert.matches("publisher 'hook' is unavailable", app:moontide("status", "--json").out)
         assert.equal(0, count "attempts > 0" + app:count "CONSUMER_UNDELIVERED_MESSAGES")
         sink:answer {}
         run()
         assert.same({ a = "a1 a2" }, sink:accepted())
+      end)
+
+      it("is paused by an operator or by 410", function()
+        declare(consumer)
+        sink:answer { ["*"] = 410 }
+        say "a1"
+        app:fails(64, "outbox", "pause", "hoko")
+        app:ok("outbox", "pause", "hook")
+        run()
+        assert.same({}, sink:requests())
+        app:ok("outbox", "resume", "hook")
+        run()
+        run()
+        assert.equal(1, #sink:requests())
+        assert.matches("publisher 'hook' is paused: .*410", app:moontide("status", "--json").out)
+        sink:answer {}
+        app:ok("outbox", "resume", "hook")
+        run()
+        assert.same({ a = "a1" }, sink:accepted())
+        app:ok "status"
       end)
 
       it("delays no consumer while the webhook hangs, and survives a reload", function()

@@ -128,6 +128,10 @@ function Rig:run()
   return aside(self, self.host.core.run, self.host.core)
 end
 
+function Rig:relay()
+  return aside(self, self.host.relay, self.host)
+end
+
 --- redeliver(): see testing.lua.
 function Rig:redeliver()
   return aside(self, self.host.core.redeliver, self.host.core)

@@ -5,6 +5,7 @@
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_off.h"
+#include "ops/status/status_outbox.h"
 #include "ops/status/status_owner.h"
 #include "ops/status/status_problem.h"
 #include "ops/status/status_rate.h"
@@ -162,6 +163,10 @@ enum status status_read(struct application *app,
         return status;
     }
     status_problem_find(request, report);
+    if (request->consumer == NULL)
+        status_outbox_add(
+            app, request->script != NULL ? request->script : app->script,
+            report);
     return STATUS_OK;
 }
 

@@ -181,6 +181,7 @@ struct status_report {
 };
 
 struct status_request {
+    const struct script *script; /* NULL: the application's */
     /* What is declared; NULL: the scripts could not be loaded. */
     const struct declaration *declarations;
     size_t ndeclarations;

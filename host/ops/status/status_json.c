@@ -261,9 +261,15 @@ static void write_pending(struct buffer *out,
     buffer_append_char(out, '{');
     json_member_string(out, &first, "publisher", pending->route);
     json_member_int64(out, &first, "pending", pending->count);
-    json_member_time(out, &first, "oldest_at", pending->oldest_at);
+    json_member_int64(out, &first, "processing", pending->processing);
+    json_member_int64(out, &first, "parked", pending->parked);
+    json_member_bool(out, &first, "paused", pending->paused);
+    json_member_string(out, &first, "error", pending->error);
+    json_member_time_or_null(out, &first, "oldest_at", pending->oldest_at);
     write_amount(out, &first, "seconds",
-                 seconds_since(report, pending->oldest_at));
+                 pending->oldest_at != 0
+                     ? seconds_since(report, pending->oldest_at)
+                     : 0);
     buffer_append_char(out, '}');
 }
 

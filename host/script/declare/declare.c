@@ -6,6 +6,7 @@
 #include "schema/query_table.h"
 #include "script/declare/declare_build.h"
 #include "script/declare/declare_event_type.h"
+#include "script/declare/declare_outbox.h"
 #include "script/declare/declare_steps.h"
 #include "script/declare/fingerprint_compute.h"
 #include "script/value/native.h"
@@ -480,6 +481,7 @@ void declare_end(lua_State *L, struct declare_set *set)
     lua_call(L, 0, 4); /* consumers, aggregates, event types, publishers */
     declare_event_types(&b, top + 3);
     take_publishers(&b, top + 4);
+    declare_outboxes(&b, top + 4);
     take_declarations(&b, top + 1, top + 2);
     lua_settop(L, top);
     check_tables(&b);

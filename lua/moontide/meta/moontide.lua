@@ -361,6 +361,17 @@ function moontide.publisher(name) end
 ---@return fun(spec: moontide.RouteSpec): moontide.Declaration
 function moontide.route(name) end
 
+---@class moontide.OutboxSpec
+---@field table string "TABLE" or "SCHEMA.TABLE"
+---@field layout "status" | "sent_at" | "debezium"
+---@field columns? table<string, string> the table's names for columns of the layout
+---@field to string | table<string, string> a publisher, or publishers by route
+
+--- Relays an outbox that another program writes.
+---@param name string
+---@return fun(spec: moontide.OutboxSpec): moontide.Declaration
+function moontide.outbox(name) end
+
 --- Applied in this order; `default` fills in missing fields.
 ---@class moontide.UpcastTable
 ---@field rename? table<string, string>

@@ -15,3 +15,19 @@ CREATE TABLE IF NOT EXISTS ${hlc_checkpoint_table} (
     hlc      BIGINT NOT NULL
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
+
+-- The relay's state for rows of other programs' outbox tables. status: pending,
+-- processing, parked, published or cancelled. due_at is the time of the next
+-- attempt, or the expiry of the claim.
+CREATE TABLE IF NOT EXISTS ${outbox_claims_table} (
+    outbox_name    VARCHAR(255) NOT NULL,
+    row_id         VARCHAR(255) NOT NULL,
+    publisher_name VARCHAR(255) NOT NULL,
+    status         VARCHAR(16) NOT NULL DEFAULT 'pending',
+    attempts       INTEGER NOT NULL DEFAULT 0,
+    due_at         DATETIME(6),
+    claim_token    CHAR(36) CHARACTER SET ascii COLLATE ascii_bin,
+    last_error     VARCHAR(1000),
+    PRIMARY KEY (outbox_name, row_id)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
+  COLLATE utf8mb4_nopad_bin;

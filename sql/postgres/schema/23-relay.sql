@@ -13,3 +13,18 @@ CREATE TABLE IF NOT EXISTS ${hlc_checkpoint_table} (
     node_key VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
     hlc      BIGINT NOT NULL
 );
+
+-- The relay's state for rows of other programs' outbox tables. status: pending,
+-- processing, parked, published or cancelled. due_at is the time of the next
+-- attempt, or the expiry of the claim.
+CREATE TABLE IF NOT EXISTS ${outbox_claims_table} (
+    outbox_name    VARCHAR(255) COLLATE "C" NOT NULL,
+    row_id         VARCHAR(255) COLLATE "C" NOT NULL,
+    publisher_name VARCHAR(255) COLLATE "C" NOT NULL,
+    status         VARCHAR(16) COLLATE "C" NOT NULL DEFAULT 'pending',
+    attempts       INTEGER NOT NULL DEFAULT 0,
+    due_at         TIMESTAMPTZ,
+    claim_token    UUID,
+    last_error     VARCHAR(1000),
+    PRIMARY KEY (outbox_name, row_id)
+);

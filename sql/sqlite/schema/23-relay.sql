@@ -13,3 +13,18 @@ CREATE TABLE IF NOT EXISTS ${hlc_checkpoint_table} (
     node_key TEXT NOT NULL PRIMARY KEY,
     hlc      INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
+
+-- The relay's state for rows of other programs' outbox tables. status: pending,
+-- processing, parked, published or cancelled. due_at is the time of the next
+-- attempt, or the expiry of the claim.
+CREATE TABLE IF NOT EXISTS ${outbox_claims_table} (
+    outbox_name    TEXT NOT NULL,
+    row_id         TEXT NOT NULL,
+    publisher_name TEXT NOT NULL,
+    status         TEXT NOT NULL DEFAULT 'pending',
+    attempts       INTEGER NOT NULL DEFAULT 0,
+    due_at         TEXT,
+    claim_token    TEXT,
+    last_error     TEXT,
+    PRIMARY KEY (outbox_name, row_id)
+) STRICT, WITHOUT ROWID;

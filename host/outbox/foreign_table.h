@@ -1,0 +1,36 @@
+/*
+ * Foreign table -- the statements for another program's outbox table.
+ *
+ * The foreign_*.sql statements are written against OUTBOX. This module replaces
+ * that table with a subquery that gives the unsent rows of the foreign table
+ * the same column names, so one set of statements serves every layout.
+ */
+#ifndef HOST_OUTBOX_FOREIGN_TABLE_H
+#define HOST_OUTBOX_FOREIGN_TABLE_H
+
+#include "model/publisher.h"
+#include "outbox/outbox.h"
+
+/** `read`, `claim`, `sent` and `release` end with this many id parameters. Ids
+ * can have any type, which list parameters do not allow. */
+#define FOREIGN_TABLE_IDS 100
+
+/** An update has no text if the table has none of its columns. */
+struct foreign_table {
+    struct arena arena;
+    struct db_sql scan, read, summary, prune; /* as in their files */
+    struct db_sql any_id;                     /* shows the type of the ids */
+    struct db_sql claim, sent, release;       /* ?1 now */
+    struct db_sql fail; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
+    bool has_status;
+};
+
+/** Reads the table's columns, outside a transaction. CONFIG: the table or a
+ * required column is missing. foreign_table_close is owed in any case. */
+enum status foreign_table_open(const struct outbox *outbox,
+                               const struct foreign_outbox *declared,
+                               struct foreign_table *table,
+                               struct diag *diag) MUST_CHECK;
+void foreign_table_close(struct foreign_table *table);
+
+#endif

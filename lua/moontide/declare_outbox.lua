@@ -1,0 +1,82 @@
+--- Checks moontide.outbox. The declaration gets `table`, `layout`, `columns` (the table's
+-- column for each column of OUTBOX), `required` (a set of those) and `publishes`, whose
+-- items have the value of the route column in `route`.
+local take = require "moontide.declare_take"
+
+local fail, describe = take.fail, take.describe
+
+-- NAME[=COLUMN OF OUTBOX,...]; a question mark makes it optional.
+local LAYOUTS = {
+  status = [[id outbox_route event_id event_type payload status created_at occurred_at? tenant_id? execution_id?
+    correlation_id? causation_id? published_at? processing_at? last_error? attempts? available_at? ordering_key?
+    traceparent? hlc?]],
+  sent_at = [[id event_id aggregate_type?=outbox_route aggregate_id=ordering_key type=event_type payload
+    created_at?=occurred_at sent_at=published_at traceparent?]],
+  debezium = [[id=id,event_id aggregatetype?=outbox_route aggregateid=ordering_key type=event_type payload
+    timestamp?=occurred_at sequence?=created_at traceparent?]],
+}
+
+---@param d table
+---@param renamed any
+local function take_columns(d, renamed)
+  if type(renamed) ~= "table" then
+    fail(d, 'columns is %s; it must be a table like { payload = "body" }', describe(renamed))
+  end
+  local names = {}
+  d.columns, d.required = {}, {}
+  for name, optional, roles in LAYOUTS[d.layout]:gmatch "([%w_]+)(%??)=?([%w_,]*)" do
+    names[#names + 1] = name
+    if renamed[name] ~= nil and not take.is_identifier(renamed[name]) then
+      fail(d, "columns.%s is %s; it must be a column name", name, describe(renamed[name]))
+    end
+    for role in (roles ~= "" and roles or name):gmatch "[^,]+" do
+      d.columns[role], d.required[role] = renamed[name] or name, optional == "" or renamed[name] ~= nil
+    end
+  end
+  take.only(d, renamed, names, "columns: ")
+end
+
+---@param d table
+---@param spec table
+local function take_table(d, spec)
+  local name = type(spec.table) == "string" and spec.table or ""
+  local schema, rest = name:match "^(.-)%.(.*)$"
+  if not take.is_identifier(rest or name) or schema and not take.is_identifier(schema) then
+    fail(d, 'table is %s; it must be a name like "outbox_events" or "app.outbox"', describe(spec.table))
+  elseif not LAYOUTS[spec.layout] then
+    fail(d, "layout is %s%s", describe(spec.layout), take.hint(spec.layout, take.sorted_keys(LAYOUTS)))
+  end
+  d.schema, d.table, d.layout = schema, rest or name, spec.layout
+  take_columns(d, spec.columns == nil and {} or spec.columns)
+  d.required.outbox_route = d.required.outbox_route or type(spec.to) == "table"
+end
+
+---@param d table
+---@param to any
+local function take_to(d, to)
+  if type(to) == "string" then
+    d.publishes = { { to = to, what = "to" } }
+    return
+  elseif type(to) ~= "table" or next(to) == nil then
+    fail(d, 'to must be a publisher, or a table of publishers by route like { order = "orders" }')
+  end
+  d.publishes = {}
+  for index, route in ipairs(take.sorted_keys(to)) do
+    if type(route) ~= "string" or type(to[route]) ~= "string" then
+      fail(d, "to[%s]: keys must be routes and values must be publishers", take.show(route))
+    elseif not take.is_text(d.name .. "/" .. route, take.NAME_MAX) then
+      fail(d, "to[%s]: the outbox's name and the route must total less than %d characters", describe(route),
+        take.NAME_MAX)
+    end
+    d.publishes[index] = { to = to[route], what = "to." .. route, route = route }
+  end
+end
+
+---@param d table the declaration to fill
+---@param spec table
+return function(d, spec)
+  take.only(d, spec, { "table", "layout", "columns", "to" })
+  if d.name:find "/" then fail(d, "the name must not contain a slash") end
+  take_table(d, spec)
+  take_to(d, spec.to)
+end
