@@ -349,6 +349,10 @@ static const char *const open_tables[] = {"brokers", "secrets", "schema.tables",
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))
 
+_Static_assert(sizeof(settings_keys) / sizeof(settings_keys[0]) <=
+                   SETTINGS_KEY_MAX,
+               "raise SETTINGS_KEY_MAX");
+
 const struct settings_key *settings_key_find(const char *name)
 {
     for (const struct settings_key *key = settings_keys; key->name != NULL;

@@ -41,7 +41,7 @@ struct settings_key {
 
 /** The keys that work; ends with a NULL name. */
 extern const struct settings_key settings_keys[];
-#define SETTINGS_KEY_MAX 40
+#define SETTINGS_KEY_MAX 96
 
 /** The key, or NULL. */
 const struct settings_key *settings_key_find(const char *name);
