@@ -52,8 +52,10 @@ static enum status find_columns(struct builder *b, struct diag *diag)
     enum status status;
 
     /* A new text each time: a cached statement would keep its old columns. */
-    buffer_printf(&b->text, "SELECT * FROM %s WHERE 0 = %lld", b->table,
-                  (long long)clock_monotonic());
+    buffer_printf(
+        &b->text,
+        "SELECT t.* FROM (SELECT 1 AS n) AS one LEFT JOIN %s AS t ON 0 = %lld",
+        b->table, (long long)clock_monotonic());
     probe = keep_sql(b);
     status = db_query(b->outbox->db, &probe, NULL, 0, &rows, diag);
     if (status != STATUS_OK)
@@ -101,16 +103,17 @@ static void build_view(struct builder *b)
     for (size_t i = 0; roles[i] != NULL; i++) {
         const char *column = column_of(b, roles[i]);
 
-        buffer_printf(&b->text, "%s%s AS %s", i == 0 ? "(SELECT " : ", ",
+        buffer_printf(&b->text, "%s%s%s AS %s", i == 0 ? "(SELECT " : ", ",
+                      column != NULL ? "t." : "",
                       column != NULL ? column : "NULL", roles[i]);
     }
-    buffer_printf(&b->text, " FROM %s", b->table);
+    buffer_printf(&b->text, " FROM %s AS t", b->table);
     if (column_of(b, "status") != NULL)
         buffer_printf(&b->text,
-                      " WHERE %s IN ('pending', 'processing', 'parked')",
+                      " WHERE t.%s IN ('pending', 'processing', 'parked')",
                       column_of(b, "status"));
     else if (column_of(b, "published_at") != NULL)
-        buffer_printf(&b->text, " WHERE %s IS NULL",
+        buffer_printf(&b->text, " WHERE t.%s IS NULL",
                       column_of(b, "published_at"));
     buffer_append_char(&b->text, ')');
     b->view = keep(b);
