@@ -34,7 +34,7 @@ static struct connector_result record(void *self, const char *name,
         fault->times--;
         return (struct connector_result){
             .outcome = fault->outage ? CONNECTOR_OUTAGE : CONNECTOR_REJECTED,
-            .error = "failure injected by the test",
+            .error = "failure asked for by the test",
         };
     }
     publisher->sent = arena_grow(&publisher->arena, publisher->sent,

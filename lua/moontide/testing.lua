@@ -14,7 +14,7 @@ local testing = {}
 local Host = {}
 Host.__index = Host
 
-local INJECTED = "failure injected by the test"
+local INJECTED = "failure asked for by the test"
 
 -- What `project` gives an event that has none: the same in every fold.
 local EVENT_ID = "00000000-0000-7000-8000-%012x"

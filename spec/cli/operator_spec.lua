@@ -284,7 +284,7 @@ dialect.each(function(database)
     it("are what status tells to use, with the consumer's name", function()
       halt()
       local function problem() return world.app:json("status").problems[1] end
-      assert.matches("`moontide resume notes` or restart the host; add %-%-past to skip the message", problem(),
+      assert.matches("`moontide resume notes` or restart the host; add --past to skip the message", problem(),
         1, true)
       world.app:ok("resume", "notes", "--past")
       world.app:ok("run", "--until-idle")

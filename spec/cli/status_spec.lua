@@ -72,10 +72,10 @@ dialect.each(function(database)
       assert.matches("^%d%d%d%d%-.*Z$", notes.oldest.DEAD_LETTER_KEY.recorded_at)
       assert.same({}, consumer("calm").undelivered)
       assert.equal(1, #problems())
-      assert.matches("%s2 DEAD_LETTER_KEY and 2 behind %(", app:ok "status")
+      assert.matches("%s2 DEAD_LETTER_KEY and 2 blocked %(", app:ok "status")
       local said = problems()[1]
-      assert.matches("projection 'notes' has 2 dead letters: 2 DEAD_LETTER_KEY, the oldest %d+ s old; 2 messages lie "
-        .. "behind; the last failed at position 4, key 'B': error: handlers/notes.lua:6: cannot take B; `moontide "
+      assert.matches("projection 'notes' has 2 dead letters: 2 DEAD_LETTER_KEY, the oldest %d+ s old; 2 messages are "
+        .. "blocked; the last failed at position 4, key 'B': error: handlers/notes.lua:6: cannot take B; `moontide "
         .. "dead%-letters %-%-consumer notes` lists them, `retry` retries them, `delete` skips them", said)
       -- it does what it says
       app:ok("dead-letters", "delete", "--consumer", "notes", "--all")
@@ -149,7 +149,7 @@ dialect.each(function(database)
       assert.equal(0, found.consumers[1].rate)
       assert.equal("projection 'notes' is replaying its history: 0 %, position 0 of 3; it made no progress during "
         .. "this check", found.notes[1])
-      assert.matches("\nnotes     RUNNING, replays 0 %  ", app:ok "status", 1, true)
+      assert.matches("\nnotes     RUNNING, replayed 0 %  ", app:ok "status", 1, true)
       app:ok("pause", "notes")
       assert.matches("position 0 of 3; it waits while it is PAUSED", app:json("status").notes[1], 1, true)
       app:ok("resume", "notes")

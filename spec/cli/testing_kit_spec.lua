@@ -47,12 +47,12 @@ dialect.each(function(database)
         local here = "spec/kit_spec.lua:%d+: "
         for text, call in pairs {
           ["configuration: unknown key 'retry.attemps'"] = function() testing.host { retry = { attemps = 3 } } end,
-          ["emit: unknown word kye"] = function() host:emit("a", {}, { kye = 1 }) end,
-          ["resume: unknown word kye"] = function() host:resume("members", { kye = 1 }) end,
-          ["dead letters: unknown word kye"] = function() host:retry { kye = 1 } end,
-          ["append: unknown word expectd"] = function() host:append("a", "b", { joined }, { expectd = 1 }) end,
-          ["run: unknown word failurs"] = function() host:run { failurs = true } end,
-          ["event: expected is \"any\", \"none\" or the sequence number"] = function()
+          ["emit: unknown option kye"] = function() host:emit("a", {}, { kye = 1 }) end,
+          ["resume: unknown option kye"] = function() host:resume("members", { kye = 1 }) end,
+          ["dead letters: unknown option kye"] = function() host:retry { kye = 1 } end,
+          ["append: unknown option expectd"] = function() host:append("a", "b", { joined }, { expectd = 1 }) end,
+          ["run: unknown option failurs"] = function() host:run { failurs = true } end,
+          ["event: expected must be \"any\", \"none\" or the sequence number"] = function()
             host:append("a", "b", { joined }, { expected = -1 })
           end,
           ["event: 'revision' must be a whole number from 0"] = function()
@@ -166,7 +166,7 @@ dialect.each(function(database)
           host:append("club.member", "M-1", { joined, came, came })
           host:append("club.member", "M-2", { joined })
           assert.is_nil(host:next_retry())
-          assert.error_matches(function() host:advance_to_retry "members" end, "no message of 'members' waits")
+          assert.error_matches(function() host:advance_to_retry "members" end, "no message of 'members' is waiting")
           host:fail("members", "member.Came", 2)
           local started = host:now()
           host:run()
@@ -243,7 +243,7 @@ dialect.each(function(database)
               function() assert.dead_lettered(host, "members", { key = "M-1" }) end)
             says("'members' has 0 messages waiting for an earlier one",
               function() assert.waiting(host, "members") end)
-            says("dead_lettered: unknown word 'kee'; known are key, type",
+            says("dead_lettered: unknown option 'kee'; expected one of: key, type",
               function() assert.dead_lettered(host, "members", { kee = 1 }) end)
           end)
 

@@ -188,7 +188,7 @@ dialect.each(function(database)
         assert.equal(("%d|1|DEAD_LETTER|%d"):format(number, rows), app.db:value [[SELECT max(message_position),
           max(failure_count), max(status), count(*) FROM CONSUMER_UNDELIVERED_MESSAGES]])
         assert.equal(tostring(rows), app.db:value [[SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES
-          WHERE failure_reason LIKE 'crash: %the worker ended in its handler (exit code 9)']])
+          WHERE failure_reason LIKE 'crash: %the worker died in its handler (exit code 9)']])
         applied(19)
       end)
     end

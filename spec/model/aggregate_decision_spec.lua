@@ -72,7 +72,7 @@ dialect.each(function(database)
 
     it("returns one value: nil and a reason is no acceptance", function()
       start()
-      assert.matches('command "lua_style" returned several values; return one of: moontide%.reject%(reason%)',
+      assert.matches('command "lua_style" returned several values; return one of: moontide.reject(reason)',
         refused "lua_style", 1, true)
       assert.matches("returned several values", refused "two", 1, true)
       assert.equal(0, events())
@@ -84,7 +84,7 @@ dialect.each(function(database)
         assert.matches("handlers/spec.lua:%d+: moontide.reject takes a reason first", refused("reject", args))
       end
       for _, reason in ipairs { "a\0b", ("x"):rep(1001) } do
-        assert.matches("a reason must be UTF%-8 without NUL, at most 1000 characters",
+        assert.matches("a reason must be UTF-8 without NUL, at most 1000 characters",
           refused("reject", { reason = reason }), 1, true)
       end
       assert.matches("a reason must be UTF-8", refused "binary", 1, true)

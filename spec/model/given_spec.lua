@@ -72,7 +72,7 @@ for _, where in ipairs { "in a file", "in a spec" } do
 
     it("says what is instead", function()
       local rejected = given(purse, {}):when("drain", { amount = 9 })
-      assert.matches([['drain' rejects with "too much" {"missing":9}; expected that it accepts]],
+      assert.matches([['drain' rejects with "too much" {"missing":9}; expected it to accept]],
         problem(rejected.accepts, rejected), 1, true)
       assert.matches('expected it to reject with "to much"', problem(rejected.rejects, rejected, "to much"), 1, true)
       assert.matches("expected details.missing = 8, not 9", problem(rejected.rejects, rejected, "too much",

@@ -135,7 +135,7 @@ dialect.each(function(database)
     end)
 
     it("tells what happened up to there", function()
-      assert.matches("what happened:\n  order.Placed comes\n  payment.Authorize goes to bank\n", problem(order(), {
+      assert.matches("what happened:\n  order.Placed arrives\n  payment.Authorize goes to bank\n", problem(order(), {
         check = function() error "not so" end }))
     end)
 

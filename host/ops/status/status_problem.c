@@ -180,7 +180,7 @@ static void dead_problem(const struct status_report *report,
     if (behind > 0) {
         buffer_append_string(sentence, "; ");
         status_word_count(sentence, behind, "message");
-        buffer_printf(sentence, " %s blocked", behind == 1 ? "lies" : "lie");
+        buffer_printf(sentence, " %s blocked", behind == 1 ? "is" : "are");
     }
     last_failure(consumer, true, sentence);
     buffer_printf(sentence,
@@ -334,7 +334,7 @@ static const char *still_cause(const struct status_report *report,
                    : "its host is stalled or has just stopped; see the host's "
                      "log";
     return report->nscripts > 0 ? "no host has claimed it; see the hosts' logs"
-                                : "does `moontide run` run?";
+                                : "check that `moontide run` is running";
 }
 
 static void still_problem(const struct status_report *report,
@@ -344,7 +344,8 @@ static void still_problem(const struct status_report *report,
     buffer_printf(sentence, "%s '%s' has ", consumer->type, consumer->name);
     status_word_count(sentence, consumer->lag, "message");
     buffer_printf(sentence,
-                  " to apply and does not move from position %" PRId64 ": %s",
+                  " to apply and is not advancing from position %" PRId64
+                  ": %s",
                   consumer->position, still_cause(report, consumer));
 }
 

@@ -460,7 +460,7 @@ bool handler_run_fails_as_asked(struct handler_code *code,
             !text_equal(text_of(asked->type), call->message->type))
             continue;
         asked->times--;
-        failure_set(failure, false, "error", "failure injected by the test");
+        failure_set(failure, false, "error", "failure asked for by the test");
         return true;
     }
     return false;

@@ -712,7 +712,7 @@ static void failures_can_be_asked_for(void **state)
     assert_int_equal(decode(&b, "{}"), STATUS_OK);
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_string_equal(b.failure.reason,
-                        "error: failure injected by the test");
+                        "error: failure asked for by the test");
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_int_equal(apply(&b), STATUS_OK);
     bench_close(&b);
