@@ -3,6 +3,7 @@
 #include "db/shape.h"
 #include "sql_statements.h"
 
+#include <assert.h>
 #include <strings.h>
 
 #define RELATION "${outbox_table}"
@@ -13,7 +14,7 @@ struct builder {
     struct arena *arena;
     const char *table;
     const char **found; /* by declared column: its quoted name, or NULL */
-    const char *view;
+    const char *id, *view;
     struct buffer text;
 };
 
@@ -178,7 +179,7 @@ static struct db_sql build_update(struct builder *b,
     for (int i = 1; i <= params; i++)
         buffer_printf(&b->text, " %s ?%d IS NOT NULL", i == 1 ? "WHERE" : "AND",
                       i);
-    append_ids(b, column_of(b, "id"), params + 1, ids);
+    append_ids(b, b->id, params + 1, ids);
     return keep_sql(b);
 }
 
@@ -225,8 +226,7 @@ static void build_queries(struct builder *b, struct foreign_table *table)
     table->summary = keep_sql(b);
     append_statement(b, SQL_FOREIGN_PRUNE);
     table->prune = keep_sql(b);
-    buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", column_of(b, "id"),
-                  b->table);
+    buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", b->id, b->table);
     table->any_id = keep_sql(b);
 }
 
@@ -256,6 +256,8 @@ enum status foreign_table_open(const struct outbox *outbox,
         status = find_columns(&b, diag);
     if (status == STATUS_OK) {
         table->has_status = column_of(&b, "status") != NULL;
+        b.id = column_of(&b, "id");
+        assert(b.id != NULL); /* every layout requires it */
         build_view(&b);
         build_queries(&b, table);
         build_updates(&b, table);
