@@ -452,8 +452,8 @@ static void every_wrong_member_of_an_event_type_is_named(void **state)
                         "remove, or is a function");
     expect_type_refused("revision = 1, upcast = { [0] = { rename = { "
                         "b = 'd', c = 'd' } } }",
-                        "upcast[0].rename renames both \"b\" and \"c\" \"d\", "
-                        "and one of them would be lost");
+                        "upcast[0].rename renames both \"b\" and \"c\" to "
+                        "\"d\", and one of them would be lost");
     expect_type_refused("into = { 'a.C' }",
                         "into lists the types that an upcast step splits an "
                         "event into, but there is no step");
