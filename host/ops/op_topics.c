@@ -96,11 +96,11 @@ static enum status check_scripts(const struct op_call *call, const char *name,
         if (strcmp(d->name, name) != 0)
             continue;
         if (d->topic)
-            return diag_set(diag, STATUS_REFUSED,
-                            "projection '%.200s' says `topic = true`: remove "
-                            "that setting, or the next host "
-                            "switches its topic on again",
-                            name);
+            return diag_set(
+                diag, STATUS_REFUSED,
+                "projection '%.200s' sets `topic = true`: remove that setting, "
+                "or the next host switches its topic on again",
+                name);
         *declared = true;
     }
     return STATUS_OK;

@@ -154,7 +154,7 @@ end
 
 local function check_topic(d, topic)
   if topic ~= nil and type(topic) ~= "boolean" then
-    fail(d, "topic is %s; it is true (its read models go to a topic though nothing declared reads it) or left out",
+    fail(d, "topic is %s; it must be true (write read models to a topic even without a declared reader) or omitted",
       describe(topic))
   end
   return topic == true
@@ -162,7 +162,7 @@ end
 
 local function check_changes(d, word)
   if word ~= nil and word ~= "last" and word ~= "every" then
-    fail(d, 'changes is %s; it is "every" (the topic gets the state after each event) or "last" (of a batch)',
+    fail(d, 'changes is %s; it must be "every" (the topic gets the state after each event) or "last" (once per batch)',
       describe(word))
   end
   return word == "every"
@@ -193,8 +193,8 @@ local function check_read_model_source(d, consumers)
     seen[at] = true
     chain[#chain + 1] = at.name
     if at == d then
-      fail(d, "reads its own read models%s: a change would never come to an end",
-        #chain > 2 and ", by way of others: " .. table.concat(chain, " reads ") or "")
+      fail(d, "reads its own read models%s: a change would loop forever",
+        #chain > 2 and ", indirectly: " .. table.concat(chain, " reads ") or "")
     end
     local next_name = projection_of(at)
     at = next_name and by_name[next_name]
@@ -204,14 +204,14 @@ end
 --- Captured events belong to no aggregate.
 local function take_aggregates(d, aggregates)
   if aggregates ~= nil and d.source ~= "event-store" then
-    fail(d, 'aggregates: the topic "%s" has none; leave it out', d.source)
+    fail(d, 'aggregates: the topic "%s" has none; omit it', d.source)
   end
   return take.list(d, "aggregates", aggregates)
 end
 
 local function check_missing_history(d, word)
   if word ~= nil and word ~= "halt" and word ~= "continue" then
-    fail(d, 'on_missing_history is %s; it is "continue" (behind the gap, marked as incomplete) or "halt"',
+    fail(d, 'on_missing_history is %s; it must be "continue" (after the gap, marked as incomplete) or "halt"',
       describe(word))
   end
   return word == "continue"
@@ -219,7 +219,7 @@ end
 
 local function check_distribution(d, word)
   if word ~= nil and word ~= "partitions" and word ~= "single-owner" then
-    fail(d, 'distribution is %s; it is "single-owner" (one host applies all of it) or "partitions"',
+    fail(d, 'distribution is %s; it must be "single-owner" (one host applies all of it) or "partitions"',
       describe(word))
   end
   return word == "single-owner"
@@ -227,7 +227,7 @@ end
 
 local function check_on_change(d, on_change)
   if on_change ~= nil and on_change ~= "rebuild" then
-    fail(d, 'on_change is %s; it is "rebuild" or left out: then a changed declaration halts the projection',
+    fail(d, 'on_change is %s; it must be "rebuild", or omitted to halt the projection when its declaration changes',
       describe(on_change))
   end
   return on_change
@@ -235,18 +235,18 @@ end
 
 local function check_start(d, start)
   if start == nil then
-    fail(d, 'start is missing: "now" (only what comes from now on) or "beginning" (all that the topic holds)')
+    fail(d, 'start is missing: use "now" (only new messages) or "beginning" (all messages in the topic)')
   elseif start ~= "now" and start ~= "beginning" then
-    fail(d, 'start is %s; it is "now" or "beginning"', describe(start))
+    fail(d, 'start is %s; it must be "now" or "beginning"', describe(start))
   end
   return start == "now"
 end
 
 local RESERVED = {
-  read_model_id = "every query table has a column of that name already",
-  message_id = "every query table has a column of that name already",
-  state = "every query table has a column of that name already",
-  key = "key is what `moontide read` calls the read model's own key; take another name",
+  read_model_id = "every query table already has a column with that name",
+  message_id = "every query table already has a column with that name",
+  state = "every query table already has a column with that name",
+  key = "key is reserved for the read model's key in `moontide read`; choose another name",
 }
 
 local function take_fields(d, fields)
@@ -259,12 +259,12 @@ local function take_fields(d, fields)
   for _, field in ipairs(sorted_keys(fields)) do
     local t = fields[field]
     if not is_identifier(field) then
-      fail(d, "fields: %s is no column name (letters, digits and _, not first a digit, at most %d)",
+      fail(d, "fields: %s is not a valid column name (letters, digits and _, not starting with a digit, at most %d)",
         type(field) == "string" and describe(field) or "[" .. tostring(field) .. "]", IDENTIFIER_MAX)
     elseif RESERVED[field:lower()] then
       fail(d, "fields.%s: %s", field, RESERVED[field:lower()])
     elseif seen[field:lower()] then
-      fail(d, "fields.%s and fields.%s are one column to a database", seen[field:lower()], field)
+      fail(d, "fields.%s and fields.%s would be the same column", seen[field:lower()], field)
     elseif not types.is(t) then
       fail(d, "fields.%s is %s, not a type of moontide.types%s", field, describe(t),
         type(t) == "function" and "; call the type, as in t.text()" or "")
@@ -303,7 +303,7 @@ local DIALECTS = { "sqlite", "postgres", "mysql" }
 function declare.check_dialect(dialect, raise)
   if not contains(DIALECTS, dialect) then
     local near = type(dialect) == "string" and native.nearest(dialect, DIALECTS)
-    raise("%s is no dialect%s", tostring(dialect), near and ('; did you mean "%s"?'):format(near)
+    raise("%s is not a dialect%s", tostring(dialect), near and ('; did you mean "%s"?'):format(near)
       or "; known are " .. table.concat(DIALECTS, ", "))
   end
 end
@@ -355,7 +355,7 @@ local function build_consumer(d, spec)
       if field.unique and spec.distribution == nil then d.single_owner = true end
     end
     if spec.table ~= nil and not is_identifier(spec.table) then
-      fail(d, "table is %s; it must be a table's name (letters, digits and _, not first a digit, at most %d)",
+      fail(d, "table is %s; it must be a table's name (letters, digits and _, not starting with a digit, at most %d)",
         describe(spec.table), IDENTIFIER_MAX)
     end
     d.table = spec.table
@@ -406,7 +406,7 @@ function declare.kind(kind)
     made[#made + 1] = d -- a name without a table is a declaration, too
     return function(spec)
       if declared[d] then
-        fail(d, "is declared already")
+        fail(d, "is already declared")
       end
       build(d, spec)
       declared[d] = true
@@ -450,10 +450,10 @@ local function fail_file(file, message)
     error(('%s:%d: moontide.%s "%s" has no table after its name'):format(known and d.file or file,
       known and d.line or 1, d.kind, d.name), 0)
   elseif d then
-    fail(d, "is made here but not returned from the file; add it to what the file returns")
+    fail(d, "is created here but not returned from the file; add it to the file's return value")
   end
   local folder, base = file:match "^(.*/)([^/]*)$"
-  error(("%s:1: %s; a module for require belongs into a folder below, such as %slib/%s"):format(
+  error(("%s:1: %s; put modules for require in a subfolder, such as %slib/%s"):format(
     file, message, folder or "", base or file), 0)
 end
 
@@ -489,12 +489,12 @@ end
 function declare.collect(file, ...)
   local count = select("#", ...)
   if count == 0 or (count == 1 and (...) == nil) then
-    fail_file(file, "returns nothing, and a file of the scripts folder returns its declaration or a list of them")
+    fail_file(file, "returns nothing, but each file in the scripts folder must return a declaration or a list of them")
   elseif count > 1 then
     error(file .. ":1: returns several values; put the declarations into one list", 0)
   end
   local before = #ordered
-  take_returned(file, (...), "what it returns", 0)
+  take_returned(file, (...), "the return value", 0)
   if #ordered == before and not declared[(...)] then
     fail_file(file, "returns no declaration")
   end
@@ -516,7 +516,7 @@ local function check_publishers(publishers)
       if not known[use.to] then
         local near = native.nearest(use.to, names)
         fail(d, '%s: no publisher is called "%s"%s', use.what, use.to, near and ('; did you mean "%s"?'):format(near)
-          or ('; add moontide.publisher "%s" { to = "..." } to what a file returns'):format(use.to))
+          or ('; add moontide.publisher "%s" { to = "..." } to a file\'s return value'):format(use.to))
       end
     end
   end
@@ -531,13 +531,13 @@ function declare.finish()
     if not declared[d] then
       error(('%s:%d: moontide.%s "%s" has no table after its name'):format(d.file, d.line, d.kind, d.name), 0)
     elseif not returned[d] then
-      fail(d, "is made here but not returned from the file; add it to what the file returns")
+      fail(d, "is created here but not returned from the file; add it to the file's return value")
     end
     local group = KINDS[d.kind].names
     local key = group .. "\0" .. d.name
     local other = names[key]
     if other then
-      fail(d, "is declared at %s:%d already; every %s has a name of its own", other.file, other.line,
+      fail(d, "is already declared at %s:%d; every %s needs a unique name", other.file, other.line,
         (other.kind == "listener" or other.kind == "saga" or other.kind == "route") and "consumer" or group)
     end
     names[key] = d

@@ -23,7 +23,7 @@ end
 
 local function take_boolean(d, where, key, value)
   if value ~= nil and type(value) ~= "boolean" then
-    fail(d, "%s: %s is %s; it must be true or left out", where, key, take.show(value))
+    fail(d, "%s: %s is %s; it must be true or omitted", where, key, take.show(value))
   end
   return value == true
 end

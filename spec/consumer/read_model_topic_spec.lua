@@ -355,7 +355,7 @@ describe("what reads a topic of read models", function()
 
   it("must not lead back to itself", function()
     assert.matches("reads its own read models", refused(LINK .. 'return link("one", "read-model:one")'), 1, true)
-    assert.matches("reads its own read models, by way of others: one reads three reads two reads one",
+    assert.matches("reads its own read models, indirectly: one reads three reads two reads one",
       refused(LINK .. [[return { link("one", "read-model:three"), link("two", "read-model:one"),
         link("three", "read-model:two") }]]), 1, true)
   end)

@@ -55,7 +55,7 @@ static void every_wrong_member_is_named(void **state)
          "function"},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, start = "
          "'begin'",
-         "start is \"begin\"; it is \"now\" or \"beginning\""},
+         "start is \"begin\"; it must be \"now\" or \"beginning\""},
         {"id = id, on = { ['a.B'] = run }, starts = { 'a.B' }, zzz = 1",
          "unknown key zzz; expected one of: source, aggregates, on, "
          "on_missing_history, retry, on_error, distribution, id, starts, "
@@ -121,10 +121,9 @@ static void a_name_is_one_consumers(void **state)
 
     (void)state;
     fixture_open(&f, files);
-    assert_string_equal(f.error,
-                        "handlers/x.lua:4: saga \"s\": is declared at "
-                        "handlers/x.lua:3 already; every projection has a "
-                        "name of its own");
+    assert_string_equal(
+        f.error, "handlers/x.lua:4: saga \"s\": is already declared at "
+                 "handlers/x.lua:3; every projection needs a unique name");
     fixture_close(&f, files);
 }
 

@@ -103,7 +103,7 @@ static void every_wrong_step_is_named(void **state)
          "\"a.B\" starts the saga and is succeeds of step \"b\""},
         {"steps = { { name = 'a', to = 'pp', command = 'C', pivot = true } }",
          "step \"a\": no publisher is called \"pp\"; add moontide.publisher "
-         "\"pp\" { to = \"...\" } to what a file returns"},
+         "\"pp\" { to = \"...\" } to a file's return value"},
         {"on = { ['a.B'] = run }, on_end = run", "on_end requires steps"},
         {"steps = { " A " }, on_end = 1",
          "on_end is a number; it must be a function"},

@@ -155,10 +155,10 @@ static void every_wrong_member_is_named(void **state)
                    "source, aggregates, key, on, on_missing_history, retry, "
                    "on_error, distribution, revision, on_change, fields, "
                    "initial, table, topic, changes");
-    expect_refused(ON ", on_change = 'rebuilt'",
-                   "projection \"p\": on_change is \"rebuilt\"; it is "
-                   "\"rebuild\" or left out: then a changed declaration halts "
-                   "the projection");
+    expect_refused(
+        ON ", on_change = 'rebuilt'",
+        "projection \"p\": on_change is \"rebuilt\"; it must be \"rebuild\", "
+        "or omitted to halt the projection when its declaration changes");
     expect_refused(ON ", retry = 3",
                    "projection \"p\": retry is a number; it must be a table "
                    "like { attempts = 5, delay = \"1s\" }");
@@ -193,22 +193,21 @@ static void every_wrong_member_is_named(void **state)
         "projection \"p\": on: the topic \"read-model:p\" has no messages of "
         "type \"read-model.Chnaged\" (did you mean \"read-model.Changed\"?); "
         "they are \"read-model.Changed\" and \"read-model.Deleted\"");
+    expect_refused("source = 'read-model:p', on = { ['read-model.Changed'] = "
+                   "function() end }",
+                   "projection \"p\": reads its own read models: a change "
+                   "would loop forever");
     expect_refused(
-        "source = 'read-model:p', on = { ['read-model.Changed'] = "
-        "function() end }",
-        "projection \"p\": reads its own read models: a change would never "
-        "come to an end");
-    expect_refused(ON ", topic = 'yes'",
-                   "projection \"p\": topic is \"yes\"; it is true (its read "
-                   "models go to a topic though nothing declared reads it) or "
-                   "left out");
-    expect_refused(ON ", changes = 'each'",
-                   "projection \"p\": changes is \"each\"; it is \"every\" "
-                   "(the topic gets the state after each event) or \"last\" "
-                   "(of a batch)");
+        ON ", topic = 'yes'",
+        "projection \"p\": topic is \"yes\"; it must be true (write read "
+        "models to a topic even without a declared reader) or omitted");
+    expect_refused(
+        ON ", changes = 'each'",
+        "projection \"p\": changes is \"each\"; it must be \"every\" (the "
+        "topic gets the state after each event) or \"last\" (once per batch)");
     expect_refused(ON ", source = 'event-capture', aggregates = { 'a' }",
-                   "projection \"p\": aggregates: the topic "
-                   "\"event-capture\" has none; leave it out");
+                   "projection \"p\": aggregates: the topic \"event-capture\" "
+                   "has none; omit it");
     expect_refused(ON ", key = 'id'",
                    "projection \"p\": key is \"id\"; it must be a function");
     expect_refused(ON ", initial = {}",
@@ -225,10 +224,10 @@ static void every_wrong_member_is_named(void **state)
     expect_refused(ON ", revision = 0",
                    "projection \"p\": revision is 0; it must be a whole number "
                    "from 1 to 2147483647");
-    expect_refused(ON ", table = 'a b'",
-                   "projection \"p\": table is \"a b\"; it must be a table's "
-                   "name (letters, digits and _, not first a digit, at most "
-                   "63)");
+    expect_refused(
+        ON ", table = 'a b'",
+        "projection \"p\": table is \"a b\"; it must be a table's name "
+        "(letters, digits and _, not starting with a digit, at most 63)");
 }
 
 static void every_wrong_field_is_named(void **state)
@@ -244,17 +243,18 @@ static void every_wrong_field_is_named(void **state)
                    "projection \"p\": fields.a: a list cannot be a column; "
                    "keep it in the state without declaring it");
     expect_refused(ON ", fields = { State = t.text() }",
-                   "projection \"p\": fields.State: every query table has a "
-                   "column of that name already");
+                   "projection \"p\": fields.State: every query table already "
+                   "has a column with that name");
     expect_refused(ON ", fields = { key = t.text() }",
-                   "projection \"p\": fields.key: key is what `moontide read` "
-                   "calls the read model's own key; take another name");
-    expect_refused(ON ", fields = { ['a-b'] = t.text() }",
-                   "projection \"p\": fields: \"a-b\" is no column name "
-                   "(letters, digits and _, not first a digit, at most 63)");
+                   "projection \"p\": fields.key: key is reserved for the read "
+                   "model's key in `moontide read`; choose another name");
+    expect_refused(
+        ON ", fields = { ['a-b'] = t.text() }",
+        "projection \"p\": fields: \"a-b\" is not a valid column name "
+        "(letters, digits and _, not starting with a digit, at most 63)");
     expect_refused(ON ", fields = { Name = t.text(), name = t.text() }",
-                   "projection \"p\": fields.Name and fields.name are one "
-                   "column to a database");
+                   "projection \"p\": fields.Name and fields.name would be the "
+                   "same column");
     expect_refused(ON ", fields = { a = t.text { uniqe = true } }",
                    "t.text has no option uniqe; did you mean \"unique\"?");
     expect_refused(
@@ -274,8 +274,7 @@ static void every_wrong_field_is_named(void **state)
 }
 
 #define ELSEWHERE                                                              \
-    "a module for require belongs into a folder below, such as "               \
-    "handlers/lib/x.lua"
+    "put modules for require in a subfolder, such as handlers/lib/x.lua"
 
 static void a_file_must_return_its_declarations(void **state)
 {
@@ -284,8 +283,8 @@ static void a_file_must_return_its_declarations(void **state)
         "local moontide = require 'moontide'\n"
         "moontide.projection 'p' { " ON " }\n"
         "return {}\n",
-        "handlers/x.lua:2: projection \"p\": is made here but not "
-        "returned from the file; add it to what the file returns");
+        "handlers/x.lua:2: projection \"p\": is created here but not returned "
+        "from the file; add it to the file's return value");
     fixture_expect_error(
         "return {}\n", "handlers/x.lua:1: returns no declaration; " ELSEWHERE);
     fixture_expect_error("local moontide = require 'moontide'\n"
@@ -299,27 +298,26 @@ static void a_file_must_return_its_declarations(void **state)
         "local a = moontide.projection 'a' { " ON " }\n"
         "moontide.projection 'b' { " ON " }\n"
         "return a\n",
-        "handlers/x.lua:3: projection \"b\": is made here but not "
-        "returned from the file; add it to what the file returns");
+        "handlers/x.lua:3: projection \"b\": is created here but not returned "
+        "from the file; add it to the file's return value");
     fixture_expect_error(
         "return nil\n",
-        "handlers/x.lua:1: returns nothing, and a file of the "
-        "scripts folder returns its declaration or a list of them; " ELSEWHERE);
+        "handlers/x.lua:1: returns nothing, but each file in the scripts "
+        "folder must return a declaration or a list of them; " ELSEWHERE);
     fixture_expect_error("return 5\n",
-                         "handlers/x.lua:1: what it returns is a number, "
-                         "not a declaration; " ELSEWHERE);
+                         "handlers/x.lua:1: the return value is a number, not "
+                         "a declaration; " ELSEWHERE);
     fixture_expect_error(
         "return { require('moontide').projection 'p' }\n",
         "handlers/x.lua:1: moontide.projection \"p\" has no table "
         "after its name");
     fixture_expect_error(
         "return { x = require('moontide').projection 'p' { " ON " } }\n",
-        "handlers/x.lua:1: projection \"p\": is made here but not "
-        "returned from the file; add it to what the file returns");
-    fixture_expect_error(
-        "return { format = function() end }\n",
-        "handlers/x.lua:1: what it returns must be a plain list of "
-        "declarations; " ELSEWHERE);
+        "handlers/x.lua:1: projection \"p\": is created here but not returned "
+        "from the file; add it to the file's return value");
+    fixture_expect_error("return { format = function() end }\n",
+                         "handlers/x.lua:1: the return value must be a plain "
+                         "list of declarations; " ELSEWHERE);
 }
 
 static void a_name_that_is_not_there_is_an_error_of_its_line(void **state)
@@ -403,9 +401,8 @@ static void a_publisher_says_where_messages_go(void **state)
         "local moontide = require 'moontide'\n"
         "return { moontide.publisher 'a' { to = 'stdout:' },\n"
         "  moontide.publisher 'a' { to = 'stdout:' } }\n",
-        "handlers/x.lua:3: publisher \"a\": is declared at "
-        "handlers/x.lua:2 already; every publisher has a name of its "
-        "own");
+        "handlers/x.lua:3: publisher \"a\": is already declared at "
+        "handlers/x.lua:2; every publisher needs a unique name");
 }
 
 /* What is said of an event type "a.B" with the given members. */
@@ -503,9 +500,8 @@ static void names_and_tables_are_used_once(void **state)
         "local moontide = require 'moontide'\n"
         "return { moontide.projection 'a' { " ON " },\n"
         "  moontide.sql_projection 'a' { " ON " } }\n",
-        "handlers/x.lua:3: sql_projection \"a\": is declared at "
-        "handlers/x.lua:2 already; every projection has a name of "
-        "its own");
+        "handlers/x.lua:3: sql_projection \"a\": is already declared at "
+        "handlers/x.lua:2; every projection needs a unique name");
     fixture_expect_error(
         "local moontide = require 'moontide'\n"
         "return { moontide.projection 'account-summary' { " ON " },\n"
