@@ -130,7 +130,14 @@ dialect.each(function(database)
       end)
 
       for i, vector in ipairs(vectors) do
-        it(vector.name .. (vector.calls[#vector.calls].fault and " is refused" or " is kept"), function()
+        -- Only the host's file readers derive a UUIDv5 from another kind of id.
+        local derives = vector.derived_id and append == by_the_host
+        local refused = vector.calls[#vector.calls].fault and not derives
+        it(vector.name .. (refused and " is refused" or " is kept"), function()
+          if derives then
+            assert.matches("^%x+%-%x+%-5", streams[vector.aggregate_type .. "\n" .. vector.aggregate_id][1].id)
+            return
+          end
           local wanted = {}
           for j, call in ipairs(vector.calls) do
             local answer = answers[i][j]

@@ -161,7 +161,7 @@ vector("an event twice in one call, its time in two forms", { calls = { { repeat
   events = { full(5), changed(5, "occurred_at", "2026-01-31T09:15:00.250+01:00") } } } })
 vector("an event again without its time", { calls = { { events = { full(4) } },
   { events = { changed(4, "occurred_at", nil) }, repeated = 1 } } })
-vector("an id that is no UUID", { calls = one({ id = "7" }, "uuid") })
+vector("an id that is no UUID", { derived_id = true, calls = one({ id = "7" }, "uuid") })
 for field, value in pairs { type = "other", payload = '{"a":1}', metadata = '{"m": 1}', revision = 4,
   occurred_at = "2026-01-31T08:15:00.26Z" } do
   local number = 100 + #vectors
