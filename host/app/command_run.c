@@ -43,7 +43,8 @@ struct running {
     struct aggregate_outcome *outcome;
 };
 
-static enum status expire_results(struct application *app, struct diag *diag)
+enum status command_expire(struct application *app, size_t commands,
+                           struct diag *diag)
 {
     int64_t now;
     enum status status = application_clock(app, &now, diag);
@@ -52,7 +53,7 @@ static enum status expire_results(struct application *app, struct diag *diag)
         return status;
     return command_results_expire(app->db, app->catalog,
                                   now - app->settings->commands_keep_us,
-                                  EXPIRE_LIMIT, NULL, diag);
+                                  EXPIRE_LIMIT * (int64_t)commands, NULL, diag);
 }
 
 static enum status run_once(void *arg, struct diag *diag)
@@ -69,7 +70,7 @@ static enum status run_once(void *arg, struct diag *diag)
     if (status == STATUS_FAILED)
         diag_set(diag, STATUS_FAILED, "%s", failure.reason);
     if (status == STATUS_OK && !running->outcome->repeated)
-        status = expire_results(app, diag);
+        status = command_expire(app, 1, diag);
     if (status == STATUS_OK)
         return db_commit(app->db, NULL, diag);
     db_rollback(app->db);

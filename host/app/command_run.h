@@ -28,6 +28,11 @@ enum status command_run(struct application *app, struct aggregates *aggregates,
                         struct aggregate_outcome *outcome,
                         struct diag *diag) MUST_CHECK;
 
+/** Deletes the share of expired results that falls to this many commands, in
+ * the caller's transaction. */
+enum status command_expire(struct application *app, size_t commands,
+                           struct diag *diag) MUST_CHECK;
+
 /** Appends the outcome as a JSON object, see docs/command-line.md. */
 void command_json(const struct aggregate_outcome *outcome, struct buffer *out);
 

@@ -1,4 +1,4 @@
-#include "cli/append_batch.h"
+#include "app/append_batch.h"
 #include "cli/cli.h"
 #include "cli/output.h"
 #include "cli/progress.h"

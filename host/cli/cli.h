@@ -135,6 +135,7 @@ enum status cli_topics(struct cli *cli, struct diag *diag);
 enum status cli_sagas(struct cli *cli, struct diag *diag);
 enum status cli_deadlines(struct cli *cli, struct diag *diag);
 enum status cli_worker(struct cli *cli, struct diag *diag);
+enum status cli_http(struct cli *cli, struct diag *diag);
 enum status cli_load(struct cli *cli, struct diag *diag);
 enum status cli_reload(struct cli *cli, struct diag *diag);
 enum status cli_unsubscribe(struct cli *cli, struct diag *diag);

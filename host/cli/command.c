@@ -166,6 +166,10 @@ static enum status take_command(struct cli *cli, struct buffer *read_json,
 {
     enum status status = take_id(cli, command, diag);
 
+    command->has_expected = cli_given(cli, "expected");
+    if (status == STATUS_OK)
+        status = cli_integer(cli, "expected", 0, -1, INT64_MAX,
+                             &command->expected, diag);
     if (status == STATUS_OK)
         status = as_usage(aggregate_check_id(command->id, diag), diag);
     if (status == STATUS_OK)

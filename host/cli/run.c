@@ -164,10 +164,19 @@ enum status cli_run(struct cli *cli, struct diag *diag)
     if (refused != NULL)
         return diag_set(diag, STATUS_USAGE, "--workers %d: %s", (int)workers,
                         refused);
+    options.listen = cli_value(cli, "listen");
+    if (options.listen == NULL && !cli_given(cli, "until-idle") &&
+        options.settings->admin.listen[0] != '\0')
+        options.listen = options.settings->admin.listen;
     /* nobody else could see a database in memory */
     if (workers == 0 || cli_given(cli, "until-idle") ||
         db_url_is_memory(options.settings->database))
-        return run_here(cli, diag);
+        return options.listen == NULL
+                   ? run_here(cli, diag)
+                   : diag_set(diag, STATUS_USAGE,
+                              "the HTTP server needs worker processes; it "
+                              "cannot run with workers = 0, --until-idle or an "
+                              "in-memory database");
     options.workers = (int)workers;
     return supervisor_run(&options, diag);
 }

@@ -33,6 +33,9 @@ static const struct cli_option schema_options[] = {
 
 static const struct cli_option run_options[] = {
     {.name = "until-idle", .doc = "process the available messages, then exit"},
+    {.name = "listen",
+     .argument = "ADDRESS",
+     .doc = "serve HTTP on HOST:PORT or unix:PATH (default: admin.listen)"},
     {.name = "workers",
      .argument = "N",
      .doc = "number of worker processes; 0 uses a single process"},
@@ -55,12 +58,6 @@ static const struct cli_option load_options[] = {
     {.name = "supervisor",
      .argument = "PID",
      .doc = "the supervisor's process id"},
-    {.name = NULL},
-};
-
-static const struct cli_option reload_options[] = {
-    {.name = "accept",
-     .doc = "accept changed declarations and keep the existing read models"},
     {.name = NULL},
 };
 
@@ -90,6 +87,9 @@ static const struct cli_option command_options[] = {
     {.name = "id",
      .argument = "UUID",
      .doc = "idempotency id: the command runs only once"},
+    {.name = "expected",
+     .argument = "N",
+     .doc = "require this sequence number of the last event; -1: no event"},
     {.name = "metadata",
      .argument = "JSON",
      .doc = "metadata object for the command and its events"},
@@ -103,14 +103,6 @@ static const struct cli_option events_options[] = {
 };
 
 static const struct cli_option read_options[] = {
-    {.name = "where",
-     .argument = "F=V",
-     .doc = "only where field F equals V; F= and F=null match a missing value",
-     .repeated = true},
-    {.name = "order",
-     .argument = "F",
-     .doc = "sort by a field or by key; F:desc or -F sorts descending"},
-    {.name = "limit", .argument = "N", .doc = "at most N read models"},
     {.name = "materialize",
      .doc = "compute the read model of KEY from its messages, and compare"},
     {.name = NULL},
@@ -227,6 +219,7 @@ const struct cli_verb cli_verbs[] = {
      .options = read_options,
      .min_args = 1,
      .max_args = 2,
+     .ops = "read-models.list",
      .run = cli_read},
     {.name = "status",
      .arguments = "[CONSUMER]",
@@ -357,7 +350,8 @@ const struct cli_verb cli_verbs[] = {
                 "and waits for the result. If the scripts are invalid (exit "
                 "status 78) or would halt a consumer (3), the previous version "
                 "keeps running. Exits with status 69 if no host is running.",
-     .options = reload_options,
+     .options = no_options,
+     .ops = "scripts.reload",
      .run = cli_reload},
     {.name = "test",
      .arguments = "[ARGS]",
@@ -408,5 +402,11 @@ const struct cli_verb cli_verbs[] = {
      .options = load_options,
      .flags = CLI_HIDDEN,
      .run = cli_load},
+    {.name = "http",
+     .arguments = "",
+     .doc = "the HTTP server that `run` starts",
+     .options = load_options,
+     .flags = CLI_HIDDEN,
+     .run = cli_http},
     {.name = NULL},
 };

@@ -205,6 +205,9 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
             return STATUS_OK;
         return take_name(load, entry, diag);
     }
+    if (strncmp(entry->key, SETTINGS_ADMIN_TOKENS,
+                strlen(SETTINGS_ADMIN_TOKENS)) == 0)
+        return settings_admin_take(load->settings, entry, load->where, diag);
     if (settings_connector_has_key(entry->key))
         return settings_connector_take(load->settings, entry, load->where,
                                        diag);
@@ -521,6 +524,7 @@ void settings_free(struct settings *settings)
     mem_free(settings->scripts);
     mem_free(settings->notify_url);
     names_free(&settings->names);
+    settings_admin_free(&settings->admin);
     arena_free(&settings->connectors.arena);
     settings_origins_free(settings->origins);
     *settings = (struct settings){.database = NULL};

@@ -10,6 +10,7 @@
 
 #include "base/buffer.h"
 #include "base/log.h"
+#include "config/settings_admin.h"
 #include "connector/connector_settings.h"
 #include "consumer/store/policy.h"
 #include "schema/names.h"
@@ -58,6 +59,7 @@ struct settings {
     struct connector_settings connectors; /* `brokers` and `secrets` */
     enum log_level log_level;
     enum log_format log_format;
+    struct admin_settings admin;
     int64_t stop_timeout_us;
     int64_t clock_offset_us;
     struct settings_origins *origins; /* where each value came from */

@@ -305,6 +305,68 @@ const struct settings_key settings_keys[] = {
      .fallback = "",
      .allowed = "letters, digits and underscores",
      .doc = "prefix for the host's table names"},
+    {.name = "admin.listen",
+     .kind = SETTINGS_OPTIONAL,
+     TARGET(admin.listen),
+     .fallback = "",
+     .allowed = "an address like \"127.0.0.1:7780\" or \"unix:PATH\"",
+     .doc = "address of the HTTP server"},
+    {.name = "admin.token",
+     .kind = SETTINGS_SECRET,
+     TARGET(admin.token),
+     .fallback = "",
+     .allowed = "a string",
+     .doc = "bearer token with every scope"},
+    {.name = "admin.base_path",
+     .kind = SETTINGS_OPTIONAL,
+     TARGET(admin.base_path),
+     .fallback = "",
+     .allowed = "a path like \"/moontide\"",
+     .doc = "prefix of every route"},
+    {.name = "admin.tls.certificate",
+     .kind = SETTINGS_OPTIONAL,
+     TARGET(admin.certificate),
+     .fallback = "",
+     .allowed = "the path of a PEM file",
+     .doc = "certificate chain for HTTPS"},
+    {.name = "admin.tls.key",
+     .kind = SETTINGS_OPTIONAL,
+     TARGET(admin.key),
+     .fallback = "",
+     .allowed = "the path of a PEM file",
+     .doc = "private key for HTTPS"},
+    {.name = "admin.max_body",
+     .kind = SETTINGS_SIZE,
+     TARGET(admin.max_body),
+     .fallback = "16MiB",
+     .min = KIB,
+     .max = GIB,
+     .allowed = "a size from \"1KiB\" to \"1GiB\"",
+     .doc = "largest request body"},
+    {.name = "admin.max_connections",
+     .kind = SETTINGS_INTEGER,
+     TARGET(admin.max_connections),
+     .fallback = "2048",
+     .min = 1,
+     .max = 100000,
+     .allowed = "a whole number from 1 to 100000",
+     .doc = "open HTTP connections"},
+    {.name = "admin.max_requests",
+     .kind = SETTINGS_INTEGER,
+     TARGET(admin.max_requests),
+     .fallback = "1024",
+     .min = 1,
+     .max = 100000,
+     .allowed = "a whole number from 1 to 100000",
+     .doc = "requests in progress, including waits and streams"},
+    {.name = "admin.timeout",
+     .kind = SETTINGS_DURATION,
+     TARGET(admin.timeout_us),
+     .fallback = "30s",
+     .min = CLOCK_SECOND,
+     .max = HOUR,
+     .allowed = "a duration from \"1s\" to \"1h\"",
+     .doc = "time for a client to send headers or a body"},
     {.name = "stop_timeout",
      .kind = SETTINGS_DURATION,
      TARGET(stop_timeout_us),
@@ -335,17 +397,9 @@ const struct settings_key settings_keys[] = {
     {.name = NULL},
 };
 
-/* Known, and refused until the version that brings them. */
-static const char *const later_keys[] = {
-    "admin.listen",
-    "admin.token",
-};
-
-#define LATER_COUNT (sizeof(later_keys) / sizeof(later_keys[0]))
-
 /* Tables whose keys are free. */
-static const char *const open_tables[] = {"brokers", "secrets", "schema.tables",
-                                          "schema.aggregates"};
+static const char *const open_tables[] = {"admin.tokens", "brokers", "secrets",
+                                          "schema.tables", "schema.aggregates"};
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))
 
@@ -373,8 +427,6 @@ static void known_names(const char *names[])
         names[count++] = key->name;
     for (size_t i = 0; i < OPEN_COUNT; i++)
         names[count++] = open_tables[i];
-    for (size_t i = 0; i < LATER_COUNT; i++)
-        names[count++] = later_keys[i];
     names[count] = NULL;
 }
 
@@ -409,21 +461,11 @@ enum status settings_key_unknown(const char *where,
                                  const struct table_entry *entry,
                                  struct diag *diag)
 {
-    const char *names[SETTINGS_KEY_MAX + OPEN_COUNT + LATER_COUNT + 1];
+    const char *names[SETTINGS_KEY_MAX + OPEN_COUNT + 1];
     const char *name = entry->key;
     bool empty = entry->kind == TABLE_LIST && entry->nitems == 0;
     struct buffer inner = BUFFER_EMPTY;
 
-    for (size_t i = 0; i < LATER_COUNT; i++) {
-        if (strcmp(name, later_keys[i]) == 0 ||
-            (lies_under(later_keys[i], name) && strcmp(name, "limits") != 0 &&
-             !empty) ||
-            lies_under(name, later_keys[i]))
-            return diag_set(diag, STATUS_CONFIG,
-                            "%s: %s is not available in this version; remove "
-                            "it",
-                            where, name);
-    }
     known_names(names);
     for (size_t i = 0; names[i] != NULL; i++) {
         if (lies_under(names[i], name))

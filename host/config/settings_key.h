@@ -16,6 +16,8 @@ enum settings_kind {
     SETTINGS_DATABASE, /* the same, a URL */
     SETTINGS_NOTIFY,   /* the same, may be empty */
     SETTINGS_PREFIX,   /* text, may be empty */
+    SETTINGS_OPTIONAL, /* char *, may be empty */
+    SETTINGS_SECRET,   /* the same, never printed */
     SETTINGS_INTEGER,  /* int */
     SETTINGS_COUNT,    /* int64_t, a whole number */
     SETTINGS_NUMBER,   /* double */
@@ -48,7 +50,7 @@ const struct settings_key *settings_key_find(const char *name);
 
 /**
  * OK when `name` may be passed over in silence: an empty table of known keys.
- * Otherwise CONFIG: not available yet, a table where a value is wanted, or
+ * Otherwise CONFIG: a table where a value is wanted, or
  * unknown, with the nearest known key. `where` starts the message.
  */
 enum status settings_key_unknown(const char *where,

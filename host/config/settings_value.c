@@ -15,6 +15,11 @@ static void write_value(const struct settings_key *key,
 {
     struct buffer masked = BUFFER_EMPTY;
 
+    if (key != NULL && key->kind == SETTINGS_SECRET &&
+        (entry->kind != TABLE_STRING || entry->string.len > 0)) {
+        buffer_append_string(out, "\"***\"");
+        return;
+    }
     switch (entry->kind) {
     case TABLE_STRING:
         if (key != NULL &&
@@ -161,12 +166,15 @@ static void set_list(const struct table_entry *entry, char ***target)
 static bool set_text(const struct settings_key *key,
                      const struct table_entry *entry, char **target)
 {
-    bool empty = entry->string.len == 0 && key->kind == SETTINGS_NOTIFY;
+    bool optional = key->kind == SETTINGS_OPTIONAL ||
+                    key->kind == SETTINGS_SECRET;
+    bool empty = entry->string.len == 0 &&
+                 (optional || key->kind == SETTINGS_NOTIFY);
 
     if (entry->kind != TABLE_STRING || (entry->string.len == 0 && !empty) ||
         memchr(entry->string.data, '\0', entry->string.len) != NULL)
         return false;
-    if (key->kind != SETTINGS_TEXT && !empty &&
+    if (key->kind != SETTINGS_TEXT && !optional && !empty &&
         db_url_dialect(entry->string.data) == NULL)
         return false;
     mem_free(*target);
@@ -191,6 +199,8 @@ static bool set_value(const struct settings_key *key,
     case SETTINGS_TEXT:
     case SETTINGS_DATABASE:
     case SETTINGS_NOTIFY:
+    case SETTINGS_OPTIONAL:
+    case SETTINGS_SECRET:
         return set_text(key, entry, target);
     case SETTINGS_PREFIX: /* names_prefix judges it */
         return entry->kind == TABLE_STRING;

@@ -100,6 +100,8 @@ struct declaration {
     /* aggregates: `types` are those of `apply` */
     const struct text *commands; /* sorted */
     size_t ncommands;
+    /* per command, a record; its name is NULL if it declares no arguments */
+    const struct declaration_field *arguments;
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
     /* listeners */

@@ -50,6 +50,7 @@ struct handler_command {
 
 /** What it decided. Texts and events live in the arena that was given. */
 struct handler_decision {
+    bool invalid; /* it failed because of its declared arguments */
     bool rejected;
     struct text reason;
     struct text details; /* JSON, or NULL data */

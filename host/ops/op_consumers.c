@@ -2,10 +2,21 @@
 
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
+#include "ops/status/status_rate.h"
+
+#include <time.h>
 
 #define CONSUMER OP_PARAM_REQUIRED("consumer", "the name of the consumer")
 
 static const struct op_param consumer_params[] = {CONSUMER, {.name = NULL}};
+
+static const struct op_param status_params[] = {
+    CONSUMER,
+    {.name = "sample",
+     .type = OP_FLAG,
+     .doc = "poll again if necessary, to measure a replay or confirm a stall"},
+    {.name = NULL},
+};
 
 static const struct op_param resume_params[] = {
     CONSUMER,
@@ -53,13 +64,27 @@ static enum status run_status(struct op_call *call, struct diag *diag)
         .consumer = op_text(call, "consumer"),
         .script_error = call->context.script_error,
     };
-    struct status_report report;
+    struct status_report report, before;
     enum status status;
 
     if (app->script != NULL)
         request.declarations = script_declarations(app->script,
                                                    &request.ndeclarations);
     status = status_read(app, &request, &report, diag);
+    request.before = &before;
+    for (int polls = 1; status == STATUS_OK && op_flag(call, "sample");
+         polls++) {
+        int64_t us = status_rate_pause(&report, polls);
+
+        if (us == 0)
+            break;
+        nanosleep(
+            &(struct timespec){us / CLOCK_SECOND, us % CLOCK_SECOND * 1000},
+            NULL);
+        before = report;
+        status = status_read(app, &request, &report, diag);
+        status_report_free(&before);
+    }
     call->missing = status == STATUS_USAGE;
     if (status != STATUS_OK)
         return status;
@@ -158,13 +183,13 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
 const struct op op_consumers[] = {
     {.name = "status",
      .doc = "Report problems, topics and consumers",
-     .params = op_no_params,
+     .params = status_params + 1,
      .needs = OP_DECLARATIONS,
      .run = run_status},
     {.name = "consumers.show",
      .doc = "Report the status of one consumer",
      .path = "/v1/consumers/{consumer}",
-     .params = consumer_params,
+     .params = status_params,
      .needs = OP_DECLARATIONS,
      .run = run_status},
     {.name = "consumers.pause",

@@ -141,6 +141,7 @@ enum status op_events_open(struct op_call *call, struct application *app,
 
     *reader = (struct op_event_reader){
         .topic = topic_of(call),
+        .page_bytes = PAGE_BYTES,
         .filter.types = types,
         .filter.key = text_of(key != NULL ? key : op_text(call, "aggregate")),
         .after = op_integer(call, "after"),
@@ -167,7 +168,7 @@ enum status op_events_next(struct op_event_reader *reader,
         .upto = reader->upto,
         .limit = reader->limit < PAGE_MESSAGES ? (size_t)reader->limit
                                                : PAGE_MESSAGES,
-        .byte_limit = PAGE_BYTES,
+        .byte_limit = reader->page_bytes,
     };
     enum status status = event_page_read(
         topics_find(&app->topics, reader->topic), app->db, &reader->filter,

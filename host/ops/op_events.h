@@ -16,6 +16,7 @@ struct op_event_reader {
     int64_t after;
     int64_t upto;  /* the readable end of the topic at the last refresh */
     int64_t limit; /* messages still wanted */
+    size_t page_bytes;
 };
 
 /** The reader borrows from `call`. USAGE if the topic is not on. */

@@ -5,7 +5,9 @@
 #include "ops/op_deadlines.h"
 #include "ops/op_events.h"
 #include "ops/op_outbox.h"
+#include "ops/op_read_models.h"
 #include "ops/op_sagas.h"
+#include "ops/op_scripts.h"
 #include "ops/op_topics.h"
 
 #include <assert.h>
@@ -18,7 +20,9 @@ static const struct op *const subjects[] = {
     op_deadlines,
     op_events,
     op_outbox,
+    op_read_models,
     op_sagas,
+    op_scripts,
     op_topics,
     NULL,
 };

@@ -1,15 +1,31 @@
 --- Aggregates: what moontide.aggregate makes of its table, checked. A
 -- declaration of kind aggregate has the fields initial, commands (sorted names),
--- command_functions (name -> function), types (sorted), handlers (type ->
+-- command_functions (name -> function), command_args (name -> fields),
+-- types (sorted), handlers (type ->
 -- function of `apply`), snapshot_every (0: none) and snapshot_version.
 local take = require "moontide.declare_take"
+local types = require "moontide.types"
 
 local fail, describe = take.fail, take.describe
 
 local KEYS = { "initial", "commands", "apply", "snapshot" }
 local SNAPSHOT_KEYS = { "every", "version" }
 
+-- A command of the form { args = { ... }, run = function }.
+local function take_typed(d, command, spec)
+  local key = ('commands["%s"]'):format(command)
+  take.only(d, spec, { "args", "run" }, key .. ": ")
+  if type(spec.run) ~= "function" then
+    fail(d, "%s.run is %s; it must be a function", key, describe(spec.run))
+  elseif type(spec.args) ~= "table" or types.is(spec.args) then
+    fail(d, "%s.args must be a table of names and types, like { amount = t.integer() }", key)
+  end
+  d.command_args[command] = take.fields(d, spec.args, key .. ".args")
+  return spec.run
+end
+
 local function take_commands(d, commands)
+  d.command_args = {}
   if commands == nil then
     commands = {}
   elseif type(commands) ~= "table" then
@@ -20,10 +36,13 @@ local function take_commands(d, commands)
     if not take.is_text(command, take.NAME_MAX) then
       fail(d, "commands[%s]: a command's name must be UTF-8 text of 1 to %d "
         .. "characters", tostring(command), take.NAME_MAX)
+    elseif type(commands[command]) == "table" then
+      functions[command] = take_typed(d, command, commands[command])
     elseif type(commands[command]) ~= "function" then
       fail(d, 'commands["%s"] is %s; a command must be a function', command, describe(commands[command]))
+    else
+      functions[command] = commands[command]
     end
-    functions[command] = commands[command]
   end
   return names, functions
 end

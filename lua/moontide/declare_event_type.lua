@@ -5,7 +5,7 @@
 -- A declaration of kind event_type has the fields revision, oldest (the lowest
 -- stored revision that can be read), steps (functions; the first one leads from
 -- oldest to the next), into (sorted types of parts) and fields (of the payload,
--- or nil; see `fields_of`).
+-- or nil; see take.fields).
 local name, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
@@ -21,25 +21,6 @@ local RESERVED = "read-model." -- of the messages that topics of read models hav
 local KEYS = { "revision", "upcast", "into", "fields" }
 local LATER = { "store", "recorded" }
 local STEP_KEYS = { "rename", "default", "remove" }
-
---- The fields of a payload as lists sorted by name, nested ones included.
-local function fields_of(d, fields, path)
-  local list = {}
-  for _, field in ipairs(take.sorted_keys(fields)) do
-    local t = fields[field]
-    local here = path .. "." .. tostring(field)
-    if type(field) ~= "string" then
-      fail(d, "%s: a field's name must be a string", here)
-    elseif not types.is(t) then
-      fail(d, "%s is %s, not a type of moontide.types%s", here, describe(t),
-        type(t) == "function" and "; call the type, as in t.text()" or "")
-    elseif t.unique then
-      fail(d, "%s: only a column can be unique", here)
-    end
-    list[#list + 1] = take.field(field, t)
-  end
-  return list
-end
 
 local function check_step(d, key, step)
   take.only(d, step, STEP_KEYS, key .. ": ")
@@ -178,6 +159,6 @@ return function(d, spec)
     if type(spec.fields) ~= "table" or types.is(spec.fields) then
       fail(d, "fields is %s; it must be a table of names and types", show(spec.fields))
     end
-    d.fields = fields_of(d, spec.fields, "fields")
+    d.fields = take.fields(d, spec.fields, "fields")
   end
 end

@@ -9,6 +9,8 @@ assert(name)
 local MICROSECONDS = 1000000
 local DURATION_MAX = 365 * 86400 * MICROSECONDS
 
+local field_types = require "moontide.types"
+
 local take = { NAME_MAX = 255, TYPE_MAX = 255, IDENTIFIER_MAX = 63, NUMBER_MAX = 2147483647 }
 
 --- Raises at the declaration, which is where the fault can be seen.
@@ -194,6 +196,25 @@ function take.by_type(d, key, on, word)
     handlers[event_type] = on[event_type]
   end
   return handlers, types
+end
+
+--- The fields of a payload as lists sorted by name, nested ones included.
+function take.fields(d, fields, path)
+  local list = {}
+  for _, field in ipairs(take.sorted_keys(fields)) do
+    local t = fields[field]
+    local here = path .. "." .. tostring(field)
+    if type(field) ~= "string" then
+      take.fail(d, "%s: a field's name must be a string", here)
+    elseif not field_types.is(t) then
+      take.fail(d, "%s is %s, not a type of moontide.types%s", here, take.describe(t),
+        type(t) == "function" and "; call the type, as in t.text()" or "")
+    elseif t.unique then
+      take.fail(d, "%s: only a column can be unique", here)
+    end
+    list[#list + 1] = take.field(field, t)
+  end
+  return list
 end
 
 return take

@@ -37,6 +37,7 @@ local REFUSED = {
   { "jit", "1", "true or false" },
   { "grants", '"os"', "a list of names" },
   { "schema.create", "0", "true or false" },
+  { "admin.listen", "7780", "127.0.0.1:7780" },
   { "schema.prefix", "1", "letters, digits and underscores" },
   { "stop_timeout", '"-1s"', "a duration" },
   { "log.level", '"loud"', '"debug", "info", "warn" or "error"' },
@@ -83,9 +84,6 @@ local TAKEN = {
 }
 
 -- Keys of the design that later versions bring.
-local LATER = {
-  'admin = { listen = "127.0.0.1:1" }' }
-
 -- "a.b", "v" -> a = { b = v }
 local function nested(key, value)
   local outer, inner = key:match "^(.-)%.(.+)$"
@@ -231,13 +229,6 @@ describe("the configuration", function()
       refused("poll must be a table of", "min_interval", "max_interval")
     end)
   end)
-
-  for _, later in ipairs(LATER) do
-    it(("refuses %s as not available yet"):format(later), function()
-      app:configure(later)
-      refused("moontide.conf.lua: " .. later:match "^%w+_?%w*", "not available in this version")
-    end)
-  end
 
   for _, case in ipairs(REFUSED) do
     local key, value, part = unpack(case)

@@ -221,24 +221,12 @@ static enum status judge_refusal(struct dispatch *d, struct diag *diag)
                     refused.message);
 }
 
-static enum status append(struct dispatch *d,
-                          const struct handler_decision *decision,
-                          struct append_result *results, struct diag *diag)
+static enum status blame(struct dispatch *d, enum status status, size_t bad,
+                         struct diag *diag)
 {
-    const struct aggregates_options *options = &d->aggregates->options;
-    const struct append_options append_options = {
-        .ids = options->ids,
-        .now_us = d->now_us,
-        .payload_limit = options->payload_limit,
-    };
-    size_t bad;
-    enum status status = append_events(options->store, d->db, &append_options,
-                                       decision->events, decision->count,
-                                       results, &bad, diag);
-
     if (status == STATUS_REFUSED)
         status = judge_refusal(d, diag);
-    if (status == STATUS_INVALID && bad < decision->count) {
+    if (status == STATUS_INVALID && bad < d->decision.count) {
         failure_set(d->failure, false, "error",
                     "%s:%d: event %zu that command '" TEXT_FORMAT
                     "' returned: %s",
@@ -279,33 +267,72 @@ static void take_results(struct dispatch *d,
     d->outcome->nevents = decision->count;
 }
 
+static enum status append(struct dispatch **all, size_t count,
+                          struct diag *diag)
+{
+    struct aggregates *a = all[0]->aggregates;
+    const struct append_options options = {
+        .ids = a->options.ids,
+        .now_us = all[0]->now_us,
+        .payload_limit = a->options.payload_limit,
+    };
+    struct append_event *events = NULL;
+    struct append_result *results;
+    size_t total = 0, bad;
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = 0; k < all[i]->decision.count; k++) {
+            events = arena_grow(&a->arena, events, total, sizeof(*events));
+            events[total++] = all[i]->decision.events[k];
+        }
+    if (total == 0)
+        return STATUS_OK;
+    results = arena_alloc(&a->arena, total * sizeof(*results));
+    status = append_events(a->options.store, all[0]->db, &options, events,
+                           total, results, &bad, diag);
+    if (status != STATUS_OK)
+        return count == 1 ? blame(all[0], status, bad, diag) : status;
+    for (size_t i = 0; i < count; results += all[i++]->decision.count)
+        take_results(all[i], &all[i]->decision, results);
+    return STATUS_OK;
+}
+
+/* A concurrent retry of the same command may have moved the stream. */
+static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
+{
+    bool done;
+    enum status status = aggregate_result_find(d, &done, diag);
+
+    if (status != STATUS_OK || done)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s \"" TEXT_FORMAT
+                    "\" is at sequence number %lld, not at the expected %lld",
+                    d->declaration->name, TEXT_ARGS(d->command->id),
+                    (long long)d->last, (long long)d->command->expected);
+}
+
 static enum status run(struct dispatch *d, struct diag *diag)
 {
-    struct handler_decision decision;
-    struct append_result *results;
+    struct handler_decision *decision = &d->decision;
     enum status status = aggregate_load(d, diag);
 
+    if (status == STATUS_OK && d->command->has_expected &&
+        d->command->expected != d->last)
+        return refuse_unexpected(d, diag);
     if (status == STATUS_OK)
         status = aggregate_take_snapshot(d);
     if (status == STATUS_OK)
-        status = decide(d, &decision);
+        status = decide(d, decision);
+    d->outcome->invalid = decision->invalid;
     if (status != STATUS_OK)
         return status;
     d->outcome->version = d->last;
-    d->outcome->rejected = decision.rejected;
-    d->outcome->reason = decision.reason;
-    d->outcome->details = decision.details;
-    if (decision.count == 0)
-        return STATUS_OK;
-    status = place_events(d, &decision);
-    if (status != STATUS_OK)
-        return status;
-    results = arena_alloc(&d->aggregates->arena,
-                          decision.count * sizeof(*results));
-    status = append(d, &decision, results, diag);
-    if (status == STATUS_OK)
-        take_results(d, &decision, results);
-    return status;
+    d->outcome->rejected = decision->rejected;
+    d->outcome->reason = decision->reason;
+    d->outcome->details = decision->details;
+    return place_events(d, decision);
 }
 
 /* What is queued is sent here, so that a clash is known for what it is. */
@@ -326,46 +353,77 @@ static enum status send(struct dispatch *d, struct diag *diag)
                     clash.constraint);
 }
 
+void aggregates_reset(struct aggregates *aggregates)
+{
+    arena_reset(&aggregates->arena);
+    aggregates->now_us = 0;
+}
+
+enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
+                             const struct aggregate_command *command,
+                             struct aggregate_outcome *outcome,
+                             struct failure *failure,
+                             struct dispatch **dispatch, struct diag *diag)
+{
+    const struct aggregates_options *options = &aggregates->options;
+    struct dispatch *d = arena_alloc(&aggregates->arena, sizeof(*d));
+    bool done = false;
+    enum status status;
+
+    if (aggregates->now_us == 0)
+        aggregates->now_us = clock_now(options->clock);
+    *d = (struct dispatch){
+        .aggregates = aggregates,
+        .db = db,
+        .command = command,
+        .now_us = aggregates->now_us,
+        .outcome = outcome,
+        .failure = failure,
+    };
+    *dispatch = d;
+    d->id = command->has_command_id ? command->command_id
+                                    : uuid_v7(options->ids, d->now_us);
+    *outcome = (struct aggregate_outcome){
+        .command_id = d->id,
+        .version = -1,
+        .snapshot = -1,
+    };
+    status = aggregate_find(options->declarations, options->count,
+                            command->aggregate, &d->declaration, diag);
+    if (d->declaration == NULL)
+        return status;
+    status = check_command(d, diag);
+    if (status == STATUS_OK && command->has_command_id && !command->fresh_id)
+        status = aggregate_result_find(d, &done, diag);
+    return status != STATUS_OK || done ? status : run(d, diag);
+}
+
+enum status aggregate_write(struct dispatch **dispatches, size_t count,
+                            struct diag *diag)
+{
+    enum status status = append(dispatches, count, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = aggregate_keep_snapshot(dispatches[i], diag);
+    if (status == STATUS_OK)
+        status = aggregate_result_keep(dispatches, count, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        status = send(dispatches[i], diag);
+    return status;
+}
+
 enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
                                const struct aggregate_command *command,
                                struct aggregate_outcome *outcome,
                                struct failure *failure, struct diag *diag)
 {
-    const struct aggregates_options *options = &aggregates->options;
-    struct dispatch d = {
-        .aggregates = aggregates,
-        .db = db,
-        .command = command,
-        .now_us = clock_now(options->clock),
-        .outcome = outcome,
-        .failure = failure,
-    };
-    bool done = false;
+    struct dispatch *d;
     enum status status;
 
-    arena_reset(&aggregates->arena);
-    d.id = command->has_command_id ? command->command_id
-                                   : uuid_v7(options->ids, d.now_us);
-    *outcome = (struct aggregate_outcome){
-        .command_id = d.id,
-        .version = -1,
-        .snapshot = -1,
-    };
-    status = aggregate_find(options->declarations, options->count,
-                            command->aggregate, &d.declaration, diag);
-    if (d.declaration == NULL)
+    aggregates_reset(aggregates);
+    status = aggregate_decide(aggregates, db, command, outcome, failure, &d,
+                              diag);
+    if (status != STATUS_OK || outcome->repeated)
         return status;
-    status = check_command(&d, diag);
-    if (status == STATUS_OK && command->has_command_id)
-        status = aggregate_result_find(&d, &done, diag);
-    if (status != STATUS_OK || done)
-        return status;
-    status = run(&d, diag);
-    if (status == STATUS_OK)
-        status = aggregate_keep_snapshot(&d, diag);
-    if (status == STATUS_OK && command->has_command_id)
-        status = aggregate_result_keep(&d, diag);
-    if (status == STATUS_OK)
-        status = send(&d, diag);
-    return status;
+    return aggregate_write(&d, 1, diag);
 }

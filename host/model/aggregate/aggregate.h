@@ -65,6 +65,9 @@ struct aggregate_command {
     struct uuid command_id;
     bool has_cause; /* the message that it is dispatched for */
     struct uuid cause;
+    bool fresh_id; /* command_id was just generated, so it has no result */
+    bool has_expected;
+    int64_t expected; /* sequence number of the last event; -1: none */
 };
 
 /** One event that a command has made. */
@@ -85,6 +88,7 @@ struct aggregate_outcome {
     struct uuid command_id;
     bool repeated; /* it was done before; nothing was written */
     bool rejected;
+    bool invalid;        /* FAILED because of its declared arguments */
     struct text reason;  /* rejected: for a person */
     struct text details; /* rejected: JSON, or NULL data */
     const struct aggregate_event *events;
@@ -107,5 +111,25 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
                                struct aggregate_outcome *outcome,
                                struct failure *failure,
                                struct diag *diag) MUST_CHECK;
+
+/*
+ * The two halves of aggregate_dispatch, for commands that share a transaction.
+ * Dispatches and outcomes live until aggregates_reset.
+ */
+struct dispatch;
+
+/** Only reads, and needs no transaction. REFUSED also for a wrong `expected`.
+ */
+enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
+                             const struct aggregate_command *command,
+                             struct aggregate_outcome *outcome,
+                             struct failure *failure,
+                             struct dispatch **dispatch,
+                             struct diag *diag) MUST_CHECK;
+/** Writes the decisions of distinct aggregates, none of them repeated. A
+ * failure is attributed to a command only if `count` is 1. */
+enum status aggregate_write(struct dispatch **dispatches, size_t count,
+                            struct diag *diag) MUST_CHECK;
+void aggregates_reset(struct aggregates *aggregates);
 
 #endif

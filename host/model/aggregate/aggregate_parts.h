@@ -17,6 +17,7 @@ struct aggregates {
     struct arena arena; /* of one dispatch */
     struct arena page;  /* of one page of a stream */
     struct buffer json;
+    int64_t now_us; /* shared by the dispatches since the last reset */
 };
 
 /* One command while it runs. */
@@ -29,6 +30,7 @@ struct dispatch {
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
     struct snapshot snapshot; /* to be kept, when found */
+    struct handler_decision decision;
     struct aggregate_outcome *outcome;
     struct failure *failure;
 };
@@ -65,8 +67,8 @@ struct handler_call aggregate_call_of(const struct dispatch *d,
 enum status aggregate_result_find(struct dispatch *d, bool *done,
                                   struct diag *diag) MUST_CHECK;
 
-/** Queues the outcome under the command's id. */
-enum status aggregate_result_keep(struct dispatch *d,
+/** Queues the outcomes of the commands that have an id. */
+enum status aggregate_result_keep(struct dispatch **all, size_t count,
                                   struct diag *diag) MUST_CHECK;
 
 #endif

@@ -43,28 +43,44 @@ static void write_accepted(struct buffer *out,
     buffer_append_string(out, "}}");
 }
 
-enum status aggregate_result_keep(struct dispatch *d, struct diag *diag)
+static struct command_result result_of(const struct dispatch *d)
 {
     struct aggregates *a = d->aggregates;
-    struct command_result result = {
-        .id = d->id,
-        .aggregate_type = text_of(d->declaration->name),
-        .aggregate_id = d->command->id,
-        .name = d->command->name,
-    };
-    int64_t now; /* how long it is kept is judged by the database's clock */
-    enum status status = deadline_clock(d->db, a->options.clock, &now, diag);
 
-    if (status != STATUS_OK)
-        return status;
     buffer_clear(&a->json);
     if (d->outcome->rejected)
         write_rejected(&a->json, d->outcome);
     else
         write_accepted(&a->json, d->outcome);
-    result.outcome = arena_copy(&a->arena, buffer_text(&a->json));
-    return command_result_write(d->db, a->options.names, &result, now,
-                                &a->arena, diag);
+    return (struct command_result){
+        .id = d->id,
+        .aggregate_type = text_of(d->declaration->name),
+        .aggregate_id = d->command->id,
+        .name = d->command->name,
+        .outcome = arena_copy(&a->arena, buffer_text(&a->json)),
+    };
+}
+
+enum status aggregate_result_keep(struct dispatch **all, size_t count,
+                                  struct diag *diag)
+{
+    struct aggregates *a = all[0]->aggregates;
+    struct command_result *results = arena_alloc(&a->arena,
+                                                 count * sizeof(*results));
+    size_t kept = 0;
+    int64_t now; /* how long it is kept is judged by the database's clock */
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        if (all[i]->command->has_command_id)
+            results[kept++] = result_of(all[i]);
+    if (kept == 0)
+        return STATUS_OK;
+    status = deadline_clock(all[0]->db, a->options.clock, &now, diag);
+    if (status != STATUS_OK)
+        return status;
+    return command_result_write(all[0]->db, a->options.names, results, kept,
+                                now, &a->arena, diag);
 }
 
 /* A member of a checked object. */

@@ -42,11 +42,12 @@ enum status command_result_read(struct db *db, const struct catalog *catalog,
 }
 
 enum status command_result_write(struct db *db, const struct names *names,
-                                 const struct command_result *result,
-                                 int64_t now_us, struct arena *arena,
-                                 struct diag *diag)
+                                 const struct command_result *results,
+                                 size_t count, int64_t now_us,
+                                 struct arena *arena, struct diag *diag)
 {
-    struct db_value *row = arena_alloc(arena, COLUMN_COUNT * sizeof(*row));
+    struct db_value *rows = arena_alloc(arena,
+                                        count * COLUMN_COUNT * sizeof(*rows));
     struct db_table *table = arena_alloc(arena, sizeof(*table));
 
     *table = (struct db_table){
@@ -55,13 +56,18 @@ enum status command_result_write(struct db *db, const struct names *names,
         .ncolumns = COLUMN_COUNT,
         .origin = DB_HOST,
     };
-    row[0] = db_uuid(result->id);
-    row[1] = db_text_value(result->aggregate_type);
-    row[2] = db_text_value(result->aggregate_id);
-    row[3] = db_text_value(result->name);
-    row[4] = db_text_value(result->outcome);
-    row[5] = db_timestamp(now_us);
-    return db_queue_bulk(db, DB_INSERT, table, row, 1, 0, diag);
+    for (size_t i = 0; i < count; i++) {
+        const struct command_result *result = &results[i];
+        struct db_value *row = &rows[i * COLUMN_COUNT];
+
+        row[0] = db_uuid(result->id);
+        row[1] = db_text_value(result->aggregate_type);
+        row[2] = db_text_value(result->aggregate_id);
+        row[3] = db_text_value(result->name);
+        row[4] = db_text_value(result->outcome);
+        row[5] = db_timestamp(now_us);
+    }
+    return db_queue_bulk(db, DB_INSERT, table, rows, count, 0, diag);
 }
 
 enum status command_results_expire(struct db *db, const struct catalog *catalog,

@@ -30,8 +30,9 @@ enum status command_result_read(struct db *db, const struct catalog *catalog,
 /** Queues a result; UNIQUE when the queue is sent: the same command was done
  * at the same time. `arena` holds what is queued. */
 enum status command_result_write(struct db *db, const struct names *names,
-                                 const struct command_result *result,
-                                 int64_t now_us, struct arena *arena,
+                                 const struct command_result *results,
+                                 size_t count, int64_t now_us,
+                                 struct arena *arena,
                                  struct diag *diag) MUST_CHECK;
 
 /** Deletes up to `limit` results that are older than `before_us`; how many it

@@ -51,11 +51,13 @@ static enum status add_conditions(const struct db *db,
         const struct declaration_field *field = find_field(
             request->declaration, where->field, false, diag);
         enum status status;
+        bool negated = where->compare != NULL && where->compare[0] == '!';
+        bool range = where->compare != NULL && !negated;
         bool none;
 
         if (field == NULL)
             return STATUS_USAGE;
-        none = asks_for_none(where->value);
+        none = !range && asks_for_none(where->value);
         status = field_value_parse(field, text_of(where->value), arena,
                                    &params[*nparams], diag);
         if (status != STATUS_OK && !none) {
@@ -72,10 +74,10 @@ static enum status add_conditions(const struct db *db,
                 buffer_append_string(sql, " OR ");
                 db_print_name(db, field->name, sql);
             }
-            buffer_append_string(sql, " = ?");
+            buffer_printf(sql, " %s ?", range ? where->compare : "=");
             ++*nparams;
         }
-        buffer_append_char(sql, ')');
+        buffer_append_string(sql, negated ? ") IS NOT TRUE" : ")");
     }
     if (request->key != NULL) {
         params[*nparams] = db_string(request->key);
@@ -83,6 +85,49 @@ static enum status add_conditions(const struct db *db,
         buffer_append_string(sql, "\"read_model_id\" = ?");
         ++*nparams;
     }
+    return STATUS_OK;
+}
+
+static enum status add_cursor(const struct db *db,
+                              const struct read_model_request *request,
+                              struct arena *arena, struct buffer *sql,
+                              struct db_value *params, size_t *nparams,
+                              struct diag *diag)
+{
+    bool descending = request->order[0] == '-';
+    const char *after = descending ? "<" : ">";
+    const struct declaration_field *field = NULL;
+    struct buffer name = BUFFER_EMPTY;
+
+    if (strcmp(request->order + descending, "key") != 0) {
+        field = find_field(request->declaration, request->order + descending,
+                           true, diag);
+        if (field == NULL)
+            return STATUS_USAGE;
+        if (request->after_value != NULL &&
+            field_value_parse(field, text_of(request->after_value), arena,
+                              &params[*nparams], diag) != STATUS_OK)
+            return diag_wrap(diag, "cursor");
+        db_print_name(db, field->name, &name);
+    }
+    buffer_append_string(sql, request->nwhere > 0 || request->key != NULL
+                                  ? " AND ("
+                                  : " WHERE (");
+    if (field == NULL) {
+        buffer_printf(sql, "\"read_model_id\" %s ?", after);
+    } else if (request->after_value == NULL) {
+        buffer_printf(sql, "%s IS NULL AND \"read_model_id\" > ?", name.data);
+    } else {
+        params[*nparams + 1] = params[*nparams];
+        *nparams += 2;
+        buffer_printf(sql, "%s %s= ? AND (%s %s ? OR \"read_model_id\" > ?)",
+                      name.data, after, name.data, after);
+        if (field->optional)
+            buffer_printf(sql, " OR %s IS NULL", name.data);
+    }
+    buffer_append_char(sql, ')');
+    params[(*nparams)++] = db_string(request->after_key);
+    buffer_free(&name);
     return STATUS_OK;
 }
 
@@ -100,6 +145,10 @@ static enum status add_order(const struct db *db,
         field = find_field(request->declaration, order, true, diag);
         if (field == NULL)
             return STATUS_USAGE;
+        if (request->paged && field->optional) {
+            db_print_name(db, field->name, sql);
+            buffer_append_string(sql, " IS NULL, ");
+        }
         db_print_name(db, field->name, sql);
         buffer_append_string(sql, falling ? " DESC, " : ", ");
         falling = false;
@@ -142,27 +191,70 @@ static enum status run(struct db *db, struct text sql,
     return status;
 }
 
+enum status read_model_check(const struct declaration *declaration,
+                             struct diag *diag)
+{
+    if (declaration->kind != DECLARATION_PROJECTION)
+        return diag_set(diag, STATUS_USAGE,
+                        "'%s' keeps no read models: it writes tables of its "
+                        "own; query them with SQL",
+                        declaration->name);
+    return STATUS_OK;
+}
+
+struct lookup {
+    struct arena *arena;
+    struct text *states;
+};
+
+static enum status take_state(void *arg, size_t index, struct db_rows *row,
+                              struct diag *diag)
+{
+    const struct lookup *lookup = arg;
+
+    (void)diag;
+    lookup->states[index] = arena_copy(lookup->arena, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+enum status read_model_lookup(struct db *db,
+                              const struct declaration *declaration,
+                              const struct text *keys, size_t count,
+                              struct arena *arena, struct text *states,
+                              struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"read_model_id", DB_TEXT, DB_KEY}, {"state", DB_TEXT, DB_SET}};
+    const struct db_table table = {.name = declaration->table,
+                                   .columns = columns,
+                                   .ncolumns = 2,
+                                   .origin = DB_HOST};
+    struct lookup lookup = {arena, states};
+
+    memset(states, 0, count * sizeof(*states));
+    return db_lookup(db, &table, keys, count, take_state, &lookup, diag);
+}
+
 enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg, struct diag *diag)
 {
-    struct db_value params[WHERE_MAX + 2];
+    struct db_value params[WHERE_MAX + 5];
     struct arena arena = ARENA_EMPTY;
     struct buffer sql = BUFFER_EMPTY;
     size_t nparams = 0;
     enum status status;
 
-    if (request->declaration->kind != DECLARATION_PROJECTION)
-        return diag_set(diag, STATUS_USAGE,
-                        "'%s' keeps no read models: it writes tables of its "
-                        "own; query them with SQL",
-                        request->declaration->name);
+    if (read_model_check(request->declaration, diag) != STATUS_OK)
+        return STATUS_USAGE;
     if (request->nwhere > WHERE_MAX)
         return diag_set(diag, STATUS_USAGE, "more than %d conditions",
                         WHERE_MAX);
     buffer_append_string(&sql, "SELECT \"read_model_id\", \"state\" FROM ");
     db_print_name(db, request->declaration->table, &sql);
     status = add_conditions(db, request, &arena, &sql, params, &nparams, diag);
+    if (status == STATUS_OK && request->after_key != NULL)
+        status = add_cursor(db, request, &arena, &sql, params, &nparams, diag);
     if (status == STATUS_OK)
         status = add_order(db, request, &sql, diag);
     if (status == STATUS_OK && request->limit > 0) {

@@ -13,6 +13,7 @@ struct read_model_where {
     /* As text; converted to the field's type. "" and "null" also find where
      * the field is absent. */
     const char *value;
+    const char *compare; /* "!=", "<", "<=", ">" or ">="; NULL: "=" */
 };
 
 struct read_model_request {
@@ -22,6 +23,9 @@ struct read_model_request {
     size_t nwhere;
     const char *order; /* a declared field or "key"; "-" before it: falling */
     int64_t limit;     /* 0: no limit */
+    bool paged;        /* absent values sort last on every database */
+    /* The last row of the previous page; a NULL value is an absent one. */
+    const char *after_key, *after_value;
 };
 
 /** Slices are valid during the call. */
@@ -34,6 +38,18 @@ enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
+
+/** USAGE unless the declaration keeps read models. */
+enum status read_model_check(const struct declaration *declaration,
+                             struct diag *diag) MUST_CHECK;
+
+/** Reads the states of distinct keys into `arena`; TEXT_NONE for a missing one.
+ */
+enum status read_model_lookup(struct db *db,
+                              const struct declaration *declaration,
+                              const struct text *keys, size_t count,
+                              struct arena *arena, struct text *states,
+                              struct diag *diag) MUST_CHECK;
 
 /** After read_model_read gave `failed` and its transaction is over: says so
  * when no host has made the table yet, or it is gone although the projection

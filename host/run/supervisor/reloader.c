@@ -250,6 +250,7 @@ static void go_live(struct reloader *reloader)
     reloader->next_place = (struct script_place){.length = 0};
     reloader->first = NULL;
     reloader->phase = RELOADER_REST;
+    http_process_switch(reloader->supervisor->http, &reloader->live_place);
     watch_live(reloader);
     order_rest(reloader);
 }

@@ -28,7 +28,7 @@
 
 static int alive(const struct supervisor *supervisor)
 {
-    int count = 0;
+    int count = http_process_alive(supervisor->http);
 
     for (int i = 0; i < supervisor->nworkers; i++)
         count += supervisor->workers[i].phase != WORKER_ABSENT;
@@ -45,6 +45,7 @@ static void close_all(struct supervisor *supervisor)
     uv_close((uv_handle_t *)&supervisor->check, NULL);
     uv_close((uv_handle_t *)&supervisor->deadline, NULL);
     uv_close((uv_handle_t *)&supervisor->watchdog, NULL);
+    http_process_close(supervisor->http);
     for (int i = 0; i < supervisor->nworkers; i++)
         worker_process_close(&supervisor->workers[i]);
 }
@@ -95,6 +96,7 @@ static void on_deadline(uv_timer_t *timer)
     }
     /* the rest has a moment to record that they are gone */
     (void)uv_timer_start(&supervisor->deadline, on_deadline, LAST_MS, 0);
+    http_process_stop(supervisor->http, SIGKILL);
     for (int i = 0; i < supervisor->nworkers; i++) {
         struct worker_process *worker = &supervisor->workers[i];
 
@@ -114,6 +116,7 @@ void supervisor_stop(struct supervisor *supervisor, const struct diag *diag)
     supervisor->stopping = true;
     reloader_stop(supervisor->reloader);
     notify_systemd_send(&supervisor->notify, "STOPPING=1");
+    http_process_stop(supervisor->http, SIGTERM);
     for (int i = 0; i < supervisor->nworkers; i++) {
         struct worker_process *worker = &supervisor->workers[i];
 
@@ -212,6 +215,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
     if (supervisor->started || supervisor->stopping)
         return;
     supervisor->started = true;
+    http_process_start(supervisor->http);
     tell_running(supervisor, ready);
     /* tables are made and scripts are good: the others find all in place */
     for (int i = 0; i < supervisor->nworkers; i++) {
@@ -480,13 +484,17 @@ enum status supervisor_run(const struct supervisor_options *options,
     supervisor->vouched = mem_alloc((size_t)options->workers *
                                     sizeof(*supervisor->vouched));
     open_loop(supervisor);
-    status = reloader_open(supervisor, &supervisor->reloader, diag);
+    status = http_process_open(supervisor, end_when_alone, &supervisor->http,
+                               diag);
+    if (status == STATUS_OK)
+        status = reloader_open(supervisor, &supervisor->reloader, diag);
     if (status == STATUS_OK)
         status = run_loop(supervisor, diag);
     else
         close_all(supervisor);
     (void)uv_run(&supervisor->loop, UV_RUN_DEFAULT);
     (void)uv_loop_close(&supervisor->loop);
+    http_process_free(supervisor->http);
     reloader_free(supervisor->reloader);
     duties_close(supervisor->duties);
     mem_free(supervisor->vouched);

@@ -16,6 +16,7 @@ struct supervisor_options {
     bool quiet;           /* warnings and errors only */
     const char *config;   /* --config, or NULL */
     const char *database; /* --database, or NULL */
+    const char *listen;   /* the HTTP server's address, or NULL */
 };
 
 /**

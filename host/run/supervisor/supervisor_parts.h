@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "run/supervisor/duties.h"
+#include "run/supervisor/http_process.h"
 #include "run/supervisor/notify_systemd.h"
 #include "run/supervisor/outage.h"
 #include "run/supervisor/reloader.h"
@@ -26,6 +27,7 @@ struct supervisor {
     uv_timer_t watchdog;
     struct notify_systemd notify;
     struct reloader *reloader;
+    struct http_process *http;
     struct duties *duties; /* from the first worker that is ready */
     bool duties_ended;
     struct shared_memory config; /* the configuration file as it was read */

@@ -438,11 +438,32 @@ static int take_decision(lua_State *L, struct handler_job *job, int first)
                         shown));
 }
 
+static bool check_arguments(struct handler_job *job)
+{
+    const struct declaration *d = job->call->declaration;
+    struct diag diag;
+
+    for (size_t i = 0; i < d->ncommands; i++) {
+        if (d->arguments[i].name == NULL ||
+            !text_equal(d->commands[i], job->command->name) ||
+            event_check_record(job->code->state, &d->arguments[i],
+                               job->command->args, &diag) == STATUS_OK)
+            continue;
+        failure_set(job->failure, true, "error", "command '%s': %s",
+                    d->commands[i].data, diag.message);
+        job->failed = job->decision->invalid = true;
+        return false;
+    }
+    return true;
+}
+
 int aggregate_call_enter_command(lua_State *L)
 {
     struct handler_job *job = lua_touserdata(L, 1);
     int first = lua_gettop(L) + 1;
 
+    if (!check_arguments(job))
+        return 0;
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
     push_state(L, job);
     push_json(L, job->command->args, "args");

@@ -12,7 +12,7 @@
 #define PATH_SIZE 512
 
 struct check {
-    const struct event_type *type;
+    const struct declaration_field *record;
     struct text payload;
     struct arena arena; /* of values that are only looked at */
     struct buffer *json;
@@ -253,12 +253,33 @@ static int run_check(lua_State *L)
 {
     struct check *check = lua_touserdata(L, 1);
 
-    check->status = json_codec_decode(L, check->payload, "payload",
+    check->status = json_codec_decode(L, check->payload, check->path,
                                       &check->diag);
     if (check->status == STATUS_OK)
-        check_record(L, check, lua_gettop(L), check->type->fields,
-                     check->type->nfields);
+        check_record(L, check, lua_gettop(L), check->record->inner,
+                     check->record->ninner);
     return 0;
+}
+
+enum status event_check_record(struct script_state *state,
+                               const struct declaration_field *record,
+                               struct text json, struct diag *diag)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct check check = {.record = record, .payload = json, .json = &scratch};
+    struct lua_failure failure;
+    enum lua_outcome outcome;
+
+    (void)snprintf(check.path, sizeof(check.path), "%s", record->name);
+    outcome = lua_call_run(state, run_check, &check, &failure);
+    arena_free(&check.arena);
+    buffer_free(&scratch);
+    if (outcome != LUA_CALL_OK)
+        return diag_set(diag, STATUS_INVALID, "%s: %s", record->name,
+                        failure.message);
+    if (check.status != STATUS_OK)
+        return diag_set(diag, STATUS_INVALID, "%s", check.diag.message);
+    return STATUS_OK;
 }
 
 enum status event_check(struct script_state *state,
@@ -267,14 +288,7 @@ enum status event_check(struct script_state *state,
 {
     const struct event_type *type = event_types_find(&set->event_types,
                                                      event->type);
-    struct buffer json = BUFFER_EMPTY;
-    struct check check = {
-        .type = type,
-        .payload = event->payload,
-        .json = &json,
-    };
-    struct lua_failure failure;
-    enum lua_outcome outcome;
+    struct declaration_field record = {.name = "payload"};
 
     if (type == NULL)
         return STATUS_OK;
@@ -287,15 +301,10 @@ enum status event_check(struct script_state *state,
     event_renamed_warn(state, set, type, event->payload);
     if (!type->has_fields)
         return STATUS_OK;
-    (void)snprintf(check.path, sizeof(check.path), "payload");
-    outcome = lua_call_run(state, run_check, &check, &failure);
-    arena_free(&check.arena);
-    buffer_free(&json);
-    if (outcome != LUA_CALL_OK)
-        return diag_set(diag, STATUS_INVALID, "payload: %s", failure.message);
-    if (check.status != STATUS_OK)
-        return diag_set(diag, STATUS_INVALID,
-                        "%s; see event type \"%s\" (%s:%d)", check.diag.message,
-                        type->name, type->file, type->line);
+    record.inner = type->fields;
+    record.ninner = type->nfields;
+    if (event_check_record(state, &record, event->payload, diag) != STATUS_OK)
+        return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,
+                           type->file, type->line);
     return STATUS_OK;
 }

@@ -19,4 +19,9 @@ enum status event_check(struct script_state *state,
                         struct append_event *event,
                         struct diag *diag) MUST_CHECK;
 
+/** Checks JSON against a record, whose name starts the path in the error. */
+enum status event_check_record(struct script_state *state,
+                               const struct declaration_field *record,
+                               struct text json, struct diag *diag) MUST_CHECK;
+
 #endif

@@ -332,6 +332,23 @@ static void take_saga(const struct declare_build *b)
     declare_steps(b);
 }
 
+static const struct declaration_field *
+take_arguments(const struct declare_build *b, const struct declaration *d)
+{
+    struct declaration_field *records = arena_alloc_zero(
+        b->set->arena, d->ncommands * sizeof(*records) + 1);
+
+    lua_getfield(b->L, b->at, "command_args");
+    for (size_t i = 0; i < d->ncommands; i++) {
+        lua_getfield(b->L, -1, d->commands[i].data);
+        records[i].name = lua_istable(b->L, -1) ? "args" : NULL;
+        records[i].type = FIELD_RECORD;
+        records[i].inner = declare_fields(b, &records[i].ninner);
+    }
+    lua_pop(b->L, 1);
+    return records;
+}
+
 static void take_aggregate(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];
@@ -347,6 +364,7 @@ static void take_aggregate(struct declare_build *b, size_t index)
         b->code->commands[i] = luaL_ref(b->L, LUA_REGISTRYINDEX);
     }
     lua_pop(b->L, 1);
+    d->arguments = take_arguments(b, d);
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");
 }

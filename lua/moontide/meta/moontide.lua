@@ -418,9 +418,13 @@ function CommandCtx:now() end
 ---@field every integer number of events between snapshots
 ---@field version? integer raise it when the state's shape or `apply` changes; default 1
 
+---@class moontide.TypedCommand
+---@field args table<string, moontide.Type> checked before the command runs
+---@field run moontide.Command
+
 ---@class moontide.AggregateSpec
 ---@field initial? fun(id: string): table the state before the first event; default {}
----@field commands? table<string, moontide.Command>
+---@field commands? table<string, moontide.Command|moontide.TypedCommand>
 ---@field apply table<string, moontide.Apply> one for every event type in the stream
 ---@field snapshot? moontide.SnapshotSpec
 

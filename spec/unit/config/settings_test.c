@@ -222,20 +222,11 @@ static void an_unknown_key_names_file_and_nearest_key(void **state)
     refuse("return { zebra_stripes = 1 }", "zebra_stripes", "partitions");
 }
 
-static void a_key_of_a_later_version_is_refused(void **state)
+static void an_unknown_scope_is_refused(void **state)
 {
-    static const char *const keys[] = {
-        "admin = { listen = 'x' }",
-    };
-
     (void)state;
-    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        char content[128];
-
-        snprintf(content, sizeof(content), "return { %s }", keys[i]);
-        refuse(content, "is not available in this version",
-               "moontide.conf.lua");
-    }
+    refuse("return { admin = { tokens = { a = { scopes = { 'x' } } } } }",
+           "admin.tokens.a.scopes", "moontide.conf.lua");
 }
 
 static void several_workers_are_refused_where_one_process_writes(void **state)
@@ -367,7 +358,7 @@ int main(void)
         IN_FOLDER(a_bad_variable_is_named),
         IN_FOLDER(relative_paths_start_in_the_folder_of_the_file),
         IN_FOLDER(an_unknown_key_names_file_and_nearest_key),
-        IN_FOLDER(a_key_of_a_later_version_is_refused),
+        IN_FOLDER(an_unknown_scope_is_refused),
         IN_FOLDER(several_workers_are_refused_where_one_process_writes),
         IN_FOLDER(a_bad_value_says_what_is_allowed),
         IN_FOLDER(a_file_that_gives_no_table_is_an_error),

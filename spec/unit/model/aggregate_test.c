@@ -151,7 +151,7 @@ static void write_result_meanwhile(struct counter *c)
     struct arena arena = ARENA_EMPTY;
 
     assert_true(uuid_parse(text_of(ID), &result.id));
-    check_ok(c->f, command_result_write(c->f->db, &c->f->names, &result, NOW,
+    check_ok(c->f, command_result_write(c->f->db, &c->f->names, &result, 1, NOW,
                                         &arena, &c->f->diag));
     check_ok(c->f, db_flush(c->f->db, NULL, &c->f->diag));
     arena_free(&arena);

@@ -2,8 +2,8 @@
  * Append batch -- the events of one transaction of `moontide append` or
  * `moontide emit`: read, written as a whole, tried again where that is safe.
  */
-#ifndef HOST_CLI_APPEND_BATCH_H
-#define HOST_CLI_APPEND_BATCH_H
+#ifndef HOST_APP_APPEND_BATCH_H
+#define HOST_APP_APPEND_BATCH_H
 
 #include "app/application.h"
 #include "input/input.h"

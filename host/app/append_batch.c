@@ -1,4 +1,4 @@
-#include "cli/append_batch.h"
+#include "app/append_batch.h"
 
 #include "app/tries.h"
 #include "base/memory.h"

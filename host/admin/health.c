@@ -1,0 +1,46 @@
+#include "admin/health.h"
+
+#include "topic/high_water_mark.h"
+
+static void answer_ok(struct admin_request *request)
+{
+    buffer_append_string(&request->response, "{\"status\":\"ok\"}");
+    request->code = 200;
+}
+
+/* The pool has verified the schema and loaded the scripts by now. */
+static void check_ready(const struct op_context *context,
+                        struct admin_request **requests, size_t count)
+{
+    struct high_water_mark mark;
+    struct diag diag;
+    enum status status = high_water_mark_read(context->app->db,
+                                              context->app->catalog,
+                                              TOPIC_EVENT_STORE, &mark, &diag);
+
+    for (size_t i = 0; i < count; i++) {
+        requests[i]->failure = status;
+        if (status == STATUS_OK)
+            answer_ok(requests[i]);
+        else
+            admin_problem(requests[i], 503, "the database is unavailable");
+    }
+}
+
+static const struct op live = {.name = "livez",
+                               .doc = "Check that the server responds",
+                               .params = op_no_params};
+static const struct op ready = {
+    .name = "readyz",
+    .doc = "Check that the server can use its database",
+    .params = op_no_params};
+
+const struct admin_route admin_health_routes[] = {
+    {.method = "GET", .path = "/livez", .op = &live, .prepare = answer_ok},
+    {.method = "GET", .path = "/healthz", .prepare = answer_ok},
+    {.method = "GET",
+     .path = "/readyz",
+     .op = &ready,
+     .task = {check_ready, ADMIN_LANE_READ, true}},
+    {.path = NULL},
+};

@@ -1,0 +1,24 @@
+/*
+ * Listen -- opens the socket of the HTTP server.
+ */
+#ifndef HOST_ADMIN_LISTEN_H
+#define HOST_ADMIN_LISTEN_H
+
+#include "config/settings.h"
+
+struct admin_listener {
+    int fd;             /* -1: none */
+    struct buffer url;  /* with the real port */
+    struct buffer file; /* of a Unix socket that this process created */
+};
+
+/** `address` is HOST:PORT or unix:PATH. CONFIG if it is invalid, or if it is
+ * not local and no token is set. admin_listener_close is owed even on failure.
+ */
+enum status admin_listener_open(const struct settings *settings,
+                                const char *address,
+                                struct admin_listener *listener,
+                                struct diag *diag) MUST_CHECK;
+void admin_listener_close(struct admin_listener *listener);
+
+#endif

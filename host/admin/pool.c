@@ -1,0 +1,346 @@
+#include "admin/pool.h"
+
+#include "base/memory.h"
+#include "consumer/apply/attempt_slot.h"
+
+#include <pthread.h>
+#include <sys/eventfd.h>
+
+#define THREADS_MAX 2 /* per lane */
+#define BATCH_MAX   1024
+#define BATCH_BYTES ((size_t)1 << 20)
+#define STACK_SIZE  ((size_t)8 << 20) /* see script/vm/limits.c */
+
+/* A lane's second thread only takes requests that have waited this long. Under
+ * load one thread makes larger batches and never conflicts with itself. */
+#define OVERTAKE_US (20 * INT64_C(1000))
+
+/* Calls to admin_pool_is_hung count for at most this, so that a suspended
+ * process does not look hung. */
+#define HUNG_STEP_US  CLOCK_SECOND
+#define HUNG_GRACE_US (2 * CLOCK_SECOND)
+
+struct queue {
+    struct admin_request *head, **tail;
+};
+
+struct thread {
+    struct admin_pool *pool;
+    struct lane *lane;
+    pthread_t id;
+    pthread_cond_t wake;
+    bool started;
+    int64_t delay_us;
+    int64_t sleeps_until; /* 0 while it works */
+    struct admin_session session;
+    /* of the server's thread */
+    int64_t call;
+    int64_t call_us;
+};
+
+struct lane {
+    struct queue ready, postponed;
+    int64_t due_at; /* of the earliest postponed request */
+    struct thread threads[THREADS_MAX];
+};
+
+struct admin_pool {
+    const struct admin_options *options;
+    pthread_mutex_t mutex;
+    struct lane lanes[ADMIN_LANES];
+    struct queue done;
+    int done_fd;
+    volatile sig_atomic_t draining;
+    bool closing;
+    int64_t checked_at;
+};
+
+static void push(struct queue *queue, struct admin_request *request)
+{
+    request->next = NULL;
+    *(queue->head == NULL ? &queue->head : queue->tail) = request;
+    queue->tail = &request->next;
+}
+
+static struct admin_request *take_all(struct queue *queue)
+{
+    struct admin_request *head = queue->head;
+
+    queue->head = NULL;
+    return head;
+}
+
+static void enqueue(struct admin_pool *pool, struct admin_request *request,
+                    int64_t now)
+{
+    struct lane *lane = &pool->lanes[request->task->lane];
+
+    if (request->code == 0 && request->due_at > now && pool->draining)
+        admin_problem(request, 503, "the host is stopping");
+    if (request->code != 0) {
+        if (pool->done.head == NULL)
+            (void)eventfd_write(pool->done_fd, 1);
+        push(&pool->done, request);
+    } else if (request->due_at > now) {
+        push(&lane->postponed, request);
+        if (request->due_at < lane->due_at)
+            lane->due_at = request->due_at;
+    } else {
+        request->due_at = now;
+        push(&lane->ready, request);
+    }
+}
+
+static void release_due(struct admin_pool *pool, struct lane *lane, int64_t now)
+{
+    struct admin_request *next;
+
+    lane->due_at = INT64_MAX;
+    for (struct admin_request *r = take_all(&lane->postponed); r != NULL;
+         r = next) {
+        next = r->next;
+        enqueue(pool, r, now);
+    }
+}
+
+static size_t take_batch(struct lane *lane, struct admin_request **batch)
+{
+    struct admin_request *next;
+    size_t count = 0, bytes = 0;
+
+    for (struct admin_request *r = take_all(&lane->ready); r != NULL;
+         r = next) {
+        next = r->next;
+        if (count == 0 ||
+            (r->task == batch[0]->task && r->task->batch && count < BATCH_MAX &&
+             bytes + r->body.len < BATCH_BYTES)) {
+            batch[count++] = r;
+            bytes += r->body.len;
+        } else {
+            push(&lane->ready, r);
+        }
+    }
+    return count;
+}
+
+static int64_t start_time(const struct thread *thread)
+{
+    const struct lane *lane = thread->lane;
+    int64_t at = lane->ready.head != NULL ? lane->ready.head->due_at
+                                          : lane->due_at;
+
+    return at == INT64_MAX ? at : at + thread->delay_us;
+}
+
+static void wake_threads(struct admin_pool *pool)
+{
+    for (size_t i = 0; i < ADMIN_LANES; i++)
+        for (size_t k = 0; k < THREADS_MAX; k++) {
+            struct thread *thread = &pool->lanes[i].threads[k];
+
+            if (thread->started &&
+                (pool->closing || start_time(thread) < thread->sleeps_until))
+                pthread_cond_signal(&thread->wake);
+        }
+}
+
+static void run_batch(struct thread *thread, struct admin_request **batch,
+                      size_t count)
+{
+    struct admin_session *session = &thread->session;
+    const struct op_context context = {.app = &session->app,
+                                       .stop = &thread->pool->draining};
+    struct diag diag;
+
+    if (admin_session_refresh(session, thread->pool->options, &diag) !=
+        STATUS_OK) {
+        log_write(&session->app.log, LOG_ERROR, NULL, "HTTP server: %s",
+                  diag.message);
+        for (size_t i = 0; i < count; i++)
+            admin_problem(batch[i], 503,
+                          "the database is unavailable; see the host's log");
+        return;
+    }
+    batch[0]->task->run(&context, batch, count);
+    for (size_t i = 0; i < count; i++) {
+        struct admin_request *request = batch[i];
+
+        if (request->failure != STATUS_LOST &&
+            request->failure != STATUS_UNAVAILABLE)
+            continue;
+        session->lost = true;
+        /* The connection may have been closed long ago. Reads are safe to
+         * repeat. */
+        if (!request->retried && strcmp(request->method, "GET") == 0) {
+            request->retried = true;
+            request->code = 0;
+            request->failure = STATUS_OK;
+            request->content_type = NULL;
+            buffer_clear(&request->response);
+        }
+    }
+    log_tell(&session->app.log, false);
+}
+
+static void sleep_until(struct thread *thread, int64_t at)
+{
+    const struct timespec time = {at / CLOCK_SECOND, at % CLOCK_SECOND * 1000};
+
+    thread->sleeps_until = at;
+    (void)pthread_cond_clockwait(&thread->wake, &thread->pool->mutex,
+                                 CLOCK_MONOTONIC, &time);
+    thread->sleeps_until = 0;
+}
+
+static void *work(void *arg)
+{
+    struct thread *thread = arg;
+    struct admin_pool *pool = thread->pool;
+    struct admin_request *batch[BATCH_MAX];
+
+    pthread_mutex_lock(&pool->mutex);
+    while (!pool->closing) {
+        int64_t now = clock_monotonic();
+        size_t count;
+
+        if (start_time(thread) > now) {
+            sleep_until(thread, start_time(thread));
+            continue;
+        }
+        if (thread->lane->due_at <= now)
+            release_due(pool, thread->lane, now);
+        count = take_batch(thread->lane, batch);
+        pthread_mutex_unlock(&pool->mutex);
+        if (count > 0)
+            run_batch(thread, batch, count);
+        pthread_mutex_lock(&pool->mutex);
+        now = clock_monotonic();
+        for (size_t i = 0; i < count; i++)
+            enqueue(pool, batch[i], now);
+        wake_threads(pool);
+    }
+    pthread_mutex_unlock(&pool->mutex);
+    admin_session_close(&thread->session);
+    return NULL;
+}
+
+static int start_thread(struct admin_pool *pool, struct lane *lane,
+                        size_t index)
+{
+    struct thread *thread = &lane->threads[index];
+    pthread_attr_t attributes;
+    int failure;
+
+    *thread = (struct thread){
+        .pool = pool,
+        .lane = lane,
+        .wake = PTHREAD_COND_INITIALIZER,
+        .delay_us = (int64_t)index * OVERTAKE_US,
+        .session.slot = mem_alloc(ATTEMPT_SLOT_SIZE),
+    };
+    pthread_attr_init(&attributes);
+    pthread_attr_setstacksize(&attributes, STACK_SIZE);
+    failure = pthread_create(&thread->id, &attributes, work, thread);
+    pthread_attr_destroy(&attributes);
+    thread->started = failure == 0;
+    return failure;
+}
+
+enum status admin_pool_open(const struct admin_options *options, int done_fd,
+                            struct admin_pool **pool_out, struct diag *diag)
+{
+    struct admin_pool *pool = mem_alloc(sizeof(*pool));
+    int failure = 0;
+
+    *pool_out = pool;
+    pool->options = options;
+    pool->done_fd = done_fd;
+    pthread_mutex_init(&pool->mutex, NULL);
+    for (size_t i = 0; i < ADMIN_LANES; i++) {
+        size_t threads = i == ADMIN_LANE_STREAM ? 1 : THREADS_MAX;
+
+        pool->lanes[i].due_at = INT64_MAX;
+        for (size_t k = 0; failure == 0 && k < threads; k++)
+            failure = start_thread(pool, &pool->lanes[i], k);
+    }
+    if (failure != 0)
+        return diag_set(diag, STATUS_FAILED, "cannot start a thread: %s",
+                        strerror(failure));
+    return STATUS_OK;
+}
+
+void admin_pool_submit(struct admin_pool *pool, struct admin_request *request)
+{
+    pthread_mutex_lock(&pool->mutex);
+    enqueue(pool, request, clock_monotonic());
+    pthread_mutex_unlock(&pool->mutex);
+}
+
+void admin_pool_wake(struct admin_pool *pool)
+{
+    pthread_mutex_lock(&pool->mutex);
+    wake_threads(pool);
+    pthread_mutex_unlock(&pool->mutex);
+}
+
+struct admin_request *admin_pool_take(struct admin_pool *pool)
+{
+    struct admin_request *done;
+
+    pthread_mutex_lock(&pool->mutex);
+    done = take_all(&pool->done);
+    pthread_mutex_unlock(&pool->mutex);
+    return done;
+}
+
+bool admin_pool_is_hung(struct admin_pool *pool)
+{
+    int64_t limit = 2 * pool->options->settings->limit_time_us + HUNG_GRACE_US;
+    int64_t step = clock_monotonic() - pool->checked_at;
+
+    pool->checked_at += step;
+    if (step > HUNG_STEP_US)
+        step = HUNG_STEP_US;
+    for (size_t i = 0; i < ADMIN_LANES; i++)
+        for (size_t k = 0; k < THREADS_MAX; k++) {
+            struct thread *thread = &pool->lanes[i].threads[k];
+            int64_t call = thread->started
+                               ? attempt_slot_started_at(thread->session.slot)
+                               : 0;
+
+            thread->call_us = call != 0 && call == thread->call
+                                  ? thread->call_us + step
+                                  : 0;
+            thread->call = call;
+            if (thread->call_us > limit)
+                return true;
+        }
+    return false;
+}
+
+void admin_pool_drain(struct admin_pool *pool)
+{
+    pthread_mutex_lock(&pool->mutex);
+    pool->draining = 1;
+    for (size_t i = 0; i < ADMIN_LANES; i++)
+        release_due(pool, &pool->lanes[i], 0);
+    pthread_mutex_unlock(&pool->mutex);
+}
+
+void admin_pool_close(struct admin_pool *pool)
+{
+    pthread_mutex_lock(&pool->mutex);
+    pool->closing = true;
+    wake_threads(pool);
+    pthread_mutex_unlock(&pool->mutex);
+    for (size_t i = 0; i < ADMIN_LANES; i++)
+        for (size_t k = 0; k < THREADS_MAX; k++) {
+            struct thread *thread = &pool->lanes[i].threads[k];
+
+            if (thread->started)
+                pthread_join(thread->id, NULL);
+            mem_free(thread->session.slot);
+        }
+    pthread_mutex_destroy(&pool->mutex);
+    mem_free(pool);
+}

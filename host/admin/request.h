@@ -1,0 +1,116 @@
+/*
+ * Request -- one HTTP request and its response, independent of the HTTP
+ * library. One thread owns it at a time: the server's, or one of a pool.
+ */
+#ifndef HOST_ADMIN_REQUEST_H
+#define HOST_ADMIN_REQUEST_H
+
+#include "ops/ops.h"
+
+#include <sys/types.h>
+
+struct admin_route;
+struct admin_routes;
+struct admin_request;
+
+/** Names and values end with NUL. */
+struct admin_field {
+    const char *name;
+    struct text value;
+};
+
+struct admin_fields {
+    struct admin_field *items;
+    size_t count;
+};
+
+/** Runs on a pool thread, with its connection and the live scripts. It answers
+ * or postpones every request. `count` is 1 unless the task has `batch`. */
+typedef void (*admin_task_fn)(const struct op_context *context,
+                              struct admin_request **requests, size_t count);
+
+/** Separate threads keep one kind of work from delaying another. */
+enum admin_lane {
+    ADMIN_LANE_READ,
+    ADMIN_LANE_APPEND,
+    ADMIN_LANE_COMMAND,
+    ADMIN_LANE_OPERATE,
+    ADMIN_LANE_STREAM,
+    ADMIN_LANES,
+};
+
+struct admin_task {
+    admin_task_fn run;
+    enum admin_lane lane;
+    bool batch; /* takes the queued requests of this task together */
+};
+
+struct admin_request {
+    struct arena arena;
+    const struct settings *settings;
+    const struct admin_routes *routes;
+    const struct admin_route *route; /* NULL: none matches */
+    const char *method;              /* HEAD is passed as GET */
+    const char *path; /* percent-encoded, without the base path */
+    struct admin_fields headers, query;
+    struct buffer body;
+    struct op_call call; /* the checked arguments */
+    const char *caller;  /* the name of the token */
+    int64_t began_at;    /* monotonic */
+
+    const struct admin_task *task; /* initially the route's */
+    void *state;                   /* the task's own */
+    void (*release)(void *state);  /* may be NULL */
+
+    int code; /* 0: not answered yet */
+    enum status failure;
+    const char *content_type; /* NULL: application/json */
+    struct admin_fields response_headers;
+    struct buffer response;
+    /** Streams the body. When it returns 0 the task runs again, and any answer
+     * but 200 ends the stream. -1 ends it too. */
+    ssize_t (*read)(void *state, char *out, size_t size);
+
+    /* private to the server and the pool */
+    void *connection;
+    struct admin_request *next;
+    int64_t due_at;
+    bool retried;
+};
+
+void admin_fields_add(struct admin_fields *fields, struct arena *arena,
+                      const char *name, struct text value);
+/** NULL if the header is absent. */
+const char *admin_header(const struct admin_request *request, const char *name);
+/** Adds a response header. `name` is borrowed and `value` is copied. */
+void admin_set_header(struct admin_request *request, const char *name,
+                      const char *value);
+
+/** Adds Moontide-Position, which a read accepts as `wait`. */
+void admin_set_position(struct admin_request *request, const char *topic,
+                        int64_t position);
+
+/** Answers with an RFC 9457 problem document. */
+void admin_problem(struct admin_request *request, int code, const char *format,
+                   ...) PRINTF_LIKE(3, 4);
+/** Answers with 200 and call.json, or like admin_fail. */
+void admin_finish(struct admin_request *request, enum status status,
+                  const struct diag *diag);
+/** Answers with the code for diag->status, or 404 if call.missing is set. */
+void admin_fail(struct admin_request *request, const struct diag *diag);
+/** Adds the members of a non-empty JSON object to the problem document. */
+void admin_problem_extend(struct admin_request *request, struct text object);
+
+/** Runs the task again within `interval_us`, together with the other requests
+ * of that interval. Meanwhile the request holds no thread and no connection. */
+void admin_postpone(struct admin_request *request, int64_t interval_us);
+
+/** Moves the requests that are like the first to the front; returns how many.
+ */
+size_t admin_gather(struct admin_request **requests, size_t count,
+                    bool (*alike)(const struct admin_request *,
+                                  const struct admin_request *));
+
+void admin_request_free(struct admin_request *request);
+
+#endif

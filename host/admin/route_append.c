@@ -1,0 +1,258 @@
+#include "admin/route_append.h"
+
+#include "admin/openapi.h"
+#include "app/append_batch.h"
+#include "base/backoff.h"
+#include "base/json_member.h"
+
+#define EVENTS_MAX 10000
+
+/* One request; its events are `count` from `first` on in the group. */
+struct part {
+    struct admin_request *request;
+    struct input *input;
+    size_t first, count;
+};
+
+struct group {
+    struct application *app;
+    enum input_kind kind;
+    struct arena arena;
+    struct append_event *events;
+    struct append_result *results;
+    size_t count;
+};
+
+/* Retries rely on this result never changing. */
+static void derive_id(struct append_event *event, const char *key, size_t index)
+{
+    char source[48];
+
+    snprintf(source, sizeof(source), "idempotency-key/%zu", index);
+    event->id = event_record_id(TEXT_NONE, text_of(key));
+    event->id = uuid_v5(&event->id, text_of(source));
+    event->has_id = true;
+}
+
+static enum status parse(struct group *group, struct part *part,
+                         struct diag *diag)
+{
+    const struct settings *settings = group->app->settings;
+    const char *key = admin_header(part->request, "Idempotency-Key");
+    const struct input_options options = {
+        .source = {.bytes = buffer_text(&part->request->body),
+                   .name = "body",
+                   .max_bytes = settings->admin.max_body},
+        .kind = group->kind,
+        .payload_limit = settings->limit_payload,
+    };
+    struct append_event event;
+    enum status status;
+    bool more;
+
+    if (key != NULL && key[0] == '\0')
+        return diag_set(diag, STATUS_USAGE, "Idempotency-Key is empty");
+    part->input = input_open(&options);
+    while ((status = input_next(part->input, &event, &more, diag)) ==
+               STATUS_OK &&
+           more) {
+        if (part->count == EVENTS_MAX)
+            return diag_set(diag, STATUS_LIMIT,
+                            "a request holds at most %d events", EVENTS_MAX);
+        if (key != NULL && !event.has_id)
+            derive_id(&event, key, part->count);
+        group->events = arena_grow(&group->arena, group->events, group->count,
+                                   sizeof(event));
+        group->events[group->count++] = event;
+        part->count++;
+    }
+    if (status == STATUS_OK && part->count == 0)
+        return diag_set(diag, STATUS_USAGE, "the body contains no event");
+    return status;
+}
+
+static void answer(const struct group *group, const struct part *part)
+{
+    struct buffer *out = &part->request->response;
+    bool store = group->kind == INPUT_APPEND, first = false;
+    int64_t written = 0, lowest = 0, highest = 0, position = 0;
+
+    buffer_append_string(out, "{\"events\":[");
+    for (size_t i = 0; i < part->count; i++) {
+        const struct append_result *result = &group->results[part->first + i];
+
+        first = true;
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        json_member_id(out, &first, "id", &result->id);
+        json_member_int64(out, &first, "position", result->position);
+        if (store)
+            json_member_int64(out, &first, "sequence", result->sequence);
+        json_member_bool(out, &first, "repeated", result->repeated);
+        buffer_append_char(out, '}');
+        if (result->position > position)
+            position = result->position;
+        if (result->repeated)
+            continue;
+        highest = result->position;
+        if (written++ == 0)
+            lowest = highest;
+    }
+    buffer_append_char(out, ']');
+    json_member_int64(out, &first, store ? "appended" : "emitted", written);
+    json_member_int64(out, &first, "repeated", (int64_t)part->count - written);
+    json_member_int64_if(out, &first, "first_position", written > 0, lowest);
+    json_member_int64_if(out, &first, "last_position", written > 0, highest);
+    buffer_append_char(out, '}');
+    admin_set_position(part->request,
+                       store ? TOPIC_EVENT_STORE : TOPIC_EVENT_CAPTURE,
+                       position);
+    part->request->code = 200;
+}
+
+/* A refused transaction is halved until the request at fault is alone. */
+static void write_parts(struct group *group, struct part *parts, size_t count)
+{
+    const struct part *last = &parts[count - 1];
+    struct append_batch batch = {
+        .kind = group->kind,
+        .events = group->events + parts->first,
+        .results = group->results + parts->first,
+        .count = last->first + last->count - parts->first,
+    };
+    struct diag diag;
+    size_t bad;
+    enum status status = append_batch_write(&batch, group->app, &bad, &diag);
+
+    if (status != STATUS_OK && batch.unknown) {
+        diag.status = STATUS_LOST;
+        diag_append(&diag, "; the events may have been stored, so retry with "
+                           "the same ids or Idempotency-Key");
+    } else if (status != STATUS_OK && !backoff_helps(status)) {
+        if (count > 1) {
+            write_parts(group, parts, count / 2);
+            write_parts(group, parts + count / 2, count - count / 2);
+            return;
+        }
+        if (bad < batch.count)
+            diag_wrap(&diag, "event %zu", bad + 1);
+    }
+    for (size_t i = 0; i < count; i++)
+        if (status == STATUS_OK)
+            answer(group, &parts[i]);
+        else
+            admin_fail(parts[i].request, &diag);
+}
+
+/* Returns how many requests it answered: compressed bodies can fill a group
+ * early. */
+static size_t write_group(struct application *app, enum input_kind kind,
+                          struct admin_request **requests, size_t count)
+{
+    struct group group = {.app = app, .kind = kind};
+    struct part *parts = arena_alloc(&group.arena, count * sizeof(*parts));
+    size_t taken = 0, good = 0, bytes = 0;
+    struct diag diag;
+
+    while (taken < count && group.count < EVENTS_MAX &&
+           bytes < (size_t)app->settings->admin.max_body) {
+        struct part part = {.request = requests[taken++], .first = group.count};
+
+        if (parse(&group, &part, &diag) == STATUS_OK) {
+            bytes += input_held(part.input);
+            parts[good++] = part;
+            continue;
+        }
+        admin_fail(part.request, &diag);
+        input_close(part.input);
+        group.count = part.first;
+        if (part.count > 0) /* its events still occupy the arena */
+            break;
+    }
+    if (good > 0) {
+        group.results = arena_alloc(&group.arena,
+                                    group.count * sizeof(*group.results));
+        write_parts(&group, parts, good);
+    }
+    for (size_t i = 0; i < good; i++)
+        input_close(parts[i].input);
+    arena_free(&group.arena);
+    return taken;
+}
+
+static const struct op append = {
+    .name = "events.append",
+    .doc = "Append events to the event store in one transaction",
+    .params = op_no_params};
+static const struct op emit = {
+    .name = "events.emit",
+    .doc = "Emit events to the capture topic in one transaction",
+    .params = op_no_params};
+
+static void run(const struct op_context *context,
+                struct admin_request **requests, size_t count)
+{
+    enum input_kind kind = requests[0]->route->op == &emit ? INPUT_EMIT
+                                                           : INPUT_APPEND;
+
+    for (size_t done = 0; done < count;)
+        done += write_group(context->app, kind, requests + done, count - done);
+}
+
+static const struct op_param headers[] = {
+    {.name = "Idempotency-Key",
+     .doc = "events without an id derive one from this key"},
+    {.name = NULL},
+};
+
+/* clang-format off */
+#define NAME ADMIN_JSON({"type": "string", "minLength": 1, "maxLength": 255})
+#define EVENT(required, fields)                                                \
+    "{\"type\":\"object\",\"additionalProperties\":false,"                     \
+    "\"required\":" required ",\"properties\":{" fields ",\"type\":" NAME ","  \
+    ADMIN_JSON("payload": {}, "metadata": {"type": "object"},                  \
+        "id": {"type": "string"},                                              \
+        "revision": {"type": "integer", "minimum": 0},                         \
+        "occurred_at": {"type": "string", "format": "date-time"}) "}}"
+#define ONE_OR_MANY(event)                                                     \
+    "{\"anyOf\":[" event ",{\"type\":\"array\",\"minItems\":1,\"items\":"      \
+    event "}]}"
+
+static const char append_schema[] = ONE_OR_MANY(EVENT(
+    ADMIN_JSON(["aggregate_type", "aggregate_id", "type", "payload"]),
+    "\"aggregate_type\":" NAME ",\"aggregate_id\":" NAME ","
+    ADMIN_JSON("expected": {"anyOf": [
+        {"type": "integer", "minimum": 0}, {"enum": ["any", "none"]}]})));
+static const char emit_schema[] = ONE_OR_MANY(EVENT(
+    ADMIN_JSON(["type", "payload"]), "\"key\":" NAME));
+static const char result_schema[] = ADMIN_JSON({
+    "type": "object", "required": ["events", "repeated"],
+    "properties": {
+        "appended": {"type": "integer"}, "emitted": {"type": "integer"},
+        "repeated": {"type": "integer"},
+        "first_position": {"type": ["integer", "null"]},
+        "last_position": {"type": ["integer", "null"]},
+        "events": {"type": "array", "items": {"type": "object", "properties": {
+            "id": {"type": "string"}, "position": {"type": "integer"},
+            "sequence": {"type": "integer"}, "repeated": {"type": "boolean"}
+        }}}}});
+/* clang-format on */
+
+const struct admin_route admin_append_routes[] = {
+    {.method = "POST",
+     .path = "/v1/events",
+     .scope = ADMIN_WRITE,
+     .op = &append,
+     .body_schema = append_schema,
+     .result_schema = result_schema,
+     .headers = headers,
+     .task = {run, ADMIN_LANE_APPEND, true}},
+    {.method = "POST",
+     .path = "/v1/emit",
+     .scope = ADMIN_WRITE,
+     .op = &emit,
+     .body_schema = emit_schema,
+     .result_schema = result_schema,
+     .headers = headers,
+     .task = {run, ADMIN_LANE_APPEND, true}},
+    {.path = NULL},
+};

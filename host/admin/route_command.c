@@ -1,0 +1,128 @@
+#include "admin/route_command.h"
+
+#include "admin/openapi.h"
+#include "app/command_group.h"
+#include "base/memory.h"
+#include "input/event_record.h"
+
+static void prepare(struct admin_request *request)
+{
+    const char *key = admin_header(request, "Idempotency-Key");
+    const char *body = request->body.len > 0 ? request->body.data : "{}";
+
+    if (key != NULL && key[0] == '\0')
+        admin_problem(request, 400, "Idempotency-Key is empty");
+    else if ((int64_t)request->body.len > request->settings->limit_payload)
+        admin_problem(request, 413, "the arguments exceed limits.payload");
+    else if (body[strspn(body, " \t\r\n")] != '{')
+        admin_problem(request, 400, "the arguments must be a JSON object");
+}
+
+static struct aggregate_command command_of(const struct admin_request *request)
+{
+    const struct op_call *call = &request->call;
+    const char *key = admin_header(request, "Idempotency-Key");
+    struct aggregate_command command = {
+        .aggregate = text_of(op_text(call, "aggregate")),
+        .id = text_of(op_text(call, "id")),
+        .name = text_of(op_text(call, "name")),
+        .args = request->body.len > 0 ? buffer_text(&request->body) : TEXT_NONE,
+        .metadata = text_of(admin_header(request, "Moontide-Metadata")),
+        .has_command_id = key != NULL,
+        .has_expected = op_text(call, "expected") != NULL,
+        .expected = op_integer(call, "expected"),
+    };
+
+    if (key != NULL)
+        command.command_id = event_record_id(TEXT_NONE, text_of(key));
+    return command;
+}
+
+static void answer(void *arg, size_t index,
+                   const struct aggregate_outcome *outcome,
+                   const struct diag *diag)
+{
+    struct admin_request *request = ((struct admin_request **)arg)[index];
+    int64_t position = 0;
+
+    if (diag != NULL) {
+        request->call.missing = diag->status == STATUS_USAGE;
+        if (diag->status == STATUS_FAILED)
+            admin_problem(request, outcome->invalid ? 400 : 500, "%s",
+                          diag->message);
+        else
+            admin_fail(request, diag);
+        return;
+    }
+    command_json(outcome, &request->call.json);
+    if (outcome->rejected) {
+        admin_problem(request, 422, TEXT_FORMAT, TEXT_ARGS(outcome->reason));
+        admin_problem_extend(request, buffer_text(&request->call.json));
+        return;
+    }
+    for (size_t i = 0; i < outcome->nevents; i++)
+        if (outcome->events[i].position > position)
+            position = outcome->events[i].position;
+    admin_set_position(request, TOPIC_EVENT_STORE, position);
+    admin_finish(request, STATUS_OK, NULL);
+}
+
+static void run(const struct op_context *context,
+                struct admin_request **requests, size_t count)
+{
+    struct aggregate_command *commands = mem_alloc(count * sizeof(*commands));
+
+    for (size_t i = 0; i < count; i++)
+        commands[i] = command_of(requests[i]);
+    command_group_run(context->app, commands, count, answer, requests);
+    mem_free(commands);
+}
+
+static const struct op_param params[] = {
+    OP_PARAM_REQUIRED("aggregate", "the aggregate type"),
+    OP_PARAM_REQUIRED("id", "the id of the aggregate"),
+    OP_PARAM_REQUIRED("name", "the name of the command"),
+    {.name = "expected",
+     .type = OP_INTEGER,
+     .min = -1,
+     .max = INT64_MAX,
+     .doc = "the sequence number of the aggregate's last event; -1: no event"},
+    {.name = NULL},
+};
+
+static const struct op_param headers[] = {
+    {.name = "Idempotency-Key",
+     .doc = "the command id; a retry returns the first outcome"},
+    {.name = "Moontide-Metadata",
+     .doc = "a JSON object that is stored with the events"},
+    {.name = NULL},
+};
+
+static const struct op op = {
+    .name = "commands.run",
+    .doc = "Run a command; 422 if the aggregate rejects it",
+    .params = params};
+
+/* clang-format off */
+static const char result_schema[] = ADMIN_JSON({
+    "type": "object",
+    "required": ["outcome", "command_id", "repeated", "events", "version"],
+    "properties": {
+        "outcome": {"const": "accepted"}, "command_id": {"type": "string"},
+        "repeated": {"type": "boolean"},
+        "events": {"type": "array", "items": {"type": "object"}},
+        "version": {"type": ["integer", "null"]}}});
+/* clang-format on */
+
+const struct admin_route admin_command_routes[] = {
+    {.method = "POST",
+     .path = "/v1/commands/{aggregate}/{id}/{name}",
+     .scope = ADMIN_WRITE,
+     .op = &op,
+     .body_schema = "{\"type\":\"object\"}",
+     .result_schema = result_schema,
+     .headers = headers,
+     .prepare = prepare,
+     .task = {run, ADMIN_LANE_COMMAND, true}},
+    {.path = NULL},
+};

@@ -1,0 +1,502 @@
+#include "admin/server.h"
+
+#include "admin/access.h"
+#include "admin/pool.h"
+#include "base/log_limit.h"
+#include "base/memory.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <microhttpd.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/eventfd.h>
+#include <sys/queue.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#define HEADER_BYTES ((size_t)32 << 10)
+#define STREAM_BLOCK ((size_t)32 << 10)
+#define SMALL_BODY   ((int64_t)64 << 10)
+#define PEM_MAX      ((size_t)1 << 20)
+#define BODIES_HELD  8 /* times admin.max_body, over all large requests */
+#define SWEEP_MS     200
+#define FLUSH_US     CLOCK_SECOND /* for the last responses of a stop */
+
+struct client {
+    LIST_ENTRY(client) link;
+    struct server *server;
+    struct MHD_Connection *connection;
+    struct admin_request *request;
+    int fd;
+    int64_t deadline; /* for receiving headers or a body; 0: none */
+    int64_t received; /* bytes of this request's body */
+    bool in_pool;     /* another thread owns the request */
+    bool admitted;    /* counts towards admin.max_requests */
+};
+
+struct server {
+    const struct admin_options *options;
+    const struct admin_settings *admin;
+    struct log log;
+    struct admin_routes routes;
+    struct admin_pool *pool;
+    struct MHD_Daemon *daemon;
+    struct buffer certificate, key;
+    LIST_HEAD(, client) clients;
+    int done_fd;
+    int admitted, in_pool;
+    int64_t held; /* bytes of request bodies */
+    bool draining;
+};
+
+/* --- responses ------------------------------------------------------------ */
+
+static void submit(struct client *client)
+{
+    client->in_pool = true;
+    client->server->in_pool++;
+    MHD_suspend_connection(client->connection);
+    admin_pool_submit(client->server->pool, client->request);
+}
+
+static ssize_t on_read(void *arg, uint64_t offset, char *out, size_t size)
+{
+    struct client *client = arg;
+    struct admin_request *request = client->request;
+    ssize_t len;
+
+    (void)offset;
+    if (client->in_pool)
+        return 0;
+    len = request->code == 200 ? request->read(request->state, out, size) : -1;
+    if (len < 0 || (len == 0 && client->server->draining))
+        return MHD_CONTENT_READER_END_OF_STREAM;
+    if (len == 0) {
+        request->code = 0;
+        submit(client);
+    }
+    return len;
+}
+
+static void log_request(const struct server *server,
+                        const struct admin_request *request)
+{
+    bool change = request->call.op != NULL &&
+                  request->route->scope == ADMIN_OPERATE;
+    enum log_level level = change ? LOG_INFO : LOG_DEBUG;
+    struct buffer fields = BUFFER_EMPTY;
+
+    if (request->code == 500)
+        level = LOG_ERROR;
+    if (level < server->log.level || request->route == NULL)
+        return;
+    log_field(&fields, "caller", text_of(request->caller));
+    for (const struct op_param *p = change ? request->call.op->params
+                                           : op_no_params;
+         p->name != NULL; p++)
+        if (op_text(&request->call, p->name) != NULL)
+            log_field(&fields, p->name,
+                      text_of(op_text(&request->call, p->name)));
+    if (request->code == 500)
+        log_field(&fields, "problem", buffer_text(&request->response));
+    log_write(
+        &server->log, level,
+        &(struct log_about){.fields = fields.data, .every = level != LOG_ERROR},
+        "%s %s returned %d", request->method, request->path, request->code);
+    buffer_free(&fields);
+}
+
+static enum MHD_Result respond(struct client *client)
+{
+    struct admin_request *request = client->request;
+    struct MHD_Response *response;
+    enum MHD_Result result;
+
+    if (request->read != NULL && request->code == 200)
+        response = MHD_create_response_from_callback(
+            MHD_SIZE_UNKNOWN, STREAM_BLOCK, on_read, client, NULL);
+    else
+        response = MHD_create_response_from_buffer(request->response.len,
+                                                   request->response.data,
+                                                   MHD_RESPMEM_PERSISTENT);
+    if (response == NULL)
+        return MHD_NO;
+    MHD_add_response_header(response, "Content-Type",
+                            request->content_type != NULL
+                                ? request->content_type
+                                : "application/json");
+    MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
+    for (size_t i = 0; i < request->response_headers.count; i++) {
+        const struct admin_field *field = &request->response_headers.items[i];
+
+        MHD_add_response_header(response, field->name, field->value.data);
+    }
+    if (MHD_get_response_header(response, "Cache-Control") == NULL)
+        MHD_add_response_header(response, "Cache-Control", "no-store");
+    if (request->code == 503)
+        MHD_add_response_header(response, "Retry-After", "1");
+    result = MHD_queue_response(client->connection, (unsigned)request->code,
+                                response);
+    MHD_destroy_response(response);
+    return result;
+}
+
+/* --- requests ------------------------------------------------------------- */
+
+static void expect_input(struct client *client)
+{
+    client->deadline = clock_monotonic() + client->server->admin->timeout_us;
+}
+
+static enum MHD_Result on_field(void *arg, enum MHD_ValueKind kind,
+                                const char *name, const char *value)
+{
+    struct admin_request *request = arg;
+
+    admin_fields_add(
+        kind == MHD_HEADER_KIND ? &request->headers : &request->query,
+        &request->arena, name, text_of(value != NULL ? value : ""));
+    return MHD_YES;
+}
+
+static void check_size(const struct server *server,
+                       struct admin_request *request, int64_t size)
+{
+    int64_t limit = request->route->body_schema != NULL
+                        ? server->admin->max_body
+                        : SMALL_BODY;
+
+    if (size > limit)
+        admin_problem(request, 413,
+                      "the body exceeds the limit of %" PRId64 " bytes", limit);
+    else if (size > SMALL_BODY &&
+             server->held > BODIES_HELD * server->admin->max_body)
+        admin_problem(request, 503, "too many large requests are in progress");
+}
+
+static void begin_request(struct client *client, const char *method,
+                          const char *url)
+{
+    struct server *server = client->server;
+    struct admin_request *request = mem_alloc(sizeof(*request));
+    size_t base = strlen(server->admin->base_path);
+    const char *length;
+
+    *request = (struct admin_request){
+        .settings = server->options->settings,
+        .routes = &server->routes,
+        .method = "GET",
+        .path = "",
+        .began_at = clock_monotonic(),
+        .connection = client,
+    };
+    /* Copies, because the library may reuse its buffer before they are logged.
+     */
+    if (strcmp(method, "HEAD") != 0)
+        request->method = arena_string(&request->arena, text_of(method));
+    if (strncmp(url, server->admin->base_path, base) == 0)
+        request->path = arena_string(&request->arena, text_of(url + base));
+    client->request = request;
+    client->received = 0;
+    expect_input(client);
+    MHD_get_connection_values(client->connection, MHD_HEADER_KIND, on_field,
+                              request);
+    MHD_get_connection_values(client->connection, MHD_GET_ARGUMENT_KIND,
+                              on_field, request);
+    admin_routes_find(request);
+    if (request->code == 0)
+        admin_access_check(request);
+    length = admin_header(request, "Content-Length");
+    if (request->code == 0 && length != NULL)
+        check_size(server, request, strtoll(length, NULL, 10));
+}
+
+/* The library cannot respond in the middle of a body, so the rest of a refused
+ * one is discarded, within reason. */
+static enum MHD_Result take_body(struct client *client, const char *data,
+                                 size_t *size)
+{
+    struct server *server = client->server;
+    struct admin_request *request = client->request;
+
+    client->received += (int64_t)*size;
+    if (request->code == 0)
+        check_size(server, request, client->received);
+    if (request->code == 0) {
+        buffer_append(&request->body, data, *size);
+        server->held += (int64_t)*size;
+    }
+    *size = 0;
+    return client->received > 2 * server->admin->max_body + SMALL_BODY
+               ? MHD_NO
+               : MHD_YES;
+}
+
+static void prepare(const struct server *server, struct admin_request *request)
+{
+    struct diag diag;
+
+    if (admin_routes_bind(request, &diag) != STATUS_OK)
+        admin_fail(request, &diag);
+    else if (request->route->prepare != NULL)
+        request->route->prepare(request);
+    if (request->code != 0)
+        return;
+    if (server->draining)
+        admin_problem(request, 503, "the host is stopping");
+    else if (server->admitted >= server->admin->max_requests)
+        admin_problem(request, 503,
+                      "%d requests are in progress (admin.max_requests)",
+                      server->admitted);
+}
+
+static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
+                                  const char *url, const char *method,
+                                  const char *version, const char *data,
+                                  size_t *size, void **context)
+{
+    struct server *server = arg;
+    struct client *client = *context;
+
+    (void)version;
+    if (client == NULL) {
+        client = MHD_get_connection_info(connection,
+                                         MHD_CONNECTION_INFO_SOCKET_CONTEXT)
+                     ->socket_context;
+        *context = client;
+        begin_request(client, method, url);
+        return client->request->code != 0 ? respond(client) : MHD_YES;
+    }
+    if (*size > 0)
+        return take_body(client, data, size);
+    if (client->in_pool)
+        return MHD_YES;
+    client->deadline = 0;
+    if (client->request->code == 0)
+        prepare(server, client->request);
+    if (client->request->code != 0)
+        return respond(client);
+    client->admitted = true;
+    server->admitted++;
+    submit(client);
+    return MHD_YES;
+}
+
+static void on_completed(void *arg, struct MHD_Connection *connection,
+                         void **context, enum MHD_RequestTerminationCode reason)
+{
+    struct server *server = arg;
+    struct client *client = *context;
+
+    (void)connection;
+    (void)reason;
+    if (client == NULL)
+        return;
+    *context = NULL;
+    log_request(server, client->request);
+    server->held -= (int64_t)client->request->body.len;
+    server->admitted -= client->admitted;
+    client->admitted = false;
+    admin_request_free(client->request);
+    client->request = NULL;
+    expect_input(client);
+}
+
+/* --- connections ---------------------------------------------------------- */
+
+static void on_connection(void *arg, struct MHD_Connection *connection,
+                          void **context,
+                          enum MHD_ConnectionNotificationCode event)
+{
+    struct client *client = *context;
+
+    if (event == MHD_CONNECTION_NOTIFY_CLOSED) {
+        LIST_REMOVE(client, link);
+        mem_free(client);
+        return;
+    }
+    *context = client = mem_alloc(sizeof(*client));
+    client->server = arg;
+    client->connection = connection;
+    client->fd = MHD_get_connection_info(connection,
+                                         MHD_CONNECTION_INFO_CONNECTION_FD)
+                     ->connect_fd;
+    LIST_INSERT_HEAD(&client->server->clients, client, link);
+    expect_input(client);
+}
+
+/* Routes decode each segment, so that a key can contain a slash. */
+static size_t keep_escapes(void *arg, struct MHD_Connection *connection,
+                           char *text)
+{
+    (void)arg;
+    (void)connection;
+    return strlen(text);
+}
+
+static void sweep(struct server *server, int64_t now)
+{
+    /* The library's own timeout restarts with every byte. */
+    for (struct client *c = LIST_FIRST(&server->clients); c != NULL;
+         c = LIST_NEXT(c, link))
+        if (c->deadline != 0 && c->deadline < now)
+            (void)shutdown(c->fd, SHUT_RDWR);
+    log_tell(&server->log, false);
+    if (admin_pool_is_hung(server->pool)) {
+        log_write(&server->log, LOG_ERROR, NULL,
+                  "a script exceeded limits.time and cannot be interrupted; "
+                  "the HTTP server exits");
+        _exit(1);
+    }
+}
+
+static void resume_answered(struct server *server)
+{
+    eventfd_t count;
+
+    (void)eventfd_read(server->done_fd, &count);
+    for (struct admin_request *r = admin_pool_take(server->pool); r != NULL;
+         r = r->next) {
+        struct client *client = r->connection;
+
+        server->in_pool--;
+        client->in_pool = false;
+        MHD_resume_connection(client->connection);
+    }
+}
+
+static void run(struct server *server)
+{
+    struct pollfd fds[] = {
+        {.fd = server->options->stop_fd, .events = POLLIN},
+        {.fd = server->done_fd, .events = POLLIN},
+        {.fd = MHD_get_daemon_info(server->daemon, MHD_DAEMON_INFO_EPOLL_FD)
+                   ->epoll_fd,
+         .events = POLLIN},
+    };
+    int64_t now, sweep_at = 0, end_at = 0;
+
+    do {
+        MHD_UNSIGNED_LONG_LONG wait;
+
+        if (MHD_get_timeout(server->daemon, &wait) != MHD_YES ||
+            wait > SWEEP_MS)
+            wait = SWEEP_MS;
+        (void)poll(fds, 3, (int)wait);
+        now = clock_monotonic();
+        if (!server->draining || server->in_pool > 0)
+            end_at = now + FLUSH_US;
+        if (fds[0].revents != 0) {
+            fds[0].fd = -1;
+            server->draining = true;
+            admin_pool_drain(server->pool);
+        }
+        if (fds[1].revents != 0)
+            resume_answered(server);
+        (void)MHD_run(server->daemon);
+        admin_pool_wake(server->pool);
+        if (now >= sweep_at) {
+            sweep(server, now);
+            sweep_at = now + SWEEP_MS * INT64_C(1000);
+        }
+    } while (!server->draining || (server->admitted > 0 && now < end_at));
+}
+
+static enum status read_pem(const struct server *server, const char *name,
+                            struct buffer *out, struct diag *diag)
+{
+    struct buffer path = BUFFER_EMPTY;
+    enum status status;
+
+    if (name[0] != '/')
+        buffer_printf(&path, "%s/", server->options->settings->app_dir);
+    buffer_append_string(&path, name);
+    status = buffer_read_file(out, path.data, PEM_MAX, diag);
+    buffer_free(&path);
+    return status;
+}
+
+static enum status start(struct server *server, struct diag *diag)
+{
+    const struct admin_settings *admin = server->admin;
+    bool tls = admin->certificate[0] != '\0';
+    struct rlimit files;
+
+    if (tls &&
+        (read_pem(server, admin->certificate, &server->certificate, diag) !=
+             STATUS_OK ||
+         read_pem(server, admin->key, &server->key, diag) != STATUS_OK)) {
+        diag->status = STATUS_CONFIG;
+        return diag_wrap(diag, "admin.tls");
+    }
+    if (getrlimit(RLIMIT_NOFILE, &files) == 0) {
+        files.rlim_cur = files.rlim_max;
+        (void)setrlimit(RLIMIT_NOFILE, &files);
+    }
+    /* clang-format off */
+    server->daemon = MHD_start_daemon(
+        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | (tls ? MHD_USE_TLS : 0),
+        0, NULL, NULL, on_request, server,
+        MHD_OPTION_LISTEN_SOCKET, server->options->listen_fd,
+        MHD_OPTION_CONNECTION_LIMIT, (unsigned)admin->max_connections,
+        MHD_OPTION_CONNECTION_MEMORY_LIMIT, HEADER_BYTES,
+        MHD_OPTION_CONNECTION_TIMEOUT,
+            (unsigned)(admin->timeout_us / CLOCK_SECOND + 1),
+        MHD_OPTION_NOTIFY_COMPLETED, on_completed, server,
+        MHD_OPTION_NOTIFY_CONNECTION, on_connection, server,
+        MHD_OPTION_UNESCAPE_CALLBACK, keep_escapes, NULL,
+        MHD_OPTION_SIGPIPE_HANDLED_BY_APP, 1,
+        tls ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END,
+            server->certificate.data,
+        MHD_OPTION_HTTPS_MEM_KEY, server->key.data,
+        MHD_OPTION_END);
+    /* clang-format on */
+    if (server->daemon != NULL)
+        return STATUS_OK;
+    if (tls)
+        return diag_set(diag, STATUS_CONFIG,
+                        "admin.tls: %s and %s must be a PEM certificate and "
+                        "its unencrypted key",
+                        admin->certificate, admin->key);
+    return diag_set(diag, STATUS_FAILED, "cannot start the HTTP server: %s",
+                    strerror(errno));
+}
+
+enum status admin_serve(const struct admin_options *options, struct diag *diag)
+{
+    const struct settings *settings = options->settings;
+    const struct clock clock = {.offset_us = settings->clock_offset_us};
+    struct server server = {
+        .options = options,
+        .admin = &settings->admin,
+        .log = {stderr, settings->log_level, settings->log_format, &clock,
+                NULL},
+        .done_fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC),
+    };
+    enum status status;
+
+    if (server.done_fd < 0)
+        return diag_set(diag, STATUS_FAILED, "eventfd: %s", strerror(errno));
+    server.log.limit = log_limit_new();
+    if (options->quiet && server.log.level < LOG_WARN)
+        server.log.level = LOG_WARN;
+    admin_routes_build(&server.routes);
+    status = admin_pool_open(options, server.done_fd, &server.pool, diag);
+    if (status == STATUS_OK)
+        status = start(&server, diag);
+    if (status == STATUS_OK) {
+        run(&server);
+        /* The supervisor shares the socket, so it must not be shut down. */
+        (void)MHD_quiesce_daemon(server.daemon);
+        MHD_stop_daemon(server.daemon);
+    }
+    admin_pool_close(server.pool);
+    arena_free(&server.routes.arena);
+    buffer_free(&server.certificate);
+    buffer_free(&server.key);
+    log_tell(&server.log, true);
+    log_limit_free(server.log.limit);
+    close(server.done_fd);
+    return status;
+}

@@ -1,0 +1,42 @@
+/*
+ * Session -- the database connection and the scripts of one pool thread. Both
+ * are opened on first use. Scripts come from the supervisor, never from disk.
+ */
+#ifndef HOST_ADMIN_SESSION_H
+#define HOST_ADMIN_SESSION_H
+
+#include "app/application.h"
+#include "ipc/script_store.h"
+
+#include <stdatomic.h>
+
+/** Shared memory that only the supervisor writes. */
+struct admin_shared {
+    atomic_uint generation; /* odd while `scripts` changes */
+    struct script_place scripts;
+};
+
+struct admin_options {
+    const struct settings *settings;
+    struct admin_shared *shared;
+    int scripts_fd; /* of the script store */
+    int listen_fd;
+    int stop_fd; /* becomes readable to stop the server */
+    bool quiet;
+};
+
+/** Starts as all zero, apart from `slot`. */
+struct admin_session {
+    struct application app;
+    struct attempt_slot *slot;
+    unsigned generation;
+    bool lost; /* the connection must be reopened */
+};
+
+/** Connects and switches to the live scripts, if either is necessary. */
+enum status admin_session_refresh(struct admin_session *session,
+                                  const struct admin_options *options,
+                                  struct diag *diag) MUST_CHECK;
+void admin_session_close(struct admin_session *session);
+
+#endif

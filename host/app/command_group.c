@@ -1,0 +1,156 @@
+#include "app/command_group.h"
+
+#include "app/tries.h"
+#include "base/backoff.h"
+#include "base/map.h"
+#include "topic/notify.h"
+
+struct member {
+    struct group *group;
+    struct aggregate_command *command;
+    struct aggregate_outcome outcome;
+    bool done;
+};
+
+struct group {
+    struct application *app;
+    struct aggregates *aggregates;
+    struct member *members;
+    size_t count, left;
+    struct member **decided; /* in this round */
+    struct dispatch **dispatches;
+    struct failure failure;
+    struct diag outage; /* OK unless the remaining commands must fail */
+    command_done_fn done;
+    void *arg;
+};
+
+static void finish(struct member *member, enum status status, struct diag *diag)
+{
+    struct group *group = member->group;
+
+    if (status == STATUS_FAILED)
+        diag_set(diag, status, "%s", group->failure.reason);
+    member->done = true;
+    group->left--;
+    group->done(group->arg, (size_t)(member - group->members), &member->outcome,
+                status == STATUS_OK ? NULL : diag);
+}
+
+static enum status decide(struct member *member, struct dispatch **dispatch,
+                          struct diag *diag)
+{
+    struct group *group = member->group;
+
+    return aggregate_decide(group->aggregates, group->app->db, member->command,
+                            &member->outcome, &group->failure, dispatch, diag);
+}
+
+static enum status commit(struct application *app, struct dispatch **dispatches,
+                          size_t count, struct diag *diag)
+{
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = aggregate_write(dispatches, count, diag);
+    if (status == STATUS_OK)
+        status = command_expire(app, count, diag);
+    if (status == STATUS_OK && app->settings->notify)
+        status = notify_send(app->db, app->catalog, diag);
+    if (status == STATUS_OK)
+        return db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+static enum status try_alone(void *arg, struct diag *diag)
+{
+    struct member *member = arg;
+    struct dispatch *dispatch;
+    enum status status;
+
+    aggregates_reset(member->group->aggregates);
+    status = decide(member, &dispatch, diag);
+    if (status != STATUS_OK || member->outcome.repeated)
+        return status;
+    return commit(member->group->app, &dispatch, 1, diag);
+}
+
+static void run_alone(struct member *member)
+{
+    struct group *group = member->group;
+    struct diag diag = group->outage;
+    enum status status = diag.status;
+
+    member->command
+        ->fresh_id = false; /* the shared commit may have succeeded */
+    if (status == STATUS_OK)
+        status = tries_run(group->app->db, try_alone, member, &diag);
+    if (backoff_helps(status))
+        group->outage = diag;
+    finish(member, status, &diag);
+}
+
+/* Runs the first remaining command of each aggregate. */
+static void run_round(struct group *group)
+{
+    struct map seen = MAP_EMPTY;
+    struct diag diag;
+    size_t count = 0;
+    bool together = group->outage.status == STATUS_OK;
+
+    for (size_t i = 0; i < group->count; i++) {
+        struct member *member = &group->members[i];
+        enum status status = STATUS_OK;
+        bool first = false;
+
+        if (!member->done)
+            map_put(&seen, member->command->id, 0, &first);
+        if (!first)
+            continue;
+        if (together)
+            status = decide(member, &group->dispatches[count], &diag);
+        together &= !backoff_helps(status);
+        if (together && (status != STATUS_OK || member->outcome.repeated))
+            finish(member, status, &diag);
+        else
+            group->decided[count++] = member;
+    }
+    map_free(&seen);
+    if (together && count > 0)
+        together = commit(group->app, group->dispatches, count, &diag) ==
+                   STATUS_OK;
+    for (size_t i = 0; i < count; i++)
+        if (together)
+            finish(group->decided[i], STATUS_OK, &diag);
+        else
+            run_alone(group->decided[i]);
+    if (group->aggregates != NULL)
+        aggregates_reset(group->aggregates);
+}
+
+void command_group_run(struct application *app,
+                       struct aggregate_command *commands, size_t count,
+                       command_done_fn done, void *arg)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct group group = {
+        .app = app, .count = count, .left = count, .done = done, .arg = arg};
+
+    group.members = arena_alloc(&arena, count * sizeof(*group.members));
+    group.decided = arena_alloc(&arena, count * sizeof(void *));
+    group.dispatches = arena_alloc(&arena, count * sizeof(void *));
+    for (size_t i = 0; i < count; i++) {
+        group.members[i] = (struct member){.group = &group,
+                                           .command = &commands[i]};
+        if (commands[i].has_command_id)
+            continue;
+        commands[i].command_id = uuid_v7(&app->ids, clock_now(&app->clock));
+        commands[i].has_command_id = commands[i].fresh_id = true;
+    }
+    group.outage.status = command_open(app, &group.aggregates, &group.outage);
+    while (group.left > 0)
+        run_round(&group);
+    aggregates_close(group.aggregates);
+    arena_free(&arena);
+}

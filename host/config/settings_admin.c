@@ -1,0 +1,117 @@
+#include "config/settings_admin.h"
+
+#include "base/memory.h"
+#include "config/settings.h"
+#include "config/settings_origins.h"
+
+const char *settings_admin_scope_word(unsigned scope)
+{
+    if (scope == ADMIN_READ)
+        return "read";
+    return scope == ADMIN_WRITE ? "write" : "operate";
+}
+
+static struct admin_token *get_token(struct admin_settings *admin,
+                                     struct text name)
+{
+    for (size_t i = 0; i < admin->ntokens; i++)
+        if (text_equal(name, text_of(admin->tokens[i].name)))
+            return &admin->tokens[i];
+    admin->tokens = arena_grow(&admin->arena, admin->tokens, admin->ntokens,
+                               sizeof(*admin->tokens));
+    admin->tokens[admin->ntokens].name = arena_string(&admin->arena, name);
+    return &admin->tokens[admin->ntokens++];
+}
+
+static bool take_scopes(struct admin_token *token,
+                        const struct table_entry *entry)
+{
+    for (size_t i = 0; i < entry->nitems; i++) {
+        unsigned scope = ADMIN_OPERATE;
+
+        while (scope != 0 &&
+               !text_equal(entry->items[i],
+                           text_of(settings_admin_scope_word(scope))))
+            scope >>= 1;
+        if (scope == 0)
+            return false;
+        token->scopes |= scope;
+    }
+    return true;
+}
+
+enum status settings_admin_take(struct settings *settings,
+                                const struct table_entry *entry,
+                                const char *where, struct diag *diag)
+{
+    const char *name = entry->key + strlen(SETTINGS_ADMIN_TOKENS);
+    size_t len = strcspn(name, ".");
+    struct admin_token *token = get_token(&settings->admin,
+                                          (struct text){name, len});
+    struct table_entry shown = *entry;
+
+    if (strcmp(name + len, ".token") == 0 && entry->kind == TABLE_STRING &&
+        strlen(entry->string.data) == entry->string.len) {
+        token->secret = arena_string(&settings->admin.arena, entry->string);
+        shown.string = TEXT_LITERAL("***");
+    } else if (strcmp(name + len, ".scopes") != 0 ||
+               entry->kind != TABLE_LIST || !take_scopes(token, entry)) {
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "%s: invalid %s; write tokens = { NAME = { token = env "
+            "\"VARIABLE\", scopes = { \"read\", \"write\", \"operate\" } } }",
+            where, entry->key);
+    }
+    settings_origins_set(settings->origins, entry->key, &shown, where);
+    return STATUS_OK;
+}
+
+enum status settings_admin_check(const struct admin_settings *admin,
+                                 struct diag *diag)
+{
+    const char *base = admin->base_path;
+
+    for (size_t i = 0; i < admin->ntokens; i++) {
+        const struct admin_token *token = &admin->tokens[i];
+        bool shared;
+
+        if (token->secret == NULL || token->secret[0] == '\0' ||
+            token->scopes == 0)
+            return diag_set(diag, STATUS_CONFIG,
+                            "admin.tokens.%s needs a token and at least one "
+                            "scope; is its environment variable set?",
+                            token->name);
+        shared = strcmp(token->secret, admin->token) == 0;
+        for (size_t k = 0; k < i; k++)
+            shared |= strcmp(token->secret, admin->tokens[k].secret) == 0;
+        if (shared)
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "admin.tokens.%s has the same value as another token",
+                token->name);
+    }
+    if ((admin->certificate[0] == '\0') != (admin->key[0] == '\0'))
+        return diag_set(diag, STATUS_CONFIG,
+                        "admin.tls needs both certificate and key");
+    if (base[0] != '\0' && (base[0] != '/' || base[strlen(base) - 1] == '/' ||
+                            strpbrk(base, " ?#\r\n") != NULL))
+        return diag_set(diag, STATUS_CONFIG,
+                        "admin.base_path must look like \"/moontide\", without "
+                        "a trailing slash");
+    return STATUS_OK;
+}
+
+bool settings_admin_has_tokens(const struct admin_settings *admin)
+{
+    return admin->token[0] != '\0' || admin->ntokens > 0;
+}
+
+void settings_admin_free(struct admin_settings *admin)
+{
+    mem_free(admin->listen);
+    mem_free(admin->token);
+    mem_free(admin->base_path);
+    mem_free(admin->certificate);
+    mem_free(admin->key);
+    arena_free(&admin->arena);
+}

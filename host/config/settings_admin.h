@@ -1,0 +1,52 @@
+/*
+ * Settings of the HTTP server. The fixed keys are rows of settings_key.c; this
+ * module reads the named tokens.
+ */
+#ifndef HOST_CONFIG_SETTINGS_ADMIN_H
+#define HOST_CONFIG_SETTINGS_ADMIN_H
+
+#include "base/arena.h"
+#include "base/status.h"
+
+#include <stdint.h>
+
+struct settings;
+struct table_entry;
+
+enum admin_scope {
+    ADMIN_READ = 1 << 0,
+    ADMIN_WRITE = 1 << 1,
+    ADMIN_OPERATE = 1 << 2,
+};
+
+struct admin_token {
+    const char *name;
+    const char *secret; /* NULL if its variable is unset */
+    unsigned scopes;
+};
+
+/** Strings are "" unless they are set. */
+struct admin_settings {
+    char *listen, *token, *base_path, *certificate, *key;
+    int64_t max_body, timeout_us;
+    int max_connections, max_requests;
+    struct admin_token *tokens;
+    size_t ntokens;
+    struct arena arena;
+};
+
+#define SETTINGS_ADMIN_TOKENS "admin.tokens."
+
+/** Takes an entry whose key starts with SETTINGS_ADMIN_TOKENS. */
+enum status settings_admin_take(struct settings *settings,
+                                const struct table_entry *entry,
+                                const char *where,
+                                struct diag *diag) MUST_CHECK;
+/** Called only when the server starts, so other subcommands need no secrets. */
+enum status settings_admin_check(const struct admin_settings *admin,
+                                 struct diag *diag) MUST_CHECK;
+bool settings_admin_has_tokens(const struct admin_settings *admin);
+const char *settings_admin_scope_word(unsigned scope);
+void settings_admin_free(struct admin_settings *admin);
+
+#endif

@@ -1,0 +1,42 @@
+/*
+ * Operations on read models. They check `wait` once and never block; the
+ * command line and the HTTP server repeat op_read_ready themselves.
+ */
+#ifndef HOST_OPS_OP_READ_MODELS_H
+#define HOST_OPS_OP_READ_MODELS_H
+
+#include "model/projection/read_model.h"
+#include "ops/ops.h"
+#include "ops/read_progress.h"
+
+enum { OP_READ_LIST, OP_READ_SHOW };
+extern const struct op op_read_models[];
+
+/** The data of a checked call. */
+struct op_read {
+    struct read_model_request request; /* without the declaration */
+    struct text wait_topic;            /* NULL data: the projection's */
+    int64_t wait;
+};
+
+/** USAGE with the nearest name. */
+enum status op_read_projection(const struct script *script, const char *name,
+                               const struct declaration **found,
+                               struct diag *diag) MUST_CHECK;
+/** Whether the awaited position is applied. BUSY if it is not and `waited_us`
+ * has reached the timeout; otherwise as read_progress_check. */
+enum status op_read_ready(const struct op_call *call,
+                          struct read_progress *progress, int64_t waited_us,
+                          bool *ready, struct diag *diag) MUST_CHECK;
+/** Writes the result of read-models.list. */
+enum status op_read_page(struct op_call *call,
+                         const struct read_progress *progress,
+                         struct diag *diag) MUST_CHECK;
+/** Writes the result of read-models.show. FAILED if `state` is TEXT_NONE. */
+enum status op_read_one(struct op_call *call,
+                        const struct read_progress *progress, struct text state,
+                        struct diag *diag) MUST_CHECK;
+void op_read_json(struct buffer *out, const struct read_progress *progress,
+                  struct text key, struct text state);
+
+#endif

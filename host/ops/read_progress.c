@@ -1,0 +1,158 @@
+#include "ops/read_progress.h"
+
+#include "base/hash.h"
+#include "sql_statements.h"
+#include "topic/event_page.h"
+#include "topic/high_water_mark.h"
+
+#include <inttypes.h>
+
+#define INTERVAL_MIN_US (INT64_C(1) << 10)
+#define INTERVAL_MAX_US (INT64_C(1) << 17)
+
+static enum status take_partition(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    struct read_progress *progress = arg;
+    int64_t p = db_get_int64(row, 0);
+    struct text id = db_get_text(row, 3);
+
+    (void)diag;
+    snprintf(progress->consumer_id, sizeof(progress->consumer_id), TEXT_FORMAT,
+             TEXT_ARGS(id));
+    if (p >= 0 && p < progress->app->settings->partitions &&
+        !db_is_null(row, 1))
+        progress->partitions[p].checkpoint = progress->partitions[p]
+                                                 .clear = db_get_int64(row, 1);
+    progress->halted = !db_is_null(row, 2) &&
+                       text_equal(db_get_text(row, 2), TEXT_LITERAL("HALTED"));
+    progress->undelivered = db_get_bool(row, 4);
+    return STATUS_OK;
+}
+
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena, struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(declaration_consumer_type(declaration)),
+        db_string(declaration->name),
+        db_string(declaration->source),
+    };
+    size_t count = (size_t)app->settings->partitions;
+
+    *progress = (struct read_progress){
+        .app = app,
+        .declaration = declaration,
+        .partitions = arena_alloc(arena, count * sizeof(struct read_partition)),
+        .mark = -1,
+    };
+    for (size_t p = 0; p < count; p++)
+        progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
+    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
+                        params, 3, take_partition, progress, diag);
+}
+
+int64_t read_progress_of(const struct read_progress *progress, struct text key)
+{
+    return progress
+        ->partitions[hash_partition(key, progress->app->settings->partitions)]
+        .clear;
+}
+
+/* Raises the partition's `clear` to the position if it can. */
+static enum status probe(struct read_progress *progress, int64_t p,
+                         int64_t position, struct diag *diag)
+{
+    const struct declaration *d = progress->declaration;
+    struct application *app = progress->app;
+    struct read_partition *partition = &progress->partitions[p];
+    const struct event_filter filter = {
+        .types = d->stored,
+        .ntypes = declaration_filter_count(d),
+        .aggregates = d->aggregates,
+        .naggregates = d->naggregates,
+        .partitions = &p,
+        .npartitions = d->own_key ? 0 : 1,
+    };
+    struct high_water_mark mark;
+    int64_t count;
+    enum status status;
+
+    if (position <= partition->clear || position >= partition->pending)
+        return STATUS_OK;
+    if (progress->mark < 0) {
+        status = high_water_mark_read(app->db, app->catalog, d->source, &mark,
+                                      diag);
+        if (status != STATUS_OK)
+            return status;
+        progress->mark = high_water_mark_readable(app->db, &mark);
+    }
+    if (position > progress->mark)
+        return STATUS_OK;
+    status = event_page_count(topics_find(&app->topics, d->source), app->db,
+                              &filter, partition->clear, position, 1, &count,
+                              diag);
+    if (status == STATUS_OK)
+        *(count == 0 ? &partition->clear : &partition->pending) = position;
+    return status;
+}
+
+static enum status take_undelivered(void *arg, struct db_rows *row,
+                                    struct diag *diag)
+{
+    struct text word = db_get_text(row, 1);
+
+    *(bool *)arg = false;
+    if (!text_equal(word, TEXT_LITERAL("DEAD_LETTER")) &&
+        !text_equal(word, TEXT_LITERAL("DEAD_LETTER_KEY")))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "the message at position %" PRId64
+                    " is a dead letter; see `moontide dead-letters`",
+                    db_get_int64(row, 0));
+}
+
+enum status read_progress_check(struct read_progress *progress, const char *key,
+                                int64_t position, bool *applied,
+                                struct diag *diag)
+{
+    const struct declaration *d = progress->declaration;
+    struct application *app = progress->app;
+    int first = 0, last = app->settings->partitions - 1;
+    enum status status = STATUS_OK;
+
+    *applied = true;
+    if (position == 0)
+        return STATUS_OK;
+    if (key != NULL)
+        first = last = hash_partition(text_of(key), last + 1);
+    for (int p = first; *applied && p <= last; p++) {
+        status = probe(progress, p, position, diag);
+        *applied = position <= progress->partitions[p].clear;
+    }
+    if (status == STATUS_OK && progress->undelivered) {
+        const struct db_value params[] = {
+            db_string(progress->consumer_id), db_string(d->source),
+            db_integer(position), db_string(key), db_integer(first)};
+
+        status = db_rows_each(app->db,
+                              catalog_sql(app->catalog, SQL_READ_UNDELIVERED),
+                              params, 5, take_undelivered, applied, diag);
+    }
+    if (status == STATUS_OK && !*applied && progress->halted)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' is halted; see `moontide status %s`",
+                        d->name, d->name);
+    return status;
+}
+
+int64_t read_progress_interval(int64_t waited_us)
+{
+    int64_t interval = INTERVAL_MIN_US;
+
+    while (interval < INTERVAL_MAX_US && interval < waited_us / 4)
+        interval *= 2;
+    return interval;
+}

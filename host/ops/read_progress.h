@@ -1,0 +1,50 @@
+/*
+ * Read progress -- decides whether a projection has applied a position.
+ *
+ * A checkpoint alone decides nothing: it passes undelivered messages, and it is
+ * saved late on idle partitions. A position is applied when the topic has no
+ * message for the projection between the checkpoint and that position, and no
+ * message up to it is undelivered. This needs no help from the owning host.
+ */
+#ifndef HOST_OPS_READ_PROGRESS_H
+#define HOST_OPS_READ_PROGRESS_H
+
+#include "app/application.h"
+
+struct read_partition {
+    int64_t checkpoint;
+    int64_t clear;   /* no message is pending up to here */
+    int64_t pending; /* a message is pending at or before this */
+};
+
+/** A snapshot that any number of checks can share. */
+struct read_progress {
+    struct application *app;
+    const struct declaration *declaration;
+    struct read_partition *partitions;
+    char consumer_id[UUID_TEXT_LEN + 1];
+    bool halted, undelivered;
+    int64_t mark; /* -1: not read yet */
+};
+
+/** Load it before reading the read models. */
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena,
+                               struct diag *diag) MUST_CHECK;
+
+/** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
+ * position from being applied. */
+enum status read_progress_check(struct read_progress *progress, const char *key,
+                                int64_t position, bool *applied,
+                                struct diag *diag) MUST_CHECK;
+
+/** The position through which the key's messages were processed. */
+int64_t read_progress_of(const struct read_progress *progress, struct text key);
+
+/** The pause before the next check. It is a power of two that grows with the
+ * wait, so that old waiters are checked together. */
+int64_t read_progress_interval(int64_t waited_us);
+
+#endif
