@@ -4,6 +4,7 @@ local t = moontide.types
 
 return moontide.projection "account-summary" {
   aggregates = { "bank.account" },
+  distribution = "partitions", -- an IBAN never passes to another account
 
   fields = {
     iban = t.text { unique = true, optional = true },
