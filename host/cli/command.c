@@ -98,9 +98,8 @@ static enum status read_arguments(int64_t limit, struct buffer *json,
                             strerror(errno));
         if ((int64_t)json->len + got > limit)
             return diag_set(diag, STATUS_INVALID,
-                            "the command's arguments on standard input have "
-                            "more than %" PRId64
-                            " bytes, which limits.payload allows",
+                            "the command's arguments on standard input exceed "
+                            "limits.payload (%" PRId64 " bytes)",
                             limit);
         buffer_append(json, bytes, (size_t)got);
     }
@@ -143,7 +142,7 @@ static enum status take_metadata(const struct cli *cli,
     status = json_check(command->metadata, NULL, diag);
     if (status == STATUS_OK &&
         json_first(command->metadata).kind != JSON_OBJECT)
-        status = diag_set(diag, STATUS_USAGE, "a JSON object is wanted");
+        status = diag_set(diag, STATUS_USAGE, "expected a JSON object");
     if (status != STATUS_OK)
         diag_wrap(diag, "--metadata");
     return as_usage(status, diag);

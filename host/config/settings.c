@@ -332,9 +332,8 @@ const char *settings_refuse_workers(const struct settings *settings,
                                     int workers)
 {
     if (workers > 1 && db_url_single_process(settings->database))
-        return "this database lets one process write at a time, so that more "
-               "workers would only wait for each other; set workers to 1, or "
-               "leave it out";
+        return "this database allows one writer at a time, so more workers "
+               "would only wait for each other; set workers to 1 or omit it";
     return NULL;
 }
 
@@ -350,11 +349,11 @@ static enum status check_together(const struct settings *settings,
     if (settings->notify_url[0] != '\0' &&
         strcmp(db_url_dialect(settings->notify_url),
                db_url_dialect(settings->database)) != 0)
-        return diag_set(diag, STATUS_CONFIG,
-                        "%s: notify_url is another kind of database than "
-                        "database; give the same one, reached without the "
-                        "pooler",
-                        where_of(settings, "notify_url"));
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "%s: notify_url and database have different dialects; notify_url "
+            "must reach the same database without the pooler",
+            where_of(settings, "notify_url"));
     if (settings->lease_duration_us < 2 * settings->lease_heartbeat_us)
         return diag_set(diag, STATUS_CONFIG,
                         "lease.duration (%s) must be at least twice "
@@ -394,7 +393,7 @@ static enum status default_workers(struct load *load, struct diag *diag)
     (void)snprintf(text, sizeof(text), "%ld",
                    cores > WORKERS_MAX ? WORKERS_MAX : cores);
     return take_text(load, settings_key_find("workers"), text,
-                     one ? "default where one process writes at a time"
+                     one ? "default for a single-writer database"
                          : "default: the number of cores",
                      NULL, diag);
 }

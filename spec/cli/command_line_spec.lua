@@ -64,7 +64,7 @@ describe("the command line", function()
   it("refuses several workers where one process writes at a time", function()
     local code, _, err = folder:run("run", "--workers", "2")
     assert.equal(64, code)
-    assert.matches("one process write at a time", err, 1, true)
+    assert.matches("one writer at a time", err, 1, true)
   end)
 
   it("ends with 78 for a configuration it cannot use", function()

@@ -117,7 +117,7 @@ dialect.each(function(database)
         1, true)
       assert.matches("--id x is not a UUID", app:fails(64, "command", "bank.account", "A-1", "look", "--id", "x"), 1,
         true)
-      assert.matches("--metadata: a JSON object is wanted",
+      assert.matches("--metadata: expected a JSON object",
         app:fails(64, "command", "bank.account", "A-1", "look", "--metadata", "[]"), 1, true)
     end)
 
@@ -129,7 +129,7 @@ dialect.each(function(database)
       assert.matches("the command's arguments: ",
         app:fails(1, "command", "bank.account", "A-1", "deposit", "-", { stdin = "" }), 1, true)
       app:configure 'limits = { payload = "1KiB" }'
-      assert.matches("on standard input have more than 1024 bytes, which limits.payload allows",
+      assert.matches("on standard input exceed limits%.payload %(1024 bytes%)",
         app:fails(1, "command", "bank.account", "A-1", "deposit", "-", { stdin = ('{"note":"%s"}'):format(note) }),
         1, true)
       assert.equal(1, app:count())

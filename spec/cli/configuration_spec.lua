@@ -48,7 +48,7 @@ local REFUSED = {
   { "database", '"oracle:x"', "sqlite:PATH" },
   { "database", "1", "sqlite:PATH" },
   { "workers", "-1", "a whole number from 0" },
-  { "workers", "2", "one process write at a time" },
+  { "workers", "2", "one writer at a time" },
 }
 
 local TAKEN = {
@@ -174,7 +174,7 @@ describe("the configuration", function()
     app:write("moontide.conf.lua", 'return {\n  database = os.getenv "URL",\n}')
     refused("moontide.conf.lua:2:", 'env "NAME" gives an environment variable')
     app:write("moontide.conf.lua", 'return { database = io.open("url"):read() }')
-    refused("moontide.conf.lua:1:", 'file "NAME" gives the content of a file')
+    refused("moontide.conf.lua:1:", 'file "NAME" reads a file')
   end)
 
   it("takes values from the environment and from files", function()

@@ -168,7 +168,7 @@ describe("the command line", function()
     end)
 
     it("of several workers is refused where one process writes at a time", function()
-      mistake({ "run", "--workers", "2" }, "one process write at a time")
+      mistake({ "run", "--workers", "2" }, "one writer at a time")
       app:ok("--database", "sqlite::memory:", "run", "--until-idle", "--workers", "1")
       app:ok("--database", "sqlite::memory:", "run", "--until-idle", "--workers", "0")
     end)

@@ -216,10 +216,9 @@ static int env_unknown(lua_State *L)
     if (name != NULL &&
         (strcmp(name, "io") == 0 || strcmp(name, "require") == 0 ||
          strcmp(name, "dofile") == 0))
-        return luaL_error(L,
-                          "the configuration has no `%s`; file \"NAME\" gives "
-                          "the content of a file",
-                          name);
+        return luaL_error(
+            L, "the configuration has no `%s`; file \"NAME\" reads a file",
+            name);
     return 0;
 }
 

@@ -235,7 +235,7 @@ static void several_workers_are_refused_where_one_process_writes(void **state)
 
     (void)state;
     refuse("return { workers = 2 }", "workers",
-           "this database lets one process write at a time");
+           "this database allows one writer at a time");
     write_file("moontide.conf.lua", "return { workers = 0 }");
     load(&settings);
     assert_int_equal(settings.workers, 0);

@@ -173,11 +173,9 @@ static void faults_have_file_and_line(void **state)
          ":1: the configuration has no `os`; env \"NAME\" reads an environment "
          "variable, and env(\"NAME\", \"other\") adds a default"},
         {"return { x = io.open('a') }",
-         ":1: the configuration has no `io`; file \"NAME\" gives the content "
-         "of a file"},
+         ":1: the configuration has no `io`; file \"NAME\" reads a file"},
         {"return require 'x'",
-         ":1: the configuration has no `require`; file \"NAME\" gives the "
-         "content of a file"},
+         ":1: the configuration has no `require`; file \"NAME\" reads a file"},
         {"return 5", ": must return a table, not a number"},
         {"local x = 1", ": must return a table, not a nil"},
         {"return { poll = { x = function() end } }",
