@@ -40,6 +40,32 @@ bool publishing_sends(const struct application *app,
     return false;
 }
 
+struct collection_target
+publishing_collection(const struct foreign_outbox *declared)
+{
+    return (struct collection_target){
+        .name = declared->collection,
+        .broker = declared->broker,
+        .route = declared->route,
+        .checkpoint = declared->checkpoint,
+    };
+}
+
+static enum status open_collection(const struct application *app,
+                                   const struct foreign_outbox *declared,
+                                   struct relay_source *source,
+                                   struct diag *diag)
+{
+    const struct collection_target target = publishing_collection(declared);
+    enum status status = collection_open(&app->settings->connectors, &target,
+                                         source, diag);
+
+    if (status != STATUS_OK)
+        diag_wrap(diag, "%s:%d: outbox '%s'", declared->file, declared->line,
+                  declared->name);
+    return status;
+}
+
 enum status publishing_check(const struct application *app,
                              const struct script *script, struct diag *diag)
 {
@@ -55,6 +81,15 @@ enum status publishing_check(const struct application *app,
             status = sender_connect(&app->settings->connectors, publisher,
                                     &connector, diag);
         connector_close(connector);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++) {
+        struct relay_source source;
+
+        if (app->stand_in != NULL || publishers->outboxes[i].collection == NULL)
+            continue;
+        status = open_collection(app, &publishers->outboxes[i], &source, diag);
+        if (status == STATUS_OK)
+            source.ops->close(source.self);
     }
     return status;
 }
@@ -198,9 +233,15 @@ static enum status add_foreign(const struct opening *opening,
     const struct publishing_lane lane = {.type = "outbox",
                                          .name = declared->lease};
     struct relay_source source;
-    enum status status = add_lane(opening, declared->publisher, lane, diag);
+    enum status status;
 
-    if (status == STATUS_OK)
+    /* The testing kit makes no connections. */
+    if (declared->collection != NULL && opening->app->stand_in != NULL)
+        return STATUS_OK;
+    status = add_lane(opening, declared->publisher, lane, diag);
+    if (status == STATUS_OK && declared->collection != NULL)
+        status = open_collection(opening->app, declared, &source, diag);
+    else if (status == STATUS_OK)
         status = foreign_source_open(&opening->app->outbox, declared, &source,
                                      diag);
     if (status == STATUS_OK)

@@ -5,6 +5,7 @@
 #define HOST_APP_PUBLISHING_H
 
 #include "app/application.h"
+#include "connector/collection.h"
 #include "outbox/relay.h"
 
 #define PUBLISHING_OFF                                                         \
@@ -52,5 +53,8 @@ void publishing_close(struct publishing *publishing);
 enum status publishing_refresh(struct publishing *publishing,
                                struct application *app,
                                struct diag *diag) MUST_CHECK;
+
+struct collection_target
+publishing_collection(const struct foreign_outbox *declared);
 
 #endif

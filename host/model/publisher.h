@@ -40,6 +40,8 @@ struct foreign_outbox {
     const char *table;
     const struct foreign_column *columns;
     size_t ncolumns;
+    /* For MongoDB, instead of `table`; the last two are optional. */
+    const char *collection, *broker, *checkpoint;
 };
 
 struct publishers {

@@ -39,6 +39,7 @@ end
 ---@param d table
 ---@param spec table
 local function take_table(d, spec)
+  take.only(d, spec, { "table", "layout", "columns", "collection", "to" })
   local name = type(spec.table) == "string" and spec.table or ""
   local schema, rest = name:match "^(.-)%.(.*)$"
   if not take.is_identifier(rest or name) or schema and not take.is_identifier(schema) then
@@ -49,6 +50,19 @@ local function take_table(d, spec)
   d.schema, d.table, d.layout = schema, rest or name, spec.layout
   take_columns(d, spec.columns == nil and {} or spec.columns)
   d.required.outbox_route = d.required.outbox_route or type(spec.to) == "table"
+end
+
+---@param d table
+---@param spec table
+local function take_collection(d, spec)
+  take.only(d, spec, { "collection", "broker", "checkpoint", "to" })
+  for _, key in ipairs { "collection", "broker", "checkpoint" } do
+    if spec[key] ~= nil and not take.is_text(spec[key], take.NAME_MAX) then
+      fail(d, "%s must be a name of 1 to %d characters", key, take.NAME_MAX)
+    end
+    d[key] = spec[key]
+  end
+  d.columns, d.required = {}, {}
 end
 
 ---@param d table
@@ -75,8 +89,7 @@ end
 ---@param d table the declaration to fill
 ---@param spec table
 return function(d, spec)
-  take.only(d, spec, { "table", "layout", "columns", "to" })
   if d.name:find "/" then fail(d, "the name must not contain a slash") end
-  take_table(d, spec)
+  if spec.collection ~= nil then take_collection(d, spec) else take_table(d, spec) end
   take_to(d, spec.to)
 end

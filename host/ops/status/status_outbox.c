@@ -78,23 +78,53 @@ static enum status take_summary(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
+static enum status count_table(struct application *app,
+                               const struct foreign_outbox *declared,
+                               struct outbox_pending *found, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(declared->name),
+                                      db_string(declared->route)};
+    struct foreign_table table;
+    enum status status = foreign_table_open(&app->outbox, declared, &table,
+                                            diag);
+
+    if (status == STATUS_OK)
+        status = db_rows_each(app->db, &table.summary, params, 2, take_summary,
+                              found, diag);
+    foreign_table_close(&table);
+    return status;
+}
+
+static enum status count_collection(const struct application *app,
+                                    const struct foreign_outbox *declared,
+                                    struct outbox_pending *found,
+                                    struct diag *diag)
+{
+    const struct collection_target target = publishing_collection(declared);
+    struct collection_counts counts;
+    enum status status = collection_count(&app->settings->connectors, &target,
+                                          &counts, diag);
+
+    found->count = counts.pending;
+    found->processing = counts.processing;
+    found->parked = counts.parked;
+    found->oldest_at = counts.oldest_at;
+    return status;
+}
+
 static void add_foreign(struct application *app,
                         const struct foreign_outbox *declared,
                         struct status_report *report)
 {
-    const struct db_value params[] = {db_string(declared->name),
-                                      db_string(declared->route)};
     struct outbox_pending found = {.count = 0}, *entry;
-    struct foreign_table table;
     struct diag diag;
+    enum status status = declared->table != NULL
+                             ? count_table(app, declared, &found, &diag)
+                             : count_collection(app, declared, &found, &diag);
 
-    if (foreign_table_open(&app->outbox, declared, &table, &diag) !=
-            STATUS_OK ||
-        db_rows_each(app->db, &table.summary, params, 2, take_summary, &found,
-                     &diag) != STATUS_OK)
+    if (status != STATUS_OK)
         say(report, true, "outbox '%s' cannot be read: %s", declared->lease,
             diag.message);
-    foreign_table_close(&table);
     if (found.count + found.processing + found.parked == 0)
         return;
     entry = entry_of(report, declared->publisher->name, true);
@@ -104,7 +134,13 @@ static void add_foreign(struct application *app,
     if (found.oldest_at != 0 &&
         (entry->oldest_at == 0 || found.oldest_at < entry->oldest_at))
         entry->oldest_at = found.oldest_at;
-    if (found.parked > 0)
+    if (found.parked > 0 && declared->table == NULL)
+        say(report, true,
+            "outbox '%s' has %" PRId64
+            " parked document%s; read last_error in MongoDB, then set status "
+            "to pending or delete",
+            declared->lease, found.parked, found.parked == 1 ? "" : "s");
+    else if (found.parked > 0)
         say(report, true,
             "outbox '%s' has %" PRId64 " parked message%s; see `moontide "
             "outbox --from %s --status parked`, then retry or delete",
@@ -149,7 +185,7 @@ void status_outbox_add(struct application *app, const struct script *script,
 
     judge_own(app, script, report);
     for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
-        if (publishers->outboxes[i].table != NULL)
+        if (publishers->outboxes[i].table != NULL || app->stand_in == NULL)
             add_foreign(app, &publishers->outboxes[i], report);
     if (app->settings->outbox_relay ||
         (script != NULL && publishing_sends(app, script)))

@@ -33,6 +33,9 @@ static void take_outbox(struct declare_build *b)
         .line = (int)declare_integer(b, b->at, "line"),
         .schema = declare_text(b, "schema").data,
         .table = declare_text(b, "table").data,
+        .collection = declare_text(b, "collection").data,
+        .broker = declare_text(b, "broker").data,
+        .checkpoint = declare_text(b, "checkpoint").data,
     };
 
     take_columns(b, &outbox);
