@@ -20,7 +20,7 @@ struct attribute {
 };
 
 /* clang-format off */
-#define NAMES(name) {name, "ce-" name, "ce_" name, "cloudEvents_" name}
+#define NAMES(name) {name, "ce-" name, "ce_" name, "ce-" name}
 #define ATTRIBUTE(name, field, kind)                                           \
     {NAMES(name), offsetof(struct cloudevent, field), ATTRIBUTE_##kind}
 /* clang-format on */

@@ -36,7 +36,7 @@ enum cloudevent_binding {
     CLOUDEVENT_STRUCTURED, /* one JSON document */
     CLOUDEVENT_HEADERS,    /* HTTP and NATS: ce-id, percent-encoded */
     CLOUDEVENT_RAW,        /* Kafka and Redis: ce_id */
-    CLOUDEVENT_AMQP,       /* cloudEvents_id */
+    CLOUDEVENT_AMQP,       /* RabbitMQ: ce-id, not encoded */
 };
 
 /** The message borrows from `event` and `arena`. Header names and values end

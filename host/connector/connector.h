@@ -3,7 +3,7 @@
  * one source: HTTP, stdout, Kafka, RabbitMQ, NATS JetStream or Redis streams.
  *
  * Publishing, receiving and acknowledging block for up to their timeout (plus
- * a host name lookup; a Kafka reader whose broker hangs also waits for its
+ * a host name lookup; a Kafka reader whose broker fails also waits for its
  * session timeout). Call them outside database transactions and off the
  * consumers' thread; connector_thread.h helps with that. A connector connects
  * on first use and reconnects after a failure. One thread uses it at a time,

@@ -103,10 +103,14 @@ static void take_headers(const amqp_basic_properties_t *p,
     struct buffer value = BUFFER_EMPTY;
 
     for (int i = 0; i < count; i++) {
+        amqp_bytes_t name = p->headers.entries[i].key;
+
+        /* With ce_, the decoder knows that the value is not percent-encoded. */
+        if (name.len > 3 && strncasecmp(name.bytes, "ce-", 3) == 0)
+            ((char *)name.bytes)[2] = '_';
         buffer_clear(&value);
         if (format_value(&p->headers.entries[i].value, &value))
-            transport_add_header(receipt,
-                                 rabbit_text(p->headers.entries[i].key),
+            transport_add_header(receipt, rabbit_text(name),
                                  buffer_text(&value));
     }
     buffer_free(&value);
