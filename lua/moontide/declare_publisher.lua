@@ -47,7 +47,9 @@ local function check_to(d, to)
 end
 
 -- The schemes for which each option has a meaning.
-local OPTIONS = { broker = { "amqp", "kafka", "nats", "redis" }, secret = { "http", "https" }, exchange = { "amqp" } }
+local OPTIONS = {
+  broker = { "amqp", "http", "https", "kafka", "nats", "redis" }, secret = { "http", "https" }, exchange = { "amqp" },
+}
 
 ---@param d table
 ---@param spec table
