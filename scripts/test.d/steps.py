@@ -284,6 +284,13 @@ def install(log):
         for words in (["check"], ["test"], ["run", "--until-idle"], ["status"]):
             outcome += log.succeeds(moontide, *words,
                                     cwd=app if app.is_dir() else folder)
+        relay = pathlib.Path(folder) / "relay"
+        (relay / "handlers").mkdir(parents=True)
+        (relay / "moontide.conf.lua").write_text(
+            'return { brokers = { kafka = { url = "kafka://broker.invalid" } } }')
+        (relay / "handlers/out.lua").write_text(
+            'return require("moontide").publisher "out" { to = "kafka:out" }')
+        outcome += log.succeeds(moontide, "check", cwd=relay)
         for name in ("bank", "orders"):
             example = prefix / "share/moontide/examples" / name
             outcome += log.succeeds(moontide, "test",

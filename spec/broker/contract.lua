@@ -1,0 +1,89 @@
+-- The rules that every broker connector follows. Returns the state of the current spec:
+-- server, sender, app, topic and address.
+local busted = require "busted"
+local assert = require "luassert"
+local broker = require "spec.support.broker"
+local process = require "spec.support.process"
+local sender = require "spec.broker.sender"
+
+local it = busted.it
+
+local function publishing(t, traits)
+  it("publishes CloudEvents with the payload unchanged", function()
+    t.sender:declare(t.address, "", sender.ROUTE)
+    t.app:append { sender.ODD }
+    t.sender:run()
+    local message = t.server:read(t.topic)[1]
+    assert.equal(sender.ODD.payload, message.body)
+    t.sender:assert_odd(message, t.server.scheme)
+  end)
+
+  it("uses TLS, and treats a wrong password or certificate as an outage", function()
+    local url, trust = t.server.tls_url, ("tls_ca = %q"):format(t.server.tls_ca)
+    t.sender:say "a1 b1 a2 a3 b2"
+    for _, case in ipairs {
+      { url:gsub("secret", "hunter2"), trust, "[Aa]uth" },
+      { url, "", "SSL" },
+      { url:gsub("localhost", "127.0.0.1"), trust, "SSL" },
+    } do
+      t.app:configure(t.server:config(case[1], case[2]))
+      local err = t.sender:run(75).err
+      assert.matches(case[3], err)
+      assert.is_nil(err:find "hunter2" or err:find "secret")
+    end
+    t.app:configure(t.server:config(url, trust))
+    t.sender:run()
+    assert.same({ a = "a1 a2 a3", b = "b1 b2" }, sender.by_key(t.server:read(t.topic)))
+    assert.equal("published 1", t.sender:rows()[1])
+  end)
+
+  if traits.oversize then
+    it("parks oversized messages and sends their neighbours", function()
+      t.app:configure(t.server:config() .. 'limits = { payload = "4MiB" }')
+      t.sender:say("a1 b1 c1 d1 e1 f1", { b1 = traits.oversize, d1 = 1500000 })
+      t.sender:run()
+      assert.same({ "published 1", "parked 1", "published 1", "parked 1", "published 1", "published 1" },
+        t.sender:rows())
+      assert.same({ a = "a1", c = "c1", e = "e1", f = "f1" }, sender.by_key(t.server:read(t.topic)))
+    end)
+  end
+
+  if traits.missing then
+    it("waits for a missing destination", function()
+      local name = t.server:new_name()
+      t.sender:declare(t.server.scheme .. ":" .. name)
+      t.app:configure(t.server:config(nil, traits.no_creation))
+      t.sender:say "a1 b1"
+      assert.matches(traits.missing, t.sender:run(75).err)
+      assert.same({ "pending 0", "pending 0" }, t.sender:rows())
+      t.server:topic(name)
+      t.sender:run()
+      assert.same({ a = "a1", b = "b1" }, sender.by_key(t.server:read(name)))
+    end)
+  end
+
+  it("times out on a broker that hangs", function()
+    t.sender:declare(t.address, 'timeout = "300ms"')
+    t.sender:say "a1"
+    process.signal(-t.server.group_pid, "STOP")
+    t.app:on_close(function() process.signal(-t.server.group_pid, "CONT") end)
+    assert.matches("timed out", t.sender:run(75).err)
+    assert.same({ "pending 0" }, t.sender:rows())
+  end)
+end
+
+return function(name, traits)
+  local t = {}
+  busted.lazy_setup(function() t.server = broker.start(name) end)
+  busted.lazy_teardown(function() t.server:stop() end)
+  busted.before_each(function()
+    t.topic = t.server:topic(nil, 100000)
+    t.address = t.server.scheme .. ":" .. t.topic
+    t.sender = sender.new(t.server:config())
+    t.sender:declare(t.address)
+    t.app = t.sender.app
+  end)
+  busted.after_each(function() t.app:close() end)
+  publishing(t, traits)
+  return t
+end
