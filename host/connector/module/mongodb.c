@@ -5,6 +5,8 @@
 #include "connector/module/mongodb_document.h"
 
 #include <mongoc/mongoc.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #define TIMEOUT_MS 10000
 #define NODE_KEY   "moontide"
@@ -27,7 +29,12 @@ struct mongodb {
 
 __attribute__((constructor)) static void load_library(void)
 {
+    char counters[32];
+
     mongoc_init();
+    /* Otherwise each killed process would leave this file behind. */
+    (void)snprintf(counters, sizeof(counters), "/mongoc-%d", (int)getpid());
+    (void)shm_unlink(counters);
     mongoc_log_set_handler(NULL, NULL); /* its warnings can quote the URL */
 }
 
