@@ -67,6 +67,7 @@ local function example_files(code, page)
   if code:find('"read-model:account-summary"', 1, true) then
     files["handlers/source.lua"] = blocks(read "docs/projections.md", "lua")()
   end
+  if code:find "collection =" then files["moontide.conf.lua"] = blocks(page, "lua")() end
   return files
 end
 

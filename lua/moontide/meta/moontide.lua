@@ -362,8 +362,11 @@ function moontide.publisher(name) end
 function moontide.route(name) end
 
 ---@class moontide.OutboxSpec
----@field table string "TABLE" or "SCHEMA.TABLE"
----@field layout "status" | "sent_at" | "debezium"
+---@field collection? string a MongoDB collection, instead of `table` and `layout`
+---@field broker? string with `collection`: an entry of `brokers`
+---@field checkpoint? string with `collection`: the collection of clock marks
+---@field table? string "TABLE" or "SCHEMA.TABLE"
+---@field layout? "status" | "sent_at" | "debezium"
 ---@field columns? table<string, string> the table's names for columns of the layout
 ---@field to string | table<string, string> a publisher, or publishers by route
 
