@@ -941,7 +941,10 @@ static void memory_may_end_anywhere(void **state)
         assert_int_equal(lua_gettop(script->L), 0);
         if (outcome == LUA_CALL_MEMORY)
             refused++;
-    } while (outcome == LUA_CALL_MEMORY && room < 1 << 20);
+        /* Running out of memory in __tostring gives a fallback message. */
+    } while ((outcome == LUA_CALL_MEMORY ||
+              strstr(failure.message, "__tostring") != NULL) &&
+             room < 1 << 20);
     assert_int_equal(outcome, LUA_CALL_ERROR);
     assert_non_null(strstr(failure.message, "text"));
     assert_true(refused > 50);
