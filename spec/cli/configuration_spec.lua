@@ -172,7 +172,7 @@ describe("the configuration", function()
 
   it("that reaches for os or io is told what there is instead, and where", function()
     app:write("moontide.conf.lua", 'return {\n  database = os.getenv "URL",\n}')
-    refused("moontide.conf.lua:2:", 'env "NAME" gives an environment variable')
+    refused("moontide.conf.lua:2:", 'env "NAME" reads an environment variable')
     app:write("moontide.conf.lua", 'return { database = io.open("url"):read() }')
     refused("moontide.conf.lua:1:", 'file "NAME" reads a file')
   end)

@@ -35,7 +35,7 @@ dialect.each(function(database)
     local RENAMED = "; if it was renamed, restore the old name, because a new name starts a new consumer; to remove "
       .. "its checkpoints, run `moontide unsubscribe %s`"
     local SAGA_REST = ", and 2 sagas in progress wait forever (`moontide sagas list order` shows them)"
-      .. RENAMED:format "order, and `moontide sagas delete order ID --force` deletes a saga"
+      .. RENAMED:format "order" .. ", and `moontide sagas delete order ID --force` deletes a saga"
     local COUNTS_REST = RENAMED:format "counts"
 
     it("is told by the status, with its sagas that are under way, and by what it says all can be mended", function()

@@ -548,7 +548,7 @@ dialect.each(function(database)
       app:write("handlers/lib/names.lua", [[return { of = function(event) return event.payload.f .. "!" end }]])
       app:ok("pause", "models")
       app:ok("rebuild", "models", "--restart")
-      process.wait_until(function() return older:err():find("its code differ", 1, true) end, 20,
+      process.wait_until(function() return older:err():find("its code changed)", 1, true) end, 20,
         function() return older:err() end)
       append "two"
       run()

@@ -82,7 +82,7 @@ for _, where in ipairs { "in a file", "in a spec" } do
         true)
       assert.matches("expected 2 events", problem(filled.emits, filled, money(5), money(5)), 1, true)
       assert.matches("expected state.sum = 6, not 5", problem(filled.leaves, filled, { sum = 6 }), 1, true)
-      assert.matches("accepts without an event", problem(filled.emits_nothing, filled), 1, true)
+      assert.matches("expected it to accept without an event", problem(filled.emits_nothing, filled), 1, true)
     end)
 
     it("finds a command that changes the state, and an event without apply", function()

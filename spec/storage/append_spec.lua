@@ -118,7 +118,7 @@ dialect.each(function(database)
         changed.id = ID
         local err = app:refuses({ changed }, 3)
         assert.matches(ID, err, 1, true)
-        assert.matches("another " .. part, err, 1, true)
+        assert.matches("a different " .. part, err, 1, true)
         assert.matches("position 1", err, 1, true)
         assert.equal(1, app:count())
       end)
@@ -126,7 +126,7 @@ dialect.each(function(database)
 
     it("compares payloads by their bytes", function()
       app:append { { id = ID, payload = '{"n":1}' } }
-      assert.matches("another payload", app:refuses({ { id = ID, payload = '{"n": 1}' } }, 3), 1, true)
+      assert.matches("a different payload", app:refuses({ { id = ID, payload = '{"n": 1}' } }, 3), 1, true)
     end)
 
     it("lets the other events of a batch in that is repeated in part", function()

@@ -81,8 +81,8 @@ dialect.each(function(database)
     it("has ids that no other table takes a second time", function()
       app:append { account { id = ID } }
       assert.equal(1, app:append({ account { id = ID } }).repeated)
-      assert.matches("another aggregate_type", app:refuses({ { id = ID } }, 3), 1, true)
-      assert.matches("another aggregate_type", app:refuses({ card { id = ID } }, 3), 1, true)
+      assert.matches("a different aggregate_type", app:refuses({ { id = ID } }, 3), 1, true)
+      assert.matches("a different aggregate_type", app:refuses({ card { id = ID } }, 3), 1, true)
       assert.equal(0, app:count "EVENT_STORE")
     end)
 
