@@ -9,6 +9,7 @@
 #include "schema/schema.h"
 #include "schema/statistics.h"
 
+#include "app/inboxes.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 
@@ -204,6 +205,8 @@ enum status application_tables(struct application *app,
 
     if (status == STATUS_OK)
         status = publishing_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = inboxes_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

@@ -25,6 +25,9 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
     if (count == 0)
         return STATUS_OK;
     status = schema_prepare(app->db, &schema, diag);
+    if (status == STATUS_CONFIG && !schema.create)
+        return diag_append(diag, "; run `moontide schema upgrade`, or apply "
+                                 "that script from `moontide schema print`");
     if (status != STATUS_OK)
         return status;
     return rights_check(app->db, wanted, count, diag);

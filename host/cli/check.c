@@ -4,6 +4,7 @@
 #include "cli/output.h"
 
 #include "app/application.h"
+#include "app/inboxes.h"
 #include "base/json.h"
 #include "base/json_member.h"
 
@@ -225,6 +226,21 @@ static void write_publisher(struct buffer *out,
     buffer_append_char(out, '}');
 }
 
+static void write_inboxes(struct buffer *out,
+                          const struct inbox_declarations *inboxes)
+{
+    for (size_t i = 0; i < inboxes->count; i++) {
+        const struct inbox_declaration *inbox = &inboxes->items[i];
+        bool first = true;
+
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        write_place(out, &first, inbox->name, inbox->file, inbox->line);
+        json_member_string(out, &first, "from", inbox->from);
+        json_member_string(out, &first, "aggregate", inbox->aggregate);
+        buffer_append_char(out, '}');
+    }
+}
+
 static void write_json(const struct settings *settings,
                        const struct script *script, struct buffer *out)
 {
@@ -266,6 +282,8 @@ static void write_json(const struct settings *settings,
             buffer_append_char(out, ',');
         write_publisher(out, &publishers->items[i]);
     }
+    buffer_append_string(out, "],\"inboxes\":[");
+    write_inboxes(out, script_inboxes(script));
     buffer_append_string(out, "],\"warnings\":[");
     for (size_t i = 0; warnings != NULL && warnings[i] != NULL; i++) {
         if (i > 0)
@@ -410,6 +428,19 @@ static void print_publisher(struct buffer *out,
     buffer_append_char(out, '\n');
 }
 
+static void print_inbox(struct buffer *out,
+                        const struct inbox_declaration *inbox)
+{
+    buffer_append_string(out, "  inbox ");
+    output_safe(out, text_of(inbox->name));
+    buffer_printf(out, " (%s:%d)\n    from ", inbox->file, inbox->line);
+    output_safe(out, text_of(inbox->from));
+    buffer_append_string(out, inbox->aggregate != NULL ? " to aggregate "
+                                                       : " to event-capture");
+    output_safe(out, text_of(inbox->aggregate));
+    buffer_append_char(out, '\n');
+}
+
 static void print_settings(const struct settings *settings, struct buffer *out)
 {
     struct buffer lines = BUFFER_EMPTY;
@@ -466,7 +497,10 @@ static void print_text(const struct settings *settings,
         print_outbox(out, &publishers->outboxes[i]);
     if (publishers->count > 0 && !settings->outbox_relay)
         buffer_append_string(out, "  " PUBLISHING_OFF "\n");
-    if (count + naggregates + types->count + publishers->count == 0)
+    for (size_t i = 0; i < script_inboxes(script)->count; i++)
+        print_inbox(out, &script_inboxes(script)->items[i]);
+    if (script_inboxes(script)->count == 0 &&
+        count + naggregates + types->count + publishers->count == 0)
         buffer_append_string(out, "  none\n");
     if (warnings != NULL && warnings[0] != NULL)
         buffer_append_string(out, "\nWarnings\n");
@@ -484,6 +518,8 @@ enum status cli_check(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = publishing_check(&app, app.script, diag);
+    if (status == STATUS_OK)
+        status = inboxes_check(&app, app.script, diag);
     if (status != STATUS_OK) {
         application_close(&app);
         return status;

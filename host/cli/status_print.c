@@ -2,6 +2,7 @@
 
 #include "app/script_version.h"
 #include "cli/output.h"
+#include "ops/status/status_inbox.h"
 
 #include <inttypes.h>
 
@@ -355,6 +356,30 @@ static void print_compactions(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
+static void print_inboxes(FILE *out, bool color,
+                          const struct status_report *report)
+{
+    static const char *const headings[] = {"inbox",      "from",     ">stored",
+                                           ">duplicate", ">expired", ">ignored",
+                                           ">refused",   ">dead",    NULL};
+    struct output_table table;
+
+    if (report->ninboxes == 0)
+        return;
+    fputc('\n', out);
+    output_table_begin(&table, headings, color);
+    for (size_t i = 0; i < report->ninboxes; i++) {
+        const struct inbox_state *inbox = &report->inboxes[i];
+
+        output_cell_string(&table, inbox->name);
+        output_cell_string(&table, inbox->from);
+        for (int outcome = 0; outcome < INBOX_OUTCOMES; outcome++)
+            output_cell_int64(&table, inbox->counts[outcome]);
+        output_cell_int64(&table, inbox->dead_letters);
+    }
+    output_table_end(&table, out);
+}
+
 static void print_scripts(FILE *out, const struct status_report *report)
 {
     for (size_t i = 0; i < report->nscripts; i++) {
@@ -387,6 +412,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
     print_deadlines(out, color, report);
     if (!alone) {
         print_pending(out, color, report);
+        print_inboxes(out, color, report);
         print_compactions(out, color, report);
         print_scripts(out, report);
     }

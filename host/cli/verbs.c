@@ -130,6 +130,8 @@ static const char *const deadlines_words[] = {"list",  "show",   "fire",
 static const char *const dead_letters_words[] = {"list", "show", "retry",
                                                  "delete", NULL};
 
+static const char *const inbox_words[] = {"list", "show", "retry", "delete",
+                                          NULL};
 static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
 
@@ -287,6 +289,18 @@ const struct cli_verb cli_verbs[] = {
      .words = outbox_words,
      .ops = "outbox",
      .run = cli_outbox},
+    {.name = "inbox",
+     .arguments = "[list|show|retry|delete] [ID]",
+     .doc = "manage the messages that inboxes refused",
+     .details = "Lists the dead letters of inboxes in order of arrival. `show` "
+                "prints one with its headers and body. `retry` passes them "
+                "through their inbox again, with the current scripts and "
+                "settings. `retry` and `delete` need ID, --inbox or --all.",
+     .options = no_options,
+     .max_args = 2,
+     .words = inbox_words,
+     .ops = "inbox",
+     .run = cli_inbox},
     {.name = "sagas",
      .arguments = "[list|show|retry|confirm|delete] [TYPE [ID [STEP]]]",
      .doc = "inspect, repair or delete sagas",

@@ -46,6 +46,8 @@ struct settings {
     bool outbox_relay;
     int outbox_batch;
     int64_t outbox_keep_us; /* 0: for good */
+    int inbox_batch;
+    int64_t inbox_keep_us; /* 0: no expiry */
     bool jit;
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */

@@ -4,6 +4,7 @@
 #include "db/db.h"
 #include "db/url.h"
 #include "kit/core_command.h"
+#include "kit/core_inbox.h"
 #include "kit/core_operate.h"
 #include "kit/core_read.h"
 #include "kit/test_host.h"
@@ -473,6 +474,7 @@ int luaopen_moontide_core(lua_State *L)
         luaL_register(L, NULL, host_methods);
         core_read_register(L);
         core_operate_register(L);
+        core_inbox_register(L);
         core_command_register(L);
         test_publisher_register(L);
         lua_setfield(L, -2, "__index");

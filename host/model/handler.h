@@ -82,6 +82,8 @@ struct handler_deadline {
     int64_t at_us;        /* microseconds, UTC */
     struct text payload;  /* JSON, or NULL data */
     struct text metadata; /* JSON: correlation and causation ids */
+    struct text request; /* saga:request: the name of its row; else NULL data */
+    struct uuid request_id;
 };
 
 /** One call of a saga's code, and what it did. */
@@ -98,7 +100,8 @@ struct handler_saga {
     int64_t due_at;                 /* DEADLINE */
     bool held; /* the slot holds the state; if not, it is filled from: */
     struct text state; /* JSON; NULL data: there is none, `initial` makes it */
-    struct arena *arena; /* of what it asks for */
+    struct arena *arena;      /* of what it asks for */
+    struct saga_batch *batch; /* for model/saga/saga_request.h */
     /* what it did */
     struct buffer *json; /* the state after it is appended */
     bool completed;

@@ -47,6 +47,27 @@ struct json_members outgoing_members(struct text metadata)
     return json_members_of(json_first(metadata));
 }
 
+struct text outgoing_member(struct arena *arena, struct text json,
+                            const char *name)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_members members = outgoing_members(json);
+    struct json_value value;
+    struct text key, found = TEXT_NONE;
+
+    while (json_members_next(&members, &scratch, &key, &value)) {
+        if (value.kind == JSON_NULL || !text_equal(key, text_of(name)))
+            continue;
+        buffer_clear(&scratch);
+        if (value.kind == JSON_STRING)
+            json_decode_string(value, &scratch);
+        found = arena_copy(arena, buffer_text(&scratch));
+        break;
+    }
+    buffer_free(&scratch);
+    return found;
+}
+
 static struct text *context_field(struct outgoing_context *context,
                                   struct text key)
 {

@@ -69,6 +69,11 @@ void outgoing_correlation(const struct message *cause, struct buffer *out);
 /** The members of metadata; none if it is absent or not a JSON object. */
 struct json_members outgoing_members(struct text metadata);
 
+/** A string member of such an object, in `arena`. Empty if it has another type,
+ * and TEXT_NONE if it is null or absent. */
+struct text outgoing_member(struct arena *arena, struct text json,
+                            const char *name);
+
 /** What a message's metadata passes on to the messages that it causes. */
 struct outgoing_context {
     struct text correlation_id, causation_id, traceparent; /* or TEXT_NONE */

@@ -4,6 +4,7 @@
 #include "ops/op_dead_letters.h"
 #include "ops/op_deadlines.h"
 #include "ops/op_events.h"
+#include "ops/op_inbox.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
 #include "ops/op_sagas.h"
@@ -20,6 +21,7 @@ static const struct op *const subjects[] = {
     op_deadlines,
     op_events,
     op_outbox,
+    op_inbox,
     op_read_models,
     op_sagas,
     op_scripts,

@@ -93,6 +93,14 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
     [TABLE_SCRIPT_VERSIONS] = {"id", "host_id", "host_name", "version",
                                "outcome", "loaded_at", "seen_at", "changes",
                                "error"},
+    [TABLE_INBOX] = {"id", "inbox_name", "message_source", "message_id",
+                     "resend", "received_at"},
+    [TABLE_INBOX_STATE] = {"inbox_name", "received_at", "last_error",
+                           "stored_count", "duplicate_count", "expired_count",
+                           "ignored_count", "refused_count"},
+    [TABLE_INBOX_LETTERS] = {"id", "arrival", "inbox_name", "reason",
+                             "body_size", "received_at"},
+    [TABLE_INBOX_PARTS] = {"letter_id", "part_no", "kind", "name", "content"},
     [TABLE_SCHEMA_VERSION] = {"id", "version", "installed_at", "upgraded_at"},
 };
 

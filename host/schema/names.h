@@ -60,7 +60,12 @@
     X(OUTBOX_CLAIMS, "outbox_claims_table", "MOONTIDE_OUTBOX_CLAIMS",          \
       "outbox")                                                                \
     X(HLC_CHECKPOINT, "hlc_checkpoint_table", "MOONTIDE_HLC_CHECKPOINT",       \
-      "outbox")
+      "outbox")                                                                \
+    X(INBOX, "inbox_table", "MOONTIDE_INBOX", "messaging")                     \
+    X(INBOX_STATE, "inbox_state_table", "MOONTIDE_INBOX_STATE", "messaging")   \
+    X(INBOX_LETTERS, "inbox_letters_table", "MOONTIDE_INBOX_LETTERS",          \
+      "messaging")                                                             \
+    X(INBOX_PARTS, "inbox_parts_table", "MOONTIDE_INBOX_PARTS", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

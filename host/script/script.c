@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_call.h"
+#include "script/call/inbox_call.h"
 #include "script/call/publish_call.h"
 #include "script/declare/declare.h"
 #include "script/declare/declare_warnings.h"
@@ -471,6 +472,30 @@ struct connector_result script_publish(struct script *script,
         &current_set(script)->publishers, text_of(publisher));
 
     return publish_call_send(script->state, found->function, event, arena);
+}
+
+const struct inbox_declarations *script_inboxes(const struct script *script)
+{
+    return &script->set.inboxes;
+}
+
+enum status script_inbox_map(struct script *script, const char *inbox,
+                             const struct wire_message *message,
+                             const struct cloudevent *decoded,
+                             struct buffer *out, struct diag *diag)
+{
+    handler_call_recover(script->code);
+    return inbox_call_map(script->code, inbox, message, decoded, out, diag);
+}
+
+enum status script_inbox_check(struct script *script,
+                               struct append_event *event, struct diag *diag)
+{
+    size_t bad;
+    enum status status = script_check_events(script, event, 1, &bad, diag);
+
+    return status == STATUS_OK ? inbox_call_check(script->code, event, diag)
+                               : status;
 }
 
 struct handler script_handler(struct script *script)

@@ -13,6 +13,7 @@
 #include "connector/connector.h"
 #include "model/event_types.h"
 #include "model/handler.h"
+#include "model/inbox_declaration.h"
 #include "model/publisher.h"
 #include "script/vm/source_set.h"
 #include "topic/append.h"
@@ -93,6 +94,19 @@ struct connector_result script_publish(struct script *script,
                                        const char *publisher,
                                        const struct cloudevent *event,
                                        struct arena *arena);
+
+const struct inbox_declarations *script_inboxes(const struct script *script);
+
+/** Calls the `map` of an inbox; see script/call/inbox_call.h. */
+enum status script_inbox_map(struct script *script, const char *inbox,
+                             const struct wire_message *message,
+                             const struct cloudevent *decoded,
+                             struct buffer *out, struct diag *diag) MUST_CHECK;
+
+/** Like script_check_events. A declared aggregate must also apply the type. */
+enum status script_inbox_check(struct script *script,
+                               struct append_event *event,
+                               struct diag *diag) MUST_CHECK;
 
 /** User code for the models. */
 struct handler script_handler(struct script *script);

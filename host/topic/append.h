@@ -46,6 +46,7 @@ struct append_options {
     int64_t now_us;
     int64_t payload_limit; /* bytes, limits.payload */
     bool notify;           /* tell hosts that wait, topic/notify.h */
+    bool any_content; /* a stored id is a repeat even if the content differs */
 };
 
 /**

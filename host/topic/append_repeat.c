@@ -79,7 +79,7 @@ static enum status on_stored(void *arg, size_t index, struct db_rows *row,
     result->repeated = true;
     call->items[event].stored = true;
     differs = difference(&call->events[event], &was);
-    if (differs != NULL) {
+    if (differs != NULL && !call->options->any_content) {
         char where[64];
 
         snprintf(where, sizeof(where), "stored at position %" PRId64,

@@ -384,6 +384,7 @@ local KINDS = {
   listener = { build = build_consumer, names = "projection" },
   saga = { build = build_consumer, names = "projection" },
   route = { build = build_consumer, names = "projection" },
+  inbox = { build = require "moontide.declare_inbox", names = "inbox" },
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
   outbox = { build = require "moontide.declare_outbox", names = "outbox" },
@@ -543,7 +544,7 @@ function declare.finish()
     names[key] = d
   end
   local consumers, aggregates, event_types, publishers = {}, {}, {}, {}
-  local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers }
+  local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers, inbox = {} }
   publishers.outboxes = {}
   lists.outbox = publishers.outboxes
   for _, d in ipairs(ordered) do
@@ -556,7 +557,7 @@ function declare.finish()
   table.sort(event_types, by_name)
   table.sort(publishers, by_name)
   check_publishers(publishers)
-  return consumers, aggregates, event_types, publishers
+  return consumers, aggregates, event_types, publishers, lists.inbox
 end
 
 return declare

@@ -28,7 +28,8 @@ local moontide = {
 }
 
 for _, kind in ipairs {
-  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate", "publisher", "route", "outbox",
+  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate",
+  "publisher", "route", "inbox", "outbox",
 } do
   moontide[kind] = declare.kind(kind)
 end

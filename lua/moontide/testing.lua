@@ -373,6 +373,18 @@ local function filter_of(filter)
   return copy(check_words(filter, FILTER, "dead letters"))
 end
 
+--- Passes one message through an inbox, as its broker would.
+---@param name string
+---@param message table
+---@return string outcome, string? reason
+function Host:deliver(name, message)
+  local inbox = require "moontide.testing_inbox"
+  if type(message) ~= "table" then error("deliver takes the name of an inbox and a message", 2) end
+  check_words(message, inbox.FIELDS, "deliver")
+  local result = answer(at_spec(self.core.deliver, self.core, name, inbox.encode(message)))
+  return result.outcome, result.reason
+end
+
 --- call(name[, args]): runs an operation, such as "deadlines.fire", and returns
 -- its JSON result as a table.
 function Host:call(name, args)

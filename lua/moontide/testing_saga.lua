@@ -140,6 +140,7 @@ local function reply_of(self, event_type, payload, options)
   local message = newest(self, options.to)
   if message then
     local metadata = { causation_id = message.id, correlation_id = message.correlation_id }
+    if message.metadata and message.metadata.kind == "request" then metadata.command_id = message.id end
     for key, value in pairs(options.metadata or {}) do metadata[key] = value end
     event.metadata = metadata
   end

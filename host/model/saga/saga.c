@@ -5,6 +5,7 @@
 #include "model/handler_unit.h"
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
+#include "model/saga/saga_request.h"
 
 struct saga {
     struct saga_batch batch;
@@ -32,6 +33,7 @@ static enum status saga_begin(void *self, struct db *db,
                               int64_t replay_epoch, struct diag *diag)
 {
     struct saga *s = self;
+    enum status status;
 
     (void)replay_epoch; /* sagas are not rebuilt */
     s->units = units;
@@ -43,7 +45,10 @@ static enum status saga_begin(void *self, struct db *db,
     for (size_t i = 0; i < count; i++)
         s->unit_slot[i] = saga_batch_add(&s->batch, units[i].key,
                                          units[i].partition);
-    return saga_batch_load(&s->batch, db, diag);
+    status = saga_batch_load(&s->batch, db, diag);
+    if (status != STATUS_OK)
+        return status;
+    return saga_request_load(&s->batch, db, units, count, diag);
 }
 
 /* --- one event --------------------------------------------------------------
@@ -98,6 +103,9 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
     enum status status = handler->ops->saga_parts(
         handler->code, &call, &batch->arena, &parts, &count, failure);
 
+    if (status == STATUS_OK && count > 0 &&
+        !saga_request_admit(batch, slot, unit))
+        return STATUS_OK;
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         struct handler_saga saga = {
             .function = HANDLER_SAGA_EVENT,
@@ -170,7 +178,8 @@ static enum status work_deadline(void *arg, struct saga_batch *batch,
     if (s->completed)
         return STATUS_OK;
     while (saga.deadline < d->ndeadlines &&
-           !text_equal(d->deadlines[saga.deadline], deadline->name))
+           !text_equal(d->deadlines[saga.deadline],
+                       saga_request_handler(deadline)))
         saga.deadline++;
     if (saga.deadline < d->ndeadlines)
         return saga_batch_call(batch, slot, &call, &saga, failure, diag);

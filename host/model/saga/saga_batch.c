@@ -35,6 +35,7 @@ void saga_batch_free(struct saga_batch *b)
     saga_deadlines_free(b->deadlines);
     handler_sql_free(b->sql.sql);
     map_free(&b->ids);
+    map_free(&b->request_ids);
     mem_free(b->slots);
     arena_free(&b->arena);
     buffer_free(&b->json);
@@ -134,8 +135,11 @@ static enum status set_one(struct saga_batch *b,
                            struct diag *diag)
 {
     bool fires = saga->function == HANDLER_SAGA_DEADLINE;
+    bool requests = deadline->request.data != NULL;
     const struct saga_deadline_set set = {
-        .name = b->options.declaration->deadlines[deadline->name],
+        .id = requests ? &deadline->request_id : NULL,
+        .name = requests ? deadline->request
+                         : b->options.declaration->deadlines[deadline->name],
         .relative = deadline->from_now,
         .at_us = deadline->at_us,
         .least_us = fires ? AGAIN_US : 0,
@@ -199,6 +203,7 @@ enum status saga_batch_call(struct saga_batch *b, size_t slot,
     saga->held = s->held;
     saga->state = s->present ? s->state : TEXT_NONE;
     saga->arena = &b->arena;
+    saga->batch = b;
     saga->json = &b->json;
     buffer_clear(&b->json);
     status = handler->ops->saga(handler->code, call, slot, saga, failure, diag);

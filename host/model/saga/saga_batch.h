@@ -64,6 +64,8 @@ struct saga_batch {
     struct saga_slot *slots;
     size_t nslots, slots_capacity;
     struct buffer json;
+    struct map request_ids;        /* command id -> place in `requests` */
+    struct saga_request *requests; /* model/saga/saga_request.c */
 };
 
 /** All is borrowed and must outlive the batch. */

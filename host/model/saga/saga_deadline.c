@@ -19,7 +19,7 @@ enum change_kind {
 /* One change, in the order in which they were asked for. */
 struct change {
     enum change_kind kind;
-    struct uuid id; /* FIRED: the row's */
+    struct uuid id; /* FIRED, SET: the row's */
     struct saga_deadline_of of;
     struct saga_deadline_set set; /* CANCEL: the name */
     int64_t due_at;
@@ -164,6 +164,9 @@ enum status saga_deadlines_set(struct saga_deadlines *d,
         return status;
     change = add(d, CHANGE_SET, of);
     change->due_at = due;
+    change->id = set->id != NULL
+                     ? *set->id
+                     : uuid_v7(d->options.ids, clock_now(d->options.clock));
     change->set.name = arena_copy(&d->arena, set->name);
     change->set.payload = arena_copy(&d->arena, set->payload);
     change->set.metadata = arena_copy(&d->arena, set->metadata);
@@ -304,7 +307,6 @@ static enum status queue_set(struct saga_deadlines *d, struct db *db,
     struct db_table *table = arena_alloc(&d->arena, sizeof(*table));
     struct db_value *values = arena_alloc(
         &d->arena, folded->nset * COLUMN_COUNT * sizeof(*values));
-    int64_t now_us = clock_now(options->clock);
 
     *table = (struct db_table){
         .name = options->names->table[TABLE_SAGA_DEADLINES],
@@ -320,7 +322,7 @@ static enum status queue_set(struct saga_deadlines *d, struct db *db,
         v[0] = db_string(options->saga_type);
         v[1] = db_text_value(c->of.saga_id);
         v[2] = db_text_value(c->set.name);
-        v[3] = db_uuid(uuid_v7(options->ids, now_us));
+        v[3] = db_uuid(c->id);
         v[4] = db_uuid(c->of.instance);
         v[5] = db_timestamp(c->due_at);
         v[6] = db_timestamp(c->due_at);

@@ -50,6 +50,7 @@ struct saga_deadline_of {
 
 /** What is set. Copied. */
 struct saga_deadline_set {
+    const struct uuid *id; /* of its row; NULL: a new one */
     struct text name;
     bool relative;        /* at_us is a duration from now on */
     int64_t at_us;        /* else microseconds since 1970 */

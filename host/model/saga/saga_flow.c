@@ -361,42 +361,11 @@ static enum status carry_out(struct flow *f, struct failure *failure,
 
 /* --- events --------------------------------------------------------------- */
 
-/* A member of an object that is text, from the arena; empty when it is anything
- * else, and NULL data when it is null or not there. */
-static struct text member(struct arena *arena, struct text json,
-                          const char *name)
-{
-    struct buffer scratch = BUFFER_EMPTY;
-    struct json_members members;
-    struct json_value root, value;
-    struct text key, found = TEXT_NONE;
-
-    if (json.data == NULL || json_check(json, NULL, NULL) != STATUS_OK)
-        return TEXT_NONE;
-    root = json_first(json);
-    if (root.kind != JSON_OBJECT)
-        return TEXT_NONE;
-    members = json_members_of(root);
-    while (json_members_next(&members, &scratch, &key, &value)) {
-        if (value.kind == JSON_NULL || !text_equal(key, text_of(name)))
-            continue;
-        found = TEXT_LITERAL("");
-        if (value.kind != JSON_STRING)
-            break;
-        buffer_clear(&scratch);
-        json_decode_string(value, &scratch);
-        found = arena_copy(arena, buffer_text(&scratch));
-        break;
-    }
-    buffer_free(&scratch);
-    return found;
-}
-
 static void take_reply(struct flow *f, struct text type)
 {
     struct text metadata = f->call->message->metadata;
     struct arena *arena = &f->batch->arena;
-    struct text told = member(arena, metadata, "command_id");
+    struct text told = outgoing_member(arena, metadata, "command_id");
     struct saga_steps_reply reply = {.type = type};
     struct uuid command, cause;
 
@@ -404,7 +373,7 @@ static void take_reply(struct flow *f, struct text type)
         reply.command_id = &command;
     else if (told.data != NULL)
         return; /* it is of no command of ours */
-    if (uuid_parse(member(arena, metadata, "causation_id"), &cause))
+    if (uuid_parse(outgoing_member(arena, metadata, "causation_id"), &cause))
         reply.cause = &cause;
     saga_steps_reply(f->steps, &reply, &f->turn);
 }
@@ -451,14 +420,15 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
         .call = call,
         .of_deadline = true,
     };
-    struct text what = member(&b->arena, order, "operator");
+    struct text what = outgoing_member(&b->arena, order, "operator");
     const struct saga_step_row *row;
 
     begin(&f);
     if (text_equal(what, TEXT_LITERAL("retry")))
         saga_steps_retry(f.steps, &f.turn);
     else if (text_equal(what, TEXT_LITERAL("confirm")))
-        saga_steps_confirm(f.steps, member(&b->arena, order, "step"), &f.turn);
+        saga_steps_confirm(f.steps, outgoing_member(&b->arena, order, "step"),
+                           &f.turn);
     else
         saga_steps_overdue(f.steps, &f.turn);
     if (f.turn.taken)

@@ -4,6 +4,7 @@
 #include "ops/status/status_compaction.h"
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_deadlines.h"
+#include "ops/status/status_inbox.h"
 #include "ops/status/status_off.h"
 #include "ops/status/status_outbox.h"
 #include "ops/status/status_owner.h"
@@ -146,6 +147,8 @@ enum status status_read(struct application *app,
                                      &report->pending, &report->npending, diag);
     if (status == STATUS_OK)
         status = status_saga_read(app, request, report, diag);
+    if (status == STATUS_OK && request->consumer == NULL)
+        status = status_inbox_read(app, request, report, diag);
     if (status == STATUS_OK && request->before != NULL)
         status = status_rate_read(&reading, request->before, diag);
     read_burden(&reading);

@@ -174,6 +174,8 @@ struct status_report {
     size_t npending;
     struct status_saga *sagas;
     size_t nsagas;
+    struct inbox_state *inboxes; /* inbox/inbox_state.h */
+    size_t ninboxes;
     const char **problems; /* sentences, the worst first */
     size_t nproblems;
     const char **notes; /* sentences about what is not wrong */

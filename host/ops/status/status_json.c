@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "ops/status/status_inbox.h"
 
 #include <inttypes.h>
 
@@ -386,6 +387,8 @@ void status_json_write(const struct status_report *report, bool alone,
             buffer_append_char(out, ',');
         write_compaction(out, report, &report->compactions[i]);
     }
+    buffer_append_string(out, "],\"inboxes\":[");
+    status_inbox_write(report, out);
     buffer_append_string(out, "],\"sagas\":[");
     for (size_t i = 0; i < report->nsagas; i++) {
         if (i > 0)

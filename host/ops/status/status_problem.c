@@ -6,6 +6,7 @@
 #include "consumer/store/undelivered.h"
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_declaration.h"
+#include "ops/status/status_inbox.h"
 #include "ops/status/status_note.h"
 #include "ops/status/status_owner.h"
 #include "ops/status/status_rate.h"
@@ -501,6 +502,7 @@ void status_problem_find(const struct status_request *request,
             add_problem(report, &sentence);
         }
     }
+    status_inbox_problems(report);
     status_deadlines_problems(report);
     status_saga_problems(report);
     status_note_find(report);

@@ -40,6 +40,7 @@ void host_free_workers(struct host *host)
 
 static void host_free(struct host *host)
 {
+    host_inbox_close(host);
     publishing_close(&host->outbox.publishing);
     host_bell_close(host);
     host_free_workers(host);
@@ -226,6 +227,8 @@ enum status host_open(struct application *app,
     if (status == STATUS_OK)
         status = host_outbox_open(host, diag);
     if (status == STATUS_OK)
+        status = host_inbox_open(host, diag);
+    if (status == STATUS_OK)
         status = host_lease_open(host, diag);
     if (status != STATUS_OK) {
         host_free(host);
@@ -295,6 +298,7 @@ enum status host_close(struct host *host, struct diag *diag)
     bool lost = false;
     enum status status;
 
+    host_inbox_close(host);
     host_outbox_close(host, close_patience(host) / 2);
     status = leave_again(host, &lost, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
@@ -441,6 +445,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
     if (status == STATUS_OK)
         status = host_outbox_open(host, diag);
     if (status == STATUS_OK)
+        status = host_inbox_open(host, diag);
+    if (status == STATUS_OK)
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
@@ -489,6 +495,9 @@ enum status host_step(struct host *host, struct host_progress *progress,
         enum status own = host_outbox_step(host, &any,
                                            status == STATUS_OK ? diag : &other);
 
+        if (own == STATUS_OK)
+            own = host_inbox_step(host, &any,
+                                  status == STATUS_OK ? diag : &other);
         if (status == STATUS_OK)
             status = own;
     }

@@ -12,7 +12,7 @@ void host_lease_consumers(struct host *host)
 
     mem_free(lease->consumers);
     lease->consumers = mem_alloc(
-        (host->nworkers + host->outbox.publishing.count) *
+        (host->nworkers + host->outbox.publishing.count + host->inbox.count) *
             sizeof(*lease->consumers) +
         1);
     for (size_t i = 0; i < host->nworkers; i++) {
@@ -30,6 +30,8 @@ void host_lease_consumers(struct host *host)
     lease->coordinator.count = host->nworkers +
                                host_outbox_leases(host, lease->consumers +
                                                             host->nworkers);
+    lease->coordinator.count += host_inbox_leases(
+        host, lease->consumers + lease->coordinator.count);
     lease->coordinator.outdated = true;
 }
 

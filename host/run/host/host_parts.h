@@ -11,6 +11,7 @@
 #include "base/backoff.h"
 #include "consumer/apply/flight.h"
 #include "run/host/host.h"
+#include "run/host/host_inbox.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_outbox.h"
 #include "run/upkeep/burden_watch.h"
@@ -66,6 +67,7 @@ struct host {
     struct consumer_env env;
     struct flight flight;
     struct host_lease lease;
+    struct host_inbox inbox;
     struct host_outbox outbox;
     int bell; /* an eventfd; -1 until a background thread needs it */
     struct worker *workers;

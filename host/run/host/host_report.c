@@ -134,5 +134,7 @@ enum status host_report(const struct host *host, struct diag *diag)
 
     if (status == STATUS_OK)
         status = report_waiting(host, diag);
+    if (status == STATUS_OK)
+        status = host_inbox_report(host, diag);
     return status == STATUS_OK ? host_outbox_report(host, diag) : status;
 }

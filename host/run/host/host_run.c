@@ -182,7 +182,8 @@ enum status host_run_until_idle(struct host *host,
         status = host_step(host, &progress, diag);
         if (fn != NULL)
             fn(arg, &progress);
-        if (status == STATUS_OK && progress.idle && !host_outbox_is_idle(host))
+        if (status == STATUS_OK && progress.idle &&
+            !(host_outbox_is_idle(host) && host_inbox_is_idle(host)))
             (void)wait_idle(host, STOP_LOOK_US, stop);
         else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);

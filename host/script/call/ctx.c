@@ -6,6 +6,7 @@
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_publish.h"
 #include "script/call/ctx_sql.h"
+#include "script/call/request_call.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
@@ -31,9 +32,10 @@ static const char *const FIELDS[CTX_COUNT] = {
 
 /* Everything that may follow ctx, for suggestions. */
 static const char *const KNOWN[] = {
-    "key",   "partition", "attempt", "replaying", "delivery_id", "dialect",
-    "query", "execute",   "update",  "upsert",    "try",         "now",
-    "log",   "emit",      "read",    "dispatch",  "publish",     NULL,
+    "key",      "partition", "attempt", "replaying", "delivery_id",
+    "dialect",  "query",     "execute", "update",    "upsert",
+    "try",      "now",       "log",     "emit",      "read",
+    "dispatch", "publish",   "reply",   NULL,
 };
 
 /* Upvalues of ctx_index. */
@@ -268,6 +270,7 @@ static const luaL_Reg METHODS[] = {
     {"read", ctx_effect_read},
     {"dispatch", ctx_effect_dispatch},
     {"publish", ctx_publish},
+    {"reply", request_call_reply},
     {NULL, NULL},
 };
 

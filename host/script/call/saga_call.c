@@ -4,6 +4,7 @@
 #include "script/call/ctx.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/handler_parts.h"
+#include "script/call/request_call.h"
 #include "script/call/returned.h"
 #include "script/call/saga_step_call.h"
 #include "script/value/json_codec.h"
@@ -12,7 +13,7 @@
 #include <math.h>
 
 static const char *const NAMES[] = {"id",       "state",   "deadline", "cancel",
-                                    "complete", "history", NULL};
+                                    "complete", "history", "request",  NULL};
 
 /* Upvalues of saga_index; methods have the first one only. */
 enum { UP_CODE = 1, UP_METHODS };
@@ -256,6 +257,28 @@ static int saga_deadline(lua_State *L)
     return 0;
 }
 
+/* saga:request(publisher, type, payload, options) -> the command id */
+static int saga_request(lua_State *L)
+{
+    struct handler_code *code = check_saga(L, "request");
+    struct handler_deadline deadline = {.from_now = true};
+    char id[UUID_TEXT_LEN + 1];
+
+    if (code->saga->completed || code->saga->function == HANDLER_SAGA_END)
+        return luaL_error(
+            L,
+            "saga:request: the saga is complete and cannot wait for a reply");
+    lua_settop(L, 5);
+    luaL_checkstack(L, 32, NULL);
+    ctx_effect_push_metadata(code, L, "request");
+    deadline.metadata = encode(code, L, lua_gettop(L), "metadata");
+    request_call_stage(code, L, &deadline);
+    keep(code, &deadline);
+    uuid_format(&deadline.request_id, id);
+    lua_pushstring(L, id);
+    return 1;
+}
+
 /* saga:cancel(name) */
 static int saga_cancel(lua_State *L)
 {
@@ -273,6 +296,7 @@ void saga_call_register(struct handler_code *code, lua_State *L)
     static const luaL_Reg methods[] = {
         {"deadline", saga_deadline},
         {"cancel", saga_cancel},
+        {"request", saga_request},
         {"complete", saga_complete},
         {NULL, NULL},
     };

@@ -489,6 +489,33 @@ static void take_publishers(struct declare_build *b, int list)
     set->publishers = (struct publishers){.items = items, .count = count};
 }
 
+static void take_inboxes(struct declare_build *b, int list)
+{
+    size_t count = lua_objlen(b->L, list);
+    struct inbox_declaration *items = arena_alloc(b->set->arena,
+                                                  count * sizeof(*items) + 1);
+
+    for (size_t i = 0; i < count; i++) {
+        lua_rawgeti(b->L, list, (int)i + 1);
+        b->at = lua_gettop(b->L);
+        items[i] = (struct inbox_declaration){
+            .line = (int)declare_integer(b, b->at, "line"),
+            .name = declare_text(b, "name").data,
+            .file = declare_text(b, "file").data,
+            .from = declare_text(b, "from").data,
+            .broker = declare_text(b, "broker").data,
+            .group = declare_text(b, "group").data,
+            .secret = declare_text(b, "secret").data,
+            .aggregate = declare_text(b, "aggregate").data,
+            .reply_to = declare_text(b, "reply_to").data,
+            .map = declare_function(b, "map"),
+        };
+        items[i].maps = items[i].map != LUA_NOREF;
+        lua_pop(b->L, 1);
+    }
+    b->set->inboxes = (struct inbox_declarations){items, count};
+}
+
 void declare_end(lua_State *L, struct declare_set *set)
 {
     struct declare_build b = {.L = L, .set = set};
@@ -496,7 +523,8 @@ void declare_end(lua_State *L, struct declare_set *set)
 
     luaL_checkstack(L, 20, NULL);
     push_function(L, "finish");
-    lua_call(L, 0, 4); /* consumers, aggregates, event types, publishers */
+    lua_call(L, 0, 5); /* one list per kind */
+    take_inboxes(&b, top + 5);
     declare_event_types(&b, top + 3);
     take_publishers(&b, top + 4);
     declare_outboxes(&b, top + 4);

@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "model/declaration.h"
 #include "model/event_types.h"
+#include "model/inbox_declaration.h"
 #include "model/publisher.h"
 #include "script/vm/state.h"
 
@@ -43,6 +44,7 @@ struct declare_set {
     size_t total;
     struct event_types event_types;
     struct publishers publishers;
+    struct inbox_declarations inboxes;
     int **steps; /* of each event type: functions, from the oldest revision */
     const char **warnings; /* NULL-terminated */
 };

@@ -134,6 +134,12 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 ---@param options? moontide.PublishOptions
 function Ctx:publish(publisher, type, payload, options) end
 
+--- Answers the request or saga step that an inbox stored as this event.
+---@param type string
+---@param payload? any
+---@param options? { to?: string, request?: table } `request`: the saved metadata of an earlier event
+function Ctx:reply(type, payload, options) end
+
 ---@class moontide.Type
 ---@class moontide.Declaration
 ---@class moontide.Add
@@ -241,6 +247,19 @@ function Saga:deadline(name, when, payload) end
 ---@param name string
 function Saga:cancel(name) end
 
+---@class moontide.RequestOptions
+---@field timeout number | string
+---@field reply_to? string the name or destination of one of the receiver's publishers
+---@field deadline? string the timeout handler in `deadlines`; by default the request's type
+
+--- Stages a request. Either the reply's handler or the timeout handler will run.
+---@param publisher string
+---@param type string
+---@param payload any
+---@param options moontide.RequestOptions
+---@return string command_id
+function Saga:request(publisher, type, payload, options) end
+
 --- Ends the saga after this handler and deletes its deadlines.
 function Saga:complete() end
 
@@ -342,6 +361,35 @@ function moontide.saga(name) end
 ---@param name string
 ---@return fun(spec: moontide.PublisherSpec): moontide.Declaration
 function moontide.publisher(name) end
+
+---@class moontide.InboxEvent
+---@field id? string | integer
+---@field source? string
+---@field type? string
+---@field key? string | integer
+---@field revision? integer
+---@field occurred_at? string
+---@field payload? any
+---@field metadata? table
+
+---@class moontide.InboxMessage: moontide.InboxEvent
+---@field headers table<string, string> with lower-case names
+---@field body string
+---@field position? string the place in the broker
+
+---@class moontide.InboxSpec
+---@field from string "kafka:TOPIC", "amqp:QUEUE", "nats:SUBJECT", "redis:STREAM" or "http:"
+---@field aggregate? string without it, events are captured
+---@field map? fun(message: moontide.InboxMessage): moontide.InboxEvent?
+---@field broker? string
+---@field group? string
+---@field secret? string
+---@field reply_to? string the publisher for replies to messages without a reply address
+
+--- Stores each received message once, as an event.
+---@param name string
+---@return fun(spec: moontide.InboxSpec): moontide.Declaration
+function moontide.inbox(name) end
 
 ---@class moontide.RouteSpec
 ---@field to string a publisher

@@ -164,6 +164,13 @@ function Host:published(publisher, status) end
 ---@return moontide.SentMessage[] sent during this call
 function Host:relay(options) end
 
+--- Passes one message through an inbox, as its broker would.
+---@param inbox string
+---@param message table event fields, or `headers` and `body`, or a result of `relay`
+---@return "stored" | "duplicate" | "expired" | "ignored" | "refused" outcome
+---@return string? reason why it was refused
+function Host:deliver(inbox, message) end
+
 --- The messages that `relay` and routes have sent so far, in order.
 ---@param publisher? string
 ---@return moontide.SentMessage[]

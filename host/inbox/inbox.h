@@ -1,0 +1,87 @@
+/*
+ * Inbox -- stores each received message once, as an event or a dead letter.
+ */
+#ifndef HOST_INBOX_INBOX_H
+#define HOST_INBOX_INBOX_H
+
+#include "base/log.h"
+#include "connector/cloudevent.h"
+#include "model/inbox_declaration.h"
+#include "outbox/hlc.h"
+#include "topic/capture.h"
+
+/** The user's code. Any failure refuses the message. */
+struct inbox_code {
+    /** Appends the result of `map` as a JSON object, or nothing to ignore the
+     * message. */
+    enum status (*map)(void *self, const char *inbox,
+                       const struct wire_message *message,
+                       const struct cloudevent *decoded, struct buffer *out,
+                       struct diag *diag);
+    /** Checks the event against the declared types and aggregates. */
+    enum status (*check)(void *self, struct append_event *event,
+                         struct diag *diag);
+    void *self;
+};
+
+/** Shared by all inboxes. Everything is borrowed. */
+struct inbox_env {
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    struct event_store *store;
+    struct capture *capture;
+    struct append_options append;
+    struct hlc *hlc;
+    const struct clock *clock;
+    const struct log *log;
+    struct inbox_code code;
+};
+
+enum inbox_outcome {
+    INBOX_STORED,
+    INBOX_DUPLICATE,
+    INBOX_EXPIRED, /* a request whose sender has stopped waiting */
+    INBOX_IGNORED, /* `map` returned nothing */
+    INBOX_REFUSED,
+    INBOX_OUTCOMES
+};
+
+const char *inbox_outcome_word(enum inbox_outcome outcome);
+
+struct inbox_item {
+    const struct wire_message *message;
+    enum inbox_outcome outcome;
+    const char *reason; /* REFUSED only */
+    /* unless REFUSED or IGNORED */
+    struct uuid id; /* of its row in INBOX */
+    struct cloudevent attributes;
+    struct append_event event;
+    int64_t expires_at;
+};
+
+struct inbox_batch {
+    const struct inbox_declaration *inbox;
+    const struct wire_message *messages;
+    size_t count;
+    const struct uuid *retried; /* their dead letters; NULL: they are new */
+    struct arena *arena;        /* holds the results */
+    /* results */
+    struct inbox_item *items;
+    size_t taken; /* at least 1; below `count` if `map` is slow */
+};
+
+/**
+ * Stores the first `taken` messages in one transaction of its own. Refused
+ * messages become dead letters, except in an HTTP inbox. The statuses are the
+ * database's, and the call can be repeated after any of them.
+ */
+enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
+                         struct diag *diag) MUST_CHECK;
+
+/** Forgets up to `limit` message ids that are older than `keep_us`. */
+enum status inbox_expire(const struct inbox_env *env, int64_t keep_us,
+                         int64_t limit, bool *more,
+                         struct diag *diag) MUST_CHECK;
+
+#endif

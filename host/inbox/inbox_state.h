@@ -1,0 +1,32 @@
+/*
+ * Inbox state -- the counters and the current error of an inbox, for `status`.
+ */
+#ifndef HOST_INBOX_INBOX_STATE_H
+#define HOST_INBOX_INBOX_STATE_H
+
+#include "inbox/inbox.h"
+
+struct inbox_state {
+    const char *name, *from;
+    int64_t counts[INBOX_OUTCOMES];
+    int64_t dead_letters;
+    int64_t received_at; /* of the last message; 0: none */
+    const char *error;   /* why it cannot receive; NULL: no error */
+};
+
+/** Queues the batch's counts. Call it last, because it locks the inbox's row.
+ */
+enum status inbox_state_count(const struct inbox_env *env,
+                              const struct inbox_batch *batch, int64_t now_us,
+                              struct diag *diag) MUST_CHECK;
+
+/** Stores the error, or clears it with NULL, in a transaction of its own. */
+enum status inbox_state_report(const struct inbox_env *env, const char *inbox,
+                               const char *error, struct diag *diag) MUST_CHECK;
+
+/** Completes a state that has its name. The error is allocated in `arena`. */
+enum status inbox_state_read(const struct inbox_env *env, struct arena *arena,
+                             struct inbox_state *state,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

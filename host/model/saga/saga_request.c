@@ -1,0 +1,167 @@
+#include "model/saga/saga_request.h"
+
+#include "base/json_member.h"
+#include "consumer/store/deadline.h"
+#include "model/saga/saga_batch.h"
+
+#define SEAL_AT    10 /* the digest replaces random bytes of a UUIDv7 */
+#define SUFFIX_LEN (1 + UUID_TEXT_LEN)
+
+struct saga_request {
+    struct text deadline; /* TEXT_NONE: the request is not pending */
+    struct uuid instance;
+};
+
+static struct uuid seal(const struct saga_batch *batch, struct text saga_id,
+                        struct uuid id)
+{
+    struct uuid digest;
+
+    memset(id.bytes + SEAL_AT, 0, sizeof(id.bytes) - SEAL_AT);
+    digest = uuid_v5(&id, text_of(batch->options.declaration->name));
+    digest = uuid_v5(&digest, saga_id);
+    memcpy(id.bytes + SEAL_AT, digest.bytes + SEAL_AT,
+           sizeof(id.bytes) - SEAL_AT);
+    return id;
+}
+
+static struct text take(struct saga_batch *batch, struct buffer *buffer)
+{
+    struct text copy = arena_copy(&batch->arena, buffer_text(buffer));
+
+    buffer_free(buffer);
+    *buffer = BUFFER_EMPTY;
+    return copy;
+}
+
+enum status saga_request_stage(struct saga_batch *batch,
+                               const struct handler_call *call,
+                               struct outgoing *message, struct text reply_to,
+                               struct handler_deadline *deadline,
+                               struct diag *diag)
+{
+    const struct outgoing_saga saga = {call->declaration->name, call->key};
+    int64_t now = effects_now(batch->effects);
+    struct buffer out = BUFFER_EMPTY;
+    char id[UUID_TEXT_LEN + 1];
+    bool first = false;
+
+    message->event_id = seal(batch, call->key,
+                             uuid_v7(batch->options.ids, now));
+    message->own_id = true;
+    message->ordering_key = call->key;
+    outgoing_trace(message, call->message, &saga, &batch->arena);
+    buffer_append(&out, message->metadata.data, message->metadata.len - 1);
+    json_member_string(&out, &first, "kind", "request");
+    if (db_clock_known(batch->options.db, &now))
+        now = clock_shift(batch->options.clock, now);
+    json_member_time(&out, &first, "expires_at", now + deadline->at_us);
+    if (reply_to.data != NULL)
+        json_member_text(&out, &first, "reply_to", reply_to);
+    buffer_append_char(&out, '}');
+    message->metadata = take(batch, &out);
+
+    uuid_format(&message->event_id, id);
+    deadline->request_id = message->event_id;
+    buffer_printf(&out, TEXT_FORMAT "#%s",
+                  TEXT_ARGS(call->declaration->deadlines[deadline->name]), id);
+    deadline->request = take(batch, &out);
+    buffer_printf(&out, "{\"command_id\":\"%s\"}", id);
+    deadline->payload = take(batch, &out);
+    return effects_publish(batch->effects, message, diag);
+}
+
+/* The request of the unit's saga that the unit replies to, or TEXT_NONE. */
+static struct text request_of(struct saga_batch *batch, const struct unit *unit)
+{
+    char text[UUID_TEXT_LEN + 1];
+    struct uuid id, sealed;
+
+    if (unit->deadline != NULL ||
+        !uuid_parse(outgoing_member(&batch->arena, unit->message->metadata,
+                                    "command_id"),
+                    &id))
+        return TEXT_NONE;
+    sealed = seal(batch, unit->key, id);
+    if (!uuid_equal(&id, &sealed))
+        return TEXT_NONE;
+    uuid_format(&id, text);
+    return arena_copy(&batch->arena, text_of(text));
+}
+
+static enum status on_deadline(void *arg, size_t index, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct saga_batch *batch = arg;
+
+    (void)diag;
+    batch->requests[index] = (struct saga_request){
+        arena_copy(&batch->arena, db_get_text(row, 0)), db_get_uuid(row, 1)};
+    return STATUS_OK;
+}
+
+enum status saga_request_load(struct saga_batch *batch, struct db *db,
+                              const struct unit *units, size_t count,
+                              struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"id", DB_UUID, DB_KEY},
+        {"name", DB_TEXT, DB_SET},
+        {"instance_id", DB_UUID, DB_SET}};
+    const struct db_table table = {
+        batch->options.names->table[TABLE_SAGA_DEADLINES], columns, 3, DB_HOST};
+    struct text *ids = NULL;
+    size_t nids = 0;
+
+    map_clear(&batch->request_ids);
+    for (size_t i = 0; i < count; i++) {
+        struct text id = request_of(batch, &units[i]);
+        bool added = false;
+
+        if (id.data != NULL)
+            (void)map_put(&batch->request_ids, id, (int64_t)nids, &added);
+        if (!added)
+            continue;
+        ids = arena_grow(&batch->arena, ids, nids, sizeof(*ids));
+        ids[nids++] = id;
+    }
+    if (nids == 0)
+        return STATUS_OK;
+    batch->requests = arena_alloc_zero(&batch->arena,
+                                       nids * sizeof(*batch->requests));
+    return db_lookup(db, &table, ids, nids, on_deadline, batch, diag);
+}
+
+bool saga_request_admit(struct saga_batch *batch, size_t slot,
+                        const struct unit *unit)
+{
+    const struct saga_slot *s = &batch->slots[slot];
+    const struct saga_deadline_of of = {s->row.saga_id, s->row.id,
+                                        s->partition};
+    struct text id = batch->request_ids.count > 0 ? request_of(batch, unit)
+                                                  : TEXT_NONE;
+    const struct saga_request *request;
+
+    if (id.data == NULL)
+        return true;
+    request = &batch->requests[map_get(&batch->request_ids, id)];
+    if (request->deadline.data == NULL || !s->present ||
+        !uuid_equal(&request->instance, &s->row.id) ||
+        saga_deadlines_changed(batch->deadlines, of.saga_id, request->deadline))
+        return false;
+    saga_deadlines_cancel(batch->deadlines, &of, request->deadline);
+    return true;
+}
+
+struct text saga_request_handler(const struct deadline *deadline)
+{
+    struct text name = deadline->name;
+    char suffix[SUFFIX_LEN + 1] = "#";
+
+    if (name.len <= SUFFIX_LEN)
+        return name;
+    uuid_format(&deadline->id, suffix + 1);
+    if (memcmp(text_end(name) - SUFFIX_LEN, suffix, SUFFIX_LEN) == 0)
+        name.len -= SUFFIX_LEN;
+    return name;
+}

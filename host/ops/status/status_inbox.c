@@ -1,0 +1,86 @@
+#include "ops/status/status_inbox.h"
+
+#include "app/inboxes.h"
+#include "base/json_member.h"
+#include "ops/status/status_word.h"
+#include "schema/schema.h"
+
+#include <inttypes.h>
+
+enum status status_inbox_read(struct application *app,
+                              const struct status_request *request,
+                              struct status_report *report, struct diag *diag)
+{
+    const struct inbox_env env = inboxes_env(app);
+    const struct script *script = request->script != NULL ? request->script
+                                                          : app->script;
+    const struct inbox_declarations *list;
+    struct arena *arena = &report->arena;
+    bool exists = false;
+    enum status status;
+
+    if (script == NULL || script_inboxes(script)->count == 0)
+        return STATUS_OK;
+    list = script_inboxes(script);
+    report->inboxes = arena_alloc_zero(arena,
+                                       list->count * sizeof(*report->inboxes));
+    status = schema_has_table(env.db, env.names, TABLE_INBOX_STATE, &exists,
+                              diag);
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+        struct inbox_state *state = &report->inboxes[report->ninboxes++];
+
+        state->name = arena_string(arena, text_of(list->items[i].name));
+        state->from = arena_string(arena, text_of(list->items[i].from));
+        if (exists)
+            status = inbox_state_read(&env, arena, state, diag);
+        if (list->items[i].secret != NULL) /* left by a former broker source */
+            state->error = NULL;
+    }
+    return status;
+}
+
+void status_inbox_problems(struct status_report *report)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < report->ninboxes; i++) {
+        const struct inbox_state *state = &report->inboxes[i];
+
+        if (state->error != NULL) {
+            buffer_printf(&sentence, "inbox '%s' cannot receive: %s",
+                          state->name, state->error);
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+        }
+        if (state->dead_letters > 0) {
+            buffer_printf(&sentence,
+                          "inbox '%s' has %" PRId64
+                          " dead letter%s; see moontide inbox",
+                          state->name, state->dead_letters,
+                          state->dead_letters == 1 ? "" : "s");
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+        }
+    }
+    buffer_free(&sentence);
+}
+
+void status_inbox_write(const struct status_report *report, struct buffer *out)
+{
+    for (size_t i = 0; i < report->ninboxes; i++) {
+        const struct inbox_state *state = &report->inboxes[i];
+        bool first = true;
+
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        json_member_string(out, &first, "name", state->name);
+        json_member_string(out, &first, "from", state->from);
+        for (enum inbox_outcome o = INBOX_STORED; o < INBOX_OUTCOMES; o++)
+            json_member_int64(out, &first, inbox_outcome_word(o),
+                              state->counts[o]);
+        json_member_int64(out, &first, "dead_letters", state->dead_letters);
+        json_member_time_or_null(out, &first, "received_at",
+                                 state->received_at);
+        json_member_string(out, &first, "error", state->error);
+        buffer_append_char(out, '}');
+    }
+}

@@ -1,0 +1,45 @@
+/*
+ * Host inbox -- schedules inbox readers and the expiry of message ids between
+ * the batches of consumers. Part of the host; nobody else includes this.
+ */
+#ifndef HOST_RUN_HOST_HOST_INBOX_H
+#define HOST_RUN_HOST_HOST_INBOX_H
+
+#include "inbox/inbox_reader.h"
+#include "partition/coordinator.h"
+
+struct host;
+
+struct host_inbox_lane {
+    const char *name;
+    struct inbox_reader *reader;
+};
+
+struct host_inbox {
+    bool open;
+    struct inbox_env env;
+    struct host_inbox_lane *lanes;
+    size_t count;
+    int64_t expired_at; /* by the host's clock, which tests advance */
+};
+
+/** Opens the readers of the current scripts unless they are open. */
+enum status host_inbox_open(struct host *host, struct diag *diag) MUST_CHECK;
+void host_inbox_close(struct host *host);
+
+/** Fills in the readers' leases, at most one per lane; returns their number. */
+size_t host_inbox_leases(struct host *host, struct coordinator_consumer *out);
+
+enum status host_inbox_step(struct host *host, bool *worked,
+                            struct diag *diag) MUST_CHECK;
+
+/** Microseconds until the next step has work; `us` at most. */
+int64_t host_inbox_due(const struct host *host, int64_t us);
+
+bool host_inbox_is_idle(const struct host *host);
+
+/** Once idle. BUSY: an inbox cannot receive. */
+enum status host_inbox_report(const struct host *host,
+                              struct diag *diag) MUST_CHECK;
+
+#endif

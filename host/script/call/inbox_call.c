@@ -1,0 +1,159 @@
+#include "script/call/inbox_call.h"
+
+#include "base/hash.h"
+#include "script/call/aggregate_check.h"
+#include "script/call/returned.h"
+#include "script/value/json_codec.h"
+#include "script/vm/lua_call.h"
+
+#define MAP_RULE "map must return a table of event fields or nothing"
+
+struct mapping {
+    const struct inbox_declaration *inbox;
+    const struct wire_message *message;
+    const struct cloudevent *decoded;
+    int64_t payload_limit;
+    struct buffer *out;
+};
+
+static void set_text(lua_State *L, const char *name, struct text text)
+{
+    if (text.data == NULL)
+        return;
+    lua_pushlstring(L, text.data, text.len);
+    lua_setfield(L, -2, name);
+}
+
+/* Leaves out what is not JSON, because `map` may read another format. */
+static void set_json(lua_State *L, const struct mapping *m, const char *name,
+                     struct text json)
+{
+    struct diag diag;
+
+    if (json.len > 0 && (int64_t)json.len <= m->payload_limit &&
+        json_codec_decode(L, json, name, &diag) == STATUS_OK)
+        lua_setfield(L, -2, name);
+}
+
+/* Backwards, so that the first of several headers with one name wins. */
+static void push_headers(lua_State *L, const struct wire_message *message)
+{
+    lua_newtable(L);
+    for (size_t i = message->header_count; i-- > 0;) {
+        const struct wire_header *header = &message->headers[i];
+        luaL_Buffer name;
+
+        luaL_buffinit(L, &name);
+        for (size_t at = 0; at < header->name.len; at++) {
+            char c = header->name.data[at];
+
+            luaL_addchar(&name, c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
+        }
+        luaL_pushresult(&name);
+        lua_pushlstring(L, header->value.data, header->value.len);
+        lua_rawset(L, -3);
+    }
+}
+
+static void push_message(lua_State *L, const struct mapping *m)
+{
+    lua_createtable(L, 0, 9);
+    push_headers(L, m->message);
+    lua_setfield(L, -2, "headers");
+    lua_pushlstring(L, m->message->body.data, m->message->body.len);
+    lua_setfield(L, -2, "body");
+    set_text(L, "position", m->message->position);
+    set_text(L, "key",
+             m->decoded->key.len > 0 ? m->decoded->key : m->message->key);
+    set_text(L, "id", m->decoded->id);
+    set_text(L, "source", m->decoded->source);
+    set_text(L, "type", m->decoded->type);
+    set_json(L, m, "payload", m->decoded->payload);
+    set_json(L, m, "metadata", m->decoded->metadata);
+}
+
+static int enter_map(lua_State *L)
+{
+    static const char *const fields[] = {"id",       "source",      "type",
+                                         "key",      "revision",    "payload",
+                                         "metadata", "occurred_at", NULL};
+    static const char *const raw[] = {"headers", "body", "position", NULL};
+    enum { MESSAGE = 2, RESULT };
+    const struct mapping *m = lua_touserdata(L, 1);
+    const char *unknown;
+    struct diag diag;
+    char shown[128];
+
+    if (m->inbox == NULL)
+        return luaL_error(L, "the scripts no longer declare this inbox");
+    push_message(L, m);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, m->inbox->map);
+    lua_pushvalue(L, MESSAGE);
+    lua_call(L, 1, LUA_MULTRET);
+    if (!returned_one(L, RESULT, shown, sizeof(shown)))
+        return luaL_error(L, MAP_RULE ", not %s", shown);
+    if (lua_isnil(L, RESULT))
+        return 0;
+    if (!lua_istable(L, RESULT))
+        return luaL_error(L, MAP_RULE ", not a %s", luaL_typename(L, RESULT));
+    for (size_t i = 0; raw[i] != NULL; i++) { /* allows `return message` */
+        lua_pushnil(L);
+        lua_setfield(L, MESSAGE, raw[i]);
+    }
+    unknown = returned_stranger(L, RESULT, fields);
+    if (unknown != NULL)
+        return luaL_error(L, MAP_RULE "; unknown field %s", unknown);
+    if (json_codec_encode(L, RESULT, "result", m->out, &diag) != STATUS_OK)
+        return luaL_error(L, "%s", diag.message);
+    if (m->out->data[0] != '{')
+        return luaL_error(L, MAP_RULE ", not a list");
+    return 0;
+}
+
+static enum status run(struct handler_code *code, lua_CFunction entry,
+                       void *arg, struct diag *diag)
+{
+    struct lua_failure failure;
+
+    if (lua_call_run(code->state, entry, arg, &failure) != LUA_CALL_OK)
+        return diag_set(diag, STATUS_INVALID, "%s", failure.message);
+    return STATUS_OK;
+}
+
+enum status inbox_call_map(struct handler_code *code, const char *inbox,
+                           const struct wire_message *message,
+                           const struct cloudevent *decoded, struct buffer *out,
+                           struct diag *diag)
+{
+    struct mapping mapping = {
+        inbox_declaration_find(&code->set->inboxes, inbox), message, decoded,
+        code->payload, out};
+
+    script_state_seed(code->state, hash_fnv1a64(message->body));
+    return run(code, enter_map, &mapping, diag);
+}
+
+struct checking {
+    struct handler_job job;
+    const struct append_event *event;
+};
+
+static int enter_check(lua_State *L)
+{
+    const struct checking *checking = lua_touserdata(L, 1);
+    const char *wrong = aggregate_check_event(L, &checking->job,
+                                              checking->event);
+
+    return wrong != NULL ? luaL_error(L, "the message %s", wrong) : 0;
+}
+
+enum status inbox_call_check(struct handler_code *code,
+                             const struct append_event *event,
+                             struct diag *diag)
+{
+    struct checking checking = {{.code = code}, event};
+
+    if (event->aggregate_type.data == NULL)
+        return STATUS_OK;
+    return run(code, enter_check, &checking, diag);
+}

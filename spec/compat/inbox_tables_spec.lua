@@ -1,0 +1,28 @@
+-- A version 1 database needs the inbox tables only once an inbox is declared.
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+local scenario = require "spec.compat.scenario"
+
+dialect.each(function(database)
+  it("a version 1 database with schema.create = false needs an upgrade only for an inbox", function()
+    local app = scenario.new(database)
+    finally(function() app:close() end)
+    local dump = process.read_file(scenario.FIXTURES .. database.name .. ".sql")
+    app.db:client((dump:gsub("@schema@", app.db.schema or "")))
+    scenario.configure(app, 60, false)
+    app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub("return {",
+      '%0 secrets = { hook = "whsec_' .. ("A"):rep(32) .. '" },', 1)))
+    app.db:execute "INSERT INTO seen VALUES ('fixed', 1)" -- lets the fixture's halted projection continue
+
+    app:expect(75, "run", "--until-idle") -- the fixture has a retry that is not due
+    assert.same({}, app:json "inbox".dead_letters)
+
+    app:write("handlers/hook.lua", 'return require("moontide").inbox "hook" { from = "http:", secret = "hook" }')
+    assert.matches('inbox "hook".*moontide_inbox.*schema upgrade', app:fails(78, "run", "--until-idle"):lower())
+    assert.matches("hook +http:", app:moontide "status".out)
+
+    app:ok("schema", "upgrade")
+    app:expect(75, "run", "--until-idle")
+    assert.equal(0, app:count "MOONTIDE_INBOX")
+  end)
+end)

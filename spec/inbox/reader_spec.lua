@@ -1,0 +1,101 @@
+-- An inbox in a real host, on Redis.
+local application = require "spec.support.application"
+local broker = require "spec.support.broker"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+
+local function declare(app, options)
+  app:write("handlers/in.lua", ('return require("moontide").inbox "in" { %s }'):format(options))
+end
+
+local function message(id, body)
+  return { headers = { ["event-id"] = id, ["event-type"] = "T" }, body = body or "{}" }
+end
+
+describe("the declaration of an inbox", function()
+  it("is refused with its file and the reason", function()
+    local app = application.new {}
+    finally(function() app:close() end)
+    for options, reason in pairs {
+      [""] = "from", ['from = "kafak:x"'] = "kafka", ['from = "redis:"'] = "from", ['from = "http:"'] = "secret",
+      ['from = "http:", secret = "s"'] = "secrets", ['from = "redis:x"'] = "brokers",
+      ['from = "redis:x", map = 1'] = "map", ['from = "redis:x", reply_to = "p"'] = "publisher",
+    } do
+      declare(app, options)
+      assert.matches("handlers/in.lua:1: .*" .. reason, app:fails(78, "check"))
+    end
+  end)
+end)
+
+dialect.each(function(database)
+  describe("an inbox reader", function()
+    local server, app, topic
+
+    lazy_setup(function() server = broker.start "redis" end)
+    lazy_teardown(function() server:stop() end)
+
+    before_each(function()
+      topic = server:new_name()
+      app = application.new { database = database, config = server:config() .. 'limits = { payload = "1KiB" },' }
+      declare(app, ('from = "redis:%s"'):format(topic))
+    end)
+
+    after_each(function() app:close() end)
+
+    local function status() return application.json.decode(app:moontide("status", "--json").out) end
+
+    local function await(field, value)
+      process.wait_until(function()
+        local actual = status().inboxes[1][field]
+        return actual == value or type(actual) == value
+      end, 60, field)
+    end
+
+    it("continues past undecodable, oversized and id-less messages, and reports them", function()
+      server:send(topic, { message "1", message("2", "<\27>"), message("3", ("1"):rep(2000)), message(), message(),
+        message "1", message "4" })
+      app:ok("run", "--until-idle")
+      app:ok("run", "--until-idle")
+      local report = status()
+      assert.same({ 2, 1, 4 },
+        { report.inboxes[1].stored, report.inboxes[1].duplicate, report.inboxes[1].dead_letters })
+      assert.matches("inbox 'in' has 4 dead letters", report.problems[1])
+      local shown = app:ok("inbox", "show", app:ok "inbox":match "\n(%S+)")
+      assert.matches("event%-id: 2", shown)
+      assert.not_matches("\27", shown)
+      app:configure(server:config())
+      assert.matches("1 dead letter accepted, 3 refused", app:ok("inbox", "retry", "--all"))
+      assert.equal(3, app:count "EVENT_CAPTURE_RECORDS")
+    end)
+
+    it("reports an outage, recovers from it, and follows a reload", function()
+      server:kill()
+      assert.matches("inbox 'in' cannot receive", app:fails(75, "run", "--until-idle"))
+      await("error", "string")
+      local host = app:start "run"
+      server:start()
+      await("error", require("moontide").null)
+      server:send(topic, { message "1" })
+      await("stored", 1)
+      topic = server:new_name()
+      server:send(topic, { message "2" })
+      declare(app, ('from = "redis:%s", map = function() end'):format(topic))
+      host:signal "HUP"
+      await("ignored", 1)
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code)
+    end)
+
+    it("acknowledges nothing while the database refuses the batch", function()
+      app:ok("run", "--until-idle")
+      app:start "run"
+      server:send(topic, { message "1" })
+      await("stored", 1)
+      app.db:execute "ALTER TABLE MOONTIDE_INBOX RENAME TO away"
+      server:send(topic, { message "2" })
+      await("error", "string")
+      app.db:execute "ALTER TABLE away RENAME TO MOONTIDE_INBOX"
+      await("stored", 2)
+    end)
+  end)
+end)

@@ -1,0 +1,2 @@
+-- ?1 id
+DELETE FROM ${inbox_letters_table} WHERE id = ?1::uuid
