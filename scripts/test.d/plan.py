@@ -13,8 +13,8 @@ from lane import ROOT, Log
 from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
-FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage")
-QUICK_FAULTS = ("flow sqlite", "hosts postgres", "delivery mysql")
+FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging")
+QUICK_FAULTS = ("flow sqlite", "hosts postgres", "delivery mysql", "messaging postgres")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
 
@@ -120,6 +120,7 @@ def jobs(slow: bool) -> Iterator[Job]:
     yield Job("servers", "", steps.servers, quick=False)
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
+    yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))
     for preset in ("asan", "release"):
         for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, preset, path.stem), preset,
