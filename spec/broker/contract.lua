@@ -4,6 +4,7 @@ local busted = require "busted"
 local assert = require "luassert"
 local broker = require "spec.support.broker"
 local process = require "spec.support.process"
+local receiving = require "spec.broker.contract_inbox"
 local sender = require "spec.broker.sender"
 
 local it = busted.it
@@ -85,5 +86,6 @@ return function(name, traits)
   end)
   busted.after_each(function() t.app:close() end)
   publishing(t, traits)
+  receiving(t, traits)
   return t
 end

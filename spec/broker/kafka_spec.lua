@@ -1,8 +1,10 @@
 local contract = require "spec.broker.contract"
 
 describe("Kafka", function()
-  local t = contract("kafka",
-    { oversize = 200000, missing = "Unknown topic", no_creation = '["allow.auto.create.topics"] = false' })
+  local t = contract("kafka", {
+    oversize = 200000, missing = "Unknown topic", no_creation = '["allow.auto.create.topics"] = false',
+    quick_handover = '["session.timeout.ms"] = 3000', slow_start = true,
+  })
 
   it("chooses partitions as the Java client does, and passes options through", function()
     local reference, partitions = {}, {}

@@ -1,7 +1,7 @@
 local contract = require "spec.broker.contract"
 
 describe("RabbitMQ", function()
-  local t = contract("rabbitmq", { oversize = 1100000, missing = "unroutable" })
+  local t = contract("rabbitmq", { oversize = 1100000, missing = "unroutable", slow_start = true })
 
   it("publishes persistent messages through an exchange", function()
     t.sender:say "a1"
