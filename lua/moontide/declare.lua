@@ -304,7 +304,7 @@ function declare.check_dialect(dialect, raise)
   if not contains(DIALECTS, dialect) then
     local near = type(dialect) == "string" and native.nearest(dialect, DIALECTS)
     raise("%s is not a dialect%s", tostring(dialect), near and ('; did you mean "%s"?'):format(near)
-      or "; known are " .. table.concat(DIALECTS, ", "))
+      or "; expected one of: " .. table.concat(DIALECTS, ", "))
   end
 end
 

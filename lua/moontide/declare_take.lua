@@ -60,7 +60,7 @@ local contains = take.contains
 --- "; did you mean ...?", or the words there are.
 function take.hint(key, known)
   local near = type(key) == "string" and native.nearest(key, known)
-  return near and ('; did you mean "%s"?'):format(near) or "; known are " .. table.concat(known, ", ")
+  return near and ('; did you mean "%s"?'):format(near) or "; expected one of: " .. table.concat(known, ", ")
 end
 
 --- Refuses every key that is not known, so that nothing a script says is

@@ -23,7 +23,7 @@ return function(t, shown, elsewhere)
       local where = file and ("%s:%d: "):format(file, line) or ""
       local near = elsewhere and elsewhere[key] or native.nearest(key, names)
       error(("%sthere is no %s.%s%s"):format(where, shown, key,
-        near and ('; did you mean "%s"?'):format(near) or "; known are " .. table.concat(names, ", ")), 0)
+        near and ('; did you mean "%s"?'):format(near) or "; expected one of: " .. table.concat(names, ", ")), 0)
     end,
   })
 end

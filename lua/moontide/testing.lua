@@ -86,7 +86,7 @@ local function configuration(folder, read_file)
     end,
   }, {
     __index = function(_, key)
-      if key == "os" then error('the configuration has no `os`; env "NAME" gives an environment variable', 2) end
+      if key == "os" then error('the configuration has no `os`; env "NAME" reads an environment variable', 2) end
     end,
   }))
   return chunk()

@@ -64,7 +64,7 @@ static void take_fields(const struct declare_build *b)
     d->fields = declare_fields(b, &d->nfields);
     if (d->nfields <= FIELDS_MAX)
         return;
-    lua_pushfstring(b->L, "has %d fields, and a query table takes %d",
+    lua_pushfstring(b->L, "has %d fields, but a query table allows %d",
                     (int)d->nfields, FIELDS_MAX);
     declare_fail(b, lua_tostring(b->L, -1));
 }
@@ -187,7 +187,8 @@ static void take_tables(const struct declare_build *b)
     if (state->sources != NULL && source_set_is_sealed(state->sources)) {
         d->tables_sql = source_set_text(state->sources, d->tables_file);
         if (d->tables_sql.data == NULL)
-            declare_fail(b, "tables: the file is no part of the version");
+            declare_fail(b,
+                         "tables: the file is not part of the loaded version");
         return;
     }
     len = snprintf(path, sizeof(path), "%s/%s",
@@ -422,12 +423,11 @@ static void check_tables(struct declare_build *b)
             if (other->table == NULL ||
                 strcasecmp(other->table, b->declaration->table) != 0)
                 continue;
-            lua_pushfstring(b->L,
-                            "its table %s is that of projection \"%s\" "
-                            "(%s:%d) already; give one of them another name "
-                            "or table = \"...\"",
-                            b->declaration->table, other->name, other->file,
-                            other->line);
+            lua_pushfstring(
+                b->L,
+                "its table %s is already used by projection \"%s\" (%s:%d); "
+                "give one of them another name or table = \"...\"",
+                b->declaration->table, other->name, other->file, other->line);
             declare_fail(b, lua_tostring(b->L, -1));
         }
     }

@@ -128,9 +128,8 @@ static void a_query_table_has_room_for_a_thousand_fields(void **state)
     snprintf(script, sizeof(script), text, 1000);
     fixture_expect_error(script, "");
     snprintf(script, sizeof(script), text, 1001);
-    fixture_expect_error(script,
-                         "handlers/x.lua:4: projection \"p\": has 1001 fields, "
-                         "and a query table takes 1000");
+    fixture_expect_error(script, "handlers/x.lua:4: projection \"p\": has 1001 "
+                                 "fields, but a query table allows 1000");
 }
 
 static void every_wrong_member_is_named(void **state)
@@ -507,9 +506,8 @@ static void names_and_tables_are_used_once(void **state)
         "return { moontide.projection 'account-summary' { " ON " },\n"
         "  moontide.projection 'Account_Summary' { " ON " } }\n",
         "handlers/x.lua:3: projection \"Account_Summary\": its table "
-        "Account_Summary is that of projection \"account-summary\" "
-        "(handlers/x.lua:2) already; give one of them another name "
-        "or table = \"...\"");
+        "Account_Summary is already used by projection \"account-summary\" "
+        "(handlers/x.lua:2); give one of them another name or table = \"...\"");
     fixture_expect_error("local moontide = require 'moontide'\n"
                          "return { moontide.projection 'account-summary' { " ON
                          " },\n"
