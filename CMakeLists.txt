@@ -114,6 +114,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   set(BELOW moontide_${LAYER})
 endforeach()
 include(host/connector/modules.cmake)
+target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
 
 if(cli IN_LIST MOONTIDE_LAYERS)
   file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS

@@ -4,6 +4,7 @@
 #include "app/append_batch.h"
 #include "base/backoff.h"
 #include "base/json_member.h"
+#include "telemetry/traceparent.h"
 
 #define EVENTS_MAX 10000
 
@@ -39,6 +40,7 @@ static enum status parse(struct group *group, struct part *part,
 {
     const struct settings *settings = group->app->settings;
     const char *key = admin_header(part->request, "Idempotency-Key");
+    struct text trace = text_of(admin_header(part->request, "traceparent"));
     const struct input_options options = {
         .source = {.bytes = buffer_text(&part->request->body),
                    .name = "body",
@@ -61,6 +63,8 @@ static enum status parse(struct group *group, struct part *part,
                             "a request holds at most %d events", EVENTS_MAX);
         if (key != NULL && !event.has_id)
             derive_id(&event, key, part->count);
+        event.metadata = traceparent_default(
+            event.metadata, trace, settings->limit_payload, &group->arena);
         group->events = arena_grow(&group->arena, group->events, group->count,
                                    sizeof(event));
         group->events[group->count++] = event;

@@ -4,6 +4,7 @@
 #include "app/command_group.h"
 #include "base/memory.h"
 #include "input/event_record.h"
+#include "telemetry/traceparent.h"
 
 static void prepare(struct admin_request *request)
 {
@@ -18,7 +19,7 @@ static void prepare(struct admin_request *request)
         admin_problem(request, 400, "the arguments must be a JSON object");
 }
 
-static struct aggregate_command command_of(const struct admin_request *request)
+static struct aggregate_command command_of(struct admin_request *request)
 {
     const struct op_call *call = &request->call;
     const char *key = admin_header(request, "Idempotency-Key");
@@ -35,6 +36,9 @@ static struct aggregate_command command_of(const struct admin_request *request)
 
     if (key != NULL)
         command.command_id = event_record_id(TEXT_NONE, text_of(key));
+    command.metadata = traceparent_default(
+        command.metadata, text_of(admin_header(request, "traceparent")),
+        request->settings->limit_payload, &request->arena);
     return command;
 }
 

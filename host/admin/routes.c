@@ -5,6 +5,7 @@
 #include "admin/route_append.h"
 #include "admin/route_command.h"
 #include "admin/route_read.h"
+#include "admin/route_status.h"
 #include "admin/route_stream.h"
 #include "base/json.h"
 
@@ -16,6 +17,7 @@ static const struct admin_route *const lists[] = {
     admin_command_routes,
     admin_read_routes,
     admin_stream_routes,
+    admin_status_routes,
     admin_health_routes,
     admin_openapi_routes,
     NULL,

@@ -1,6 +1,7 @@
 #include "admin/server.h"
 
 #include "admin/access.h"
+#include "admin/measure.h"
 #include "admin/pool.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
@@ -28,6 +29,7 @@ struct client {
     struct server *server;
     struct MHD_Connection *connection;
     struct admin_request *request;
+    struct span span; /* of the request */
     int fd;
     int64_t deadline; /* for receiving headers or a body; 0: none */
     int64_t received; /* bytes of this request's body */
@@ -207,6 +209,9 @@ static void begin_request(struct client *client, const char *method,
     admin_routes_find(request);
     if (request->code == 0)
         admin_access_check(request);
+    if (request->code == 0)
+        admin_measure_begin(&server->options->telemetry, request,
+                            &client->span);
     length = admin_header(request, "Content-Length");
     if (request->code == 0 && length != NULL)
         check_size(server, request, strtoll(length, NULL, 10));
@@ -295,6 +300,8 @@ static void on_completed(void *arg, struct MHD_Connection *connection,
         return;
     *context = NULL;
     log_request(server, client->request);
+    admin_measure_end(&server->options->telemetry, client->request,
+                      &client->span);
     server->held -= (int64_t)client->request->body.len;
     server->admitted -= client->admitted;
     client->admitted = false;

@@ -52,6 +52,7 @@ enum status admin_session_refresh(struct admin_session *session,
 
     if (app->settings == NULL)
         status = application_load(options->settings, 0, TEXT_NONE, app, diag);
+    app->telemetry = options->telemetry;
     if (options->quiet && app->log.level < LOG_WARN)
         app->log.level = LOG_WARN;
     if (status == STATUS_OK)

@@ -10,6 +10,7 @@
 #include "db/db.h"
 #include "outbox/outbox.h"
 #include "script/script.h"
+#include "telemetry/telemetry.h"
 #include "topic/capture.h"
 #include "topic/event_store.h"
 #include "topic/read_model_topic.h"
@@ -30,6 +31,7 @@ struct application {
     const struct settings *settings; /* borrowed */
     struct clock clock;
     struct log log;
+    struct telemetry telemetry; /* set by the process that runs a host */
     struct uuid_source ids;
     struct db *db;             /* NULL unless asked for */
     struct catalog *catalog;   /* with db */

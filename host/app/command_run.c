@@ -20,6 +20,7 @@ struct aggregates_options command_options(struct application *app)
         .ids = &app->ids,
         .clock = &app->clock,
         .log = &app->log,
+        .telemetry = app->telemetry,
         .payload_limit = app->settings->limit_payload,
     };
 

@@ -22,6 +22,7 @@ struct consumer_env declared_consumer_env(const struct application *app)
         .ids = (struct uuid_source *)&app->ids,
         .clock = &app->clock,
         .log = &app->log,
+        .telemetry = app->telemetry,
         .partitions = app->settings->partitions,
         .batch = (size_t)app->settings->batch,
         .time_limit = app->settings->limit_time_us,

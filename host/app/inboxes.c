@@ -38,6 +38,7 @@ struct inbox_env inboxes_env(struct application *app)
         .hlc = &app->hlc,
         .clock = &app->clock,
         .log = &app->log,
+        .telemetry = app->telemetry,
         .code = {call_map, call_check, app->script},
     };
 }

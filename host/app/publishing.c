@@ -260,6 +260,7 @@ enum status publishing_open(struct application *app, void (*wake)(void *),
         .sender.outbox = &app->outbox,
         .sender.clock = &app->clock,
         .sender.log = &app->log,
+        .sender.telemetry = app->telemetry,
         .sender.wake = wake,
         .sender.wake_data = wake_data,
     };

@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 #include "ipc/shared_memory.h"
 #include "run/supervisor/http_process.h"
+#include "run/worker/worker_telemetry.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -19,6 +20,7 @@ enum status cli_http(struct cli *cli, struct diag *diag)
         .quiet = cli->quiet,
     };
     struct shared_memory shared;
+    struct worker_telemetry own;
     sigset_t stop;
     int64_t supervisor;
     enum status status = cli_integer(cli, "supervisor", 0, 0, INT_MAX,
@@ -42,7 +44,10 @@ enum status cli_http(struct cli *cli, struct diag *diag)
     if (options.stop_fd < 0) {
         status = diag_set(diag, STATUS_FAILED, "signalfd: %s", strerror(errno));
     } else {
+        worker_telemetry_open(&own, options.settings);
+        options.telemetry = own.telemetry;
         status = admin_serve(&options, diag);
+        worker_telemetry_close(&own);
         close(options.stop_fd);
     }
     shared_memory_close(&shared);

@@ -10,6 +10,7 @@
 #include "run/host/host.h"
 #include "run/host/start.h"
 #include "run/supervisor/supervisor.h"
+#include "telemetry/tracer.h"
 
 #include <inttypes.h>
 
@@ -126,6 +127,7 @@ static enum status run_here(struct cli *cli, struct diag *diag)
         return status == STATUS_STOPPED ? STATUS_OK : status;
     if (cli->quiet && app.log.level < LOG_WARN)
         app.log.level = LOG_WARN;
+    app.telemetry.tracer = tracer_open(&app.log, NULL);
     status = start_host(&start, &app, NULL, &host, diag);
     if (status == STATUS_OK) {
         /* worth a warning, and no reason not to run */
@@ -140,6 +142,7 @@ static enum status run_here(struct cli *cli, struct diag *diag)
             *diag = close_diag;
         }
     }
+    tracer_close(app.telemetry.tracer);
     application_close(&app);
     return status == STATUS_STOPPED ? STATUS_OK : status;
 }

@@ -6,6 +6,7 @@
 #include "inbox/inbox_letter.h"
 #include "inbox/inbox_state.h"
 #include "sql_statements.h"
+#include "telemetry/span.h"
 
 /* Consumers on the same worker wait while a batch is decoded. */
 #define DECODE_US (CLOCK_SECOND / 4)
@@ -33,6 +34,7 @@ struct storing {
     struct receipt *receipts;
     size_t nreceipts;
     size_t *receipt_of; /* by item */
+    struct span *spans; /* by item; NULL: tracing is off */
 };
 
 const char *inbox_outcome_word(enum inbox_outcome outcome)
@@ -182,6 +184,46 @@ static enum status store(struct storing *s, struct diag *diag)
     return status == STATUS_OK ? db_commit(s->env->db, NULL, diag) : status;
 }
 
+static void begin_spans(struct storing *s)
+{
+    if (s->env->telemetry.tracer == NULL)
+        return;
+    s->spans = per_item(s, sizeof(*s->spans));
+    for (size_t i = 0; i < s->batch->taken; i++) {
+        struct inbox_item *item = &s->batch->items[i];
+        struct text parent = item->attributes.traceparent;
+
+        if (parent.data == NULL)
+            parent = traceparent_get(item->event.metadata);
+        if (span_begin(&s->spans[i], s->env->telemetry.tracer, SPAN_CONSUMER,
+                       parent))
+            item->event.metadata = traceparent_set(
+                item->event.metadata, text_of(s->spans[i].traceparent),
+                s->env->append.payload_limit, s->batch->arena);
+    }
+}
+
+static void end_spans(struct storing *s, const char *error)
+{
+    const struct inbox_declaration *inbox = s->batch->inbox;
+
+    for (size_t i = 0; s->spans != NULL && i < s->batch->taken; i++) {
+        const struct inbox_item *item = &s->batch->items[i];
+        const struct span_message message = {"receive", inbox->from,
+                                             inbox->name, item->attributes.id,
+                                             item->attributes.type};
+
+        if (s->spans[i].tracer == NULL)
+            continue;
+        span_message(&s->spans[i], &message);
+        if (error == NULL)
+            span_text(&s->spans[i], "moontide.outcome",
+                      text_of(inbox_outcome_word(item->outcome)));
+        span_end(&s->spans[i], "receive", inbox->name,
+                 error != NULL ? error : item->reason);
+    }
+}
+
 enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
                          struct diag *diag)
 {
@@ -201,6 +243,7 @@ enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
         inbox_decode(env, batch->inbox, &batch->messages[batch->taken],
                      batch->arena, &batch->items[batch->taken]);
     } while (++batch->taken < batch->count && clock_monotonic() < until);
+    begin_spans(&s);
     status = deadline_clock(env->db, env->clock, &s.now_us, diag);
     if (status == STATUS_OK)
         status = db_begin(env->db, diag);
@@ -208,6 +251,7 @@ enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
         status = store(&s, diag);
     if (status != STATUS_OK)
         db_rollback(env->db);
+    end_spans(&s, status != STATUS_OK ? diag->message : NULL);
     /* Another host stored the same message; the next attempt finds it. */
     if (status == STATUS_UNIQUE)
         status = diag->status = STATUS_CONFLICT;

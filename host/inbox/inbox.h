@@ -8,6 +8,7 @@
 #include "connector/cloudevent.h"
 #include "model/inbox_declaration.h"
 #include "outbox/hlc.h"
+#include "telemetry/telemetry.h"
 #include "topic/capture.h"
 
 /** The user's code. Any failure refuses the message. */
@@ -35,6 +36,7 @@ struct inbox_env {
     struct hlc *hlc;
     const struct clock *clock;
     const struct log *log;
+    struct telemetry telemetry;
     struct inbox_code code;
 };
 

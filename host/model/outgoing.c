@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "telemetry/traceparent.h"
 
 #include <string.h>
 
@@ -103,7 +104,15 @@ struct outgoing_context outgoing_context(const struct message *cause,
     /* A broken trace must not stop the message. */
     if (check_text("", context.traceparent, true, NULL) != STATUS_OK)
         context.traceparent = TEXT_NONE;
+    if (cause->span != NULL)
+        context.traceparent = arena_copy(arena, text_of(cause->span));
     return context;
+}
+
+struct text outgoing_traceparent(const struct message *cause)
+{
+    return cause->span != NULL ? text_of(cause->span)
+                               : traceparent_get(cause->metadata);
 }
 
 static void append_correlation(const struct message *cause, struct text stated,
@@ -162,7 +171,7 @@ struct text outgoing_chain(const struct message *cause,
     struct buffer correlation = BUFFER_EMPTY, out = BUFFER_EMPTY;
     char id[UUID_TEXT_LEN + 1];
     bool first = true;
-    struct text kept;
+    struct text kept, traceparent = outgoing_traceparent(cause);
 
     outgoing_correlation(cause, &correlation);
     uuid_format(&cause->id, id);
@@ -171,6 +180,8 @@ struct text outgoing_chain(const struct message *cause,
     json_member_text(&out, &first, "causation_id", text_of(id));
     json_member_text(&out, &first, "saga_id", saga->id);
     json_member_text(&out, &first, "saga_type", text_of(saga->type));
+    if (traceparent.data != NULL)
+        json_member_text(&out, &first, "traceparent", traceparent);
     buffer_append_char(&out, '}');
     kept = arena_copy(arena, buffer_text(&out));
     buffer_free(&out);

@@ -84,6 +84,9 @@ struct outgoing_context {
 struct outgoing_context outgoing_context(const struct message *cause,
                                          struct arena *arena);
 
+/** The valid trace context that a message passes on, or TEXT_NONE. */
+struct text outgoing_traceparent(const struct message *cause);
+
 /** The saga that publishes. */
 struct outgoing_saga {
     const char *type;

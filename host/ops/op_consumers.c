@@ -14,7 +14,8 @@ static const struct op_param status_params[] = {
     CONSUMER,
     {.name = "sample",
      .type = OP_FLAG,
-     .doc = "poll again if necessary, to measure a replay or confirm a stall"},
+     .doc = "poll again if necessary, to measure a replay or confirm a stall; "
+            "on by default over HTTP"},
     {.name = NULL},
 };
 

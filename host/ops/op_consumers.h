@@ -9,6 +9,7 @@
 #include "ops/ops.h"
 
 extern const struct op op_consumers[];
+enum { OP_STATUS, OP_CONSUMERS_SHOW }; /* its first rows */
 
 /** The data of consumers.rebuild. */
 struct op_rebuilt {

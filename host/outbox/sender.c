@@ -5,6 +5,8 @@
 #include "base/memory.h"
 #include "connector/connector_thread.h"
 #include "outbox/publisher_state.h"
+#include "telemetry/metrics.h"
+#include "telemetry/span.h"
 
 #include <ctype.h>
 #include <stdatomic.h>
@@ -157,6 +159,7 @@ struct wave {
     size_t *places; /* in the deliveries */
     struct cloudevent *events;
     struct connector_result *results;
+    struct span *spans; /* NULL: tracing is off */
     size_t count;
 };
 
@@ -238,6 +241,50 @@ static void judge(struct sender *sender, struct wave *wave)
     }
 }
 
+static void begin_spans(const struct sender *sender, struct wave *wave)
+{
+    for (size_t i = 0; wave->spans != NULL && i < wave->count; i++)
+        if (span_continue(&wave->spans[i], sender->options.telemetry.tracer,
+                          SPAN_PRODUCER, wave->events[i].traceparent))
+            wave->events[i].traceparent = text_of(wave->spans[i].traceparent);
+}
+
+static void end_spans(const struct sender *sender, struct wave *wave)
+{
+    const struct publisher *p = sender_publisher(sender);
+
+    for (size_t i = 0; wave->spans != NULL && i < wave->count; i++) {
+        const struct connector_result *result = &wave->results[i];
+        const struct span_message message = {
+            "send", p->to, p->name, wave->events[i].id, wave->events[i].type};
+        const char *error = result->outcome == CONNECTOR_UNTRIED
+                                ? "not attempted"
+                                : result->error;
+
+        if (wave->spans[i].tracer == NULL)
+            continue;
+        span_message(&wave->spans[i], &message);
+        span_end(&wave->spans[i], "send", p->name,
+                 result->outcome == CONNECTOR_SENT ? NULL : error);
+    }
+}
+
+static void count_wave(const struct sender *sender, const struct wave *wave,
+                       int64_t us)
+{
+    struct metrics *metrics = sender->options.telemetry.metrics;
+    const char *name = sender_publisher(sender)->name;
+    int64_t sent = 0, tried = 0;
+
+    for (size_t i = 0; i < wave->count; i++) {
+        sent += wave->results[i].outcome == CONNECTOR_SENT;
+        tried += wave->results[i].outcome != CONNECTOR_UNTRIED;
+    }
+    metrics_add(metrics, METRIC_OUTBOX_ATTEMPTS, name, "sent", sent);
+    metrics_add(metrics, METRIC_OUTBOX_ATTEMPTS, name, "failed", tried - sent);
+    metrics_time(metrics, METRIC_OUTBOX_DURATION, name, us);
+}
+
 void sender_send(struct sender *sender, struct delivery *const *deliveries,
                  size_t count, struct arena *arena)
 {
@@ -249,12 +296,16 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
     };
     const size_t *next = chain_keys(deliveries, count, &wave, arena);
 
+    if (sender->options.telemetry.tracer != NULL)
+        wave.spans = arena_alloc(arena, count * sizeof(*wave.spans));
     while (wave.count > 0 && sender->observed <= HEALTH_UP &&
            !sender->stopped && clock_monotonic() < until) {
+        int64_t began = clock_monotonic();
         size_t left = 0;
 
         for (size_t i = 0; i < wave.count; i++)
             wave.events[i] = deliveries[wave.places[i]]->event;
+        begin_spans(sender, &wave);
         if (sender->connector != NULL)
             connector_publish(sender->connector, wave.events, wave.count,
                               sender_publisher(sender)->timeout_us, arena,
@@ -262,6 +313,8 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
         else
             call_function(sender, &wave, until, arena);
         judge(sender, &wave);
+        end_spans(sender, &wave);
+        count_wave(sender, &wave, clock_monotonic() - began);
         for (size_t i = 0; i < wave.count; i++) {
             size_t place = wave.places[i];
 

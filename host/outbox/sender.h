@@ -10,6 +10,7 @@
 #include "connector/connector.h"
 #include "model/publisher.h"
 #include "outbox/outbox.h"
+#include "telemetry/telemetry.h"
 
 /** No further message of a batch is started after this time. */
 #define SENDER_BATCH_US CLOCK_SECOND
@@ -40,6 +41,7 @@ struct sender_options {
     const struct outbox *outbox;
     const struct clock *clock;
     const struct log *log;
+    struct telemetry telemetry;
     void (*wake)(void *); /* called on the thread after each job */
     void *wake_data;
 };

@@ -1,3 +1,4 @@
+#include "telemetry/traceparent.h"
 #include "topic/append_call.h"
 
 #include <inttypes.h>
@@ -44,7 +45,7 @@ static const char *difference(const struct append_event *event,
         return "revision";
     if (!text_equal(event->payload, was->payload))
         return "payload";
-    if (!text_equal(event->metadata, was->metadata))
+    if (!traceparent_same_metadata(event->metadata, was->metadata))
         return "metadata";
     if (event->has_occurred_at && event->occurred_at != was->occurred_at)
         return "occurred_at";

@@ -43,6 +43,7 @@ struct message {
     int64_t sequence; /* from 0 within its stream */
     /* Applies of a chain of read models that led to it; 0: none, an event. */
     int cascade_depth;
+    const char *span; /* traceparent of the span that handles it, or NULL */
 };
 
 #endif

@@ -3,6 +3,7 @@
 #include "consumer/apply/careful.h"
 #include "consumer/apply/careful_page.h"
 #include "consumer/apply/flight.h"
+#include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
 #include "consumer/apply/recorded.h"
@@ -234,12 +235,15 @@ static void keep_holds(struct consumer *c)
 static void page_committed(struct consumer *c, const struct poll *poll,
                            int64_t through)
 {
+    int64_t applied = 0;
+
     for (size_t i = 0; i < poll->npartitions; i++) {
         c->stored.position[poll->partitions[i]] = through;
         c->reached.position[poll->partitions[i]] = through;
     }
     for (size_t i = 0; i < c->page.count; i++)
-        c->applied += c->page.messages[i].position <= through;
+        applied += c->page.messages[i].position <= through;
+    observe_applied(c, applied);
     c->singly -= c->page.count < c->singly ? c->page.count : c->singly;
     c->conflicts = 0;
     careful_passed(c, poll, through);

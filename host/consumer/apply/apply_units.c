@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "consumer/apply/attempt_slot.h"
+#include "consumer/apply/observe.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -109,7 +110,7 @@ static void tell_entry(const struct consumer *c,
 
 void apply_entry_told(struct consumer *c, const struct undelivered_entry *e)
 {
-    c->failed++;
+    observe_failed(c, e->failure);
     if (e->status == UNDELIVERED_FAILED &&
         e->next_retry_at < c->retries.next_at)
         c->retries.next_at = e->next_retry_at;
@@ -136,7 +137,7 @@ void apply_entries_told(struct consumer *c)
     for (size_t i = 0; i < c->nskipping; i++) {
         const struct skip *skip = &c->skipping[i];
 
-        c->failed++;
+        observe_failed(c, skip->failure);
         apply_log_failure(c, skip->message, LOG_WARN, skip->failure,
                           "it is skipped");
     }
@@ -368,7 +369,7 @@ static enum status run_together(struct consumer *c, const struct apply_run *run,
             break;
         if (unit_waits(c, run, i))
             continue;
-        status = ops->apply(self, c->env->db, i, &verdict, &failure, diag);
+        status = observe_apply(c, &c->units[i], i, &verdict, &failure, diag);
         if (status == STATUS_OK && verdict == APPLY_STUCK) {
             *repeat = true;
             return STATUS_OK;
@@ -381,6 +382,7 @@ static enum status run_together(struct consumer *c, const struct apply_run *run,
             unit_done(c, run, i);
         }
     }
+    observe_flush(c);
     if (status == STATUS_OK && run->ran != NULL)
         status = run->ran(c, run->arg, diag);
     if (status == STATUS_OK)
@@ -438,7 +440,8 @@ static enum status run_alone(struct consumer *c, size_t unit,
         return status;
     status = begin(c, &c->units[unit], 1, diag);
     if (status == STATUS_OK)
-        status = ops->apply(self, db, 0, verdict, failure, diag);
+        status = observe_apply(c, &c->units[unit], 0, verdict, failure, diag);
+    observe_flush(c);
     told = status == STATUS_OK && *verdict != APPLY_DONE;
     if (status == STATUS_OK && *verdict == APPLY_DONE) {
         status = ops->finish(self, db, failure, diag);

@@ -12,6 +12,8 @@
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/skipped.h"
 #include "consumer/store/undelivered.h"
+#include "telemetry/metrics.h"
+#include "telemetry/telemetry.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
 
@@ -28,6 +30,7 @@ struct consumer_env {
     struct uuid_source *ids;
     const struct clock *clock;
     const struct log *log;
+    struct telemetry telemetry;
     int partitions;
     size_t batch;              /* messages per transaction at most */
     int64_t time_limit;        /* microseconds a handler call may take */
@@ -171,6 +174,7 @@ struct consumer {
     int conflicts; /* in a row, of the page in hand */
     int64_t began; /* the batch in hand: when its first handler was called */
 
+    struct metrics_histogram durations; /* of handlers; see observe.h */
     int64_t applied; /* since the opening: messages passed, and retried well */
     int64_t retried; /* position of the last one without keys among these */
     int64_t failed;  /* failures of messages that were recorded */

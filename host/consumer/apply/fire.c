@@ -2,6 +2,7 @@
 
 #include "consumer/apply/apply.h"
 #include "consumer/apply/attempt_slot.h"
+#include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
@@ -450,7 +451,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
         }
         if (batch->failed[i].failure->waits)
             continue;
-        c->failed++;
+        observe_failed(c, batch->failed[i].failure);
         tell(c, &batch->failed[i], batch->now);
     }
 }

@@ -1,6 +1,7 @@
 #include "consumer/apply/flight.h"
 
 #include "consumer/apply/apply.h"
+#include "consumer/apply/observe.h"
 #include "sql_statements.h"
 
 #include <assert.h>
@@ -111,7 +112,7 @@ enum status flight_settle(struct flight *flight, bool *undone,
     flight->owner = NULL;
     status = db_commit_end(c->env->db, NULL, diag);
     if (status == STATUS_OK) {
-        c->applied += (int64_t)flight->messages;
+        observe_applied(c, (int64_t)flight->messages);
         apply_committed(c);
         consumer_adapt(c, flight->page, clock_monotonic() - flight->sent_at);
         return STATUS_OK;

@@ -6,6 +6,7 @@
 #include "consumer/apply/careful.h"
 #include "consumer/apply/careful_count.h"
 #include "consumer/apply/keyless.h"
+#include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
 
@@ -389,7 +390,7 @@ static void count_applied(struct consumer *c, const struct retry *a)
     if (!a->row->has_copy || a->failed || a->done < a->units || a->apart ||
         (a->row->unresolved && c->retried == position))
         return;
-    c->applied++;
+    observe_applied(c, 1);
     if (a->row->unresolved)
         c->retried = position;
 }

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/memory.h"
 #include "model/aggregate/snapshot.h"
+#include "telemetry/span.h"
 #include "topic/append.h"
 
 enum status aggregates_open(const struct aggregates_options *options,
@@ -335,6 +336,36 @@ static enum status run(struct dispatch *d, struct diag *diag)
     return place_events(d, decision);
 }
 
+static enum status run_traced(struct dispatch *d, struct diag *diag)
+{
+    struct aggregates *a = d->aggregates;
+    struct tracer *tracer = a->options.telemetry.tracer;
+    struct aggregate_command *command;
+    const char *error = NULL;
+    struct span span;
+    enum status status;
+
+    if (tracer == NULL || !span_continue(&span, tracer, SPAN_INTERNAL,
+                                         traceparent_get(d->command->metadata)))
+        return run(d, diag);
+    command = arena_alloc(&a->arena, sizeof(*command));
+    *command = *d->command;
+    command->metadata = traceparent_set(command->metadata,
+                                        text_of(span.traceparent),
+                                        a->options.payload_limit, &a->arena);
+    d->command = command;
+    status = run(d, diag);
+    span_text(&span, "moontide.command", command->name);
+    span_text(&span, "moontide.key", command->id);
+    if (status == STATUS_OK)
+        span_text(&span, "moontide.outcome",
+                  text_of(d->outcome->rejected ? "rejected" : "accepted"));
+    else
+        error = status == STATUS_FAILED ? d->failure->reason : diag->message;
+    span_end(&span, "command", d->declaration->name, error);
+    return status;
+}
+
 /* What is queued is sent here, so that a clash is known for what it is. */
 static enum status send(struct dispatch *d, struct diag *diag)
 {
@@ -395,7 +426,7 @@ enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
     status = check_command(d, diag);
     if (status == STATUS_OK && command->has_command_id && !command->fresh_id)
         status = aggregate_result_find(d, &done, diag);
-    return status != STATUS_OK || done ? status : run(d, diag);
+    return status != STATUS_OK || done ? status : run_traced(d, diag);
 }
 
 enum status aggregate_write(struct dispatch **dispatches, size_t count,

@@ -14,6 +14,7 @@
 #include "base/log.h"
 #include "model/handler.h"
 #include "schema/names.h"
+#include "telemetry/telemetry.h"
 #include "topic/event_store.h"
 
 struct aggregates; /* model/aggregate/aggregate.c */
@@ -30,6 +31,7 @@ struct aggregates_options {
     struct uuid_source *ids;
     const struct clock *clock;
     const struct log *log;
+    struct telemetry telemetry;
     int64_t payload_limit; /* bytes, limits.payload */
 };
 

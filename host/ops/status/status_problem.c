@@ -317,8 +317,8 @@ static bool is_behind_a_mark(const struct status_report *report,
     return false;
 }
 
-static bool stands_still(const struct status_report *report,
-                         const struct status_consumer *consumer)
+bool status_problem_stalled(const struct status_report *report,
+                            const struct status_consumer *consumer)
 {
     return (consumer->still >= STATUS_LOOKS ||
             status_owner_missing(consumer)) &&
@@ -403,10 +403,10 @@ static bool has_grade(const struct status_request *request,
     case GRADE_PAUSED:
         return status_word_is_in(consumer, CONSUMER_PAUSED);
     case GRADE_STILL:
-        return stands_still(report, consumer);
+        return status_problem_stalled(report, consumer);
     case GRADE_RISING:
         return consumer->rising >= STATUS_LOOKS &&
-               !stands_still(report, consumer);
+               !status_problem_stalled(report, consumer);
     default:
         return is_undeclared(request, consumer);
     }

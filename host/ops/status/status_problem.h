@@ -11,4 +11,8 @@
 void status_problem_find(const struct status_request *request,
                          struct status_report *report);
 
+/** Whether messages wait for the consumer with no other known cause. */
+bool status_problem_stalled(const struct status_report *report,
+                            const struct status_consumer *consumer);
+
 #endif

@@ -72,6 +72,7 @@ static void spawn(uv_timer_t *timer)
         [STDERR_FILENO] = {UV_INHERIT_FD, {.fd = STDERR_FILENO}},
         [HTTP_LISTEN_FD] = {UV_INHERIT_FD, {.fd = http->listener.fd}},
         [HTTP_SHARED_FD] = {UV_INHERIT_FD, {.fd = http->shared.fd}},
+        [WORKER_METRICS_FD] = {UV_INHERIT_FD, {.fd = supervisor->metrics.fd}},
         [WORKER_SCRIPTS_FD] = {UV_INHERIT_FD,
                                {.fd = reloader_fd(supervisor->reloader)}},
         [WORKER_CONFIG_FD] = {config != NULL ? UV_INHERIT_FD : UV_IGNORE,

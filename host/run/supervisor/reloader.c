@@ -9,6 +9,7 @@
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/memory.h"
+#include "telemetry/metrics.h"
 
 #include <signal.h>
 
@@ -147,6 +148,8 @@ static void refuse(struct reloader *reloader, const struct diag *why)
         "the saved scripts were refused, and version %.*s keeps running: %s",
         SCRIPT_VERSION_SHOWN, reloader->live.hash, why->message);
     record(reloader, "", why->message);
+    metrics_add(reloader->supervisor->metrics.at, METRIC_RELOADS, "refused", "",
+                1);
     answer(reloader, &reloader->round, why->status, false, "", why->message);
     if (reloader->next_place.length > 0)
         script_store_drop(&reloader->store, &reloader->next_place);
@@ -185,6 +188,8 @@ static void finish_if_done(struct reloader *reloader)
               (long long)(clock_monotonic() - reloader->began) / 1000,
               changes.data);
     script_store_drop(&reloader->store, &reloader->old_place);
+    metrics_add(reloader->supervisor->metrics.at, METRIC_RELOADS, "applied", "",
+                1);
     record(reloader, changes.data, NULL);
     answer(reloader, &reloader->round, STATUS_OK, true, changes.data, "");
     buffer_free(&changes);

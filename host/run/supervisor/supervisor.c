@@ -4,6 +4,7 @@
 
 #include "base/log_limit.h"
 #include "base/memory.h"
+#include "telemetry/metrics.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -338,6 +339,7 @@ void supervisor_worker_gone(struct supervisor *supervisor,
         return;
     }
     tell_end(supervisor, worker);
+    metrics_add(supervisor->metrics.at, METRIC_WORKER_RESTARTS, "", "", 1);
     worker_process_restart(worker);
 }
 
@@ -455,7 +457,7 @@ enum status supervisor_run(const struct supervisor_options *options,
     enum status status = STATUS_OK;
     int failure;
 
-    supervisor->config = SHARED_MEMORY_NONE;
+    supervisor->config = supervisor->metrics = SHARED_MEMORY_NONE;
     supervisor->options = options;
     supervisor->nworkers = options->workers;
     open_log(supervisor);
@@ -470,8 +472,12 @@ enum status supervisor_run(const struct supervisor_options *options,
         status = shared_memory_of("moontide-config",
                                   buffer_text(&settings->config),
                                   &supervisor->config, diag);
+    if (status == STATUS_OK && options->listen != NULL)
+        status = shared_memory_make("moontide-metrics", metrics_size(), true,
+                                    &supervisor->metrics, diag);
     if (status != STATUS_OK)
         goto fail_loop;
+    metrics_add(supervisor->metrics.at, METRIC_WORKER_RESTARTS, "", "", 0);
     failure = uv_loop_init(&supervisor->loop);
     if (failure != 0) {
         status = diag_set(diag, STATUS_FAILED,
@@ -500,6 +506,7 @@ enum status supervisor_run(const struct supervisor_options *options,
     mem_free(supervisor->vouched);
     mem_free(supervisor->workers);
 fail_loop:
+    shared_memory_close(&supervisor->metrics);
     shared_memory_close(&supervisor->config);
     notify_systemd_close(&supervisor->notify);
     log_tell(&supervisor->log, true);

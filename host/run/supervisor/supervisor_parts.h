@@ -30,7 +30,8 @@ struct supervisor {
     struct http_process *http;
     struct duties *duties; /* from the first worker that is ready */
     bool duties_ended;
-    struct shared_memory config; /* the configuration file as it was read */
+    struct shared_memory config;  /* the configuration file as it was read */
+    struct shared_memory metrics; /* only with an HTTP server */
     struct worker_process *workers;
     int nworkers;
     const char **vouched; /* room for the ids of those that live */

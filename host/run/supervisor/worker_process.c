@@ -321,7 +321,8 @@ static int spawn(struct worker_process *worker)
         {.flags = UV_CREATE_PIPE | UV_READABLE_PIPE | UV_WRITABLE_PIPE,
          .data.stream = (uv_stream_t *)&worker->channel},
         {.flags = UV_INHERIT_FD, .data.fd = worker->memory.fd},
-        {.flags = UV_IGNORE},
+        {.flags = options->listen != NULL ? UV_INHERIT_FD : UV_IGNORE,
+         .data.fd = worker->supervisor->metrics.fd},
         {.flags = UV_INHERIT_FD, .data.fd = reloader_fd(reloader)},
         {.flags = UV_INHERIT_FD, .data.fd = worker->supervisor->config.fd},
     };

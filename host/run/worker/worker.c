@@ -7,6 +7,7 @@
 #include "run/host/host.h"
 #include "run/host/start.h"
 #include "run/worker/worker_scripts.h"
+#include "run/worker/worker_telemetry.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -308,6 +309,7 @@ enum status worker_run(const struct worker_options *options, struct diag *diag)
 {
     const struct channel_message stopped = {.type = CHANNEL_STOPPED};
     struct application app;
+    struct worker_telemetry own;
     struct worker_state worker = {
         .start = {.stop = &stop_asked, .wait = wait_for_work},
         .app = &app,
@@ -318,14 +320,17 @@ enum status worker_run(const struct worker_options *options, struct diag *diag)
 
     worker.slot = worker.memory.at;
     worker.start.wait_arg = &worker;
+    worker_telemetry_open(&own, options->settings);
     if (status == STATUS_OK)
         status = open_application(options, &worker, &app, diag);
     if (status == STATUS_OK) {
         if (options->quiet && app.log.level < LOG_WARN)
             app.log.level = LOG_WARN;
+        app.telemetry = own.telemetry;
         status = run_host(&app, options, &worker, diag);
         application_close(&app);
     }
+    worker_telemetry_close(&own);
     channel_reader_free(&worker.reader);
     shared_memory_close(&worker.memory);
     if (status != STATUS_OK && status != STATUS_STOPPED) {

@@ -14,6 +14,7 @@
 /* What a worker finds open. */
 #define WORKER_CHANNEL_FD 3 /* its side of the channel */
 #define WORKER_SLOT_FD    4 /* where it says what it applies */
+#define WORKER_METRICS_FD 5 /* the host's metrics, if it serves HTTP */
 #define WORKER_SCRIPTS_FD 6 /* where it reads its scripts from */
 #define WORKER_CONFIG_FD  7 /* its configuration file; a device: none */
 

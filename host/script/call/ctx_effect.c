@@ -54,6 +54,7 @@ static void push_metadata(struct handler_code *code, lua_State *L, int options,
                           const char *method)
 {
     char id[UUID_TEXT_LEN + 1];
+    struct text traceparent = outgoing_traceparent(code->call->message);
     int given, copy;
 
     uuid_format(&code->call->message->id, id);
@@ -83,6 +84,10 @@ static void push_metadata(struct handler_code *code, lua_State *L, int options,
     lua_pushstring(L, id);
     complete(L, copy, "causation_id");
     complete_saga(code->call, L, copy);
+    if (traceparent.data != NULL) {
+        lua_pushlstring(L, traceparent.data, traceparent.len);
+        complete(L, copy, "traceparent");
+    }
 }
 
 void ctx_effect_push_metadata(struct handler_code *code, lua_State *L,

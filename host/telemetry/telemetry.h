@@ -1,0 +1,13 @@
+/*
+ * Telemetry -- where a process records its metrics and spans.
+ */
+#ifndef HOST_TELEMETRY_TELEMETRY_H
+#define HOST_TELEMETRY_TELEMETRY_H
+
+/** Both are borrowed and thread-safe. NULL: that kind is not recorded. */
+struct telemetry {
+    struct metrics *metrics; /* telemetry/metrics.h */
+    struct tracer *tracer;   /* telemetry/tracer.h */
+};
+
+#endif

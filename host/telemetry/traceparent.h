@@ -1,0 +1,34 @@
+/*
+ * Traceparent -- the W3C trace context, as text and in an event's metadata.
+ */
+#ifndef HOST_TELEMETRY_TRACEPARENT_H
+#define HOST_TELEMETRY_TRACEPARENT_H
+
+#include "base/arena.h"
+
+#include <stdint.h>
+
+/* The length of "00-TRACE-SPAN-FLAGS", and the offsets of its fields. */
+#define TRACEPARENT_LEN   55
+#define TRACEPARENT_TRACE 3
+#define TRACEPARENT_SPAN  36
+#define TRACEPARENT_FLAGS 53
+
+bool traceparent_valid(struct text value);
+
+/** The valid traceparent within `metadata`, or TEXT_NONE. */
+struct text traceparent_get(struct text metadata);
+
+/** Returns the metadata with this traceparent, or unchanged if either is
+ * invalid or the result would exceed `limit` bytes. */
+struct text traceparent_set(struct text metadata, struct text value,
+                            int64_t limit, struct arena *arena);
+
+/** The same, except that a traceparent in the metadata takes precedence. */
+struct text traceparent_default(struct text metadata, struct text value,
+                                int64_t limit, struct arena *arena);
+
+/** Compares metadata but not its traceparent, which changes with each retry. */
+bool traceparent_same_metadata(struct text a, struct text b);
+
+#endif
