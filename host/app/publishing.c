@@ -220,7 +220,7 @@ static enum status add_publisher(const struct opening *opening,
 
     if (status == STATUS_OK)
         add_relay(opening,
-                  outbox_source(&app->outbox, publisher->name,
+                  outbox_source(&app->outbox, publisher,
                                 app->settings->outbox_keep_us),
                   "/moontide/publishers/", publisher->name);
     return status;

@@ -9,7 +9,7 @@
 struct source {
     struct db *db;
     const struct catalog *catalog;
-    const char *publisher;
+    const struct publisher *publisher;
     int64_t keep_us;
 };
 
@@ -104,12 +104,13 @@ static enum status scan(void *self, size_t limit, relay_candidate_fn fn,
                         void *arg, struct diag *diag)
 {
     const struct source *source = self;
-    const struct db_value params[] = {db_string(source->publisher),
-                                      db_integer((int64_t)limit)};
+    const struct db_value params[] = {
+        db_string(source->publisher->name), db_integer((int64_t)limit),
+        db_boolean(!source->publisher->continues)};
 
     return outbox_source_scan(source->db,
                               catalog_sql(source->catalog, SQL_OUTBOX_SCAN),
-                              params, 2, fn, arg, diag);
+                              params, 3, fn, arg, diag);
 }
 
 static enum status claim_rows(void *self, const struct relay_claim *claim,
@@ -120,14 +121,16 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
     const struct db_value params[] = {
         db_texts(ids, count), db_uuid(claim->token), db_timestamp(claim->now),
         db_timestamp(claim->expires_at)};
+    bool separate = catalog_raw(db_dialect(source->db), SQL_OUTBOX_CLAIM)
+                        .data != NULL;
     enum status status = db_begin(source->db, diag);
 
-    if (status == STATUS_OK)
+    if (status == STATUS_OK && separate)
         status = queue(source, SQL_OUTBOX_CLAIM, params, 4, diag);
     if (status == STATUS_OK)
         status = outbox_source_read(
             source->db, catalog_sql(source->catalog, SQL_OUTBOX_CLAIMED),
-            params, 2, fn, arg, diag);
+            params, separate ? 2 : 4, fn, arg, diag);
     return outbox_commit(source->db, status, diag);
 }
 
@@ -162,7 +165,7 @@ static enum status settle(void *self, const struct relay_claim *claim,
 static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
 {
     const struct source *source = self;
-    const struct db_value params[] = {db_string(source->publisher),
+    const struct db_value params[] = {db_string(source->publisher->name),
                                       db_timestamp(now - source->keep_us),
                                       db_integer(PRUNE_ROWS)};
     int64_t deleted = 0;
@@ -180,7 +183,8 @@ static enum status prune(void *self, int64_t now, bool *more, struct diag *diag)
 }
 
 struct relay_source outbox_source(const struct outbox *outbox,
-                                  const char *publisher, int64_t keep_us)
+                                  const struct publisher *publisher,
+                                  int64_t keep_us)
 {
     static const struct relay_source_ops ops = {
         .scan = scan,

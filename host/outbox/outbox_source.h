@@ -5,12 +5,14 @@
 #define HOST_OUTBOX_OUTBOX_SOURCE_H
 
 #include "connector/relay_source.h"
+#include "model/publisher.h"
 #include "outbox/outbox.h"
 
 /** Borrows its arguments. Published rows are deleted after `keep_us`; 0 keeps
  * them. */
 struct relay_source outbox_source(const struct outbox *outbox,
-                                  const char *publisher, int64_t keep_us);
+                                  const struct publisher *publisher,
+                                  int64_t keep_us);
 
 /** Runs a query for id, key, enum relay_state and one or two due times. */
 enum status outbox_source_scan(struct db *db, const struct db_sql *sql,

@@ -27,6 +27,7 @@ struct relay {
     struct relay_batch batch;
     struct uuid_source tokens;
     bool *owned;
+    bool probing;
     int64_t clock_at, clock_read_at; /* the database's clock, and when */
     int64_t settled;
     struct diag error;
@@ -89,12 +90,13 @@ static enum status claim(struct relay *relay, struct diag *diag)
         .owned = relay->owned,
         .partitions = options->partitions,
         .parked_holds = !sender_publisher(options->sender)->continues,
+        .probing = relay->probing,
         .now = now_of(relay),
     };
     struct relay_claim claim = {.token = uuid_v7(&relay->tokens, filter.now)};
     enum status status = STATUS_OK;
 
-    if (relay_window_spent(&relay->window))
+    if (relay->probing || relay_window_spent(&relay->window))
         status = relay_window_scan(&relay->window, &options->source, &filter,
                                    diag);
     claim.now = now_of(relay);
@@ -240,6 +242,7 @@ static enum status start(struct relay *relay, bool *worked, struct diag *diag)
             relay->owned[p] = leases_hold(&relay->leases, p);
         relay_window_drop(&relay->window);
     }
+    relay->probing = sender_report(relay->options.sender, NULL) != STATUS_OK;
     status = remote ? STATUS_OK : claim(relay, diag);
     if (status != STATUS_OK)
         return status;

@@ -3,8 +3,9 @@
 #include "base/clock.h"
 #include "base/hash.h"
 
-#define ROWS_MIN 10000
-#define ROWS_MAX 65536
+#define ROWS_MIN        10000
+#define ROWS_MAX        65536
+#define SCAN_US_PER_ROW 10
 
 /* A window lasts a second, plus this many times the duration of its scan. */
 #define LIFE_FACTOR 20
@@ -64,9 +65,11 @@ static void take_candidate(void *arg, const struct relay_candidate *row)
     if (window->count == ROWS_MAX)
         return;
     if (!is_ready(scan, row)) {
-        window->skipped++;
+        window->skipped += !scan->filter->probing;
         return;
     }
+    if (scan->filter->probing)
+        relay_window_hold(window, row->key);
     window->rows = arena_grow(&window->arena, window->rows, window->count,
                               sizeof(*window->rows));
     window->rows[window->count++] = (struct relay_window_row){
@@ -81,7 +84,13 @@ enum status relay_window_scan(struct relay_window *window,
                               struct diag *diag)
 {
     struct scan scan = {.window = window, .filter = filter};
-    size_t limit = ROWS_MIN + window->skipped + window->skipped / 2;
+    /* A slow scan probably had to sort the backlog, so it is done less often.
+     */
+    size_t extra = (size_t)window->scan_us / SCAN_US_PER_ROW +
+                   window->skipped / 2;
+    size_t limit = window->skipped + ROWS_MIN +
+                   (extra < ROWS_MAX ? extra : ROWS_MAX);
+    size_t enough = filter->probing ? 2 : 1;
     int64_t began;
     enum status status;
 
@@ -94,7 +103,7 @@ enum status relay_window_scan(struct relay_window *window,
         map_clear(&window->held);
         status = source->ops->scan(source->self, limit, take_candidate, &scan,
                                    diag);
-        if (status != STATUS_OK || window->count > 0 || scan.seen < limit)
+        if (status != STATUS_OK || window->count >= enough || scan.seen < limit)
             break;
     }
     /* A row holds only the rows after it, and those were left out. */

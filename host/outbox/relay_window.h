@@ -19,6 +19,9 @@ struct relay_window_filter {
     const bool *owned; /* by key partition */
     int partitions;
     bool parked_holds;
+    /** During an outage: one row per key, and two keys if possible. Otherwise a
+     * key whose first message always times out could fill every batch. */
+    bool probing;
     int64_t now;
 };
 

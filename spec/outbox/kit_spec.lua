@@ -49,6 +49,17 @@ dialect.each(function(database)
       assert.error_matches(function() host:fail_publisher "uot" end, 'no publisher is called "uot"')
     end)
 
+    it("stamps above a received stamp, past a full counter, unless it is far ahead", function()
+      open(STAGE, { relay = true })
+      local near = (os.time() + 200) * 1000LL * 65536 + 65535
+      for _, hlc in ipairs { near, near * 2, -1 } do
+        rig:append("a", "Said", { type = "A" }, { metadata = { hlc = hlc } })
+      end
+      rig:run()
+      assert.equal(3, rig:value("SELECT count(DISTINCT hlc) AS value FROM OUTBOX WHERE hlc > ? AND hlc < ?", near,
+        near + 10))
+    end)
+
     it("finds messages after a held backlog, and splits large batches #slow", function()
       open(STAGE)
       rig:append("a", "Said", { type = "Held", times = 11000 })

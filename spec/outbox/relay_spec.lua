@@ -122,6 +122,17 @@ dialect.each(function(database)
       assert.same({ b = "b1" }, sink:accepted())
     end)
 
+    it("counts the timeouts of a message whose key fills the batch #slow", function()
+      app:configure "outbox = { relay = true, batch = 2 },"
+      declare(LISTENER, 'timeout = "2s"')
+      sink:answer { a1 = "hang" }
+      say "a1 a2 a3 b1 b2 b3 b4"
+      app:start("run", "--workers", "0")
+      process.wait_until(function() return count "status = 'parked'" == 1 and count "status = 'published'" == 4 end,
+        90, "the other key")
+      assert.is_nil(sink:accepted().a)
+    end)
+
     it("calls a Lua function", function()
       app:write("handlers/hook.lua", [[local moontide = require "moontide"
         return { moontide.publisher "hook" { on_park = "continue", to = function(message)

@@ -1,4 +1,5 @@
 -- Claims the rows that are due or whose claim has expired.
+-- not for: postgres
 -- ?1 ids  ?2 token  ?3 now  ?4 expiry
 UPDATE ${outbox_table}
    SET status = 'processing', attempts = attempts + 1, claim_token = ?2::uuid,
