@@ -56,8 +56,8 @@ dialect.each(function(database)
         rig:append("a", "Said", { type = "A" }, { metadata = { hlc = hlc } })
       end
       rig:run()
-      assert.equal(3, rig:value("SELECT count(DISTINCT hlc) AS value FROM OUTBOX WHERE hlc > ? AND hlc < ?", near,
-        near + 10))
+      assert.equal(3, rig:value(("SELECT count(DISTINCT hlc) AS value FROM OUTBOX WHERE hlc - %d BETWEEN 1 AND 9")
+        :format(near)))
     end)
 
     it("finds messages after a held backlog, and splits large batches #slow", function()
