@@ -115,6 +115,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
 endforeach()
 include(host/connector/modules.cmake)
 target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
+include(host/admin/page/embed.cmake)
 
 if(cli IN_LIST MOONTIDE_LAYERS)
   file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS

@@ -1,5 +1,6 @@
 #include "admin/routes.h"
 
+#include "admin/console.h"
 #include "admin/health.h"
 #include "admin/openapi.h"
 #include "admin/route_append.h"
@@ -15,6 +16,7 @@
 static const struct admin_route *const lists[] = {
     admin_append_routes,
     admin_command_routes,
+    admin_console_routes,
     admin_read_routes,
     admin_stream_routes,
     admin_status_routes,

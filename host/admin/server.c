@@ -189,7 +189,7 @@ static void begin_request(struct client *client, const char *method,
         .settings = server->options->settings,
         .routes = &server->routes,
         .method = "GET",
-        .path = "",
+        .path = "?", /* outside the base path: matches no route */
         .began_at = clock_monotonic(),
         .connection = client,
     };

@@ -3,8 +3,11 @@
 #include "ops/op_consumers.h"
 #include "ops/op_dead_letters.h"
 #include "ops/op_deadlines.h"
+#include "ops/op_declarations.h"
+#include "ops/op_event_search.h"
 #include "ops/op_events.h"
 #include "ops/op_inbox.h"
+#include "ops/op_letter_groups.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
 #include "ops/op_sagas.h"
@@ -19,7 +22,10 @@ static const struct op *const subjects[] = {
     op_consumers,
     op_dead_letters,
     op_deadlines,
+    op_declarations,
+    op_event_search,
     op_events,
+    op_letter_groups,
     op_outbox,
     op_inbox,
     op_read_models,

@@ -81,6 +81,13 @@ def example(preset: str, name: str, log: Log) -> Outcome:
     return count_tap(*busted(log, preset, f"examples/{name}", ["spec"]))
 
 
+def console(file: str, log: Log) -> Outcome:
+    installed = log.succeeds("scripts/lib/npm")
+    if installed.failed:
+        return installed
+    return count_tap(*log.run(["node", "--test-reporter=tap", f"spec/console/{file}"]))
+
+
 def c_test(preset: str, name: str, log: Log) -> Outcome:
     return count_cmocka(*log.run([ROOT / "build" / preset / name], env=log.servers()))
 
@@ -118,6 +125,8 @@ def jobs(slow: bool) -> Iterator[Job]:
     yield Job("pooler", "", steps.pooler, quick=False)
     yield Job("bench", "", steps.bench, quick=False)
     yield Job("servers", "", steps.servers, quick=False)
+    for path in sorted(ROOT.glob("spec/console/*.test.js")):
+        yield Job("console", path.name, partial(console, path.name))
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))

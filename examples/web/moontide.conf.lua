@@ -1,0 +1,5 @@
+return {
+  database = "sqlite:seats.db",
+  scripts = "handlers",
+  admin = { listen = "127.0.0.1:7780", token = env "API_TOKEN" },
+}

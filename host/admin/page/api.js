@@ -1,0 +1,80 @@
+// The client of the HTTP API.
+
+const READ_TIMEOUT_MS = 30000;
+const TOKEN_KEY = `moontide.token:${location.pathname}`;
+
+export const token = {
+  get: () => sessionStorage.getItem(TOKEN_KEY),
+  /** @param {string} value */
+  set: (value) => sessionStorage.setItem(TOKEN_KEY, value),
+  clear: () => sessionStorage.removeItem(TOKEN_KEY),
+};
+
+export class ApiError extends Error {
+  /** @param {number} code 0 without a response @param {string} message */
+  constructor(code, message) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** A number that prints as it was written, because a double would round it. */
+class ExactNumber extends Number {
+  /** @param {string} source */
+  constructor(source) {
+    super(source);
+    this.source = source;
+  }
+  toString() { return this.source; }
+  toJSON() { return JSON.rawJSON(this.source); }
+}
+
+/** @param {string} _key @param {unknown} value @param {{source: string}} [parsed] */
+function keepDigits(_key, value, parsed) {
+  if (typeof value !== "number") return value;
+  if (!parsed) throw new Error("This browser cannot read 64-bit numbers exactly. Update it to use the console.");
+  return String(value) === parsed.source ? value : new ExactNumber(parsed.source);
+}
+
+/** Omits undefined values. @param {Api.Args} args */
+export function queryString(args) {
+  const pairs = Object.entries(args).flatMap(([name, values]) =>
+    [values ?? []].flat().map((value) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`));
+  return pairs.length ? `?${pairs.join("&")}` : "";
+}
+
+/** @param {string} method @param {string} route @param {Api.Args} args */
+async function request(method, route, { ...args }) {
+  const path = "v1/" + route.replace(/\{(\w+)\}/g, (_, name) => {
+    const value = String(args[name] ?? "");
+    delete args[name];
+    return encodeURIComponent(value);
+  });
+  const headers = new Headers({ "Content-Type": "application/json" });
+  if (token.get()) headers.set("Authorization", `Bearer ${token.get()}`);
+  const sent = method === "GET"
+    ? fetch(path + queryString(args), { headers, signal: AbortSignal.timeout(READ_TIMEOUT_MS) })
+    : fetch(path, { method, headers, body: JSON.stringify(args) });
+  const response = await sent.catch(() => { throw new ApiError(0, "The host does not respond."); });
+  if (response.ok) return JSON.parse(await response.text(), keepDigits);
+  const problem = await response.json().catch(() => ({}));
+  throw new ApiError(response.status, problem.detail ?? `The server returned status ${response.status}.`);
+}
+
+/**
+ * @template {keyof Api.Results} Route
+ * @param {Route} route @param {Api.Args} [args] @returns {Promise<Api.Results[Route]>}
+ */
+export const get = (route, args = {}) => request("GET", route, args);
+
+/** @param {string} route @param {Api.Args} args @returns {Promise<Record<string, unknown>>} */
+export const post = (route, args) => request("POST", route, args);
+
+/** For `catch`: turns a 404 into null. @param {unknown} error */
+export function ifMissing(error) {
+  if (error instanceof ApiError && error.code === 404) return null;
+  throw error;
+}
+
+/** @param {unknown} error */
+export const messageOf = (error) => error instanceof Error ? error.message : String(error);

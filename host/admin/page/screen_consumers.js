@@ -1,0 +1,91 @@
+import { action } from "./actions.js";
+import { get } from "./api.js";
+import { chart } from "./charts.js";
+import { failingLine, sourceLink } from "./code.js";
+import { h } from "./dom.js";
+import { count, duration, rate, sum, time, words } from "./format.js";
+import { rateOf } from "./history.js";
+import { causes } from "./screen_dead_letters.js";
+import { badge, columns, empty, facts, filters, finding, heading, link, muted, notice, panel, table } from "./widgets.js";
+
+/** @param {Api.Consumer} consumer */
+export const undelivered = (consumer) => sum(Object.values(consumer.undelivered));
+
+/** @param {Api.Consumer} consumer */
+const lagOf = ({ lag }) => lag && [count(lag.messages), lag.messages > 0 && muted(` · ${duration(lag.seconds)}`)];
+
+/** @param {Api.Consumer} consumer */
+const progress = ({ replay }) => replay && h("progress", { max: 100, value: replay.percent, "aria-label": "Replay" });
+
+/** @param {Api.Consumer[]} list */
+export const consumerTable = (list) => table(list, (c) => `${c.type} ${c.name} ${c.source}`, {
+  Consumer: (c) => link(c.name, "consumers", { name: c.name }),
+  Kind: (c) => muted(words(c.type)),
+  State: (c) => [badge(c.state), progress(c)],
+  Position: (c) => count(c.position),
+  Lag: lagOf,
+  Rate: (c) => rate(rateOf("consumer", c.name)),
+  Undelivered: (c) => undelivered(c) ? link(count(undelivered(c)), "dead-letters", { consumer: c.name }) : null,
+}) ?? empty("No consumers", "Projections, listeners, sagas and routes appear here.");
+
+/** @param {Api.Consumer} c @param {boolean} projection */
+function controls({ name: consumer, state, halt_reason: halt }, projection) {
+  const resume = "consumers/{consumer}/resume", rebuild = "consumers/{consumer}/rebuild";
+  return [
+    state === "RUNNING" && action("Pause", "consumers/{consumer}/pause", { consumer }),
+    ["PAUSED", "HALTED"].includes(state) && action("Resume", resume, { consumer }),
+    halt === "APPLY_ERROR" && action("Skip and resume", resume, { consumer, past: true },
+      `The messages that halted ${consumer} will never be applied.`),
+    halt && halt !== "APPLY_ERROR" && action("Accept and resume", resume, { consumer, accept: true },
+      `${consumer} keeps its data, although a changed declaration or missing history may make that data wrong.`),
+    state === "REBUILDING" && action("Cancel rebuild", rebuild, { consumer, cancel: true }),
+    projection && action("Rebuild", rebuild, { consumer },
+      `${consumer} replays its topic from the start. Its data is incomplete until the replay ends.`),
+  ];
+}
+
+/** @param {Api.Consumer} consumer */
+async function partitions({ name, owners }) {
+  const { checkpoints } = await get("consumers/{consumer}/checkpoints", { consumer: name });
+  return panel("Partitions", h("ol", { class: "partitions" }, checkpoints.map((position, number) => {
+    const owner = owners.find((o) => o.live && o.partitions.includes(number));
+    return h("li", { class: owner ? "good" : "plain" }, muted(`#${number} `), count(position),
+      h("small", { title: owner?.host ?? undefined }, owner ? owner.host : "no owner"));
+  })), muted("Saved checkpoint and owner"));
+}
+
+/** @param {string} name @param {Api.Declaration | undefined} declared @param {boolean} sample */
+async function detail(name, declared, sample) {
+  const { consumers: found, problems, notes } = await get("consumers/{consumer}", { consumer: name, sample });
+  const c = found.find(({ source }) => source === declared?.source) ?? found[0];
+  return [
+    heading([name, badge(c.state)], [words(c.type), " of ", link(c.source, "events", { topic: c.source })],
+      controls(c, !!declared?.kind.endsWith("projection"))),
+    problems.map((text) => notice("bad", finding(text))), notes.map((text) => notice("info", finding(text))),
+    c.replay && panel("Rebuild", h("div", { class: "padded" }, progress(c)),
+      muted(`${c.replay.percent}% · position ${count(c.replay.position)} of ${count(c.replay.through)}`)),
+    facts({
+      Position: count(c.position), Lag: lagOf(c) ?? "–", Rate: rate(rateOf("consumer", name)),
+      Undelivered: link(count(undelivered(c)), "dead-letters", { consumer: name }),
+    }, "tiles"),
+    undelivered(c) > 0 && [await causes(name), await failingLine(c.last_error?.reason)],
+    columns(chart("Positions per second", "consumer", name), chart("Lag in messages", "lag", name)),
+    declared && [await partitions(c), panel("Declaration", facts({
+      "Script": sourceLink(declared),
+      "Event types": declared.types?.join(", ") || "all",
+      "Last state change": time(c.state_since),
+    }), declared.kind === "projection" && link("Read models", "read-models", { projection: name }),
+    declared.kind === "saga" && link("Sagas", "sagas", { type: name }))],
+  ];
+}
+
+/** @param {Context} context */
+export function consumers({ query, sample, status, declarations }) {
+  if (query.name) return detail(query.name, declarations.find((d) => d.source && d.name === query.name), sample);
+  return [
+    heading("Consumers", "Projections, listeners, sagas and routes"),
+    filters("consumers", query, { search: "Part of a name", state: ["", "RUNNING", "PAUSED", "HALTED", "REBUILDING"] }),
+    panel("Consumers", consumerTable(status.consumers.filter((c) =>
+      c.name.includes(query.search ?? "") && c.state === (query.state ?? c.state)))),
+  ];
+}

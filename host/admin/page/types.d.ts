@@ -1,0 +1,95 @@
+// The parts of the API's results that the console uses.
+declare namespace Api {
+  type Args = Record<string, string | number | boolean | string[] | undefined>;
+  interface Consumer {
+    name: string; type: string; source: string; state: string; halt_reason?: string; state_since?: string;
+    position: number; rebuild_due: boolean;
+    lag: { messages: number; seconds: number } | null;
+    replay: { position: number; through: number; percent: number } | null;
+    owners: { instance: string; host: string | null; live: boolean; partitions: number[] }[];
+    undelivered: Record<string, number>;
+    last_error: { reason: string | null } | null;
+  }
+  interface Status {
+    topics: { name: string; mark: number; end: number; held?: string }[];
+    consumers: Consumer[];
+    outbox: {
+      publisher: string; pending: number; processing: number; parked: number; paused: boolean;
+      error: string | null; oldest_at: string | null;
+    }[];
+    inboxes: {
+      name: string; from: string | null; stored: number; duplicate: number; refused: number; dead_letters: number;
+      received_at: string | null; error: string | null;
+    }[];
+    sagas: { saga_type: string; state: string; steps: number; example: string }[];
+    scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
+    problems: string[];
+    notes: string[];
+  }
+  interface StepRule {
+    name: string; publisher: string; command: string; pivot: boolean;
+    compensation?: string; compensation_publisher?: string;
+  }
+  interface Declaration {
+    kind: string; name: string; file: string; line: number;
+    source?: string; target?: string; publisher?: string; transport?: string;
+    types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
+  }
+  interface Event {
+    position: number; id: string; type: string; revision: number; key: string | null; occurred_at: string;
+    aggregate_type?: string; sequence?: number; payload: unknown; metadata: Record<string, unknown> | null;
+  }
+  interface Letter {
+    id: string; consumer: string; position: number; key: string | null; type: string; status: string;
+    failures: number; recorded_at: string; next_retry_at?: string; reason: string | null; message?: Event | null;
+  }
+  interface Saga { type: string; id: string; state: string; begun_at: string; completed_at?: string }
+  interface Step {
+    step: string; round: number; state: string; sends: number; compensation_sends: number;
+    failure_reason: string | null; deadline_at: string | null; sent_at: string | null; answered_at: string | null;
+    compensation_sent_at: string | null; compensated_at: string | null;
+  }
+  interface Deadline {
+    id: string; saga_type: string; saga_id: string; name: string; due_at: string; status: string;
+    failure_reason: string | null;
+  }
+  interface ReadModel { key: string; state: Record<string, unknown> | null }
+  interface Outgoing {
+    id: string; publisher: string; type: string; status: string; ordering_key: string | null; attempts: number;
+    last_error: string | null; created_at: string | null; correlation_id: string | null;
+    payload?: unknown; metadata: unknown;
+  }
+  interface Incoming { id: string; inbox: string; reason: string; size: number; received_at: string }
+  interface Results {
+    "status": Status;
+    "declarations": { declarations: Declaration[] };
+    "consumers/{consumer}": Status;
+    "consumers/{consumer}/checkpoints": { checkpoints: number[] };
+    "dead-letters": { messages: Letter[]; total: number };
+    "dead-letters/show": { messages: Letter[] };
+    "dead-letters/groups": {
+      groups: { consumer: string; cause: string; count: number; reason: string | null; recorded_at: string }[];
+      grouped: number; total: number;
+    };
+    "deadlines": { deadlines: Deadline[] };
+    "events/search": { events: Event[]; next: number; more: boolean };
+    "sagas": { sagas: Saga[]; total: number };
+    "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[] };
+    "read-models/{projection}": { read_models: ReadModel[]; cursor: string | null };
+    "read-models/{projection}/{key}": ReadModel;
+    "outbox": { messages: Outgoing[]; more: boolean };
+    "outbox/show": { messages: Outgoing[] };
+    "inbox": { dead_letters: Incoming[]; more: boolean };
+    "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown };
+    "scripts": { version: string; files: { name: string }[] };
+    "scripts/source": { source: string };
+  }
+}
+
+type Child = Node | string | number | false | null | undefined | Child[];
+type Query = Record<string, string | undefined>;
+interface Context { query: Query; sample: boolean; status: Api.Status; declarations: Api.Declaration[] }
+type View = (context: Context) => Child | Promise<Child>;
+
+declare const Chart: typeof import("chart.js").Chart;
+interface JSON { rawJSON(text: string): object }

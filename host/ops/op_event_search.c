@@ -1,0 +1,131 @@
+#include "ops/op_event_search.h"
+
+#include "base/json.h"
+#include "ops/op_events.h"
+
+#include <inttypes.h>
+
+/* Correlation ids have no index, so a call returns early with a cursor. */
+#define SEARCH_US     (CLOCK_SECOND / 2)
+#define PAGE_MESSAGES 1000
+
+static const struct op_param params[] = {
+    {.name = "topic", .doc = "topic to read (default event-store)"},
+    {.name = "key", .doc = "only this key"},
+    {.name = "type", .repeated = true, .doc = "only events of this type"},
+    {.name = "correlation",
+     .doc = "only events with this correlation id, or with this id"},
+    {.name = "before",
+     .type = OP_INTEGER,
+     .min = 1,
+     .max = INT64_MAX,
+     .fallback = INT64_MAX,
+     .doc = "start before this position"},
+    OP_PARAM_LIMIT,
+    {.name = NULL},
+};
+
+static bool correlates(const struct message *message, const char *id)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    char own[UUID_TEXT_LEN + 1];
+    struct json_members members;
+    struct json_value value;
+    struct text key;
+    bool found = false;
+
+    uuid_format(&message->id, own);
+    if (strcmp(own, id) == 0)
+        return true;
+    if (message->metadata.data == NULL ||
+        json_check(message->metadata, NULL, NULL) != STATUS_OK ||
+        json_first(message->metadata).kind != JSON_OBJECT)
+        return false;
+    members = json_members_of(json_first(message->metadata));
+    while (!found && json_members_next(&members, &scratch, &key, &value)) {
+        if (value.kind != JSON_STRING ||
+            !text_equal(key, TEXT_LITERAL("correlation_id")))
+            continue;
+        buffer_clear(&scratch);
+        json_decode_string(value, &scratch);
+        found = text_equal(buffer_text(&scratch), text_of(id));
+    }
+    buffer_free(&scratch);
+    return found;
+}
+
+/* Writes the matches of a complete window, and lowers reader->upto. */
+static void take(struct op_call *call, struct op_event_reader *reader,
+                 const struct event_page *page, int64_t after)
+{
+    const char *id = op_text(call, "correlation");
+
+    reader->upto = after <= page->start ? 0 : after;
+    for (size_t i = page->count; i-- > 0 && reader->limit > 0;) {
+        if (id != NULL && !correlates(&page->messages[i], id))
+            continue;
+        if (reader->limit < op_integer(call, "limit"))
+            buffer_append_string(&call->json, ",\n");
+        op_events_json(&call->json, &page->messages[i]);
+        if (--reader->limit == 0 && i > 0)
+            reader->upto = page->messages[i - 1].position;
+    }
+}
+
+/* Topics are read forwards, so this moves a window back and adapts its width
+ * until it fits in a page. */
+static enum status run_search(struct op_call *call, struct diag *diag)
+{
+    struct application *app = call->context.app;
+    struct event_page page = {.arena = ARENA_EMPTY};
+    struct op_event_reader reader;
+    int64_t width = op_integer(call, "limit");
+    int64_t deadline = clock_monotonic() + SEARCH_US;
+    enum status status = op_events_open(call, app, &reader, diag);
+
+    if (status == STATUS_OK)
+        status = op_events_refresh(&reader, app, diag);
+    if (reader.upto >= op_integer(call, "before"))
+        reader.upto = op_integer(call, "before") - 1;
+    buffer_append_string(&call->json, "{\"events\":[");
+    while (status == STATUS_OK && reader.upto > 0 && reader.limit > 0) {
+        const struct event_range range = {
+            .after = reader.upto > width ? reader.upto - width : 0,
+            .upto = reader.upto,
+            .limit = PAGE_MESSAGES,
+            .byte_limit = reader.page_bytes,
+        };
+
+        status = event_page_read(topics_find(&app->topics, reader.topic),
+                                 app->db, &reader.filter, &range, &page, diag);
+        if (status != STATUS_OK)
+            break;
+        if (page.through < range.upto && width > 1) {
+            width /= 2;
+            continue;
+        }
+        take(call, &reader, &page, range.after);
+        if (clock_monotonic() > deadline || call->json.len >= reader.page_bytes)
+            break;
+        if (page.count < PAGE_MESSAGES / 2 && width < INT64_MAX / 2)
+            width *= 2;
+    }
+    buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
+                  reader.upto + 1, reader.upto > 0 ? "true" : "false");
+    event_page_free(&page);
+    return status;
+}
+
+static enum status check_search(struct op_call *call, struct diag *diag)
+{
+    return op_find("events.list")->check(call, diag);
+}
+
+const struct op op_event_search[] = {
+    {.name = "events.search",
+     .doc = "Search a topic, newest messages first",
+     .params = params,
+     .check = check_search,
+     .run = run_search},
+    {.name = NULL},
+};
