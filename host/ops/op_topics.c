@@ -185,8 +185,8 @@ static enum status empty(const struct op_call *call, const char *name,
         return status;
     return diag_append(diag,
                        " (the topic is off, and %" PRId64
-                       " of its messages were removed before that; run it "
-                       "again to remove the rest)",
+                       " of its messages were removed before that; run the "
+                       "command again to finish)",
                        *deleted);
 }
 

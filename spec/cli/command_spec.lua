@@ -129,7 +129,7 @@ dialect.each(function(database)
       assert.matches("the command's arguments: ",
         app:fails(1, "command", "bank.account", "A-1", "deposit", "-", { stdin = "" }), 1, true)
       app:configure 'limits = { payload = "1KiB" }'
-      assert.matches("on standard input exceed limits%.payload %(1024 bytes%)",
+      assert.matches("on standard input exceed limits.payload (1024 bytes)",
         app:fails(1, "command", "bank.account", "A-1", "deposit", "-", { stdin = ('{"note":"%s"}'):format(note) }),
         1, true)
       assert.equal(1, app:count())
