@@ -27,7 +27,7 @@ local function key(name)
   return NO_UTF8[name] and "not valid UTF%-8" or name == "longer" and "25[56]" or name == "empty" and "empty"
 end
 local function column(name)
-  return (name == "nul" or NO_UTF8[name]) and "UTF%-8" or name == "longer" and "takes 255"
+  return (name == "nul" or NO_UTF8[name]) and "UTF%-8" or name == "longer" and "allows 255"
 end
 local function anything() return false end
 
