@@ -132,7 +132,8 @@ static void store_deadlines(struct world *w)
 static void store_messages(struct world *w)
 {
     struct fixture *f = w->f;
-    const struct outbox outbox = {f->db, w->catalog, &w->names, &w->ids};
+    const struct outbox outbox = {
+        .db = f->db, .catalog = w->catalog, .names = &w->names, .ids = &w->ids};
     struct outgoing *messages = arena_alloc_zero(&w->arena,
                                                  SAGAS * sizeof(*messages));
     size_t bad;

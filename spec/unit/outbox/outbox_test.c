@@ -30,7 +30,8 @@ static struct outgoing under(struct outgoing message, const char *id)
 static enum status stage(struct fixture *f, const struct outgoing *messages,
                          size_t count, size_t *bad)
 {
-    const struct outbox outbox = {f->db, f->catalog, &f->names, &f->ids};
+    const struct outbox outbox = {
+        .db = f->db, .catalog = f->catalog, .names = &f->names, .ids = &f->ids};
     struct arena arena = ARENA_EMPTY;
     enum status status;
 
