@@ -23,7 +23,7 @@ return {
       saga:complete()
     end } } }]]
 
-dialect.each(function(database)
+dialect.servers(function(database)
   if database.loss then describe("what loses its connection each time", function()
     local app, host
 

@@ -70,7 +70,13 @@ dialect.each(function(database)
       assert.equal(3, app:count())
     end)
 
-    for _, expected in ipairs { '"some"', "-1", "1.5", "null", "true", '"1"', "9223372036854775808", "[]" } do
+    it("is not checked when it is null", function()
+      local line = application.event():gsub("}$", ',"expected":null}')
+      app:append { line, line }
+      assert.equal(2, app:count())
+    end)
+
+    for _, expected in ipairs { '"some"', "-1", "1.5", "true", '"1"', "9223372036854775808", "[]" } do
       it("refuses " .. expected .. " as what it is not", function()
         local line = application.event():gsub("}$", ',"expected":' .. expected:gsub("%%", "%%%%") .. "}")
         local err = app:refuses({ line }, 1)

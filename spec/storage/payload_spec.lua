@@ -113,7 +113,12 @@ dialect.each(function(database)
       assert.matches('"metadata":{}', out:match "\n([^\n]*)", 1, true)
     end)
 
-    for _, bad in ipairs { "[]", '"x"', "1", "null", "true" } do
+    it("is absent when it is null", function()
+      app:append { { metadata = "null" } }
+      assert.equal(1, app:count "EVENT_STORE WHERE metadata IS NULL")
+    end)
+
+    for _, bad in ipairs { "[]", '"x"', "1", "true" } do
       it("is refused as " .. bad, function()
         assert.matches("metadata must be an object", app:refuses({ { metadata = bad } }, 1), 1, true)
         assert.equal(0, app:count())
