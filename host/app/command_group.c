@@ -17,7 +17,8 @@ struct group {
     struct aggregates *aggregates;
     struct member *members;
     size_t count, left;
-    struct member **decided; /* in this round */
+    struct member **round;
+    struct aggregate_command **commands;
     struct dispatch **dispatches;
     struct failure failure;
     struct diag outage; /* OK unless the remaining commands must fail */
@@ -82,8 +83,9 @@ static void run_alone(struct member *member)
     struct diag diag = group->outage;
     enum status status = diag.status;
 
-    member->command
-        ->fresh_id = false; /* the shared commit may have succeeded */
+    /* The shared commit, or another writer, may have succeeded since. */
+    member->command->fresh_id = false;
+    member->command->preloaded = NULL;
     if (status == STATUS_OK)
         status = tries_run(group->app->db, try_alone, member, &diag);
     if (backoff_helps(status))
@@ -91,40 +93,56 @@ static void run_alone(struct member *member)
     finish(member, status, &diag);
 }
 
-/* Runs the first remaining command of each aggregate. */
-static void run_round(struct group *group)
+/* A round has the first remaining command of each aggregate. */
+static size_t choose_round(struct group *group)
 {
     struct map seen = MAP_EMPTY;
-    struct diag diag;
     size_t count = 0;
-    bool together = group->outage.status == STATUS_OK;
 
     for (size_t i = 0; i < group->count; i++) {
         struct member *member = &group->members[i];
-        enum status status = STATUS_OK;
         bool first = false;
 
         if (!member->done)
             map_put(&seen, member->command->id, 0, &first);
         if (!first)
             continue;
+        group->commands[count] = member->command;
+        group->round[count++] = member;
+    }
+    map_free(&seen);
+    return count;
+}
+
+static void run_round(struct group *group)
+{
+    struct diag diag;
+    size_t chosen = choose_round(group), count = 0;
+    bool together = group->outage.status == STATUS_OK &&
+                    aggregates_preload(group->aggregates, group->app->db,
+                                       group->commands, chosen,
+                                       &diag) == STATUS_OK;
+
+    for (size_t i = 0; i < chosen; i++) {
+        struct member *member = group->round[i];
+        enum status status = STATUS_OK;
+
         if (together)
             status = decide(member, &group->dispatches[count], &diag);
         together &= !backoff_helps(status);
         if (together && (status != STATUS_OK || member->outcome.repeated))
             finish(member, status, &diag);
         else
-            group->decided[count++] = member;
+            group->round[count++] = member;
     }
-    map_free(&seen);
     if (together && count > 0)
         together = commit(group->app, group->dispatches, count, &diag) ==
                    STATUS_OK;
     for (size_t i = 0; i < count; i++)
         if (together)
-            finish(group->decided[i], STATUS_OK, &diag);
+            finish(group->round[i], STATUS_OK, &diag);
         else
-            run_alone(group->decided[i]);
+            run_alone(group->round[i]);
     if (group->aggregates != NULL)
         aggregates_reset(group->aggregates);
 }
@@ -138,7 +156,8 @@ void command_group_run(struct application *app,
         .app = app, .count = count, .left = count, .done = done, .arg = arg};
 
     group.members = arena_alloc(&arena, count * sizeof(*group.members));
-    group.decided = arena_alloc(&arena, count * sizeof(void *));
+    group.round = arena_alloc(&arena, count * sizeof(void *));
+    group.commands = arena_alloc(&arena, count * sizeof(void *));
     group.dispatches = arena_alloc(&arena, count * sizeof(void *));
     for (size_t i = 0; i < count; i++) {
         group.members[i] = (struct member){.group = &group,

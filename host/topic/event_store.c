@@ -81,6 +81,9 @@ enum status event_store_open(const char *dialect, const struct names *names,
         if (status == STATUS_OK)
             status = topic_statement(topic, t, SQL_EVENT_STREAM,
                                      &streams->read_text, &streams->read, diag);
+        if (status == STATUS_OK)
+            status = topic_statement(topic, t, SQL_EVENT_STREAMS,
+                                     &streams->many_text, &streams->many, diag);
     }
     if (status != STATUS_OK) {
         event_store_close(opened);
@@ -97,6 +100,7 @@ void event_store_close(struct event_store *store)
     for (size_t t = 0; t < store->topic.ntables; t++) {
         buffer_free(&store->streams[t].text);
         buffer_free(&store->streams[t].read_text);
+        buffer_free(&store->streams[t].many_text);
     }
     mem_free(store->streams);
     map_free(&store->scratch_streams);

@@ -14,6 +14,8 @@ struct stream_sql {
     struct db_sql sql; /* tells where they end */
     struct buffer read_text;
     struct db_sql read; /* reads one */
+    struct buffer many_text;
+    struct db_sql many; /* reads several */
 };
 
 struct event_store {

@@ -94,6 +94,23 @@ dialect.each(function(database)
       assert.equal(1 + 13 + 1, app:count())
     end)
 
+    it("gives concurrent commands the state of their own aggregate", function()
+      local events = {}
+      for i = 1, 8 do
+        for _ = 1, i do events[#events + 1] = added("K" .. i, { by = i }) end
+      end
+      api:post("/v1/events", events)
+      for round = 1, 3 do
+        local _, responses = together(8, function(i)
+          return ("/v1/commands/counter/K%d/add"):format(i), { by = -99 }, { ["Idempotency-Key"] = i .. round % 2 }
+        end)
+        for i, response in ipairs(responses) do
+          assert.same({ i * i, round == 3 }, { response.json.details.total, response.json.repeated })
+          if round == 2 then assert.equal(i < 5 and i or 0, response.json.loaded) end
+        end
+      end
+    end)
+
     it("reads its own writes, also from idle partitions", function()
       for i = 1, 8 do
         local written = api:post("/v1/events", added("K" .. i))

@@ -15,7 +15,7 @@
 #include "model/handler.h"
 #include "schema/names.h"
 #include "telemetry/telemetry.h"
-#include "topic/event_store.h"
+#include "topic/event_stream.h"
 
 struct aggregates; /* model/aggregate/aggregate.c */
 
@@ -67,7 +67,8 @@ struct aggregate_command {
     struct uuid command_id;
     bool has_cause; /* the message that it is dispatched for */
     struct uuid cause;
-    bool fresh_id; /* command_id was just generated, so it has no result */
+    bool fresh_id; /* command_id is known to have no result */
+    const struct event_stream *preloaded; /* or NULL */
     bool has_expected;
     int64_t expected; /* sequence number of the last event; -1: none */
 };
@@ -120,6 +121,11 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
  */
 struct dispatch;
 
+/** Sets `fresh_id` and `preloaded` for commands of distinct aggregates, which
+ * saves each of them up to three queries. All commands must have ids. */
+enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
+                               struct aggregate_command **commands,
+                               size_t count, struct diag *diag) MUST_CHECK;
 /** Only reads, and needs no transaction. REFUSED also for a wrong `expected`.
  */
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,

@@ -73,7 +73,7 @@ static enum status begin_with_snapshot(struct dispatch *d,
     enum status status;
 
     *snapshot = (struct snapshot){.found = false};
-    if (d->declaration->snapshot_every == 0)
+    if (d->declaration->snapshot_every == 0 || d->command->preloaded != NULL)
         return STATUS_OK;
     status = snapshot_read(a->snapshots, d->db, &of, &a->arena, snapshot, diag);
     if (status != STATUS_OK || !snapshot->found)
@@ -124,6 +124,11 @@ static enum status read_page(struct dispatch *d, int64_t from,
 {
     struct aggregates *a = d->aggregates;
 
+    if (from == 0 && d->command->preloaded != NULL) {
+        *messages = d->command->preloaded->messages;
+        *count = d->command->preloaded->count;
+        return STATUS_OK;
+    }
     arena_reset(&a->page);
     return event_stream_read(
         a->options.store, d->db, text_of(d->declaration->name), d->command->id,

@@ -1,0 +1,97 @@
+#include "model/aggregate/aggregate_parts.h"
+
+#include "sql_statements.h"
+
+/* For a longer stream, the rows cost more than a query of its own. */
+#define SHORT_STREAM 100
+
+struct asked {
+    struct aggregate_command **commands;
+    size_t count;
+};
+
+static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct asked *asked = arg;
+    struct uuid id = db_get_uuid(row, 0);
+
+    (void)diag;
+    for (size_t i = 0; i < asked->count; i++)
+        if (uuid_equal(&id, &asked->commands[i]->command_id))
+            asked->commands[i]->fresh_id = false;
+    return STATUS_OK;
+}
+
+static enum status preload_ids(struct aggregates *a, struct db *db,
+                               struct aggregate_command **commands,
+                               size_t count, struct diag *diag)
+{
+    struct asked asked = {commands, count};
+    struct text *ids = arena_alloc(&a->arena, count * sizeof(*ids));
+    struct db_value param;
+    size_t n = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        char id[UUID_TEXT_LEN + 1];
+
+        if (commands[i]->fresh_id)
+            continue;
+        uuid_format(&commands[i]->command_id, id);
+        ids[n++] = arena_copy(&a->arena, text_of(id));
+        commands[i]->fresh_id = true;
+    }
+    if (n == 0)
+        return STATUS_OK;
+    param = db_texts(ids, n);
+    return db_rows_each(
+        db, catalog_sql(a->options.catalog, SQL_COMMAND_RESULTS_KNOWN), &param,
+        1, take_known, &asked, diag);
+}
+
+static enum status preload_streams(struct aggregates *a, struct db *db,
+                                   const struct declaration *declaration,
+                                   struct aggregate_command **commands,
+                                   size_t count, struct diag *diag)
+{
+    struct event_stream *streams = arena_alloc(&a->arena,
+                                               count * sizeof(*streams));
+    struct aggregate_command **asked = arena_alloc(&a->arena,
+                                                   count * sizeof(void *));
+    struct text type = text_of(declaration->name);
+    int64_t max_events = SHORT_STREAM;
+    size_t n = 0;
+    enum status status;
+
+    for (size_t i = 0; i < count; i++) {
+        if (!text_equal(commands[i]->aggregate, type) ||
+            aggregate_check_id(commands[i]->id, NULL) != STATUS_OK)
+            continue;
+        streams[n] = (struct event_stream){.id = commands[i]->id};
+        asked[n++] = commands[i];
+    }
+    if (n < 2)
+        return STATUS_OK;
+    /* A preloaded stream neither uses nor takes a snapshot. */
+    if (declaration->snapshot_every > 0 &&
+        declaration->snapshot_every <= max_events)
+        max_events = declaration->snapshot_every - 1;
+    status = event_stream_read_short(a->options.store, db, type, streams, n,
+                                     max_events, &a->arena, diag);
+    for (size_t i = 0; status == STATUS_OK && i < n; i++)
+        if (streams[i].whole)
+            asked[i]->preloaded = &streams[i];
+    return status;
+}
+
+enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
+                               struct aggregate_command **commands,
+                               size_t count, struct diag *diag)
+{
+    const struct aggregates_options *options = &aggregates->options;
+    enum status status = preload_ids(aggregates, db, commands, count, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < options->count; i++)
+        status = preload_streams(aggregates, db, &options->declarations[i],
+                                 commands, count, diag);
+    return status;
+}
