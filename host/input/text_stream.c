@@ -8,8 +8,9 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#define CHUNK_SIZE ((size_t)64 * 1024)
-#define GZIP_ONLY  (16 + MAX_WBITS)
+#define CHUNK_SIZE       ((size_t)64 * 1024)
+#define SMALL_CHUNK_SIZE ((size_t)2048)
+#define GZIP_ONLY        (16 + MAX_WBITS)
 
 /* Bytes flow from the source through `packed` (gzip only) and `raw` to `text`.
  */
@@ -25,16 +26,23 @@ struct text_decoder {
     struct diag error;
     bool exhausted; /* the text before `error` is used up, so it now applies */
     size_t raw_len;
-    char packed[CHUNK_SIZE], raw[CHUNK_SIZE];
+    size_t chunk; /* the size of `packed` and of `raw` */
+    char *packed;
+    char raw[];
 };
 
 void text_stream_open(struct text_stream *stream,
                       const struct text_source *source, size_t limit)
 {
-    struct text_decoder *d = mem_alloc(sizeof(*d));
+    /* Clearing full chunks would dominate the cost of a small HTTP request. */
+    bool small = source->bytes.data != NULL && source->bytes.len < CHUNK_SIZE;
+    size_t chunk = small ? SMALL_CHUNK_SIZE : CHUNK_SIZE;
+    struct text_decoder *d = mem_alloc(sizeof(*d) + 2 * chunk);
 
     d->source = *source;
-    buffer_reserve(&d->text, CHUNK_SIZE);
+    d->chunk = chunk;
+    d->packed = d->raw + chunk;
+    buffer_reserve(&d->text, chunk);
     *stream = (struct text_stream){buffer_text(&d->text), limit, 1, d};
 }
 
@@ -95,7 +103,7 @@ static size_t read_gzip(struct text_decoder *d, char *out, size_t size)
             inflateReset(z);
         } else if (code == Z_BUF_ERROR) {
             z->next_in = (Bytef *)d->packed;
-            z->avail_in = (uInt)read_source(d, d->packed, CHUNK_SIZE);
+            z->avail_in = (uInt)read_source(d, d->packed, d->chunk);
             if (z->avail_in > 0)
                 continue;
             if (d->in_member && !failed(d))
@@ -115,7 +123,7 @@ static void read_raw(struct text_decoder *d, size_t wanted)
 {
     while (d->raw_len < wanted && !d->ended) {
         char *out = d->raw + d->raw_len;
-        size_t room = CHUNK_SIZE - d->raw_len;
+        size_t room = d->chunk - d->raw_len;
         size_t got = d->gzip ? read_gzip(d, out, room)
                              : read_source(d, out, room);
 
