@@ -5,6 +5,7 @@
 #include "admin/openapi.h"
 #include "admin/route_append.h"
 #include "admin/route_command.h"
+#include "admin/route_inbox.h"
 #include "admin/route_read.h"
 #include "admin/route_status.h"
 #include "admin/route_stream.h"
@@ -17,6 +18,7 @@ static const struct admin_route *const lists[] = {
     admin_append_routes,
     admin_command_routes,
     admin_console_routes,
+    admin_inbox_routes,
     admin_read_routes,
     admin_stream_routes,
     admin_status_routes,
