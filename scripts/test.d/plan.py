@@ -123,6 +123,7 @@ def jobs(slow: bool) -> Iterator[Job]:
             yield Job("faults", subject, partial(faults, case, dialect),
                       quick=subject in QUICK_FAULTS)
     yield Job("pooler", "", steps.pooler, quick=False)
+    yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"), quick=False)
     yield Job("bench", "", steps.bench, quick=False)
     yield Job("servers", "", steps.servers, quick=False)
     for path in sorted(ROOT.glob("spec/console/*.test.js")):
