@@ -88,24 +88,26 @@ static void answer(const struct group *group, const struct part *part)
         first = true;
         buffer_append_string(out, i > 0 ? ",{" : "{");
         json_member_id(out, &first, "id", &result->id);
-        json_member_int64(out, &first, "position", result->position);
+        json_member_int64_if(out, &first, "position", result->position > 0,
+                             result->position);
         if (store)
             json_member_int64(out, &first, "sequence", result->sequence);
         json_member_bool(out, &first, "repeated", result->repeated);
         buffer_append_char(out, '}');
         if (result->position > position)
             position = result->position;
-        if (result->repeated)
+        written += !result->repeated;
+        if (result->repeated || result->position == 0) /* 0: a typed event */
             continue;
         highest = result->position;
-        if (written++ == 0)
+        if (lowest == 0)
             lowest = highest;
     }
     buffer_append_char(out, ']');
     json_member_int64(out, &first, store ? "appended" : "emitted", written);
     json_member_int64(out, &first, "repeated", (int64_t)part->count - written);
-    json_member_int64_if(out, &first, "first_position", written > 0, lowest);
-    json_member_int64_if(out, &first, "last_position", written > 0, highest);
+    json_member_int64_if(out, &first, "first_position", lowest > 0, lowest);
+    json_member_int64_if(out, &first, "last_position", lowest > 0, highest);
     buffer_append_char(out, '}');
     admin_set_position(part->request,
                        store ? TOPIC_EVENT_STORE : TOPIC_EVENT_CAPTURE,

@@ -1,5 +1,6 @@
 #include "app/append_batch.h"
 
+#include "app/emit.h"
 #include "app/tries.h"
 #include "base/memory.h"
 
@@ -77,8 +78,8 @@ static enum status write_events(const struct writing *w, struct diag *diag)
     struct application *app = w->app;
 
     if (batch->kind == INPUT_EMIT)
-        return capture_append(app->capture, app->db, &w->options, batch->events,
-                              batch->count, batch->results, w->bad, diag);
+        return emit_write(app, &w->options, batch->events, batch->count,
+                          batch->results, w->bad, diag);
     return append_events(app->store, app->db, &w->options, batch->events,
                          batch->count, batch->results, w->bad, diag);
 }
@@ -102,6 +103,8 @@ static enum status write_once(void *arg, struct diag *diag)
     if (status == STATUS_LOST) {
         w->batch->unknown = true;
         keep_ids(w->batch);
+        if (!emit_can_repeat(w->app, w->batch->events, w->batch->count))
+            status = diag->status = STATUS_UNAVAILABLE;
     } else if (status == STATUS_OK) {
         w->batch->unknown = false;
     }
@@ -125,8 +128,12 @@ enum status append_batch_write(struct append_batch *batch,
     batch->unknown = false;
     *bad = batch->count;
     if (app->script != NULL) {
-        enum status status = script_check_events(app->script, batch->events,
-                                                 batch->count, bad, diag);
+        enum status status = batch->kind == INPUT_EMIT
+                                 ? emit_prepare(app, batch->events,
+                                                batch->count, bad, diag)
+                                 : script_check_events(app->script,
+                                                       batch->events,
+                                                       batch->count, bad, diag);
 
         if (status != STATUS_OK)
             return status;

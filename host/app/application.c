@@ -3,8 +3,10 @@
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
 #include "app/publishing.h"
+#include "app/typed_events.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
+#include "outcall/http_client.h"
 #include "schema/routines.h"
 #include "schema/schema.h"
 #include "schema/statistics.h"
@@ -207,12 +209,15 @@ enum status application_tables(struct application *app,
         status = publishing_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = typed_events_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {
         const struct declaration *declaration = &declarations[i];
 
-        if (has_shape_of(former, declaration))
+        if (declaration_is_projection(declaration) &&
+            has_shape_of(former, declaration))
             continue;
         if (declaration->kind == DECLARATION_PROJECTION)
             status = prepare_query_table(app, declaration, diag);
@@ -248,6 +253,13 @@ enum status application_load(const struct settings *settings, unsigned needs,
 
     *app = (struct application){.settings = settings};
     open_log(settings, app);
+    app->http = http_client_new(&(struct http_options){
+        .allow = (const char *const *)settings->http_allow,
+        .timeout_us = settings->http_timeout_us,
+        .max_response = settings->http_max_response,
+        .ca = settings->http_ca,
+        .secrets = &settings->connectors,
+    });
     if ((needs & APPLICATION_SCRIPTS) != 0 ||
         ((needs & APPLICATION_EVENT_TYPES) != 0 && has_scripts(settings)))
         status = application_script(app, bundle, &app->script, diag);
@@ -313,6 +325,8 @@ void application_close(struct application *app)
     log_tell(&app->log, true);
     script_close(app->script);
     app->script = NULL;
+    http_client_free(app->http);
+    app->http = NULL;
     close_database(app);
     log_limit_free(app->log.limit);
     app->log.limit = NULL;

@@ -33,13 +33,15 @@ struct application {
     struct log log;
     struct telemetry telemetry; /* set by the process that runs a host */
     struct uuid_source ids;
-    struct db *db;             /* NULL unless asked for */
-    struct catalog *catalog;   /* with db */
-    struct event_store *store; /* with db */
-    struct capture *capture;   /* with db */
-    struct topics topics;      /* of both, and those of read models */
-    struct outbox outbox;      /* with db */
-    struct hlc hlc;            /* of the outbox */
+    struct db *db;                      /* NULL unless asked for */
+    struct catalog *catalog;            /* with db */
+    struct event_store *store;          /* with db */
+    struct capture *capture;            /* with db */
+    struct topics topics;               /* of both, and those of read models */
+    struct outbox outbox;               /* with db */
+    struct hlc hlc;                     /* of the outbox */
+    struct http_client *http;           /* for ctx:http */
+    char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
     bool stages_only;      /* the kit relays only on request */

@@ -1,12 +1,14 @@
 #include "app/declared_consumer.h"
 
 #include "app/command_run.h"
+#include "app/typed_events.h"
 #include "base/memory.h"
 #include "model/effect/listener.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
 #include "model/saga/saga.h"
 #include "outbox/route.h"
+#include "outcall/caller.h"
 
 /* A transaction's payloads together, about: memory stays bounded whatever
  * the size of messages. */
@@ -30,8 +32,7 @@ struct consumer_env declared_consumer_env(const struct application *app)
     };
 }
 
-/* What listeners and sagas may cause. */
-static struct effects_options effects_of(struct application *app)
+struct effects_options declared_consumer_effects(struct application *app)
 {
     return (struct effects_options){
         .capture = app->capture,
@@ -41,6 +42,8 @@ static struct effects_options effects_of(struct application *app)
         .notify = app->settings->notify,
         .aggregates = command_options(app),
         .outgoing = outbox_outgoing(&app->outbox),
+        .typed = typed_events_env(app, app->script, NULL),
+        .http = app->http,
         .db = app->db,
     };
 }
@@ -75,9 +78,10 @@ static struct applier make_applier(struct declared_consumer *declared,
             .declaration = declaration,
             .handler = handler,
             .db = app->db,
-            .effects = effects_of(app),
+            .effects = declared_consumer_effects(app),
             .time_limit = settings->limit_time_us,
         });
+        declared->caller = caller_new(declared->listener, declaration);
         return listener_applier(declared->listener);
     case DECLARATION_ROUTE:
         declared->route = route_new(declaration, handler);
@@ -91,7 +95,7 @@ static struct applier make_applier(struct declared_consumer *declared,
             .ids = &app->ids,
             .clock = &app->clock,
             .db = app->db,
-            .effects = effects_of(app),
+            .effects = declared_consumer_effects(app),
             .time_limit = settings->limit_time_us,
             .log = &app->log,
         });
@@ -137,6 +141,7 @@ void declared_consumer_free(struct declared_consumer *declared)
 {
     consumer_free(&declared->consumer);
     projection_free(declared->projection);
+    caller_free(declared->caller);
     listener_free(declared->listener);
     route_free(declared->route);
     saga_free(declared->saga);

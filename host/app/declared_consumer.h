@@ -8,6 +8,7 @@
 
 #include "app/application.h"
 #include "consumer/apply/consumer.h"
+#include "model/effect/effects.h"
 
 struct listener;
 struct route;
@@ -21,6 +22,7 @@ struct declared_consumer {
     struct projection *projection; /* one of the three */
     struct sql_projection *sql_projection;
     struct listener *listener;
+    struct caller *caller; /* with a listener */
     struct saga *saga;
     struct route *route;
     struct consumer consumer;
@@ -28,6 +30,9 @@ struct declared_consumer {
 
 /** What all consumers of the application share. */
 struct consumer_env declared_consumer_env(const struct application *app);
+
+/** What listeners and sagas may cause. */
+struct effects_options declared_consumer_effects(struct application *app);
 
 /** The application must have scripts and a database; it and `env` are
  * borrowed. */

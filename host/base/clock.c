@@ -1,6 +1,7 @@
 #include "base/clock.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <time.h>
 
 #define DAY_SECONDS INT64_C(86400)
@@ -337,4 +338,26 @@ enum status clock_parse(struct text t, int64_t *time_us, struct diag *diag)
     text_clean(t, shown, sizeof(shown));
     return diag_set(diag, STATUS_INVALID, "'%s' is not a valid time: %s", shown,
                     r.why);
+}
+
+int clock_nanos(struct text t)
+{
+    const char *at = t.len > 0 ? memchr(t.data, '.', t.len) : NULL;
+    int nanos = 0;
+
+    for (int digit = 0; at != NULL && digit < 9; digit++) {
+        bool more = at + 1 < text_end(t) && at[1] >= '0' && at[1] <= '9';
+
+        nanos = nanos * 10 + (more ? *++at - '0' : 0);
+    }
+    return nanos % 1000;
+}
+
+void clock_format_nanos(int64_t time_us, int nanos,
+                        char out[CLOCK_TEXT_SIZE + 3])
+{
+    clock_format(time_us, out);
+    if (nanos > 0)
+        (void)snprintf(out + CLOCK_TEXT_SIZE - 2, 5, "%03uZ",
+                       (unsigned)nanos % 1000);
 }

@@ -61,4 +61,10 @@ void clock_format_duration(int64_t us, char out[CLOCK_DURATION_SIZE]);
 enum status clock_parse_size(struct text t, int64_t *bytes,
                              struct diag *diag) MUST_CHECK;
 
+/** The nanoseconds that clock_parse drops from a valid time: 0 to 999. */
+int clock_nanos(struct text t);
+/** Like clock_format, with three more digits unless `nanos` is 0. */
+void clock_format_nanos(int64_t time_us, int nanos,
+                        char out[CLOCK_TEXT_SIZE + 3]);
+
 #endif

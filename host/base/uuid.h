@@ -46,4 +46,10 @@ static inline bool uuid_equal(const struct uuid *a, const struct uuid *b)
     return memcmp(a->bytes, b->bytes, sizeof(a->bytes)) == 0;
 }
 
+/** Its 16 bytes, as a key for a map. */
+static inline struct text uuid_bytes(const struct uuid *id)
+{
+    return (struct text){(const char *)id->bytes, sizeof(id->bytes)};
+}
+
 #endif

@@ -61,6 +61,8 @@ static void count_results(struct run *run)
             continue;
         }
         totals->written++;
+        if (result->position == 0) /* a typed event */
+            continue;
         if (totals->first_position == 0)
             totals->first_position = result->position;
         totals->last_position = result->position;
@@ -164,9 +166,9 @@ static void print_text(const struct run *run, struct buffer *out)
     buffer_printf(out, "%s ", words[run->kind].done);
     output_grouped(out, totals->written);
     buffer_append_string(out, totals->written == 1 ? " event" : " events");
-    if (totals->written == 1)
+    if (totals->first_position > 0 && totals->written == 1)
         buffer_printf(out, ", position %" PRId64, totals->first_position);
-    else if (totals->written > 1)
+    else if (totals->first_position > 0)
         buffer_printf(out, ", positions %" PRId64 " to %" PRId64,
                       totals->first_position, totals->last_position);
     if (totals->repeated > 0) {

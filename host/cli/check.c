@@ -5,6 +5,7 @@
 
 #include "app/application.h"
 #include "app/inboxes.h"
+#include "app/typed_events.h"
 #include "base/json.h"
 #include "base/json_member.h"
 
@@ -124,6 +125,11 @@ static void write_place(struct buffer *out, bool *first, const char *name,
     json_member_int64(out, first, "line", line);
 }
 
+static const char *delivery_word(const struct declaration *listener)
+{
+    return listener->delivery.mode == DELIVERY_SYNC ? "sync" : "deferred";
+}
+
 static void write_declaration(struct buffer *out,
                               const struct declaration *declaration)
 {
@@ -138,6 +144,8 @@ static void write_declaration(struct buffer *out,
     write_policy(out, &first, &declaration->policy);
     if (declaration_is_projection(declaration))
         write_change(out, &first, declaration);
+    else if (declaration->delivery.mode != DELIVERY_LOG)
+        json_member_string(out, &first, "delivery", delivery_word(declaration));
     else
         write_start(out, &first, declaration);
     json_write_key(out, &first, "types");
@@ -178,6 +186,10 @@ static void write_event_type(struct buffer *out, const struct event_type *type)
     json_write_key(out, &first, "into");
     write_texts(out, type->into, type->ninto);
     json_member_bool(out, &first, "checked", type->has_fields);
+    if (type->layout != NULL) {
+        json_member_string(out, &first, "table", type->layout->tables->name);
+        json_member_bool(out, &first, "recorded", type->recorded);
+    }
     buffer_append_char(out, '}');
 }
 
@@ -261,6 +273,10 @@ static void write_json(const struct settings *settings,
         if (i > 0)
             buffer_append_char(out, ',');
         write_declaration(out, &declarations[i]);
+    }
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        buffer_append_string(out, count + i > 0 ? "," : "");
+        write_declaration(out, &types->listeners[i]);
     }
     buffer_append_string(out, "],\"aggregates\":[");
     for (size_t i = 0; i < naggregates; i++) {
@@ -368,9 +384,12 @@ static void print_declaration(struct buffer *out,
     if (declaration->kind == DECLARATION_ROUTE)
         buffer_printf(out, "    to publisher %s\n",
                       declaration->publisher->name);
-    if (declaration->kind == DECLARATION_LISTENER ||
-        declaration->kind == DECLARATION_ROUTE ||
-        declaration->kind == DECLARATION_SAGA)
+    if (declaration->delivery.mode != DELIVERY_LOG)
+        buffer_printf(out, "    delivery %s%s\n", delivery_word(declaration),
+                      declaration->delivery.ordered ? ", ordered" : "");
+    else if (declaration->kind == DECLARATION_LISTENER ||
+             declaration->kind == DECLARATION_ROUTE ||
+             declaration->kind == DECLARATION_SAGA)
         buffer_printf(out, "    starts %s\n",
                       declaration->starts_now ? "now" : "at the beginning");
     if (declaration->kind == DECLARATION_SQL_PROJECTION &&
@@ -386,6 +405,12 @@ static void print_event_type(struct buffer *out, const struct event_type *type)
 {
     buffer_append_string(out, "  event_type ");
     output_safe(out, text_of(type->name));
+    if (type->layout != NULL) {
+        buffer_printf(out, " (%s:%d)\n    typed%s, table %s\n", type->file,
+                      type->line, type->recorded ? " and recorded" : "",
+                      type->layout->tables->name);
+        return;
+    }
     buffer_printf(out, " (%s:%d)\n    revision %d", type->file, type->line,
                   type->revision);
     if (type->oldest < type->revision)
@@ -487,6 +512,8 @@ static void print_text(const struct settings *settings,
     buffer_printf(out, "\nDeclarations (%s/)\n", settings->scripts);
     for (size_t i = 0; i < count; i++)
         print_declaration(out, &declarations[i], settings);
+    for (size_t i = 0; i < types->nlisteners; i++)
+        print_declaration(out, &types->listeners[i], settings);
     for (size_t i = 0; i < naggregates; i++)
         print_aggregate(out, &aggregates[i]);
     for (size_t i = 0; i < types->count; i++)
@@ -520,6 +547,8 @@ enum status cli_check(struct cli *cli, struct diag *diag)
     status = publishing_check(&app, app.script, diag);
     if (status == STATUS_OK)
         status = inboxes_check(&app, app.script, diag);
+    if (status == STATUS_OK)
+        status = typed_events_check_names(&app, app.script, diag);
     if (status != STATUS_OK) {
         application_close(&app);
         return status;

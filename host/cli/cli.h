@@ -131,6 +131,7 @@ enum status cli_rebuild(struct cli *cli, struct diag *diag);
 enum status cli_resume(struct cli *cli, struct diag *diag);
 enum status cli_dead_letters(struct cli *cli, struct diag *diag);
 enum status cli_inbox(struct cli *cli, struct diag *diag);
+enum status cli_jobs(struct cli *cli, struct diag *diag);
 enum status cli_outbox(struct cli *cli, struct diag *diag);
 enum status cli_topics(struct cli *cli, struct diag *diag);
 enum status cli_sagas(struct cli *cli, struct diag *diag);

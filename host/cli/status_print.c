@@ -1,6 +1,7 @@
 #include "cli/status_print.h"
 
 #include "app/script_version.h"
+#include "cli/jobs.h"
 #include "cli/output.h"
 #include "ops/status/status_inbox.h"
 
@@ -413,6 +414,10 @@ void status_print(const struct status_report *report, bool alone, bool color,
     if (!alone) {
         print_pending(out, color, report);
         print_inboxes(out, color, report);
+        if (report->jobs.count > 0) {
+            fputc('\n', out);
+            jobs_print_counts(out, color, &report->jobs, report->now_us);
+        }
         print_compactions(out, color, report);
         print_scripts(out, report);
     }

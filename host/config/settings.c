@@ -7,6 +7,7 @@
 
 #include "base/memory.h"
 #include "db/url.h"
+#include "outcall/http_client.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -419,6 +420,9 @@ static enum status load_end(struct load *load, enum status status,
         status = apply_names(load, diag);
     if (status == STATUS_OK)
         status = check_together(load->settings, diag);
+    if (status == STATUS_OK)
+        status = http_client_check(
+            (const char *const *)load->settings->http_allow, diag);
     if (status != STATUS_OK) {
         db_url_mask_message(diag);
         settings_free(load->settings);
@@ -510,12 +514,18 @@ enum status settings_from_table(struct lua_State *L, int index,
     return load_end(&load, status, diag);
 }
 
+static void free_list(char **list)
+{
+    for (size_t i = 0; list != NULL && list[i] != NULL; i++)
+        mem_free(list[i]);
+    mem_free(list);
+}
+
 void settings_free(struct settings *settings)
 {
-    for (size_t i = 0; settings->grants != NULL && settings->grants[i] != NULL;
-         i++)
-        mem_free(settings->grants[i]);
-    mem_free(settings->grants);
+    free_list(settings->grants);
+    free_list(settings->http_allow);
+    mem_free(settings->http_ca);
     mem_free(settings->app_dir);
     mem_free(settings->config_path);
     buffer_free(&settings->config);

@@ -43,6 +43,10 @@ struct settings {
     int64_t commands_keep_us;     /* how long results of commands are kept */
     int64_t sagas_keep_us;        /* the same of completed sagas */
     struct failure_policy policy; /* of consumers that say nothing else */
+    int64_t jobs_keep_us, recorded_keep_us; /* 0: forever */
+    char **http_allow;                      /* NULL-terminated */
+    char *http_ca;
+    int64_t http_timeout_us, http_max_response;
     bool outbox_relay;
     int outbox_batch;
     int64_t outbox_keep_us; /* 0: for good */

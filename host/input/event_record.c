@@ -175,6 +175,7 @@ static enum status read_time(struct line_reader *r, struct json_value value)
     if (status != STATUS_OK)
         return diag_wrap(r->diag, "occurred_at");
     r->event->has_occurred_at = true;
+    r->event->occurred_nanos = clock_nanos(text);
     return STATUS_OK;
 }
 

@@ -8,6 +8,7 @@
 #include "kit/core_operate.h"
 #include "kit/core_read.h"
 #include "kit/test_host.h"
+#include "kit/test_http.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
 
@@ -118,6 +119,7 @@ void core_module_event(lua_State *L, struct append_event *event)
     if (event->has_occurred_at &&
         clock_parse(occurred_at, &event->occurred_at, &diag) != STATUS_OK)
         luaL_error(L, "event: occurred_at: %s", diag.message);
+    event->occurred_nanos = clock_nanos(occurred_at);
     take_expected(L, event);
 }
 
@@ -327,11 +329,16 @@ static int method_fail(lua_State *L)
     const char *consumer = luaL_checkstring(L, 2);
     const char *type = luaL_checkstring(L, 3);
     int times = luaL_optint(L, 4, 1);
-    const struct declaration *declaration;
+    const struct event_types *types = script_event_types(host->app.script);
+    const struct declaration *declaration = NULL;
     struct diag diag;
 
     luaL_argcheck(L, times >= 0, 4, "must not be negative");
-    if (test_host_declaration(host, consumer, &declaration, &diag) != STATUS_OK)
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (strcmp(types->listeners[i].name, consumer) == 0)
+            declaration = &types->listeners[i];
+    if (declaration == NULL &&
+        test_host_declaration(host, consumer, &declaration, &diag) != STATUS_OK)
         return raise_diag(L, &diag);
     if (declaration_reads(declaration, text_of(type))) {
         script_fail_next(host->app.script, consumer, type, times);
@@ -477,6 +484,7 @@ int luaopen_moontide_core(lua_State *L)
         core_inbox_register(L);
         core_command_register(L);
         test_publisher_register(L);
+        test_http_register(L);
         lua_setfield(L, -2, "__index");
     }
     lua_pop(L, 1);

@@ -1,6 +1,8 @@
 #include "kit/test_host.h"
 
+#include "app/emit.h"
 #include "base/memory.h"
+#include "kit/test_http.h"
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host_out,
@@ -18,6 +20,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     if (status != STATUS_OK)
         goto fail_application;
     test_publisher_init(&host->publisher);
+    test_http_install(host->app.http);
     host->app.stand_in = &host->publisher.function;
     host->app.stages_only = true;
     status = application_reach(&host->app,
@@ -62,14 +65,15 @@ static enum status write_events(struct test_host *host, bool capture,
         .payload_limit = host->settings.limit_payload,
     };
     size_t bad = count;
-    enum status status = script_check_events(app->script, events, count, &bad,
-                                             diag);
+    enum status status = capture ? emit_prepare(app, events, count, &bad, diag)
+                                 : script_check_events(app->script, events,
+                                                       count, &bad, diag);
 
     if (status == STATUS_OK)
         status = db_begin(app->db, diag);
     if (status == STATUS_OK)
-        status = capture ? capture_append(app->capture, app->db, &options,
-                                          events, count, results, &bad, diag)
+        status = capture ? emit_write(app, &options, events, count, results,
+                                      &bad, diag)
                          : append_events(app->store, app->db, &options, events,
                                          count, results, &bad, diag);
     if (status == STATUS_OK)

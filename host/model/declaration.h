@@ -62,6 +62,19 @@ struct declaration_field {
     size_t ninner;
 };
 
+enum delivery_mode { DELIVERY_LOG, DELIVERY_SYNC, DELIVERY_DEFERRED };
+
+/** How a listener receives its events. A number that is 0 is not set. */
+struct delivery_rule {
+    enum delivery_mode mode;
+    bool ordered;
+    int concurrency;
+    int64_t interval_us; /* between two starts */
+    int64_t max_age_us;
+    const struct text *former; /* renamed_from */
+    size_t nformer;
+};
+
 struct publisher;      /* model/publisher.h */
 struct saga_step_rule; /* model/saga/saga_steps.h */
 
@@ -105,6 +118,7 @@ struct declaration {
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
     /* listeners */
+    struct delivery_rule delivery;
     bool starts_now; /* start = "now": what was there before is not for it */
     /* sagas: the key function is their `id`, and they start as listeners do */
     const bool *starts; /* one per type: it begins a saga */

@@ -25,6 +25,8 @@ struct event_type {
     bool has_fields; /* the payload is checked by them at append */
     const struct declaration_field *fields; /* sorted by name */
     size_t nfields;
+    const struct typed_layout *layout; /* NULL unless store = "typed" */
+    bool recorded;
     size_t index; /* place in the list */
 };
 
@@ -32,6 +34,8 @@ struct event_type {
 struct event_types {
     const struct event_type *items;
     size_t count;
+    const struct declaration *listeners; /* of typed events; not consumers */
+    size_t nlisteners;
 };
 
 /** The declaration of a type, NULL when there is none. */

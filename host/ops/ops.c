@@ -7,6 +7,7 @@
 #include "ops/op_event_search.h"
 #include "ops/op_events.h"
 #include "ops/op_inbox.h"
+#include "ops/op_jobs.h"
 #include "ops/op_letter_groups.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
@@ -26,6 +27,7 @@ static const struct op *const subjects[] = {
     op_event_search,
     op_events,
     op_letter_groups,
+    op_jobs,
     op_outbox,
     op_inbox,
     op_read_models,

@@ -65,7 +65,11 @@
     X(INBOX_STATE, "inbox_state_table", "MOONTIDE_INBOX_STATE", "messaging")   \
     X(INBOX_LETTERS, "inbox_letters_table", "MOONTIDE_INBOX_LETTERS",          \
       "messaging")                                                             \
-    X(INBOX_PARTS, "inbox_parts_table", "MOONTIDE_INBOX_PARTS", "messaging")
+    X(INBOX_PARTS, "inbox_parts_table", "MOONTIDE_INBOX_PARTS", "messaging")   \
+    X(JOBS, "jobs_table", "MOONTIDE_JOBS", "messaging")                        \
+    X(JOB_LISTENERS, "job_listeners_table", "MOONTIDE_JOB_LISTENERS",          \
+      "messaging")                                                             \
+    X(TYPED_TYPES, "typed_types_table", "MOONTIDE_TYPED_TYPES", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

@@ -449,7 +449,8 @@ enum status script_check_events(struct script *script,
 const struct declaration *script_aggregates(const struct script *script,
                                             size_t *count)
 {
-    *count = script->set.total - script->set.count;
+    *count = script->set.total - script->set.count -
+             script->set.event_types.nlisteners;
     return script->set.items + script->set.count;
 }
 

@@ -28,6 +28,7 @@ struct append_event {
     struct uuid id; /* a UUIDv7 is made when the writer brought none */
     bool has_occurred_at;
     int64_t occurred_at;
+    int occurred_nanos; /* only typed events keep them */
     /** Judged against the stream as it stands before this event, earlier
      * events of the same call included. APPEND_NONE: it has no event yet. */
     enum append_expect expect;

@@ -37,6 +37,7 @@ struct message {
     struct text payload;  /* JSON, byte for byte */
     struct text metadata; /* JSON, or NULL data */
     int64_t occurred_at;  /* microseconds, UTC */
+    int occurred_nanos;   /* typed events only */
     /* event store only; NULL data and MESSAGE_NO_SEQUENCE elsewhere */
     struct text aggregate_type;
     struct text aggregate_id;

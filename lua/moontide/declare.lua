@@ -14,6 +14,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local listener = require "moontide.declare_listener"
 local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local take = require "moontide.declare_take"
@@ -63,16 +64,15 @@ local function place_of_table(spec)
   return file, first
 end
 
--- What each kind of consumer takes; the keys of later versions are refused.
+-- What each kind of consumer takes.
 local COMMON = { "source", "aggregates", "key", "on", "on_missing_history", "retry", "on_error", "distribution" }
 local KEYS = {
   projection = { "revision", "on_change", "fields", "initial", "table", "topic", "changes" },
   sql_projection = { "revision", "on_change", "tables", "reset" },
-  listener = { "start" },
+  listener = listener.KEYS,
   saga = saga.KEYS,
   route = route.KEYS,
 }
-local LATER = { "delivery", "ordered", "renamed_from" }
 
 local function check_keys(d, spec)
   local words = {}
@@ -82,11 +82,6 @@ local function check_keys(d, spec)
       if word ~= "key" or d.kind ~= "saga" or spec.key ~= nil then
         words[#words + 1] = word
       end
-    end
-  end
-  for _, key in ipairs(LATER) do
-    if spec[key] ~= nil then
-      fail(d, "%s is not available in this version", key)
     end
   end
   take.only(d, spec, words)
@@ -235,7 +230,8 @@ end
 
 local function check_start(d, start)
   if start == nil then
-    fail(d, 'start is missing: use "now" (only new messages) or "beginning" (all messages in the topic)')
+    fail(d, 'start is missing: use "now" (only new messages) or "beginning" (all messages in the topic)%s',
+      d.kind == "listener" and '; for typed events, set delivery = "sync" or "deferred" instead' or "")
   elseif start ~= "now" and start ~= "beginning" then
     fail(d, 'start is %s; it must be "now" or "beginning"', describe(start))
   end
@@ -363,7 +359,9 @@ local function build_consumer(d, spec)
     d.every_change = check_changes(d, spec.changes)
   elseif d.kind == "listener" or d.kind == "route" then
     d.fields = {}
-    d.starts_now = check_start(d, spec.start)
+    if d.kind == "listener" then listener.build(d, spec) end
+    d.tables = take_tables(d, spec.tables)
+    d.starts_now = not d.delivery and check_start(d, spec.start)
   elseif d.kind == "saga" then
     d.starts_now = spec.start ~= nil and check_start(d, spec.start)
     saga.build(d, spec)
@@ -547,10 +545,16 @@ function declare.finish()
   local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers, inbox = {} }
   publishers.outboxes = {}
   lists.outbox = publishers.outboxes
+  local typed_listeners = {}
   for _, d in ipairs(ordered) do
-    local list = lists[d.kind] or consumers
+    local list = d.delivery and typed_listeners or lists[d.kind] or consumers
     list[#list + 1] = d
   end
+  -- They are not consumers either, so they follow the aggregates.
+  for _, d in ipairs(typed_listeners) do
+    aggregates[#aggregates + 1] = d
+  end
+  listener.check_all(ordered)
   for _, d in ipairs(consumers) do
     check_read_model_source(d, consumers)
   end

@@ -18,8 +18,7 @@ local fail, describe, show = take.fail, take.describe, take.show
 
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
-local KEYS = { "revision", "upcast", "into", "fields" }
-local LATER = { "store", "recorded" }
+local KEYS = { "revision", "upcast", "into", "fields", "store", "recorded", "table" }
 local STEP_KEYS = { "rename", "default", "remove" }
 
 local function check_step(d, key, step)
@@ -133,21 +132,33 @@ local function take_steps(d, upcast)
   d.oldest, d.steps = oldest, steps
 end
 
+---@param d table
+---@param spec table
+local function take_store(d, spec)
+  d.typed, d.recorded = spec.store == "typed", spec.recorded
+  if spec.store ~= nil and spec.store ~= "log" and not d.typed then
+    fail(d, 'store is %s; it must be "log" or "typed"', describe(spec.store))
+  elseif not d.typed then
+    if spec.recorded ~= nil or spec.table ~= nil then fail(d, 'recorded and table require store = "typed"') end
+  elseif spec.fields == nil then
+    fail(d, 'store = "typed" requires fields; use fields = {} for an event without data')
+  elseif spec.revision ~= nil or spec.upcast ~= nil or spec.into ~= nil then
+    fail(d, "a typed event has no revision, upcast or into; change its fields and run `moontide jobs migration`")
+  elseif spec.recorded ~= nil and type(spec.recorded) ~= "boolean" then
+    fail(d, "recorded is %s; it must be true or false", describe(spec.recorded))
+  elseif spec.table ~= nil and not take.is_identifier(spec.table) then
+    fail(d, "table is %s; it must be a name of letters, digits and _", describe(spec.table))
+  end
+  d.table = spec.table and spec.table:lower()
+end
+
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
   if d.name:sub(1, #RESERVED) == RESERVED then
     fail(d, 'names that begin with "%s" are reserved for read model messages', RESERVED)
   end
-  for _, key in ipairs(LATER) do
-    if spec[key] ~= nil and not (key == "store" and spec[key] == "log") then
-      fail(d, "%s is not available in this version", key)
-    end
-  end
-  local known = { "store" }
-  for _, key in ipairs(KEYS) do
-    known[#known + 1] = key
-  end
-  take.only(d, spec, known)
+  take.only(d, spec, KEYS)
+  take_store(d, spec)
   d.revision = spec.revision == nil and 0 or take.range(d, "revision", spec.revision, 0, take.NUMBER_MAX, true)
   take_steps(d, spec.upcast)
   d.into = take.list(d, "into", spec.into) or {}

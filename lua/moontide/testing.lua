@@ -13,6 +13,7 @@ local stored = require "moontide.testing_rows"
 local testing = {}
 local Host = {}
 Host.__index = Host
+for name, method in pairs(require "moontide.testing_jobs") do Host[name] = method end
 
 local INJECTED = "failure asked for by the test"
 
@@ -233,6 +234,11 @@ local function failure_of(host)
       return ("%s could not apply the message at position %d: %s"):format(row.consumer, row.position, row.reason)
     end
   end
+  for _, job in ipairs(host:jobs()) do
+    if job.last_error and not job.last_error:find(INJECTED, 1, true) then
+      return ("%s could not handle %s: %s"):format(job.listener, job.type, job.last_error)
+    end
+  end
   local row = host:query(host.core:fill [[
     SELECT saga_type, saga_id, name, failure_reason AS reason FROM ${saga_deadlines_table}
      WHERE attempts > 0 AND failure_reason IS NOT NULL ORDER BY due_at, id LIMIT 1]])[1]
@@ -315,6 +321,10 @@ function Host:next_retry(consumer)
   for _, letter in ipairs(self:dead_letters { consumer = consumer, status = "FAILED" }) do
     local at = type(letter.next_retry_at) == "string" and letter.next_retry_at or self:now()
     if next_at == nil or at < next_at then next_at = at end
+  end
+  for _, job in ipairs(self:jobs { listener = consumer, status = "pending" }) do
+    local at = job.next_attempt_at
+    if at and (next_at == nil or at < next_at) then next_at = at end
   end
   return next_at
 end

@@ -2,9 +2,12 @@
 
 #include "base/memory.h"
 #include "consumer/store/deadline.h"
+#include "model/typed/typed_emit.h"
 
 #include <assert.h>
 #include <inttypes.h>
+
+#define SYNC_DEPTH_MAX 16
 
 struct effects {
     struct effects_options options;
@@ -17,6 +20,9 @@ struct effects {
     size_t call_messages;          /* the first message of the running call */
     int64_t staged_at;             /* the time of the last that were sent */
     struct aggregates *aggregates; /* opened by the first command */
+    struct typed_event *typed;
+    size_t ntyped, typed_capacity, call_typed;
+    struct effects_scope scope;
 };
 
 struct effects *effects_new(const struct effects_options *options)
@@ -24,6 +30,7 @@ struct effects *effects_new(const struct effects_options *options)
     struct effects *effects = mem_alloc(sizeof(*effects));
 
     effects->options = *options;
+    effects->options.typed.arena = &effects->arena;
     return effects;
 }
 
@@ -35,6 +42,7 @@ void effects_free(struct effects *effects)
     arena_free(&effects->arena);
     mem_free(effects->events);
     mem_free(effects->messages);
+    mem_free(effects->typed);
     mem_free(effects);
 }
 
@@ -43,28 +51,42 @@ int64_t effects_now(const struct effects *effects)
     return clock_now(effects->options.clock);
 }
 
+struct effects_scope *effects_scope(struct effects *effects)
+{
+    return &effects->scope;
+}
+
+struct http_client *effects_http(const struct effects *effects)
+{
+    return effects->options.http;
+}
+
 void effects_batch_begin(struct effects *effects)
 {
     arena_reset(&effects->arena);
     effects->count = effects->call = 0;
     effects->nmessages = effects->call_messages = 0;
+    effects->ntyped = effects->call_typed = 0;
 }
 
 void effects_call_begin(struct effects *effects)
 {
     effects->call = effects->count;
     effects->call_messages = effects->nmessages;
+    effects->call_typed = effects->ntyped;
 }
 
 void effects_call_undo(struct effects *effects)
 {
     effects->count = effects->call;
     effects->nmessages = effects->call_messages;
+    effects->ntyped = effects->call_typed;
 }
 
 struct effects_mark effects_mark(const struct effects *effects)
 {
-    return (struct effects_mark){effects->count, effects->nmessages};
+    return (struct effects_mark){effects->count, effects->nmessages,
+                                 effects->ntyped};
 }
 
 void effects_undo_to(struct effects *effects, struct effects_mark mark)
@@ -74,6 +96,7 @@ void effects_undo_to(struct effects *effects, struct effects_mark mark)
            mark.messages <= effects->nmessages);
     effects->count = mark.events;
     effects->nmessages = mark.messages;
+    effects->ntyped = mark.typed;
 }
 
 struct append_event *effects_call_events(struct effects *effects, size_t *count)
@@ -84,7 +107,7 @@ struct append_event *effects_call_events(struct effects *effects, size_t *count)
 
 bool effects_any(const struct effects *effects)
 {
-    return effects->count > 0 || effects->nmessages > 0;
+    return effects->count > 0 || effects->nmessages > 0 || effects->ntyped > 0;
 }
 
 enum status effects_emit(struct effects *effects,
@@ -110,6 +133,78 @@ enum status effects_emit(struct effects *effects,
     kept->payload = arena_copy(arena, event->payload);
     kept->metadata = arena_copy(arena, event->metadata);
     return STATUS_OK;
+}
+
+enum status effects_make_typed(struct effects *effects,
+                               const struct append_event *from,
+                               struct typed_event *event, struct diag *diag)
+{
+    const struct typed_env *env = &effects->options.typed;
+
+    return typed_emit_make(env, typed_find(env->types, from->type), from,
+                           effects->options.payload_limit, event, diag);
+}
+
+static enum status run_listeners(struct effects *effects,
+                                 struct handler_sql *sql,
+                                 const struct message *message,
+                                 struct failure *failure, struct diag *diag)
+{
+    const struct handler *handler = &effects->options.aggregates.handler;
+    const struct event_types *types = effects->options.typed.types;
+    const struct effects_scope outer = effects->scope;
+    struct handler_call call = {.message = message,
+                                .key = message->key,
+                                .attempt = 1,
+                                .sql = sql,
+                                .effects = effects};
+    enum status status = STATUS_OK;
+
+    if (outer.depth == SYNC_DEPTH_MAX) {
+        failure_set(failure, true, "limit",
+                    "synchronous listeners are nested more than %d deep at %s; "
+                    "make one of them deferred",
+                    SYNC_DEPTH_MAX, message->type.data);
+        return STATUS_FAILED;
+    }
+    for (size_t i = 0; status == STATUS_OK && i < types->nlisteners; i++) {
+        call.declaration = &types->listeners[i];
+        if (call.declaration->delivery.mode != DELIVERY_SYNC ||
+            !declaration_reads(call.declaration, message->type))
+            continue;
+        effects->scope = (struct effects_scope){.depth = outer.depth + 1};
+        status = handler->ops->apply(handler->code, &call, failure, diag);
+    }
+    effects->scope = outer;
+    return status;
+}
+
+enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
+                            const struct typed_event *event,
+                            struct failure *failure, struct diag *diag)
+{
+    const struct typed_env *env = &effects->options.typed;
+    bool synchronous = typed_has_listener(env->types, event->type,
+                                          DELIVERY_SYNC);
+    size_t place = effects->ntyped, bad;
+    enum status status = STATUS_OK;
+
+    if (typed_is_stored(env->types, event->type)) {
+        if (place == effects->typed_capacity) {
+            effects->typed_capacity = 2 * place + 64;
+            effects->typed = mem_grow(effects->typed, effects->typed_capacity,
+                                      sizeof(*event));
+        }
+        effects->typed[effects->ntyped++] = *event;
+        if (synchronous && event->own_id)
+            status = typed_emit_compare(env, effects->typed, place, place + 1,
+                                        &bad, diag);
+        if (status != STATUS_OK || effects->typed[place].repeated)
+            return status;
+    }
+    return synchronous
+               ? run_listeners(effects, sql, &event->message, failure, diag)
+               : STATUS_OK;
 }
 
 static const struct uuid *keep_uuid(struct arena *arena, const struct uuid *id)
@@ -191,6 +286,18 @@ enum status effects_dispatch(struct effects *effects,
                               outcome, failure, diag);
 }
 
+static enum status send_typed(struct effects *effects, struct diag *diag)
+{
+    const struct typed_env *env = &effects->options.typed;
+    size_t bad;
+    enum status status = typed_emit_compare(env, effects->typed, 0,
+                                            effects->ntyped, &bad, diag);
+
+    return status == STATUS_OK
+               ? typed_emit_write(env, effects->typed, effects->ntyped, diag)
+               : status;
+}
+
 static enum status send_events(struct effects *effects, struct db *db,
                                struct diag *diag)
 {
@@ -244,6 +351,8 @@ enum status effects_send(struct effects *effects, struct db *db,
     const char *class = "emit";
     enum status status = send_events(effects, db, diag);
 
+    if (status == STATUS_OK && effects->ntyped > 0)
+        status = send_typed(effects, diag);
     if (status == STATUS_OK) {
         class = "publish";
         status = send_messages(effects, db, diag);

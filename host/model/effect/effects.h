@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "model/aggregate/aggregate.h"
 #include "model/outgoing.h"
+#include "model/typed/typed_store.h"
 #include "topic/capture.h"
 
 struct effects; /* model/effect/effects.c */
@@ -24,7 +25,35 @@ struct effects_options {
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
+    struct typed_env typed;   /* without an arena */
+    struct http_client *http; /* outcall/http_client.h */
 };
+
+/** What belongs to one run of a listener's handler. */
+struct effects_scope {
+    struct journal
+        *journal; /* outcall/journal.h; NULL: the run cannot be suspended */
+    const struct uuid *delivery_id; /* NULL: derived from the message */
+    int calls;                      /* of ctx:http */
+    int depth;                      /* of synchronous listeners */
+};
+
+struct effects_scope *effects_scope(struct effects *effects);
+struct http_client *effects_http(const struct effects *effects);
+
+/** Copies an event of a typed type. INVALID: it breaks the declaration. */
+enum status effects_make_typed(struct effects *effects,
+                               const struct append_event *from,
+                               struct typed_event *event,
+                               struct diag *diag) MUST_CHECK;
+
+/** Keeps a typed event for storing, and runs its synchronous listeners as part
+ * of the running call. FAILED with *failure, or REFUSED: that call must be
+ * undone. */
+enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
+                            const struct typed_event *event,
+                            struct failure *failure,
+                            struct diag *diag) MUST_CHECK;
 
 /** Keeps a copy of an event of the running call. INVALID: a field breaks its
  * rule (topic/capture.h). */
@@ -60,6 +89,7 @@ void effects_call_undo(struct effects *effects);
 struct effects_mark {
     size_t events;
     size_t messages;
+    size_t typed;
 };
 struct effects_mark effects_mark(const struct effects *effects);
 /** Forgets what was caused since, in the same call. */

@@ -15,9 +15,9 @@ enum status effects_unit_check(struct effects *effects,
     return handler->ops->check_events(handler->code, events, count, failure);
 }
 
-static enum status flush(struct db *db, int64_t time_limit,
-                         effects_where_fn where_fn, void *arg,
-                         struct failure *failure, struct diag *diag)
+enum status effects_unit_flush(struct db *db, int64_t time_limit,
+                               effects_where_fn where_fn, void *arg,
+                               struct failure *failure, struct diag *diag)
 {
     int64_t tag = -1;
     const char *where;
@@ -43,7 +43,7 @@ enum status effects_unit_send(struct effects *effects, struct db *db,
 
     if (!effects_any(effects))
         return STATUS_OK;
-    status = flush(db, time_limit, where, arg, failure, diag);
+    status = effects_unit_flush(db, time_limit, where, arg, failure, diag);
     return status == STATUS_OK ? effects_send(effects, db, failure, diag)
                                : status;
 }

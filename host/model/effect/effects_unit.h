@@ -18,6 +18,12 @@ enum status effects_unit_check(struct effects *effects,
 /** "script:line" of a statement in the queue by its tag, or "". */
 typedef const char *(*effects_where_fn)(void *arg, int64_t tag);
 
+/** Sends the queue. FAILED with *failure: a handler's statement was refused. */
+enum status effects_unit_flush(struct db *db, int64_t time_limit,
+                               effects_where_fn where_fn, void *arg,
+                               struct failure *failure,
+                               struct diag *diag) MUST_CHECK;
+
 /** Writes the effects of the batch, if there are any. The queue is sent before:
  * whose fault a refused statement is can only be told here. FAILED with
  * *failure. `time_limit` is what queued statements may take, microseconds. */

@@ -9,6 +9,8 @@ struct listener {
     struct effects *effects;
     struct sql_projection *handlers;
     struct applier inner; /* of `handlers` */
+    struct listener_gate gate;
+    const struct unit *units;
 };
 
 static enum status listener_begin(void *self, struct db *db,
@@ -17,6 +19,7 @@ static enum status listener_begin(void *self, struct db *db,
 {
     struct listener *l = self;
 
+    l->units = units;
     effects_batch_begin(l->effects);
     return l->inner.ops->begin(l->inner.self, db, units, count, replay_epoch,
                                diag);
@@ -29,6 +32,9 @@ static enum status listener_apply(void *self, struct db *db, size_t unit,
     struct listener *l = self;
     enum status status;
 
+    *verdict = APPLY_DONE;
+    if (l->gate.self != NULL && !l->gate.admit(l->gate.self, &l->units[unit]))
+        return STATUS_OK;
     effects_call_begin(l->effects);
     status = l->inner.ops->apply(l->inner.self, db, unit, verdict, failure,
                                  diag);
@@ -38,6 +44,8 @@ static enum status listener_apply(void *self, struct db *db, size_t unit,
         *verdict = APPLY_STUCK; /* what it queued is the batch's already */
     if (status == STATUS_OK && *verdict != APPLY_DONE)
         effects_call_undo(l->effects);
+    if (l->gate.self != NULL)
+        l->gate.judge(l->gate.self, &l->units[unit], verdict);
     return status;
 }
 
@@ -45,8 +53,11 @@ static enum status listener_finish(void *self, struct db *db,
                                    struct failure *failure, struct diag *diag)
 {
     struct listener *l = self;
-    enum status status = l->inner.ops->finish(l->inner.self, db, failure, diag);
+    enum status status;
 
+    if (l->gate.self != NULL && l->gate.is_suspended(l->gate.self))
+        return diag_set(diag, STATUS_BUSY, "a handler waits for a response");
+    status = l->inner.ops->finish(l->inner.self, db, failure, diag);
     if (status != STATUS_OK)
         return status;
     return effects_unit_send(l->effects, db, l->options.time_limit,
@@ -125,4 +136,14 @@ void listener_free(struct listener *l)
 struct applier listener_applier(struct listener *l)
 {
     return (struct applier){.ops = &listener_ops, .self = l};
+}
+
+void listener_set_scope(struct listener *l, struct effects_scope scope)
+{
+    *effects_scope(l->effects) = scope;
+}
+
+void listener_set_gate(struct listener *l, struct listener_gate gate)
+{
+    l->gate = gate;
 }

@@ -26,4 +26,19 @@ struct listener *listener_new(const struct listener_options *options);
 void listener_free(struct listener *listener); /* NULL is allowed */
 struct applier listener_applier(struct listener *listener);
 
+/** Applies to the next unit. */
+void listener_set_scope(struct listener *listener, struct effects_scope scope);
+
+/** Surrounds each unit; see outcall/caller.h. A suspended batch ends in BUSY.
+ */
+struct listener_gate {
+    bool (*admit)(void *self, const struct unit *unit);
+    void (*judge)(void *self, const struct unit *unit,
+                  enum apply_verdict *verdict);
+    bool (*is_suspended)(const void *self);
+    void *self;
+};
+
+void listener_set_gate(struct listener *listener, struct listener_gate gate);
+
 #endif

@@ -6,6 +6,8 @@
 #include "model/sql/upsert_shape.h"
 
 #include <assert.h>
+#include <ctype.h>
+#include <strings.h>
 
 #define WHERE_SIZE 256
 
@@ -29,6 +31,7 @@ struct handler_sql {
     /* the call under way */
     size_t call_first; /* entries it added start here */
     bool call_ran;     /* it wrote in the database at once */
+    bool call_wrote;   /* not counting plain queries */
     bool doomed;       /* the transaction has failed */
     bool timed;        /* the connection has a deadline */
     int tries;         /* savepoints of ctx:try that are open */
@@ -87,12 +90,22 @@ void handler_sql_call_begin(struct handler_sql *sql)
 {
     assert(sql->tries == 0);
     sql->call_first = sql->count;
-    sql->call_ran = false;
+    sql->call_ran = sql->call_wrote = false;
 }
 
 bool handler_sql_call_ran(const struct handler_sql *sql)
 {
     return sql->call_ran;
+}
+
+bool handler_sql_call_wrote(const struct handler_sql *sql)
+{
+    return sql->call_wrote;
+}
+
+void handler_sql_note_effect(struct handler_sql *sql)
+{
+    sql->call_wrote = true;
 }
 
 bool handler_sql_call_undo(struct handler_sql *sql)
@@ -261,7 +274,7 @@ static enum status send_before(struct handler_sql *sql, struct diag *diag)
     if (status == STATUS_OK)
         status = db_flush(sql->db, &tag, diag);
     if (own)
-        sql->call_ran = true;
+        sql->call_ran = sql->call_wrote = true;
     if (status != STATUS_OK) {
         sql->doomed = true;
         diag_wrap(diag, "%s", handler_sql_where(sql, tag));
@@ -288,7 +301,7 @@ enum status handler_sql_update(struct handler_sql *sql,
     status = send_before(sql, diag);
     if (status != STATUS_OK)
         return status;
-    sql->call_ran = true;
+    sql->call_ran = sql->call_wrote = true;
     return note(
         sql, db_execute(sql->db, statement, params, nparams, affected, diag));
 }
@@ -298,13 +311,31 @@ enum status handler_sql_other(struct handler_sql *sql, struct diag *diag)
     enum status status = send_before(sql, diag);
 
     if (status == STATUS_OK)
-        sql->call_ran = true;
+        sql->call_ran = sql->call_wrote = true;
     return status;
 }
 
 enum status handler_sql_other_done(struct handler_sql *sql, enum status status)
 {
     return note(sql, status);
+}
+
+static bool changes_state(struct text query)
+{
+    static const char *const words[] = {"returning", "nextval", "update"};
+
+    for (size_t at = 0, len; at < query.len; at += len + 1) {
+        const char *word = query.data + at;
+
+        for (len = 0; at + len < query.len &&
+                      (isalnum((unsigned char)word[len]) || word[len] == '_');)
+            len++;
+        for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++)
+            if (len == strlen(words[i]) &&
+                strncasecmp(word, words[i], len) == 0)
+                return true;
+    }
+    return false;
 }
 
 enum status handler_sql_query(struct handler_sql *sql,
@@ -318,6 +349,7 @@ enum status handler_sql_query(struct handler_sql *sql,
     if (status != STATUS_OK)
         return status;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
+    sql->call_wrote |= sql->may_write && changes_state(statement->text);
     if (sql->may_write)
         sql->call_ran = true; /* INSERT ... RETURNING is a query, too */
     else

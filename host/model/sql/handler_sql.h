@@ -84,6 +84,11 @@ bool handler_sql_call_undo(struct handler_sql *sql);
 void handler_sql_call_forget(struct handler_sql *sql);
 /** Whether the call ran a statement in the database at once. */
 bool handler_sql_call_ran(const struct handler_sql *sql);
+/** Whether it has sent a statement that writes or locks, as far as the text
+ * shows. */
+bool handler_sql_call_wrote(const struct handler_sql *sql);
+/** Counts an effect outside the database as such a statement. */
+void handler_sql_note_effect(struct handler_sql *sql);
 /** Hands everything to the connection's queue; tags are places in the batch. */
 enum status handler_sql_send(struct handler_sql *sql,
                              struct diag *diag) MUST_CHECK;

@@ -5,6 +5,7 @@
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_inbox.h"
+#include "ops/status/status_jobs.h"
 #include "ops/status/status_off.h"
 #include "ops/status/status_outbox.h"
 #include "ops/status/status_owner.h"
@@ -166,10 +167,13 @@ enum status status_read(struct application *app,
         return status;
     }
     status_problem_find(request, report);
-    if (request->consumer == NULL)
-        status_outbox_add(
-            app, request->script != NULL ? request->script : app->script,
-            report);
+    if (request->consumer == NULL) {
+        const struct script *script = request->script != NULL ? request->script
+                                                              : app->script;
+
+        status_outbox_add(app, script, report);
+        status_jobs_add(app, script, report);
+    }
     return STATUS_OK;
 }
 

@@ -9,6 +9,7 @@
 #include "app/application.h"
 #include "base/arena.h"
 #include "consumer/store/fingerprint.h"
+#include "job/job_view.h"
 #include "outbox/outbox_list.h"
 
 /** Lag is counted up to here; more is shown as "at least". */
@@ -176,6 +177,7 @@ struct status_report {
     size_t nsagas;
     struct inbox_state *inboxes; /* inbox/inbox_state.h */
     size_t ninboxes;
+    struct job_counts jobs;
     const char **problems; /* sentences, the worst first */
     size_t nproblems;
     const char **notes; /* sentences about what is not wrong */

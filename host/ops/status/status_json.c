@@ -389,6 +389,8 @@ void status_json_write(const struct status_report *report, bool alone,
     }
     buffer_append_string(out, "],\"inboxes\":[");
     status_inbox_write(report, out);
+    buffer_append_string(out, "],\"jobs\":[");
+    job_view_write_counts(&report->jobs, out);
     buffer_append_string(out, "],\"sagas\":[");
     for (size_t i = 0; i < report->nsagas; i++) {
         if (i > 0)

@@ -158,6 +158,15 @@ static void write_inbox(struct exposition *e, const struct inbox_state *inbox)
           "1 if the inbox cannot receive");
 }
 
+static void write_jobs(struct exposition *e, const struct job_count *count)
+{
+    exposition_labels(e, "listener", count->listener);
+    gauge(e, "jobs_pending", count->pending, "Jobs that wait to run");
+    gauge(e, "jobs_running", count->running, "Jobs that are claimed");
+    gauge(e, "jobs_failed", count->failed, "Jobs that wait for an operator");
+    gauge(e, "jobs_blocked", count->blocked, "Jobs without a handler");
+}
+
 void status_metrics_write(const struct status_report *report,
                           const struct script *script, struct exposition *e)
 {
@@ -180,4 +189,6 @@ void status_metrics_write(const struct status_report *report,
     write_outbox(e, report, script_publishers(script));
     for (size_t i = 0; i < report->ninboxes; i++)
         write_inbox(e, &report->inboxes[i]);
+    for (size_t i = 0; i < report->jobs.count; i++)
+        write_jobs(e, &report->jobs.items[i]);
 }

@@ -8,6 +8,7 @@
 #include "consumer/apply/standing.h"
 #include "consumer/apply/start.h"
 #include "outbox/route.h"
+#include "outcall/caller.h"
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 
@@ -299,6 +300,7 @@ enum status host_close(struct host *host, struct diag *diag)
     enum status status;
 
     host_inbox_close(host);
+    host_jobs_close(host, close_patience(host) / 2);
     host_outbox_close(host, close_patience(host) / 2);
     status = leave_again(host, &lost, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
@@ -397,6 +399,9 @@ static enum status step_worker(struct host *host, struct worker *worker,
     if (worker->declared.route != NULL)
         status = route_step(worker->declared.route, consumer,
                             &worker->topic->watch.mark, worked, diag);
+    else if (worker->declared.caller != NULL)
+        status = caller_step(worker->declared.caller, consumer,
+                             &worker->topic->watch.mark, worked, diag);
     else
         status = consumer_step(consumer, &worker->topic->watch.mark, worked,
                                diag);
@@ -446,6 +451,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         status = host_outbox_open(host, diag);
     if (status == STATUS_OK)
         status = host_inbox_open(host, diag);
+    if (status == STATUS_OK)
+        status = host_jobs_open(host, diag);
     if (status == STATUS_OK)
         status = host_lease_step(host, diag);
     if (status == STATUS_OK)
@@ -498,6 +505,9 @@ enum status host_step(struct host *host, struct host_progress *progress,
         if (own == STATUS_OK)
             own = host_inbox_step(host, &any,
                                   status == STATUS_OK ? diag : &other);
+        if (own == STATUS_OK)
+            own = host_jobs_step(host, &any,
+                                 status == STATUS_OK ? diag : &other);
         if (status == STATUS_OK)
             status = own;
     }

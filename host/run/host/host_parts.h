@@ -12,6 +12,7 @@
 #include "consumer/apply/flight.h"
 #include "run/host/host.h"
 #include "run/host/host_inbox.h"
+#include "run/host/host_jobs.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_outbox.h"
 #include "run/upkeep/burden_watch.h"
@@ -68,6 +69,7 @@ struct host {
     struct flight flight;
     struct host_lease lease;
     struct host_inbox inbox;
+    struct host_jobs *jobs;
     struct host_outbox outbox;
     int bell; /* an eventfd; -1 until a background thread needs it */
     struct worker *workers;

@@ -109,7 +109,7 @@ enum status host_stuck(const struct host *host, struct diag *diag)
                 worker->declared.consumer.name.type,
                 worker->declared.consumer.name.name, worker->trouble.message);
     }
-    return STATUS_OK;
+    return host_jobs_stuck(host, diag);
 }
 
 void host_tell_trouble(struct host *host, const struct diag *why)
@@ -136,5 +136,7 @@ enum status host_report(const struct host *host, struct diag *diag)
         status = report_waiting(host, diag);
     if (status == STATUS_OK)
         status = host_inbox_report(host, diag);
+    if (status == STATUS_OK)
+        status = host_jobs_report(host, diag);
     return status == STATUS_OK ? host_outbox_report(host, diag) : status;
 }

@@ -118,6 +118,7 @@ void host_retry_stuck(struct host *host)
 {
     host->refreshed_at = 0;
     host_outbox_wake(host);
+    host_jobs_wake(host);
     for (size_t i = 0; i < host->nworkers; i++) {
         host->workers[i].still_until = 0;
         retry_turn_now(&host->workers[i].declared.consumer);
@@ -183,7 +184,8 @@ enum status host_run_until_idle(struct host *host,
         if (fn != NULL)
             fn(arg, &progress);
         if (status == STATUS_OK && progress.idle &&
-            !(host_outbox_is_idle(host) && host_inbox_is_idle(host)))
+            !(host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
+              host_jobs_is_idle(host)))
             (void)wait_idle(host, STOP_LOOK_US, stop);
         else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);

@@ -30,6 +30,7 @@ int64_t host_next_due(struct host *host, int64_t us)
         us = REFRESH_US;
     us = host_outbox_due(host, us);
     us = host_inbox_due(host, us);
+    us = host_jobs_due(host, us);
     if (!host->options.supervised && compaction_left(host) < us)
         us = compaction_left(host);
     for (size_t i = 0; i < host->nworkers; i++) {

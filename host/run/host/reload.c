@@ -196,6 +196,7 @@ enum status host_switch(struct host *host, struct script *script,
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
     host_inbox_close(host);
+    host_jobs_close(host, 2 * CLOCK_SECOND);
     host_outbox_close(host, SENDER_BATCH_US);
     db_withdraw(app->db); /* it was asked for in the old one's words */
     traits_expire(app->db);

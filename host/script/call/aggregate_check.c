@@ -6,7 +6,8 @@
 static const struct declaration *find_aggregate(const struct declare_set *set,
                                                 struct text name)
 {
-    for (size_t i = set->count; i < set->total; i++)
+    for (size_t i = set->count; i < set->total - set->event_types.nlisteners;
+         i++)
         if (text_equal(text_of(set->items[i].name), name))
             return &set->items[i];
     return NULL;

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_effect.h"
+#include "script/call/ctx_http.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_publish.h"
 #include "script/call/ctx_sql.h"
@@ -35,7 +36,7 @@ static const char *const KNOWN[] = {
     "key",      "partition", "attempt", "replaying", "delivery_id",
     "dialect",  "query",     "execute", "update",    "upsert",
     "try",      "now",       "log",     "emit",      "read",
-    "dispatch", "publish",   "reply",   NULL,
+    "dispatch", "publish",   "reply",   "http",      NULL,
 };
 
 /* Upvalues of ctx_index. */
@@ -124,11 +125,13 @@ static int ctx_newindex(lua_State *L)
 static int ctx_now(lua_State *L)
 {
     const struct handler_code *code = ctx_check(L, "now");
+    struct journal *journal = ctx_http_journal(code);
+    int64_t now = code->call->effects != NULL
+                      ? effects_now(code->call->effects)
+                      : code->call->message->occurred_at;
     char time[CLOCK_TEXT_SIZE];
 
-    clock_format(code->call->effects != NULL ? effects_now(code->call->effects)
-                                             : code->call->message->occurred_at,
-                 time);
+    clock_format(journal != NULL ? journal_now(journal, now) : now, time);
     lua_pushstring(L, time);
     return 1;
 }
@@ -217,7 +220,8 @@ static int write_log(lua_State *L, enum log_level level)
     if (!lua_isnoneornil(L, 2))
         luaL_checktype(L, 2, LUA_TTABLE);
     lua_settop(L, 2);
-    if (code->log == NULL || code->log->out == NULL || level < code->log->level)
+    if (code->log == NULL || code->log->out == NULL ||
+        level < code->log->level || journal_replays(ctx_http_journal(code)))
         return 0;
     buffer_clear(&code->scratch);
     if (lua_istable(L, 2))
@@ -270,6 +274,7 @@ static const luaL_Reg METHODS[] = {
     {"read", ctx_effect_read},
     {"dispatch", ctx_effect_dispatch},
     {"publish", ctx_publish},
+    {"http", ctx_http},
     {"reply", request_call_reply},
     {NULL, NULL},
 };

@@ -116,6 +116,7 @@ static void take_time(lua_State *L, struct append_event *event)
     if (event->has_occurred_at &&
         clock_parse(time, &event->occurred_at, &diag) != STATUS_OK)
         luaL_error(L, "ctx:emit: occurred_at: %s", diag.message);
+    event->occurred_nanos = clock_nanos(time);
 }
 
 static void take_revision(const struct handler_code *code, lua_State *L,
@@ -132,6 +133,66 @@ static void take_revision(const struct handler_code *code, lua_State *L,
     if (event_types_admit(&code->set->event_types, event->type, event->revision,
                           &diag) != STATUS_OK)
         luaL_error(L, "ctx:emit: this is %s", diag.message);
+}
+
+/* The failure of the call is to be of the command's kind. */
+static void keep_fault(lua_State *L, struct handler_fault *fault,
+                       const struct failure *failure)
+{
+    const char *class = failure != NULL ? failure->reason : "error:";
+    size_t len = strcspn(class, ":");
+
+    if (fault->where[0] != '\0' || len >= sizeof(fault->class))
+        return;
+    lua_call_where(L, fault->where);
+    memcpy(fault->class, class, len);
+    fault->class[len] = '\0';
+    fault->permanent = failure != NULL && failure->permanent;
+    fault->waits = failure != NULL && failure->waits;
+}
+
+/* What the command has written before it failed must not stay, whatever the
+ * script does about the error. */
+static int raise_failed(struct handler_code *code, lua_State *L,
+                        enum status status, const struct failure *failure,
+                        struct diag *diag)
+{
+    if (status == STATUS_FAILED) {
+        keep_fault(L, &code->fault, failure);
+        diag_set(diag, STATUS_PERMANENT, "ctx:dispatch: %s", failure->reason);
+    } else if (status == STATUS_REFUSED || status == STATUS_INVALID ||
+               status == STATUS_USAGE) {
+        keep_fault(L, &code->fault, NULL);
+        diag->status = STATUS_PERMANENT;
+    } else if (code->fault.where[0] == '\0') {
+        lua_call_where(L, code->fault.where);
+    }
+    return lua_call_raise_host(L, diag);
+}
+
+static int emit_typed(struct handler_code *code, lua_State *L,
+                      const struct append_event *from)
+{
+    struct effects *effects = code->call->effects;
+    struct failure failure = {.permanent = false};
+    struct typed_event event;
+    struct diag diag;
+    enum status status;
+
+    if (effects_make_typed(effects, from, &event, &diag) != STATUS_OK)
+        return luaL_error(L, "ctx:emit: %s", diag.message);
+    status = effects_deliver(effects, code->call->sql, &event, &failure, &diag);
+    limits_spent(L);
+    if (status != STATUS_FAILED)
+        return status == STATUS_OK
+                   ? 0
+                   : raise_failed(code, L, status, &failure, &diag);
+    /* The listener's own class and line become those of the emitter's failure.
+     */
+    keep_fault(L, &code->fault, &failure);
+    diag_set(&diag, STATUS_PERMANENT, "%s",
+             failure.reason + strcspn(failure.reason, " ") + 1);
+    return lua_call_raise_host(L, &diag);
 }
 
 /* ctx:emit(type, payload[, options]) */
@@ -163,6 +224,8 @@ int ctx_effect_emit(lua_State *L)
     push_metadata(code, L, 4, "emit");
     event.metadata = ctx_option_json(code, L, lua_gettop(L), "emit",
                                      "metadata");
+    if (typed_find(&code->set->event_types, event.type) != NULL)
+        return emit_typed(code, L, &event);
     if (effects_emit(effects, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
     return 0;
@@ -241,41 +304,6 @@ static int push_outcome(lua_State *L, const struct aggregate_outcome *outcome)
         lua_rawseti(L, -2, (int)i + 1);
     }
     return 1;
-}
-
-/* The failure of the call is to be of the command's kind. */
-static void keep_fault(lua_State *L, struct handler_fault *fault,
-                       const struct failure *failure)
-{
-    const char *class = failure != NULL ? failure->reason : "error:";
-    size_t len = strcspn(class, ":");
-
-    if (fault->where[0] != '\0' || len >= sizeof(fault->class))
-        return;
-    lua_call_where(L, fault->where);
-    memcpy(fault->class, class, len);
-    fault->class[len] = '\0';
-    fault->permanent = failure != NULL && failure->permanent;
-    fault->waits = failure != NULL && failure->waits;
-}
-
-/* What the command has written before it failed must not stay, whatever the
- * script does about the error. */
-static int raise_failed(struct handler_code *code, lua_State *L,
-                        enum status status, const struct failure *failure,
-                        struct diag *diag)
-{
-    if (status == STATUS_FAILED) {
-        keep_fault(L, &code->fault, failure);
-        diag_set(diag, STATUS_PERMANENT, "ctx:dispatch: %s", failure->reason);
-    } else if (status == STATUS_REFUSED || status == STATUS_INVALID ||
-               status == STATUS_USAGE) {
-        keep_fault(L, &code->fault, NULL);
-        diag->status = STATUS_PERMANENT;
-    } else if (code->fault.where[0] == '\0') {
-        lua_call_where(L, code->fault.where);
-    }
-    return lua_call_raise_host(L, diag);
 }
 
 /* ctx:dispatch(aggregate, id, command, args[, options]) -> events, or nil,
@@ -434,6 +462,7 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
     const struct handler_call *call = code->call;
     const struct declaration *d = call->declaration;
     struct buffer *name = &code->scratch;
+    const struct uuid *given;
     char text[UUID_TEXT_LEN + 1];
     struct uuid id;
 
@@ -447,7 +476,8 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
                   strlen(d->name), d->name, code->part, text);
     if (d->own_key)
         buffer_append_text(name, call->key);
-    id = id_of(name);
+    given = effects_scope(call->effects)->delivery_id;
+    id = given != NULL ? *given : id_of(name);
     uuid_format(&id, text);
     lua_pushlstring(L, text, UUID_TEXT_LEN);
 }

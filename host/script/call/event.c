@@ -79,7 +79,7 @@ static void push_field(struct handler_code *code, lua_State *L,
                        enum field field)
 {
     const struct message *m = code->call->message;
-    char id[UUID_TEXT_LEN + 1], time[CLOCK_TEXT_SIZE];
+    char id[UUID_TEXT_LEN + 1], time[CLOCK_TEXT_SIZE + 3];
 
     switch (field) {
     case EVENT_ID:
@@ -111,7 +111,7 @@ static void push_field(struct handler_code *code, lua_State *L,
         push_text(L, m->key);
         return;
     case EVENT_OCCURRED_AT:
-        clock_format(m->occurred_at, time);
+        clock_format_nanos(m->occurred_at, m->occurred_nanos, time);
         lua_pushstring(L, time);
         return;
     case EVENT_AGGREGATE_TYPE:

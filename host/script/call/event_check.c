@@ -292,6 +292,11 @@ enum status event_check(struct script_state *state,
 
     if (type == NULL)
         return STATUS_OK;
+    if (type->layout != NULL)
+        return diag_set(diag, STATUS_INVALID,
+                        "\"%s\" is a typed event (%s:%d); it can be emitted, "
+                        "but not written to a topic",
+                        type->name, type->file, type->line);
     if (!event->has_revision) {
         event->revision = type->revision;
         event->has_revision = true;

@@ -540,6 +540,7 @@ void handler_call_close(struct handler_code *code)
     }
     mem_free(code->asked);
     buffer_free(&code->scratch);
+    journal_clear(&code->unscoped);
     sql_text_free(&code->texts);
     mem_free(code);
 }

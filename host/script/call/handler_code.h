@@ -11,6 +11,7 @@
 #include "base/map.h"
 #include "model/handler.h"
 #include "model/sql/handler_sql.h"
+#include "outcall/journal.h"
 #include "script/call/handler_call.h"
 #include "script/call/sql_text.h"
 
@@ -72,6 +73,7 @@ struct handler_code {
     struct db_value parameters[HANDLER_CODE_PARAMETERS];
     struct buffer scratch; /* of ctx.log */
     struct sql_texts texts;
+    struct journal unscoped; /* the last HTTP call of a synchronous listener */
     struct handler_failure_asked *asked;
     size_t nasked;
 };

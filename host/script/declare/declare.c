@@ -381,6 +381,27 @@ static void take_route(const struct declare_build *b)
         d->nstored = d->ntypes;
 }
 
+static void take_listener(const struct declare_build *b)
+{
+    struct delivery_rule *rule = &b->declaration->delivery;
+    struct event_types *types = &b->set->event_types;
+    const char *mode = declare_text(b, "delivery").data;
+
+    rule->ordered = declare_boolean(b, b->at, "ordered");
+    rule->concurrency = (int)declare_integer(b, b->at, "concurrency");
+    rule->interval_us = declare_integer(b, b->at, "interval");
+    rule->max_age_us = declare_integer(b, b->at, "max_age");
+    rule->former = declare_texts(b, "former", &rule->nformer);
+    take_tables(b);
+    normalize_tables(b);
+    if (mode == NULL)
+        return;
+    rule->mode = strcmp(mode, "sync") == 0 ? DELIVERY_SYNC : DELIVERY_DEFERRED;
+    b->declaration->nstored = b->declaration->ntypes;
+    if (types->nlisteners++ == 0)
+        types->listeners = b->declaration;
+}
+
 static void take_declaration(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];
@@ -408,6 +429,8 @@ static void take_declaration(struct declare_build *b, size_t index)
         take_tables(b);
     else if (d->kind == DECLARATION_SAGA)
         take_saga(b);
+    else if (d->kind == DECLARATION_LISTENER)
+        take_listener(b);
     if (declaration_is_projection(d))
         take_fingerprint(b, normalize_tables(b));
 }
@@ -451,7 +474,7 @@ static void take_declarations(struct declare_build *b, int consumers,
         lua_rawgeti(b->L, consumer ? consumers : aggregates,
                     (int)(consumer ? i : i - set->count) + 1);
         b->at = lua_gettop(b->L);
-        if (consumer)
+        if (kind_of(b) != DECLARATION_AGGREGATE)
             take_declaration(b, i);
         else
             take_aggregate(b, i);

@@ -40,7 +40,7 @@ struct declare_set {
     struct failure_policy policy; /* set by the caller: of those without one */
     struct declaration *items;
     struct declare_code *code; /* one per item */
-    size_t count;              /* consumers; aggregates stand behind them: */
+    size_t count; /* consumers; then come aggregates and typed listeners */
     size_t total;
     struct event_types event_types;
     struct publishers publishers;

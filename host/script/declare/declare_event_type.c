@@ -1,5 +1,7 @@
 #include "script/declare/declare_event_type.h"
 
+#include "model/typed/typed_layout.h"
+
 #include <lauxlib.h>
 
 static int *take_steps(const struct declare_build *b)
@@ -33,6 +35,30 @@ static void take_event_type(const struct declare_build *b,
     type->fields = declare_fields(b, &type->nfields);
 }
 
+/* The last of the types is new. */
+static void take_layout(const struct declare_build *b, struct event_type *types,
+                        size_t count)
+{
+    struct event_type *type = &types[count - 1];
+    struct diag diag;
+
+    type->recorded = declare_boolean(b, b->at, "recorded");
+    if (typed_layout_build(type, declare_text(b, "table").data, b->set->arena,
+                           &diag) == STATUS_OK) {
+        const char *clash = typed_layout_clash(types, count);
+
+        if (clash == NULL)
+            return;
+        diag_set(&diag, STATUS_CONFIG,
+                 "the table name %s is already in use; set another with table "
+                 "= \"...\"",
+                 clash);
+    }
+    lua_pushfstring(b->L, "%s:%d: event_type \"%s\": %s", type->file,
+                    type->line, type->name, diag.message);
+    lua_error(b->L);
+}
+
 void declare_event_types(struct declare_build *b, int list)
 {
     struct declare_set *set = b->set;
@@ -46,6 +72,8 @@ void declare_event_types(struct declare_build *b, int list)
         b->at = lua_gettop(b->L);
         items[i].index = i;
         take_event_type(b, &items[i]);
+        if (declare_boolean(b, b->at, "typed"))
+            take_layout(b, items, i + 1);
         set->steps[i] = take_steps(b);
         lua_pop(b->L, 1);
     }

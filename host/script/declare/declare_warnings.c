@@ -2,6 +2,7 @@
 
 #include "base/buffer.h"
 #include "model/saga/saga_steps.h"
+#include "script/declare/declare_cycles.h"
 #include "script/declare/upvalue_scan.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/source_set.h"
@@ -192,6 +193,27 @@ static void find_slips(const struct declare_set *set, struct warnings *w)
         warn_of_slips(set, declared, &set->items[i], w);
 }
 
+static void find_cycles(lua_State *L, const struct declare_set *set,
+                        struct warnings *w)
+{
+    for (size_t i = 0; i < set->event_types.nlisteners; i++) {
+        const struct declaration *d = &set->event_types.listeners[i];
+
+        for (size_t t = 0; t < d->ntypes; t++) {
+            struct buffer text = BUFFER_EMPTY;
+
+            if (!declare_cycles_has(L, set, d, t))
+                continue;
+            buffer_printf(&text,
+                          "%s:%d: \"%s\" is part of a cycle of synchronous "
+                          "listeners: handling %s can emit it again",
+                          d->file, d->line, d->name, d->types[t].data);
+            add(w, buffer_text(&text));
+            buffer_free(&text);
+        }
+    }
+}
+
 /* No call of this raises while the scanner is open. */
 void declare_warnings_find(lua_State *L, struct declare_set *set)
 {
@@ -246,6 +268,7 @@ void declare_warnings_find(lua_State *L, struct declare_set *set)
     upvalue_scan_close(scan);
     warn_of_uses(L, &w);
     find_slips(set, &w);
+    find_cycles(L, set, &w);
     if (w.items == NULL)
         w.items = arena_alloc_zero(set->arena, sizeof(*w.items));
     set->warnings = w.items;

@@ -439,7 +439,8 @@ static void every_wrong_member_of_an_event_type_is_named(void **state)
     expect_type_refused("revison = 1", "unknown key revison; did you mean "
                                        "\"revision\"?");
     expect_type_refused("store = 'typed'",
-                        "store is not available in this version");
+                        "store = \"typed\" requires fields; use fields = {} "
+                        "for an event without data");
     expect_type_refused("revision = 1, upcast = { [0] = { renam = {} } }",
                         "upcast[0]: unknown key renam; did you mean "
                         "\"rename\"?");

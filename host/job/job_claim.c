@@ -1,0 +1,217 @@
+#include "job/job_claim.h"
+
+#include "base/map.h"
+#include "outcall/rate.h"
+#include "sql_statements.h"
+
+#define BATCH_BYTES                                                            \
+    (1 << 20) /* of events; their rows take several times as much memory */
+#define ORDERED_WINDOW 100
+
+#define LEASE_EXPIRED                                                          \
+    "crash: the worker stopped responding during this attempt, and its lease " \
+    "expired"
+
+struct ordering {
+    struct jobs *jobs;
+    struct map places;
+};
+
+static enum status take_held(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct ordering *o = arg;
+    const struct uuid id = db_get_uuid(row, 0);
+    int64_t place = map_get(&o->places, uuid_bytes(&id));
+
+    (void)diag;
+    if (place != MAP_ABSENT)
+        job_set(&o->jobs->items[place], JOB_HELD, 0);
+    return STATUS_OK;
+}
+
+enum status job_claim_order(const struct typed_env *env,
+                            const struct declaration *listener,
+                            struct jobs *jobs, struct diag *diag)
+{
+    struct ordering ordering = {.jobs = jobs};
+    struct db_value ids;
+    enum status status;
+    bool added;
+
+    for (size_t i = 0; i < jobs->count; i++)
+        job_set(&jobs->items[i], JOB_PENDING, 0);
+    if (!listener->delivery.ordered || jobs->count == 0)
+        return STATUS_OK;
+    for (size_t i = 0; i < jobs->count; i++)
+        map_put(&ordering.places, uuid_bytes(&jobs->items[i].id), (int64_t)i,
+                &added);
+    ids = job_ids(jobs, env->arena);
+    status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HELD),
+                          &ids, 1, take_held, &ordering, diag);
+    map_free(&ordering.places);
+    return status;
+}
+
+/* The lock keeps a claim from holding a successor back at the same moment. */
+enum status job_claim_pass_keys(const struct typed_env *env,
+                                const struct jobs *jobs, struct diag *diag)
+{
+    const char *locked = "";
+    enum status status = STATUS_OK;
+    int64_t unused;
+
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (job->key == NULL)
+            continue;
+        if (strcmp(locked, job->listener) != 0)
+            status = job_store_lock(env, job->listener, &unused, diag);
+        locked = job->listener;
+        if (status == STATUS_OK)
+            status = job_store_change(env, SQL_JOB_UNHOLD, job->listener,
+                                      job->key, diag);
+    }
+    return status;
+}
+
+static enum status apply_limits(const struct typed_env *env,
+                                struct job_claim *claim, int64_t *now,
+                                struct diag *diag)
+{
+    const struct delivery_rule *rule = &claim->listener->delivery;
+    enum status status = STATUS_OK;
+    int64_t running = 0;
+
+    if (rule->ordered || rule->concurrency > 0 || rule->interval_us > 0)
+        status = job_store_lock(env, claim->listener->name, &claim->rate_at,
+                                diag);
+    if (status == STATUS_OK)
+        status = job_store_now(env, now, diag);
+    if (status == STATUS_OK && rule->concurrency > 0) {
+        status = job_store_count(env, claim->listener->name, JOB_RUNNING,
+                                 &running, diag);
+        if (rule->concurrency - running < claim->limit)
+            claim->limit = rule->concurrency - running;
+    }
+    if (rule->interval_us > 0) {
+        int64_t allowed = rate_allowance(&claim->rate_at, rule->interval_us,
+                                         *now);
+
+        if (allowed < claim->limit)
+            claim->limit = allowed;
+    } else {
+        claim->rate_at = 0;
+    }
+    return status;
+}
+
+static void screen(const struct typed_env *env,
+                   const struct declaration *listener, struct job *job,
+                   int64_t now)
+{
+    int64_t age = now -
+                  (job->retried_at != 0 ? job->retried_at : job->created_at);
+    struct failure failure;
+
+    if (!declaration_reads(listener, text_of(job->type))) {
+        job_set(job, JOB_BLOCKED, 0);
+    } else if (listener->delivery.max_age_us > 0 &&
+               age > listener->delivery.max_age_us) {
+        failure_set(&failure, true, "expired",
+                    "the job is older than max_age; last error: %s",
+                    job->error != NULL ? job->error : "none");
+        job->error = arena_string(env->arena, text_of(failure.reason));
+        job_set(job, JOB_FAILED, now);
+    }
+}
+
+/* A crash costs every job of its batch an attempt. No job may fail for that. */
+static bool runs_alone(const struct declaration *listener,
+                       const struct job *job)
+{
+    return job->attempts + 1 >= listener->policy.retry.attempts ||
+           (job->error != NULL && strcmp(job->error, LEASE_EXPIRED) == 0);
+}
+
+static void choose(const struct typed_env *env, struct job_claim *claim,
+                   struct jobs *window, int64_t now)
+{
+    const struct uuid token = uuid_v7(env->ids, now);
+    int64_t taken = 0, bytes = 0;
+
+    for (size_t i = 0; i < window->count; i++) {
+        struct job *job = &window->items[i];
+
+        screen(env, claim->listener, job, now);
+        if (job->status == JOB_PENDING) {
+            if (runs_alone(claim->listener, job) || bytes >= BATCH_BYTES)
+                claim->limit = taken > 0 ? taken : 1;
+            if (taken == claim->limit)
+                continue;
+            taken++;
+            bytes += job->size;
+            job->attempts++;
+            job->attempted_at = now;
+            job->token = token;
+            job_set(job, JOB_RUNNING, now + claim->lease_us);
+        }
+        job_add(&claim->changed, job, env->arena);
+    }
+    claim->rate_at += taken * claim->listener->delivery.interval_us;
+}
+
+enum status job_claim(const struct typed_env *env, struct job_claim *claim,
+                      struct diag *diag)
+{
+    const struct declaration *d = claim->listener;
+    struct jobs window = {.count = 0};
+    int64_t now = 0;
+    enum status status = db_begin(env->db, diag);
+
+    if (status == STATUS_OK)
+        status = apply_limits(env, claim, &now, diag);
+    if (status == STATUS_OK && claim->limit > 0)
+        status = job_store_take(env, d->name, JOB_PENDING, CLOCK_MAX,
+                                claim->limit +
+                                    (d->delivery.ordered ? ORDERED_WINDOW : 0),
+                                &window, diag);
+    if (status == STATUS_OK)
+        status = job_claim_order(env, d, &window, diag);
+    if (status == STATUS_OK) {
+        choose(env, claim, &window, now);
+        status = job_store_write(env, JOB_UPDATE, &claim->changed, diag);
+    }
+    if (status == STATUS_OK && d->delivery.interval_us > 0)
+        status = job_store_set_rate(env, d->name, claim->rate_at, diag);
+    return job_store_end(env, status, diag);
+}
+
+enum status job_claim_requeue(const struct typed_env *env,
+                              const struct declaration *listener,
+                              enum job_status from, struct jobs *changed,
+                              struct diag *diag)
+{
+    int64_t now = 0;
+    enum status status = job_store_now(env, &now, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(env->db, diag);
+    if (status == STATUS_OK)
+        status = job_store_take(env, listener->name, from, now, TYPED_PAGE_MAX,
+                                changed, diag);
+    for (size_t i = 0; i < changed->count; i++) {
+        struct job *job = &changed->items[i];
+
+        if (from == JOB_RUNNING)
+            job->error = LEASE_EXPIRED;
+        job_set(job,
+                retry_policy_allows(&listener->policy.retry, job->attempts)
+                    ? JOB_PENDING
+                    : JOB_FAILED,
+                now);
+    }
+    if (status == STATUS_OK)
+        status = job_store_write(env, JOB_UPDATE, changed, diag);
+    return job_store_end(env, status, diag);
+}

@@ -1,0 +1,41 @@
+/*
+ * Job claim -- the short transactions that decide which jobs of a listener
+ * run: claims, and the return of retries and expired leases to the queue.
+ */
+#ifndef HOST_JOB_JOB_CLAIM_H
+#define HOST_JOB_JOB_CLAIM_H
+
+#include "model/typed/job_store.h"
+
+struct job_claim {
+    const struct declaration *listener;
+    int64_t lease_us;
+    int64_t limit;
+    /* results, in env->arena */
+    struct jobs changed; /* the running ones are claimed */
+    int64_t rate_at;     /* the earliest next start */
+};
+
+/** Claims the oldest pending jobs that the listener's rules allow. */
+enum status job_claim(const struct typed_env *env, struct job_claim *claim,
+                      struct diag *diag) MUST_CHECK;
+
+/** Requeues a batch of due jobs with the status JOB_DELAYED or JOB_RUNNING. */
+enum status job_claim_requeue(const struct typed_env *env,
+                              const struct declaration *listener,
+                              enum job_status from, struct jobs *changed,
+                              struct diag *diag) MUST_CHECK;
+
+/** Sets each job in memory to JOB_HELD if it must wait for its key, or else to
+ * JOB_PENDING. */
+enum status job_claim_order(const struct typed_env *env,
+                            const struct declaration *listener,
+                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
+
+/** Releases the successors of jobs that the open transaction completes or
+ * deletes. */
+enum status job_claim_pass_keys(const struct typed_env *env,
+                                const struct jobs *jobs,
+                                struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,346 @@
+#include "job/job_lane.h"
+
+#include "base/map.h"
+#include "base/memory.h"
+#include "job/job_batch.h"
+#include "job/job_claim.h"
+#include "sql_statements.h"
+
+#define BATCH_MAX       1000
+#define WAITING_DEFAULT 10
+
+struct job_lane {
+    struct job_lane_options options;
+    const struct declaration *declaration;
+    struct listener *listener;
+    struct typed_env env;
+    struct arena arena, spare; /* the tasks move between them after each step */
+    struct task *tasks;
+    size_t count;
+    int64_t limit; /* of the next claim */
+    int64_t rate_at;
+};
+
+static int64_t least(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+static int64_t waiting_max(const struct job_lane *lane)
+{
+    int concurrency = lane->declaration->delivery.concurrency;
+
+    return concurrency > 0 ? concurrency : WAITING_DEFAULT;
+}
+
+struct job_lane *job_lane_new(const struct job_lane_options *options)
+{
+    struct job_lane *lane = mem_alloc(sizeof(*lane));
+
+    lane->options = *options;
+    lane->declaration = options->listener.declaration;
+    lane->listener = listener_new(&options->listener);
+    lane->env = options->listener.effects.typed;
+    lane->env.arena = &lane->arena;
+    lane->limit = waiting_max(lane);
+    return lane;
+}
+
+void job_lane_free(struct job_lane *lane)
+{
+    for (size_t i = 0; i < lane->count; i++)
+        journal_clear(&lane->tasks[i].journal);
+    listener_free(lane->listener);
+    mem_free(lane->tasks);
+    arena_free(&lane->arena);
+    arena_free(&lane->spare);
+    mem_free(lane);
+}
+
+static void compact(struct job_lane *lane)
+{
+    struct arena used = lane->arena;
+    size_t kept = 0;
+
+    lane->arena = lane->spare;
+    for (size_t i = 0; i < lane->count; i++) {
+        if (lane->tasks[i].state == TASK_GONE) {
+            journal_clear(&lane->tasks[i].journal);
+            continue;
+        }
+        job_keep(&lane->tasks[i].job, &lane->arena);
+        lane->tasks[kept++] = lane->tasks[i];
+    }
+    lane->count = kept;
+    lane->spare = used;
+    arena_reset(&lane->spare);
+}
+
+static void report(struct job_lane *lane, const struct jobs *changed,
+                   struct job_progress *progress)
+{
+    for (size_t i = 0; i < changed->count; i++) {
+        const struct job *job = &changed->items[i];
+        bool last = job->status == JOB_FAILED;
+        char cause[FAILURE_CAUSE_SIZE];
+        struct failure failure;
+
+        progress->worked = true;
+        if (!last && job->status != JOB_DELAYED)
+            continue;
+        progress->failed++;
+        failure_recorded(&failure,
+                         text_of(job->error != NULL ? job->error : ""));
+        failure_cause(&failure, cause);
+        log_write(
+            lane->options.log, last ? LOG_ERROR : LOG_WARN,
+            &(struct log_about){.consumer = job->listener, .alike = cause},
+            "job %s for %s failed: %s; attempt %d of %d, %s",
+            typed_store_id(&lane->arena, &job->id).data, job->type,
+            failure.reason, job->attempts,
+            lane->declaration->policy.retry.attempts,
+            last ? "giving up; see `moontide jobs`" : "it will be retried");
+    }
+}
+
+/* --- after the handlers --------------------------------------------------- */
+
+static int64_t renewal_of(const struct job_lane *lane, const struct task *task)
+{
+    return task->job.due_at - lane->options.lease_us * 2 / 3;
+}
+
+static struct job next_row(const struct job_lane *lane, const struct task *task,
+                           int64_t now)
+{
+    const struct retry_policy *retry = &lane->declaration->policy.retry;
+    struct job job = task->job;
+    uint64_t random;
+
+    memcpy(&random, job.id.bytes + 8, sizeof(random));
+    if (task->state == TASK_FAILED &&
+        (task->permanent || !retry_policy_allows(retry, job.attempts))) {
+        job_set(&job, JOB_FAILED, now);
+    } else if (task->state == TASK_FAILED) {
+        job_set(&job, JOB_DELAYED,
+                now + retry_policy_delay(retry, job.attempts, random));
+    } else if (task->journal.count > 0) {
+        job_set(&job, JOB_RUNNING, now + lane->options.lease_us);
+    } else {
+        job.attempted_at = --job.attempts > 0 ? job.attempted_at : 0;
+        job_set(&job, JOB_PENDING, 0);
+    }
+    return job;
+}
+
+/* Records failures, returns the jobs that did not start, and renews the others.
+ */
+static enum status settle(struct job_lane *lane, struct job_progress *progress,
+                          struct diag *diag)
+{
+    struct jobs rows = {.count = 0};
+    bool needed = false;
+    int64_t now = 0;
+    enum status status = job_store_now(&lane->env, &now, diag);
+
+    compact(lane);
+    for (size_t i = 0; i < lane->count; i++) {
+        const struct job row = next_row(lane, &lane->tasks[i], now);
+
+        needed |= row.status != JOB_RUNNING ||
+                  renewal_of(lane, &lane->tasks[i]) <= now;
+        job_add(&rows, &row, &lane->arena);
+    }
+    if (status != STATUS_OK || !needed)
+        return status;
+    status = db_begin(lane->env.db, diag);
+    if (status == STATUS_OK)
+        status = job_store_write(&lane->env, JOB_UPDATE_IF_OWNED, &rows, diag);
+    status = job_store_end(&lane->env, status, diag);
+    if (status != STATUS_OK)
+        return status;
+    for (size_t i = 0; i < rows.count; i++) {
+        lane->tasks[i].job = rows.items[i];
+        if (rows.items[i].status != JOB_RUNNING)
+            lane->tasks[i].state = TASK_GONE;
+    }
+    report(lane, &rows, progress);
+    return STATUS_OK;
+}
+
+/* Whether a conflict came from jobs whose token has changed. Forgets those. */
+static bool drop_lost(struct job_lane *lane)
+{
+    struct jobs own = {.count = 0}, stored = {.count = 0};
+    struct map places = MAP_EMPTY;
+    struct db_value ids;
+    struct diag ignored;
+    size_t lost = 0;
+    bool added;
+
+    compact(lane);
+    for (size_t i = 0; i < lane->count; i++)
+        job_add(&own, &lane->tasks[i].job, &lane->arena);
+    ids = job_ids(&own, &lane->arena);
+    if (job_store_read(&lane->env, SQL_JOB_BY_IDS, &ids, 1, &stored,
+                       &ignored) != STATUS_OK)
+        return false;
+    for (size_t i = 0; i < stored.count; i++)
+        map_put(&places, uuid_bytes(&stored.items[i].id), (int64_t)i, &added);
+    for (size_t i = 0; i < lane->count; i++) {
+        struct task *task = &lane->tasks[i];
+        int64_t place = map_get(&places, uuid_bytes(&task->job.id));
+
+        if (place != MAP_ABSENT &&
+            uuid_equal(&stored.items[place].token, &task->job.token))
+            continue;
+        task->state = TASK_GONE;
+        lost++;
+    }
+    map_free(&places);
+    if (lost > 0)
+        log_write(lane->options.log, LOG_WARN,
+                  &(struct log_about){.consumer = lane->declaration->name},
+                  "this worker no longer holds the claim on %zu job%s", lost,
+                  lost == 1 ? "" : "s");
+    return lost > 0;
+}
+
+/* --- a step --------------------------------------------------------------- */
+
+static enum status claim_jobs(struct job_lane *lane,
+                              struct job_progress *progress, struct diag *diag)
+{
+    struct job_claim claim = {
+        .listener = lane->declaration,
+        .lease_us = lane->options.lease_us,
+        .limit = least(lane->limit, least(lane->options.batch, BATCH_MAX))};
+    enum status status;
+
+    if (lane->count > 0)
+        claim.limit = least(claim.limit,
+                            waiting_max(lane) - (int64_t)lane->count);
+    if (claim.limit <= 0)
+        return STATUS_OK;
+    status = job_claim(&lane->env, &claim, diag);
+    /* The commit may have succeeded. The tokens show whether it did. */
+    if (status != STATUS_OK && status != STATUS_LOST)
+        return status;
+    lane->tasks = mem_grow(lane->tasks, lane->count + claim.changed.count + 1,
+                           sizeof(*lane->tasks));
+    for (size_t i = 0; i < claim.changed.count; i++)
+        if (claim.changed.items[i].status == JOB_RUNNING)
+            lane->tasks[lane->count++] = (struct task){
+                .job = claim.changed.items[i]};
+    lane->rate_at = claim.rate_at;
+    if (status == STATUS_OK)
+        report(lane, &claim.changed, progress);
+    return status;
+}
+
+static enum status take_due(struct job_lane *lane, const struct job_head *head,
+                            struct job_progress *progress, struct diag *diag)
+{
+    static const enum job_status timed[] = {JOB_RUNNING, JOB_DELAYED};
+    bool pending = head->due_at[JOB_PENDING] != JOB_NEVER;
+    int64_t now = 0;
+    enum status status = job_store_now(&lane->env, &now, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < 2; i++) {
+        struct jobs changed = {.count = 0};
+
+        if (head->due_at[timed[i]] <= now)
+            status = job_claim_requeue(&lane->env, lane->declaration, timed[i],
+                                       &changed, diag);
+        if (status == STATUS_OK)
+            report(lane, &changed, progress);
+        pending |= changed.count > 0;
+    }
+    if (status != STATUS_OK || !pending || lane->rate_at > now)
+        return status;
+    return claim_jobs(lane, progress, diag);
+}
+
+static enum status run_claimed(struct job_lane *lane,
+                               struct job_progress *progress, struct diag *diag)
+{
+    const struct declaration *d = lane->declaration;
+    struct job_batch batch = {.env = &lane->env,
+                              .declaration = d,
+                              .listener = lane->listener,
+                              .tracer = lane->options.tracer,
+                              .time_limit = lane->options.listener.time_limit,
+                              .room = waiting_max(lane)};
+    enum status status;
+
+    if (lane->count == 0)
+        return STATUS_OK;
+    for (size_t i = 0; i < lane->count; i++) {
+        batch.room -= lane->tasks[i].journal.count > 0;
+        progress->worked |= !journal_waits(&lane->tasks[i].journal);
+    }
+    attempt_slot_consumer(
+        lane->options.slot,
+        &(struct attempt_consumer){
+            .type = declaration_consumer_type(d),
+            .name = d->name,
+            .source = d->source,
+            .id = typed_store_id(&lane->arena, &lane->tasks->job.id).data,
+            .retry = d->policy.retry});
+    status = job_batch_run(&batch, lane->tasks, lane->count, diag);
+    progress->completed += (int64_t)batch.completed;
+    if (batch.started > 0)
+        lane->limit = batch.room < waiting_max(lane)
+                          ? waiting_max(lane)
+                          : 2 * (int64_t)batch.started;
+    if (status == STATUS_OK)
+        status = settle(lane, progress, diag);
+    compact(lane);
+    return status;
+}
+
+enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
+                          struct job_progress *progress, struct diag *diag)
+{
+    /* Its own leases are renewed before expired ones are recovered. */
+    enum status status = run_claimed(lane, progress, diag);
+
+    if (status == STATUS_OK && head != NULL)
+        status = take_due(lane, head, progress, diag);
+    if (status == STATUS_OK && head != NULL)
+        status = run_claimed(lane, progress, diag);
+    if (status == STATUS_CONFLICT && drop_lost(lane)) {
+        progress->worked = true;
+        status = STATUS_OK;
+    }
+    compact(lane);
+    return status;
+}
+
+enum status job_lane_release(struct job_lane *lane, struct diag *diag)
+{
+    struct job_progress unused = {.worked = false};
+
+    for (size_t i = 0; i < lane->count; i++)
+        journal_clear(&lane->tasks[i].journal);
+    return lane->count > 0 ? settle(lane, &unused, diag) : STATUS_OK;
+}
+
+bool job_lane_has_jobs(const struct job_lane *lane)
+{
+    return lane->count > 0;
+}
+
+int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
+                     int64_t now)
+{
+    const int64_t times[] = {
+        head->due_at[JOB_DELAYED], head->due_at[JOB_RUNNING], lane->rate_at,
+        lane->count > 0 ? renewal_of(lane, lane->tasks) : 0};
+    int64_t due = JOB_NEVER;
+
+    for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
+        if (times[i] > now)
+            due = least(due, times[i]);
+    return due;
+}

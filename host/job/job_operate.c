@@ -1,0 +1,222 @@
+#include "job/job_operate.h"
+
+#include "base/map.h"
+#include "job/job_claim.h"
+#include "sql_statements.h"
+#include "topic/notify.h"
+
+#include <inttypes.h>
+
+static enum status begin(const struct typed_env *env,
+                         const struct job_operation *op, struct diag *diag)
+{
+    if (op->stop != NULL && *op->stop)
+        return diag_set(diag, STATUS_STOPPED, "stopped after %" PRId64 " jobs",
+                        op->changed);
+    return db_begin(env->db, diag);
+}
+
+static enum status end(const struct typed_env *env, struct job_operation *op,
+                       enum status status, size_t count, struct diag *diag)
+{
+    if (status == STATUS_OK && env->notify)
+        status = notify_send(env->db, env->catalog, diag);
+    status = job_store_end(env, status, diag);
+    if (status == STATUS_OK)
+        op->changed += (int64_t)count;
+    return status;
+}
+
+static void restart(struct job *job, int64_t now)
+{
+    job->attempts = 0;
+    job->retried_at = now;
+    job_set(job, JOB_PENDING, 0);
+}
+
+static enum status retry_page(void *arg, const struct typed_env *env,
+                              struct jobs *jobs, struct diag *diag)
+{
+    struct job_operation *op = arg;
+    struct jobs retried = {.count = 0};
+    enum status status = begin(env, op, diag);
+
+    for (size_t i = 0; i < jobs->count; i++) {
+        enum job_status from = jobs->items[i].status;
+
+        if (from == JOB_FAILED || from == JOB_DELAYED ||
+            (from == JOB_DONE && op->filter.status != NULL))
+            restart(job_add(&retried, &jobs->items[i], env->arena), op->now);
+    }
+    if (status == STATUS_OK)
+        status = job_store_write(env, JOB_UPDATE_IF_SAME, &retried, diag);
+    return end(env, op, status, retried.count, diag);
+}
+
+enum status job_operate_retry(const struct typed_env *env,
+                              struct job_operation *op, struct diag *diag)
+{
+    op->filter.skip_retried_at = op->now;
+    return job_view_each(env, &op->filter, retry_page, op, diag);
+}
+
+static enum status delete_page(void *arg, const struct typed_env *env,
+                               struct jobs *jobs, struct diag *diag)
+{
+    enum status status = begin(env, arg, diag);
+
+    if (status == STATUS_OK)
+        status = job_store_write(env, JOB_DELETE_IF_SAME, jobs, diag);
+    if (status == STATUS_OK)
+        status = job_claim_pass_keys(env, jobs, diag);
+    return end(env, arg, status, jobs->count, diag);
+}
+
+enum status job_operate_delete(const struct typed_env *env,
+                               struct job_operation *op, struct diag *diag)
+{
+    return job_view_each(env, &op->filter, delete_page, op, diag);
+}
+
+/* --- replay --------------------------------------------------------------- */
+
+struct replay {
+    struct typed_env env;
+    struct job_operation *op;
+    const struct declaration *listener;
+    struct jobs added, again;
+};
+
+/* One event type. All are read side by side, to keep the order of their events.
+ */
+struct stream {
+    const struct event_type *type;
+    struct typed_page page;
+    struct typed_entry start;
+};
+
+static enum status plan_jobs(struct replay *r, const struct stream *s,
+                             struct diag *diag)
+{
+    const struct db_value ids = db_texts(s->page.ids, s->page.count);
+    struct jobs known = {.count = 0};
+    struct map places = MAP_EMPTY;
+    enum status status = job_store_read(&r->env, SQL_JOB_BY_EVENTS, &ids, 1,
+                                        &known, diag);
+    bool added;
+
+    for (size_t i = 0; i < known.count; i++) {
+        const struct job *job = &known.items[i];
+
+        if (strcmp(job->type, s->type->name) == 0 &&
+            job_view_listener(r->env.types, job->listener) == r->listener)
+            map_put(&places, uuid_bytes(&job->event_id), (int64_t)i, &added);
+    }
+    for (size_t i = 0; i < s->page.count; i++) {
+        const struct typed_entry *event = &s->page.entries[i];
+        int64_t place = map_get(&places, uuid_bytes(&event->id));
+
+        if (r->op->filter.key != NULL &&
+            !text_equal(event->key, text_of(r->op->filter.key)))
+            continue;
+        if (place == MAP_ABSENT) {
+            struct job job = job_make(&r->env, r->listener->name, s->type,
+                                      event, event->stored_at);
+
+            restart(job_add(&r->added, &job, r->env.arena), r->op->now);
+        } else if (known.items[place].status == JOB_DONE &&
+                   known.items[place].retried_at != r->op->now) {
+            restart(job_add(&r->again, &known.items[place], r->env.arena),
+                    r->op->now);
+        }
+    }
+    map_free(&places);
+    return status;
+}
+
+/* Reads a page of each type, and cuts them all where the first full one ends.
+ */
+static enum status read_pages(struct replay *r, struct stream *streams,
+                              size_t count, bool *more, struct diag *diag)
+{
+    int64_t until =
+        r->op->now +
+        CLOCK_SECOND; /* the times within a batch run slightly ahead */
+    enum status status = STATUS_OK;
+
+    *more = false;
+    for (struct stream *s = streams; status == STATUS_OK && s < streams + count;
+         s++) {
+        s->page.after = s->start;
+        status = typed_store_page(&r->env, s->type, until, &s->page, diag);
+        if (s->page.count == TYPED_PAGE_MAX) {
+            until = s->page.after.stored_at;
+            *more = true;
+        }
+    }
+    for (struct stream *s = streams; status == STATUS_OK && s < streams + count;
+         s++) {
+        while (s->page.count > 0 &&
+               s->page.entries[s->page.count - 1].stored_at > until)
+            s->page.count--;
+        if (s->page.count == 0)
+            continue;
+        s->start = s->page.entries[s->page.count - 1];
+        status = plan_jobs(r, s, diag);
+    }
+    return status;
+}
+
+/* The lock keeps two replays from creating the same job. */
+static enum status replay_page(struct replay *r, struct stream *streams,
+                               size_t count, bool *more, struct diag *diag)
+{
+    enum status status = begin(&r->env, r->op, diag);
+    int64_t unused;
+
+    arena_reset(r->env.arena);
+    r->added = r->again = (struct jobs){.count = 0};
+    if (status == STATUS_OK)
+        status = job_store_lock(&r->env, r->listener->name, &unused, diag);
+    if (status == STATUS_OK)
+        status = read_pages(r, streams, count, more, diag);
+    if (status == STATUS_OK)
+        status = job_store_write(&r->env, JOB_INSERT, &r->added, diag);
+    if (status == STATUS_OK)
+        status = job_store_write(&r->env, JOB_UPDATE_IF_SAME, &r->again, diag);
+    return end(&r->env, r->op, status, r->added.count + r->again.count, diag);
+}
+
+enum status job_operate_replay(const struct typed_env *env,
+                               struct job_operation *op,
+                               const struct declaration *listener,
+                               int64_t since, struct diag *diag)
+{
+    struct stream *streams = arena_alloc(env->arena,
+                                         listener->ntypes * sizeof(*streams));
+    struct replay r = {.env = *env, .op = op, .listener = listener};
+    struct arena arena = ARENA_EMPTY;
+    enum status status = STATUS_OK;
+    size_t count = 0;
+    bool more = true;
+
+    for (size_t i = 0; i < listener->ntypes; i++) {
+        const struct event_type *type = typed_find(env->types,
+                                                   listener->types[i]);
+
+        if (type->recorded && (op->filter.type == NULL ||
+                               strcmp(op->filter.type, type->name) == 0))
+            streams[count++] = (struct stream){.type = type,
+                                               .start.stored_at = since};
+    }
+    if (count == 0)
+        return diag_set(diag, STATUS_USAGE,
+                        "listener '%s' handles no %sevent type with recorded = "
+                        "true, so there is nothing to replay",
+                        listener->name, op->filter.type != NULL ? "such " : "");
+    r.env.arena = &arena;
+    while (status == STATUS_OK && more)
+        status = replay_page(&r, streams, count, &more, diag);
+    arena_free(&arena);
+    return status;
+}

@@ -1,0 +1,196 @@
+#include "job/job_view.h"
+
+#include "base/json_member.h"
+#include "job/job_upkeep.h"
+#include "schema/schema.h"
+#include "sql_statements.h"
+
+const struct declaration *job_view_listener(const struct event_types *types,
+                                            const char *name)
+{
+    for (size_t i = 0; types != NULL && i < types->nlisteners; i++) {
+        const struct declaration *d = &types->listeners[i];
+
+        if (d->delivery.mode == DELIVERY_DEFERRED && strcmp(d->name, name) == 0)
+            return d;
+        for (size_t n = 0; n < d->delivery.nformer; n++)
+            if (text_equal(d->delivery.former[n], text_of(name)))
+                return d;
+    }
+    return NULL;
+}
+
+static enum job_status shown(const struct event_types *types,
+                             const char *listener, enum job_status stored)
+{
+    if (stored < JOB_BLOCKED && types != NULL &&
+        job_view_listener(types, listener) == NULL)
+        return JOB_BLOCKED;
+    return stored < JOB_RUNNING ? JOB_PENDING : stored;
+}
+
+const char *job_view_status(const struct event_types *types,
+                            const struct job *job)
+{
+    return job_status_word(shown(types, job->listener, job->status));
+}
+
+/* A database without the optional tables has no listeners. */
+static enum status read_heads(const struct typed_env *env,
+                              struct job_heads *heads, struct diag *diag)
+{
+    bool exists = false;
+    enum status status = schema_has_table(env->db, env->names,
+                                          TABLE_JOB_LISTENERS, &exists, diag);
+
+    *heads = (struct job_heads){.count = 0};
+    return status == STATUS_OK && exists ? job_store_heads(env, heads, diag)
+                                         : status;
+}
+
+struct walk {
+    struct typed_env env;
+    const struct job_filter *filter;
+    job_view_fn fn;
+    void *arg;
+};
+
+static bool fits(const char *wanted, const char *actual)
+{
+    return wanted == NULL || (actual != NULL && strcmp(wanted, actual) == 0);
+}
+
+static bool in_range(const struct walk *w, const struct job *job)
+{
+    return fits(w->filter->listener, job->listener) &&
+           fits(w->filter->status, job_view_status(w->env.types, job));
+}
+
+static enum status offer(const struct walk *w, struct jobs *jobs,
+                         struct diag *diag)
+{
+    const struct job_filter *f = w->filter;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (in_range(w, job) && fits(f->type, job->type) &&
+            fits(f->key, job->key) &&
+            (f->skip_retried_at == 0 ||
+             job->retried_at != f->skip_retried_at) &&
+            (f->event == NULL ||
+             fits(f->event, typed_store_id(w->env.arena, &job->event_id).data)))
+            jobs->items[kept++] = *job;
+    }
+    jobs->count = kept;
+    return kept > 0 ? w->fn(w->arg, &w->env, jobs, diag) : STATUS_OK;
+}
+
+static enum status walk_range(const struct walk *w, struct job after,
+                              struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    bool more = in_range(w, &after);
+    size_t matched = 0;
+
+    while (status == STATUS_OK && more &&
+           (w->filter->limit == 0 || matched < w->filter->limit)) {
+        struct jobs jobs = {.count = 0};
+
+        arena_reset(w->env.arena);
+        status = job_store_page(&w->env, &after, &jobs, diag);
+        more = jobs.count == TYPED_PAGE_MAX;
+        if (more) {
+            after.due_at = jobs.items[jobs.count - 1].due_at;
+            after.id = jobs.items[jobs.count - 1].id;
+        }
+        if (status == STATUS_OK)
+            status = offer(w, &jobs, diag);
+        matched += jobs.count;
+    }
+    return status;
+}
+
+enum status job_view_each(const struct typed_env *env,
+                          const struct job_filter *filter, job_view_fn fn,
+                          void *arg, struct diag *diag)
+{
+    struct walk w = {.env = *env, .filter = filter, .fn = fn, .arg = arg};
+    const struct text id = text_of(filter->id != NULL ? filter->id
+                                                      : filter->event);
+    int last = filter->status != NULL ? JOB_DONE : JOB_FAILED;
+    struct arena arena = ARENA_EMPTY;
+    struct job_heads heads;
+    enum status status = read_heads(env, &heads, diag);
+
+    if (status == STATUS_OK && heads.count > 0 && id.data != NULL) {
+        const struct db_value ids = db_texts(&id, 1);
+        struct jobs jobs = {.count = 0};
+
+        status = job_store_read(
+            env, filter->id != NULL ? SQL_JOB_BY_IDS : SQL_JOB_BY_EVENTS, &ids,
+            1, &jobs, diag);
+        return status == STATUS_OK ? offer(&w, &jobs, diag) : status;
+    }
+    w.env.arena = &arena;
+    /* Pending comes last, because deleting a job can make its successor
+     * pending. */
+    for (size_t i = 0; i < heads.count; i++)
+        for (int s = last; status == STATUS_OK && s >= JOB_PENDING; s--)
+            status = walk_range(
+                &w,
+                (struct job){.listener = heads.items[i].listener,
+                             .status = (enum job_status)s},
+                diag);
+    arena_free(&arena);
+    return status;
+}
+
+enum status job_view_counts(const struct typed_env *env,
+                            struct job_counts *counts, struct diag *diag)
+{
+    struct job_heads heads;
+    enum status status = read_heads(env, &heads, diag);
+
+    *counts = (struct job_counts){
+        arena_alloc(env->arena, heads.count * sizeof(*counts->items) + 1), 0};
+    for (size_t i = 0; status == STATUS_OK && i < heads.count; i++) {
+        const struct job_head *head = &heads.items[i];
+        const struct declaration *d = job_view_listener(env->types,
+                                                        head->listener);
+        int64_t sum[JOB_DONE] = {0}, oldest = head->due_at[JOB_PENDING];
+
+        for (enum job_status s = 0; status == STATUS_OK && s < JOB_DONE; s++) {
+            int64_t count = 0;
+
+            if (head->due_at[s] != JOB_NEVER)
+                status = job_store_count(env, head->listener, s, &count, diag);
+            sum[shown(env->types, head->listener, s)] += count;
+        }
+        if (job_upkeep_has_jobs(head) ||
+            (d != NULL && fits(d->name, head->listener)))
+            counts->items[counts->count++] = (struct job_count){
+                head->listener,   sum[JOB_PENDING],
+                sum[JOB_RUNNING], sum[JOB_FAILED],
+                sum[JOB_BLOCKED], oldest != JOB_NEVER ? oldest : 0};
+    }
+    return status;
+}
+
+void job_view_write_counts(const struct job_counts *counts, struct buffer *out)
+{
+    for (size_t i = 0; i < counts->count; i++) {
+        const struct job_count *count = &counts->items[i];
+        bool first = true;
+
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        json_member_string(out, &first, "listener", count->listener);
+        json_member_int64(out, &first, "pending", count->pending);
+        json_member_int64(out, &first, "running", count->running);
+        json_member_int64(out, &first, "failed", count->failed);
+        json_member_int64(out, &first, "blocked", count->blocked);
+        json_member_time_or_null(out, &first, "oldest_at", count->oldest_at);
+        buffer_append_char(out, '}');
+    }
+}

@@ -1,0 +1,54 @@
+/*
+ * Job view -- jobs as an operator sees them. Delayed and held jobs count as
+ * pending. Jobs whose listener the scripts lack count as blocked; that is not
+ * stored, because another host may have the listener.
+ */
+#ifndef HOST_JOB_JOB_VIEW_H
+#define HOST_JOB_JOB_VIEW_H
+
+#include "model/typed/job_store.h"
+
+/** All fields are optional. */
+struct job_filter {
+    const char *id, *event, *listener, *type, *key;
+    const char *status; /* NULL: any, but done only with `id` or `event` */
+    size_t limit;       /* stop after so many per listener and stored status */
+    int64_t skip_retried_at; /* keeps a retry from meeting its own jobs again */
+};
+
+struct job_count {
+    const char *listener;
+    int64_t pending, running, failed, blocked;
+    int64_t oldest_at; /* creation of the oldest job that could run; 0: none */
+};
+
+struct job_counts {
+    struct job_count *items;
+    size_t count;
+};
+
+/** The deferred listener with this name or former name, or NULL. */
+const struct declaration *job_view_listener(const struct event_types *types,
+                                            const char *name);
+
+/** "pending", "running", "blocked", "failed" or "done". */
+const char *job_view_status(const struct event_types *types,
+                            const struct job *job);
+
+/** `env` and the jobs are valid during the call. No transaction is open. */
+typedef enum status (*job_view_fn)(void *arg, const struct typed_env *env,
+                                   struct jobs *jobs, struct diag *diag);
+
+/** Passes the matching jobs to `fn`, a page at a time. */
+enum status job_view_each(const struct typed_env *env,
+                          const struct job_filter *filter, job_view_fn fn,
+                          void *arg, struct diag *diag) MUST_CHECK;
+
+/** Counts for each listener that is declared or has unfinished jobs. */
+enum status job_view_counts(const struct typed_env *env,
+                            struct job_counts *counts,
+                            struct diag *diag) MUST_CHECK;
+/** Appends the items of a JSON array. */
+void job_view_write_counts(const struct job_counts *counts, struct buffer *out);
+
+#endif

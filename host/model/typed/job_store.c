@@ -1,0 +1,329 @@
+#include "model/typed/job_store.h"
+
+#include "consumer/store/deadline.h"
+#include "sql_statements.h"
+
+static const char *const STATUSES[] = {"pending", "delayed", "held", "running",
+                                       "blocked", "failed",  "done"};
+
+const char *job_status_word(enum job_status status)
+{
+    return STATUSES[status];
+}
+
+struct job *job_add(struct jobs *jobs, const struct job *job,
+                    struct arena *arena)
+{
+    jobs->items = arena_grow(arena, jobs->items, jobs->count, sizeof(*job));
+    jobs->items[jobs->count] = *job;
+    return &jobs->items[jobs->count++];
+}
+
+void job_keep(struct job *job, struct arena *arena)
+{
+    job->listener = arena_string(arena, text_of(job->listener));
+    job->type = arena_string(arena, text_of(job->type));
+    job->key = arena_string(arena, text_of(job->key));
+    job->error = arena_string(arena, text_of(job->error));
+}
+
+struct job job_make(const struct typed_env *env, const char *listener,
+                    const struct event_type *type,
+                    const struct typed_entry *event, int64_t now)
+{
+    return (struct job){
+        .id = uuid_v7(env->ids, now),
+        .listener = listener,
+        .type = type->name,
+        .event_id = event->id,
+        .size = event->size,
+        .key = event->key.data,
+        .created_at = now,
+        .due_at = now,
+    };
+}
+
+void job_set(struct job *job, enum job_status status, int64_t time)
+{
+    bool queued = status == JOB_PENDING || status == JOB_HELD ||
+                  status == JOB_BLOCKED;
+
+    job->status = status;
+    job->due_at = queued ? job->created_at : time;
+}
+
+struct db_value job_ids(const struct jobs *jobs, struct arena *arena)
+{
+    struct text *ids = arena_alloc(arena, jobs->count * sizeof(*ids) + 1);
+
+    for (size_t i = 0; i < jobs->count; i++)
+        ids[i] = typed_store_id(arena, &jobs->items[i].id);
+    return db_texts(ids, jobs->count);
+}
+
+/* --- reading -------------------------------------------------------------- */
+
+struct reading {
+    struct arena *arena;
+    void *list;
+};
+
+static int64_t time_or(struct db_rows *row, size_t column, int64_t otherwise)
+{
+    return db_is_null(row, column) ? otherwise : db_get_timestamp(row, column);
+}
+
+static enum status take_job(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct reading *r = arg;
+    struct job job = {
+        .id = db_get_uuid(row, 0),
+        .listener = arena_string(r->arena, db_get_text(row, 1)),
+        .type = arena_string(r->arena, db_get_text(row, 2)),
+        .event_id = db_get_uuid(row, 3),
+        .size = db_get_int64(row, 4),
+        .key = arena_string(r->arena, db_get_text(row, 5)),
+        .created_at = db_get_timestamp(row, 6),
+        .due_at = db_get_timestamp(row, 8),
+        .attempts = (int)db_get_int64(row, 9),
+        .error = arena_string(r->arena, db_get_text(row, 11)),
+        .attempted_at = time_or(row, 12, 0),
+        .retried_at = time_or(row, 13, 0),
+    };
+
+    if (!db_is_null(row, 10))
+        job.token = db_get_uuid(row, 10);
+    while (!text_equal(db_get_text(row, 7), text_of(STATUSES[job.status])))
+        if (job.status++ == JOB_DONE)
+            return diag_set(diag, STATUS_PERMANENT,
+                            "a job of '%s' has an unknown status",
+                            job.listener);
+    job.read_as = job.status;
+    job_add(r->list, &job, r->arena);
+    return STATUS_OK;
+}
+
+enum status job_store_read(const struct typed_env *env,
+                           enum sql_statement statement,
+                           const struct db_value *params, size_t nparams,
+                           struct jobs *jobs, struct diag *diag)
+{
+    struct reading reading = {env->arena, jobs};
+
+    return db_rows_each(env->db, catalog_sql(env->catalog, statement), params,
+                        nparams, take_job, &reading, diag);
+}
+
+enum status job_store_take(const struct typed_env *env, const char *listener,
+                           enum job_status status, int64_t until, int64_t limit,
+                           struct jobs *jobs, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(listener),
+                                      db_string(STATUSES[status]),
+                                      db_timestamp(until), db_integer(limit)};
+
+    return job_store_read(env, SQL_JOB_TAKE, params, 4, jobs, diag);
+}
+
+enum status job_store_page(const struct typed_env *env, const struct job *after,
+                           struct jobs *jobs, struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(after->listener), db_string(STATUSES[after->status]),
+        db_timestamp(after->due_at), db_uuid(after->id),
+        db_integer(TYPED_PAGE_MAX)};
+
+    return job_store_read(env, SQL_JOB_PAGE, params, 5, jobs, diag);
+}
+
+enum status job_store_count(const struct typed_env *env, const char *listener,
+                            enum job_status status, int64_t *count,
+                            struct diag *diag)
+{
+    const struct db_value params[] = {db_string(listener),
+                                      db_string(STATUSES[status])};
+    bool found;
+
+    return db_query_int64(env->db, catalog_sql(env->catalog, SQL_JOB_COUNT),
+                          params, 2, count, &found, diag);
+}
+
+static enum status take_head(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct reading *r = arg;
+    struct job_heads *heads = r->list;
+    struct job_head head = {
+        .listener = arena_string(r->arena, db_get_text(row, 0))};
+
+    (void)diag;
+    for (size_t i = 0; i < JOB_DONE; i++)
+        head.due_at[i] = time_or(row, i + 1, JOB_NEVER);
+    heads->items = arena_grow(r->arena, heads->items, heads->count,
+                              sizeof(head));
+    heads->items[heads->count++] = head;
+    return STATUS_OK;
+}
+
+enum status job_store_heads(const struct typed_env *env,
+                            struct job_heads *heads, struct diag *diag)
+{
+    struct reading reading = {env->arena, heads};
+
+    *heads = (struct job_heads){.count = 0};
+    return db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_HEADS), NULL,
+                        0, take_head, &reading, diag);
+}
+
+enum status job_store_events(const struct typed_env *env,
+                             const struct jobs *jobs,
+                             struct typed_event **events, struct diag *diag)
+{
+    *events = arena_alloc_zero(env->arena, jobs->count * sizeof(**events) + 1);
+    for (size_t i = 0; i < jobs->count; i++) {
+        (*events)[i].type = typed_find(env->types,
+                                       text_of(jobs->items[i].type));
+        (*events)[i].message.id = jobs->items[i].event_id;
+    }
+    return typed_store_load(env, *events, jobs->count, diag);
+}
+
+static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    *(int64_t *)arg = time_or(row, 0, 0);
+    return STATUS_OK;
+}
+
+enum status job_store_lock(const struct typed_env *env, const char *listener,
+                           int64_t *rate_at, struct diag *diag)
+{
+    const struct db_value param = db_string(listener);
+
+    *rate_at = 0;
+    return db_rows_each(env->db,
+                        catalog_sql(env->catalog, SQL_JOB_LISTENER_LOCK),
+                        &param, 1, take_time, rate_at, diag);
+}
+
+enum status job_store_now(const struct typed_env *env, int64_t *now,
+                          struct diag *diag)
+{
+    return deadline_clock(env->db, env->clock, now, diag);
+}
+
+/* --- writing -------------------------------------------------------------- */
+
+#define COLUMNS_MAX 10
+
+struct row {
+    struct db_column *columns;
+    struct db_value *values;
+    size_t count;
+};
+
+static void put(struct row *row, enum db_role role, const char *name,
+                enum db_type type, struct db_value value)
+{
+    row->columns[row->count] = (struct db_column){name, type, role};
+    row->values[row->count++] = value;
+}
+
+static void put_time(struct row *row, const char *name, int64_t time)
+{
+    put(row, DB_SET, name, DB_TIMESTAMP,
+        time != 0 ? db_timestamp(time) : db_null());
+}
+
+static void put_job(struct row *row, enum job_write how, const struct job *job)
+{
+    put(row, DB_KEY, "id", DB_UUID, db_uuid(job->id));
+    if (how == JOB_UPDATE_IF_OWNED)
+        put(row, DB_GUARD, "claim_token", DB_UUID, db_uuid(job->token));
+    if (how == JOB_UPDATE_IF_SAME || how == JOB_DELETE_IF_SAME)
+        put(row, DB_GUARD, "status", DB_TEXT,
+            db_string(STATUSES[job->read_as]));
+    if (how == JOB_DELETE_IF_SAME)
+        return;
+    put(row, DB_SET, "status", DB_TEXT, db_string(STATUSES[job->status]));
+    put_time(row, "due_at", job->due_at);
+    put_time(row, "retried_at", job->retried_at);
+    if (how == JOB_INSERT) {
+        put(row, DB_SET, "listener", DB_TEXT, db_string(job->listener));
+        put(row, DB_SET, "event_type", DB_TEXT, db_string(job->type));
+        put(row, DB_SET, "event_id", DB_UUID, db_uuid(job->event_id));
+        put(row, DB_SET, "event_size", DB_INT64, db_integer(job->size));
+        put(row, DB_SET, "ordering_key", DB_TEXT, db_string(job->key));
+        put_time(row, "created_at", job->created_at);
+        return;
+    }
+    put(row, DB_SET, "attempts", DB_INT64, db_integer(job->attempts));
+    put(row, DB_SET, "claim_token", DB_UUID,
+        job->status == JOB_RUNNING ? db_uuid(job->token) : db_null());
+    put(row, DB_SET, "last_error", DB_TEXT, db_string(job->error));
+    put_time(row, "last_attempt_at", job->attempted_at);
+}
+
+static struct row rows_new(struct arena *arena, size_t count)
+{
+    return (struct row){
+        arena_alloc(arena, COLUMNS_MAX * sizeof(struct db_column)),
+        arena_alloc(arena, count * COLUMNS_MAX * sizeof(struct db_value)), 0};
+}
+
+static enum status queue(const struct typed_env *env, enum db_bulk what,
+                         enum table_id id, const struct row *first,
+                         size_t count, struct diag *diag)
+{
+    struct db_table *table = arena_alloc(env->arena, sizeof(*table));
+
+    *table = (struct db_table){env->names->table[id], first->columns,
+                               first->count, DB_HOST};
+    return db_queue_bulk(env->db, what, table, first->values, count, -1, diag);
+}
+
+enum status job_store_write(const struct typed_env *env, enum job_write how,
+                            const struct jobs *jobs, struct diag *diag)
+{
+    enum db_bulk change = how == JOB_DELETE_IF_SAME ? DB_DELETE : DB_UPDATE;
+    struct row first;
+
+    if (jobs->count == 0)
+        return STATUS_OK;
+    first = rows_new(env->arena, jobs->count);
+    put_job(&first, how, jobs->items);
+    for (size_t i = 1; i < jobs->count; i++)
+        put_job(&(struct row){first.columns, first.values + i * first.count, 0},
+                how, &jobs->items[i]);
+    return queue(env, how == JOB_INSERT ? DB_INSERT : change, TABLE_JOBS,
+                 &first, jobs->count, diag);
+}
+
+enum status job_store_change(const struct typed_env *env,
+                             enum sql_statement statement, const char *listener,
+                             const char *argument, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(listener), db_string(argument)};
+
+    return db_queue(env->db, catalog_sql(env->catalog, statement), params, 2,
+                    DB_ANY_ROWS, -1, diag);
+}
+
+enum status job_store_set_rate(const struct typed_env *env,
+                               const char *listener, int64_t rate_at,
+                               struct diag *diag)
+{
+    struct row row = rows_new(env->arena, 1);
+
+    put(&row, DB_KEY, "listener", DB_TEXT, db_string(listener));
+    put_time(&row, "rate_at", rate_at);
+    return queue(env, DB_UPSERT, TABLE_JOB_LISTENERS, &row, 1, diag);
+}
+
+enum status job_store_end(const struct typed_env *env, enum status status,
+                          struct diag *diag)
+{
+    if (status == STATUS_OK)
+        return db_commit(env->db, NULL, diag);
+    db_rollback(env->db);
+    return status;
+}

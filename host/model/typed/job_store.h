@@ -1,0 +1,131 @@
+/*
+ * Job store -- the rows of jobs and of their listeners. A caller reads jobs,
+ * changes them in memory and writes them back. Results and queued rows live in
+ * env->arena.
+ */
+#ifndef HOST_MODEL_TYPED_JOB_STORE_H
+#define HOST_MODEL_TYPED_JOB_STORE_H
+
+#include "model/typed/typed_store.h"
+
+/** See the schema script for their meanings. */
+enum job_status {
+    JOB_PENDING,
+    JOB_DELAYED,
+    JOB_HELD,
+    JOB_RUNNING,
+    JOB_BLOCKED,
+    JOB_FAILED,
+    JOB_DONE
+};
+
+/** Absent times are 0, and absent strings NULL. */
+struct job {
+    struct uuid id;
+    const char *listener, *type;
+    struct uuid event_id;
+    int64_t size; /* bytes of the event */
+    const char *key;
+    int64_t created_at;
+    enum job_status status;
+    int64_t due_at;
+    int attempts;
+    struct uuid token; /* stored only while the job is running */
+    const char *error;
+    int64_t attempted_at, retried_at;
+    enum job_status read_as;
+};
+
+struct jobs {
+    struct job *items;
+    size_t count;
+};
+
+#define JOB_NEVER INT64_MAX
+
+/** The earliest due_at of a listener's jobs in each status, or JOB_NEVER. */
+struct job_head {
+    const char *listener;
+    int64_t due_at[JOB_DONE];
+};
+
+struct job_heads {
+    struct job_head *items;
+    size_t count;
+};
+
+/** A write whose condition fails ends in CONFLICT. */
+enum job_write {
+    JOB_INSERT,
+    JOB_UPDATE,          /* the transaction has locked the rows */
+    JOB_UPDATE_IF_OWNED, /* the stored token must equal `token` */
+    JOB_UPDATE_IF_SAME,  /* the stored status must equal `read_as` */
+    JOB_DELETE_IF_SAME,
+};
+
+const char *job_status_word(enum job_status status);
+/** Returns the copy. */
+struct job *job_add(struct jobs *jobs, const struct job *job,
+                    struct arena *arena);
+/** Copies the job's strings to `arena`. */
+void job_keep(struct job *job, struct arena *arena);
+/** A pending job. */
+struct job job_make(const struct typed_env *env, const char *listener,
+                    const struct event_type *type,
+                    const struct typed_entry *event, int64_t now);
+/** Sets status and due_at. `time` is used if the status has a time of its own.
+ */
+void job_set(struct job *job, enum job_status status, int64_t time);
+/** The ids, as a list parameter. */
+struct db_value job_ids(const struct jobs *jobs, struct arena *arena);
+
+/** Appends the result of a statement that selects whole jobs. */
+enum status job_store_read(const struct typed_env *env,
+                           enum sql_statement statement,
+                           const struct db_value *params, size_t nparams,
+                           struct jobs *jobs, struct diag *diag) MUST_CHECK;
+/** Locks and appends the first jobs that are due by `until`, skipping locked
+ * ones. */
+enum status job_store_take(const struct typed_env *env, const char *listener,
+                           enum job_status status, int64_t until, int64_t limit,
+                           struct jobs *jobs, struct diag *diag) MUST_CHECK;
+/** Appends up to TYPED_PAGE_MAX jobs that follow `after` in its listener and
+ * status. */
+enum status job_store_page(const struct typed_env *env, const struct job *after,
+                           struct jobs *jobs, struct diag *diag) MUST_CHECK;
+enum status job_store_count(const struct typed_env *env, const char *listener,
+                            enum job_status status, int64_t *count,
+                            struct diag *diag) MUST_CHECK;
+enum status job_store_heads(const struct typed_env *env,
+                            struct job_heads *heads,
+                            struct diag *diag) MUST_CHECK;
+/** Loads one event per job; see typed_store_load. */
+enum status job_store_events(const struct typed_env *env,
+                             const struct jobs *jobs,
+                             struct typed_event **events,
+                             struct diag *diag) MUST_CHECK;
+
+/** These queue their statement. */
+enum status job_store_write(const struct typed_env *env, enum job_write how,
+                            const struct jobs *jobs,
+                            struct diag *diag) MUST_CHECK;
+enum status job_store_change(const struct typed_env *env,
+                             enum sql_statement statement, const char *listener,
+                             const char *argument,
+                             struct diag *diag) MUST_CHECK;
+/** Creates the listener's row if it is missing. */
+enum status job_store_set_rate(const struct typed_env *env,
+                               const char *listener, int64_t rate_at,
+                               struct diag *diag) MUST_CHECK;
+
+/** Locks the listener's row. */
+enum status job_store_lock(const struct typed_env *env, const char *listener,
+                           int64_t *rate_at, struct diag *diag) MUST_CHECK;
+/** Commits if `status` is OK, and otherwise rolls back and returns it. */
+enum status job_store_end(const struct typed_env *env, enum status status,
+                          struct diag *diag) MUST_CHECK;
+/** The database's time, shifted like the host's clock. */
+enum status job_store_now(const struct typed_env *env, int64_t *now,
+                          struct diag *diag) MUST_CHECK;
+
+#endif

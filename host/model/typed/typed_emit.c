@@ -1,0 +1,154 @@
+#include "model/typed/typed_emit.h"
+
+#include "base/map.h"
+#include "model/typed/job_store.h"
+#include "topic/capture.h"
+#include "topic/notify.h"
+
+enum status typed_emit_make(const struct typed_env *env,
+                            const struct event_type *type,
+                            const struct append_event *from,
+                            int64_t payload_limit, struct typed_event *event,
+                            struct diag *diag)
+{
+    int64_t now = clock_now(env->clock);
+    enum status status = capture_check(from, payload_limit, diag);
+
+    if (status == STATUS_OK && from->revision != 0)
+        status = diag_set(diag, STATUS_INVALID,
+                          "a typed event has no revision; omit it");
+    if (status != STATUS_OK)
+        return status;
+    *event = (struct typed_event){
+        .type = type,
+        .rows = typed_rows_new(type->layout, env->arena),
+        .own_id = from->has_id && typed_is_stored(env->types, type),
+        .own_time = from->has_occurred_at};
+    event->message = (struct message){
+        .id = from->has_id ? from->id : uuid_v7(env->ids, now),
+        .key = arena_copy(env->arena, from->key),
+        .type = text_of(type->name),
+        .metadata = arena_copy(env->arena, from->metadata),
+        .occurred_at = from->has_occurred_at ? from->occurred_at : now,
+        .occurred_nanos = from->occurred_nanos,
+        .sequence = MESSAGE_NO_SEQUENCE,
+    };
+    if (typed_encode(type->layout, from->payload, env->arena, event->rows,
+                     diag) != STATUS_OK ||
+        typed_decode(type->layout, event->rows, env->arena,
+                     &event->message.payload, diag) != STATUS_OK)
+        return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,
+                           type->file, type->line);
+    return STATUS_OK;
+}
+
+/* Metadata is not compared: a repeated request has a new trace and cause. */
+static bool is_same(const struct typed_event *event, const struct message *b)
+{
+    const struct message *a = &event->message;
+
+    return text_equal(a->payload, b->payload) && text_equal(a->key, b->key) &&
+           (!event->own_time || (a->occurred_at == b->occurred_at &&
+                                 a->occurred_nanos == b->occurred_nanos));
+}
+
+static const struct typed_event *earlier(const struct typed_event *from,
+                                         const struct typed_event *event)
+{
+    for (; from < event; from++)
+        if (from->type == event->type &&
+            uuid_equal(&from->message.id, &event->message.id))
+            return from;
+    return NULL;
+}
+
+enum status typed_emit_compare(const struct typed_env *env,
+                               struct typed_event *events, size_t first,
+                               size_t count, size_t *bad, struct diag *diag)
+{
+    struct typed_event *stored = arena_alloc_zero(
+        env->arena, (count - first) * sizeof(*stored) + 1);
+    struct map seen = MAP_EMPTY;
+    enum status status;
+
+    for (size_t i = first; i < count; i++) {
+        stored[i - first].type = events[i].own_id ? events[i].type : NULL;
+        stored[i - first].message.id = events[i].message.id;
+    }
+    status = typed_store_load(env, stored, count - first, diag);
+    for (size_t i = first; status == STATUS_OK && i < count; i++) {
+        const struct typed_event *other = &stored[i - first];
+        struct typed_event *event = &events[i];
+        int64_t start;
+        bool added;
+
+        if (!event->own_id)
+            continue;
+        start = map_put(&seen, uuid_bytes(&event->message.id), (int64_t)i,
+                        &added);
+        if (other->rows->count == 0)
+            other = earlier(first > 0 ? events : events + start, event);
+        /* From now on, a concurrent emit must end in a conflict: it may be too
+         * late to skip the listeners. */
+        event->own_id = false;
+        event->repeated = other != NULL;
+        if (other == NULL || is_same(event, &other->message))
+            continue;
+        *bad = i;
+        status = diag_set(diag, STATUS_REFUSED,
+                          "the %s event %s is already stored with different "
+                          "data; use a new id",
+                          event->type->name,
+                          typed_store_id(env->arena, &event->message.id).data);
+    }
+    map_free(&seen);
+    return status;
+}
+
+static void add_jobs(const struct typed_env *env,
+                     const struct typed_event *event, int64_t now,
+                     struct jobs *jobs)
+{
+    const struct message *m = &event->message;
+    const struct typed_entry entry = {
+        m->id, now, m->key, (int64_t)(m->payload.len + m->metadata.len)};
+
+    for (size_t i = 0; i < env->types->nlisteners; i++) {
+        const struct declaration *d = &env->types->listeners[i];
+
+        if (d->delivery.mode == DELIVERY_DEFERRED &&
+            declaration_reads(d, m->type)) {
+            const struct job job = job_make(env, d->name, event->type, &entry,
+                                            now);
+
+            job_add(jobs, &job, env->arena);
+        }
+    }
+}
+
+enum status typed_emit_write(const struct typed_env *env,
+                             const struct typed_event *events, size_t count,
+                             struct diag *diag)
+{
+    struct jobs jobs = {.count = 0};
+    int64_t now;
+    /* An estimated time could reorder the jobs of consecutive emitters. */
+    enum status status = db_now(env->db, &now, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    now = clock_shift(env->clock, now);
+    for (size_t i = 0; i < count; i++)
+        if (!events[i].repeated)
+            add_jobs(env, &events[i], now, &jobs);
+    status = typed_store_insert(env, events, count, now, diag);
+    if (status == STATUS_OK)
+        status = job_store_write(env, JOB_INSERT, &jobs, diag);
+    if (status == STATUS_OK && env->notify && jobs.count > 0)
+        status = notify_send(env->db, env->catalog, diag);
+    if (status == STATUS_OK)
+        status = db_flush(env->db, NULL, diag);
+    if (status == STATUS_UNIQUE)
+        status = diag->status = STATUS_CONFLICT;
+    return status;
+}

@@ -1,0 +1,30 @@
+/*
+ * Typed emit -- validates emitted events, detects repeated ids, and stores the
+ * events with one job per deferred listener.
+ */
+#ifndef HOST_MODEL_TYPED_TYPED_EMIT_H
+#define HOST_MODEL_TYPED_TYPED_EMIT_H
+
+#include "model/typed/typed_store.h"
+
+/** Copies the event to env->arena. INVALID names the path. */
+enum status typed_emit_make(const struct typed_env *env,
+                            const struct event_type *type,
+                            const struct append_event *from,
+                            int64_t payload_limit, struct typed_event *event,
+                            struct diag *diag) MUST_CHECK;
+
+/** Sets `repeated` for events[first] and later ones. REFUSED: the id of
+ * events[*bad] is in use with other data. */
+enum status typed_emit_compare(const struct typed_env *env,
+                               struct typed_event *events, size_t first,
+                               size_t count, size_t *bad,
+                               struct diag *diag) MUST_CHECK;
+
+/** Writes the events that are not `repeated`. CONFLICT: another transaction
+ * stored one of the ids. */
+enum status typed_emit_write(const struct typed_env *env,
+                             const struct typed_event *events, size_t count,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,173 @@
+#include "model/typed/typed_schema.h"
+
+#include <strings.h>
+
+/* The name of the event table's index must fit, too. */
+#define EVENT_TABLE_MAX (TABLE_NAME_MAX - sizeof("idx__event_stored") + 1)
+
+struct comparison {
+    const struct typed_env *env;
+    struct buffer *sql;
+    const char *table; /* quoted */
+    bool is_new;
+    struct diag difference; /* the last one; OK if there is none */
+};
+
+static const char *quoted(const struct typed_env *env, const char *name)
+{
+    struct buffer out = BUFFER_EMPTY;
+
+    db_print_name(env->db, name, &out);
+    name = arena_string(env->arena, buffer_text(&out));
+    buffer_free(&out);
+    return name;
+}
+
+static const struct db_shape_column *find(const struct db_shape *shape,
+                                          const char *name)
+{
+    for (size_t i = 0; i < shape->ncolumns; i++)
+        if (strcasecmp(shape->columns[i].name, name) == 0)
+            return &shape->columns[i];
+    return NULL;
+}
+
+/* Every driver prints the first column on the second line of CREATE TABLE. */
+static void add_column(struct comparison *c,
+                       const struct db_shape_column *column)
+{
+    struct buffer ddl = BUFFER_EMPTY;
+    const char *line;
+
+    db_print_table(c->env->db, &(struct db_shape){"t", column, 1}, &ddl);
+    line = ddl.data + strcspn(ddl.data, "\n");
+    line += strspn(line, "\n ");
+    buffer_printf(c->sql, "ALTER TABLE %s ADD COLUMN %.*s;\n", c->table,
+                  (int)strcspn(line, "\n"), line);
+    buffer_free(&ddl);
+}
+
+static void compare_columns(struct comparison *c, const struct db_shape *wanted,
+                            const struct db_shape *actual)
+{
+    for (size_t i = 0; i < wanted->ncolumns; i++) {
+        const struct db_shape_column *column = &wanted->columns[i],
+                                     *old = find(actual, column->name);
+        const char *name = quoted(c->env, column->name);
+
+        if (old != NULL && db_column_fits(c->env->db, column, old) == NULL)
+            continue;
+        diag_set(&c->difference, STATUS_CONFIG, "column %s of table %s %s",
+                 column->name, wanted->name,
+                 old != NULL ? "has a different type" : "is missing");
+        if (old != NULL)
+            buffer_printf(c->sql,
+                          "ALTER TABLE %s RENAME COLUMN %s TO old_%.59s;\n",
+                          c->table, name, column->name);
+        add_column(c, column);
+        buffer_printf(
+            c->sql, "-- %s:\n-- UPDATE %s SET %s = ...;\n",
+            old != NULL
+                ? "Convert the values of the renamed column"
+                : "If the field is required, give the stored events a value",
+            c->table, name);
+    }
+    for (size_t i = 0; i < actual->ncolumns; i++)
+        if (find(wanted, actual->columns[i].name) == NULL)
+            buffer_printf(c->sql,
+                          "-- No field uses this column. Dropping it deletes "
+                          "its data:\n-- ALTER TABLE %s DROP COLUMN %s;\n",
+                          c->table, quoted(c->env, actual->columns[i].name));
+}
+
+/* The event's own table is created last, so an interrupted creation is
+ * continued. */
+static enum status compare(struct comparison *c,
+                           const struct typed_layout *layout, bool create,
+                           struct diag *diag)
+{
+    const struct typed_env *env = c->env;
+    enum status status = STATUS_OK;
+
+    c->difference.status = STATUS_OK;
+    for (size_t i = layout->ntables; status == STATUS_OK && i-- > 0;) {
+        const struct db_shape wanted = typed_store_shape(env,
+                                                         &layout->tables[i]);
+        struct db_shape actual;
+        bool exists;
+
+        status = db_describe_table(env->db, wanted.name, env->arena, &actual,
+                                   &exists, diag);
+        if (status != STATUS_OK)
+            break;
+        c->table = quoted(env, wanted.name);
+        c->is_new = !exists;
+        if (exists) {
+            compare_columns(c, &wanted, &actual);
+        } else if (create) {
+            status = db_create_table(env->db, &wanted, diag);
+        } else {
+            db_print_table(env->db, &wanted, c->sql);
+            diag_set(&c->difference, STATUS_CONFIG, "table %s is missing",
+                     wanted.name);
+        }
+    }
+    return status;
+}
+
+enum status typed_schema_migration(const struct typed_env *env,
+                                   const struct event_type *type,
+                                   struct buffer *out, struct diag *diag)
+{
+    struct comparison c = {.env = env, .sql = out};
+
+    return compare(&c, type->layout, false, diag);
+}
+
+enum status typed_schema_prepare(const struct typed_env *env,
+                                 const struct event_type *type,
+                                 enum typed_creation creation,
+                                 struct diag *diag)
+{
+    struct buffer sql = BUFFER_EMPTY;
+    struct comparison c = {.env = env, .sql = &sql};
+    enum status status = compare(&c, type->layout, false, diag);
+
+    /* Under the schema lock, tables that another host is creating are complete.
+     */
+    if (status == STATUS_OK && c.difference.status != STATUS_OK &&
+        creation == TYPED_CREATE) {
+        status = db_begin_schema(env->db, diag);
+        if (status == STATUS_OK)
+            status = compare(&c, type->layout, c.is_new, diag);
+        if (status == STATUS_OK)
+            status = db_commit(env->db, NULL, diag);
+        db_rollback(env->db);
+    }
+    buffer_free(&sql);
+    if (status != STATUS_OK || c.difference.status == STATUS_OK ||
+        (c.is_new && creation == TYPED_MAY_BE_NEW))
+        return status;
+    return diag_set(
+        diag, STATUS_CONFIG,
+        "%s; `moontide jobs migration` prints SQL for you to review and apply",
+        c.difference.message);
+}
+
+enum status typed_schema_check_names(const struct typed_env *env,
+                                     const struct event_type *type,
+                                     struct diag *diag)
+{
+    for (size_t i = 0; i < type->layout->ntables; i++) {
+        const char *name = typed_store_shape(env, &type->layout->tables[i])
+                               .name;
+        size_t limit = i == 0 ? EVENT_TABLE_MAX : TABLE_NAME_MAX;
+
+        if (strlen(name) > limit)
+            return diag_set(diag, STATUS_CONFIG,
+                            "the table name %s exceeds %zu characters; set a "
+                            "shorter one with table = \"...\"",
+                            name, limit);
+    }
+    return STATUS_OK;
+}

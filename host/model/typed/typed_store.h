@@ -1,0 +1,79 @@
+/*
+ * Typed store -- reads and writes the tables of typed events, with one
+ * statement per table. Everything runs in the transaction of the caller, and
+ * results and queued rows live in env->arena.
+ */
+#ifndef HOST_MODEL_TYPED_TYPED_STORE_H
+#define HOST_MODEL_TYPED_TYPED_STORE_H
+
+#include "base/clock.h"
+#include "model/typed/typed_codec.h"
+#include "schema/names.h"
+#include "topic/append.h"
+#include "topic/message.h"
+
+/** Borrowed. */
+struct typed_env {
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    const struct event_types *types; /* NULL: the scripts are not loaded */
+    struct uuid_source *ids;
+    const struct clock *clock;
+    bool notify;
+    struct arena *arena;
+};
+
+struct typed_event {
+    const struct event_type *type;
+    struct message message; /* with the canonical payload */
+    struct typed_rows *rows;
+    const char *error;     /* why typed_store_load could not read it */
+    bool own_id, own_time; /* the emitter chose them */
+    bool repeated;         /* it is stored already, or earlier in its batch */
+};
+
+/** A stored event without its payload. */
+struct typed_entry {
+    struct uuid id;
+    int64_t stored_at;
+    struct text key;
+    int64_t size;
+};
+
+struct typed_page {
+    struct typed_entry after; /* the cursor; starts as zero */
+    struct typed_entry *entries;
+    struct text *ids;
+    size_t count;
+};
+
+#define TYPED_PAGE_MAX 1000
+
+struct db_shape typed_store_shape(const struct typed_env *env,
+                                  const struct typed_table *table);
+struct text typed_store_id(struct arena *arena, const struct uuid *id);
+
+/** Fills the events from their `type` and message.id. An event that is missing
+ * or invalid gets an `error`; one without a type is skipped. */
+enum status typed_store_load(const struct typed_env *env,
+                             struct typed_event *events, size_t count,
+                             struct diag *diag) MUST_CHECK;
+
+/** Queues the rows of the events that are not `repeated`. */
+enum status typed_store_insert(const struct typed_env *env,
+                               const struct typed_event *events, size_t count,
+                               int64_t now, struct diag *diag) MUST_CHECK;
+
+/** Reads the next events that were stored by `until`, and moves the cursor. */
+enum status typed_store_page(const struct typed_env *env,
+                             const struct event_type *type, int64_t until,
+                             struct typed_page *page,
+                             struct diag *diag) MUST_CHECK;
+
+enum status typed_store_delete(const struct typed_env *env,
+                               const struct event_type *type,
+                               const struct text *ids, size_t count,
+                               struct diag *diag) MUST_CHECK;
+
+#endif

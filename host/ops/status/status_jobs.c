@@ -1,0 +1,49 @@
+#include "ops/status/status_jobs.h"
+
+#include "app/typed_events.h"
+#include "ops/status/status_word.h"
+
+#include <inttypes.h>
+
+static void add_problem(struct status_report *report, const char *listener,
+                        int64_t count, const char *status, const char *advice)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+
+    if (count == 0)
+        return;
+    buffer_printf(&sentence,
+                  "listener '%s' has %" PRId64
+                  " %s job%s; see `moontide jobs --status %s`, then %s",
+                  listener, count, status, count == 1 ? "" : "s", status,
+                  advice);
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     &sentence);
+    buffer_free(&sentence);
+}
+
+void status_jobs_add(struct application *app, const struct script *script,
+                     struct status_report *report)
+{
+    const struct typed_env env = typed_events_env(app, script, &report->arena);
+    struct buffer sentence = BUFFER_EMPTY;
+    struct diag diag;
+
+    /* An application without typed listeners needs no privileges on these
+     * tables. */
+    if (job_view_counts(&env, &report->jobs, &diag) != STATUS_OK &&
+        env.types != NULL && env.types->nlisteners > 0) {
+        buffer_printf(&sentence, "the jobs cannot be read: %s", diag.message);
+        status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                         &sentence);
+        buffer_free(&sentence);
+    }
+    for (size_t i = 0; i < report->jobs.count; i++) {
+        const struct job_count *count = &report->jobs.items[i];
+
+        add_problem(report, count->listener, count->failed, "failed",
+                    "retry or delete");
+        add_problem(report, count->listener, count->blocked, "blocked",
+                    "restore the handler, set renamed_from, or delete");
+    }
+}

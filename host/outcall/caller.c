@@ -1,0 +1,189 @@
+#include "outcall/caller.h"
+
+#include "base/memory.h"
+#include "outcall/journal.h"
+#include "outcall/rate.h"
+
+/* Responses for a message that does not come up in so many batches are dropped.
+ */
+#define AGE_MAX 100
+
+struct entry {
+    struct uuid message;
+    struct buffer key;
+    struct journal journal;
+    int failed_attempt;
+    int age;
+    bool used; /* in this step */
+};
+
+struct caller {
+    struct listener *listener;
+    const struct delivery_rule *rule;
+    struct entry *entries;
+    size_t count;
+    struct entry *running;
+    struct journal fresh; /* of a run without an entry */
+    size_t admitted;      /* units of this step */
+    bool closed;          /* the rest of the batch is left out */
+    bool suspended;
+    int64_t rate_at, delay;
+};
+
+static bool admit(void *self, const struct unit *unit)
+{
+    struct caller *c = self;
+    int waiting = 0;
+
+    c->running = NULL;
+    for (size_t i = 0; !c->closed && i < c->count; i++) {
+        struct entry *e = &c->entries[i];
+        bool same_key = text_equal(buffer_text(&e->key), unit->key);
+
+        if (e->used && e->journal.suspended)
+            c->closed = same_key || ++waiting >= c->rule->concurrency;
+        if (same_key && uuid_equal(&e->message, &unit->message->id))
+            c->running = e;
+    }
+    if (c->closed)
+        return false;
+    if (c->running != NULL && c->running->failed_attempt != 0 &&
+        c->running->failed_attempt != unit->attempt)
+        journal_clear(&c->running->journal);
+    c->admitted++;
+    listener_set_scope(
+        c->listener,
+        journal_begin(c->running != NULL ? &c->running->journal : &c->fresh,
+                      NULL));
+    return true;
+}
+
+static void judge(void *self, const struct unit *unit,
+                  enum apply_verdict *verdict)
+{
+    struct caller *c = self;
+    struct entry *e = c->running;
+
+    if (e == NULL && c->fresh.count > 0) {
+        c->entries = mem_grow(c->entries, c->count + 1, sizeof(*e));
+        e = &c->entries[c->count++];
+        *e = (struct entry){.message = unit->message->id, .journal = c->fresh};
+        buffer_append_text(&e->key, unit->key);
+        c->fresh = (struct journal){.count = 0};
+    }
+    journal_clear(&c->fresh);
+    if (e != NULL) {
+        e->used = true;
+        e->failed_attempt = *verdict != APPLY_DONE && !e->journal.suspended
+                                ? unit->attempt
+                                : 0;
+        c->suspended |= e->journal.suspended;
+    }
+    if (!c->suspended)
+        return;
+    /* A failure is recorded by the pass that commits. Until then, nothing may
+     * overtake it. */
+    c->closed = *verdict == APPLY_STUCK ||
+                (*verdict == APPLY_FAILED &&
+                 (e == NULL || !e->journal.suspended));
+    *verdict = APPLY_DONE;
+}
+
+static bool is_suspended(const void *self)
+{
+    return caller_is_suspended(self);
+}
+
+static void forget(struct caller *c, bool all)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < c->count; i++) {
+        struct entry *e = &c->entries[i];
+
+        if (!all && !e->used && ++e->age < AGE_MAX) {
+            c->entries[kept++] = *e;
+            continue;
+        }
+        journal_clear(&e->journal);
+        buffer_free(&e->key);
+    }
+    c->count = kept;
+}
+
+struct caller *caller_new(struct listener *listener,
+                          const struct declaration *declaration)
+{
+    struct caller *c = mem_alloc(sizeof(*c));
+
+    c->listener = listener;
+    c->rule = &declaration->delivery;
+    listener_set_gate(listener,
+                      (struct listener_gate){admit, judge, is_suspended, c});
+    return c;
+}
+
+void caller_free(struct caller *c)
+{
+    if (c == NULL)
+        return;
+    forget(c, true);
+    mem_free(c->entries);
+    mem_free(c);
+}
+
+bool caller_is_suspended(const struct caller *c)
+{
+    return c->suspended;
+}
+
+int64_t caller_delay(const struct caller *c)
+{
+    return c->delay;
+}
+
+/* Shortens the next page to what the rate allows. */
+static bool may_start(struct caller *c, struct consumer *consumer, int64_t mark)
+{
+    int64_t now = consumer_time(consumer->env);
+    size_t allowed = (size_t)rate_allowance(&c->rate_at, c->rule->interval_us,
+                                            now);
+
+    c->delay = allowed == 0 && consumer_is_behind(consumer, mark)
+                   ? c->rate_at - now
+                   : 0;
+    if (allowed > 0 && allowed < consumer->limit)
+        consumer->limit = allowed;
+    return allowed > 0;
+}
+
+enum status caller_step(struct caller *c, struct consumer *consumer,
+                        const struct high_water_mark *mark, bool *worked,
+                        struct diag *diag)
+{
+    enum status status;
+
+    for (size_t i = 0; i < c->count; i++) {
+        if (journal_waits(&c->entries[i].journal))
+            return STATUS_OK;
+        c->entries[i].used = false;
+    }
+    if (c->rule->interval_us > 0 && !c->suspended &&
+        !may_start(c, consumer, mark->mark))
+        return STATUS_OK;
+    c->admitted = 0;
+    c->closed = c->suspended = false;
+    status = consumer_step(consumer, mark, worked, diag);
+    if (status == STATUS_BUSY && c->suspended) {
+        /* The batch must commit before it takes further messages. */
+        if (c->admitted < consumer->limit)
+            consumer->limit = c->admitted;
+        *worked = true;
+        return STATUS_OK;
+    }
+    if (status == STATUS_OK && c->admitted > 0) {
+        c->rate_at += (int64_t)c->admitted * c->rule->interval_us;
+        forget(c, false);
+    }
+    return status;
+}

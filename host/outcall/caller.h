@@ -1,0 +1,29 @@
+/*
+ * Caller -- lets a listener of a topic wait for HTTP responses outside its
+ * transaction. A batch with a suspended handler is rolled back, and is applied
+ * again when all its responses have arrived.
+ */
+#ifndef HOST_OUTCALL_CALLER_H
+#define HOST_OUTCALL_CALLER_H
+
+#include "consumer/apply/consumer.h"
+#include "model/effect/listener.h"
+
+struct caller;
+
+/** Both are borrowed. Installs itself with listener_set_gate. */
+struct caller *caller_new(struct listener *listener,
+                          const struct declaration *declaration);
+void caller_free(struct caller *caller); /* NULL is allowed */
+
+/** Replaces consumer_step. */
+enum status caller_step(struct caller *caller, struct consumer *consumer,
+                        const struct high_water_mark *mark, bool *worked,
+                        struct diag *diag) MUST_CHECK;
+
+/** Whether a batch is suspended. */
+bool caller_is_suspended(const struct caller *caller);
+/** Microseconds until the rate allows a waiting message; 0: none waits. */
+int64_t caller_delay(const struct caller *caller);
+
+#endif

@@ -1,0 +1,51 @@
+/*
+ * Journal -- the HTTP calls of one attempt of a handler.
+ *
+ * A handler does not wait for a response. Its run is suspended: it is aborted
+ * and undone like a failed one. When the response has arrived, the handler
+ * runs again from the start, and the journal answers the calls that it has
+ * already made.
+ */
+#ifndef HOST_OUTCALL_JOURNAL_H
+#define HOST_OUTCALL_JOURNAL_H
+
+#include "model/effect/effects.h"
+#include "outcall/http_client.h"
+
+#define JOURNAL_CALLS_MAX 100
+
+/** Starts as zero. */
+struct journal {
+    struct journal_call *calls;
+    size_t count;
+    size_t next;    /* the number of calls in the current run */
+    bool suspended; /* the last run ended in a new call */
+    int64_t *times; /* results of ctx:now() */
+    size_t ntimes, next_time;
+};
+
+void journal_clear(struct journal *journal);
+
+/** Whether the response that suspended the handler is still outstanding. */
+bool journal_waits(const struct journal *journal);
+
+/** Whether the running code has already run in this attempt. NULL is allowed.
+ */
+bool journal_replays(const struct journal *journal);
+
+/** The result of ctx:now(): the same as in the previous run, or else `now`. */
+int64_t journal_now(struct journal *journal, int64_t now);
+
+/** Prepares a run; pass the result to listener_set_scope. */
+struct effects_scope journal_begin(struct journal *journal,
+                                   const struct uuid *delivery_id);
+
+/** Finds or starts the next call; the journal owns *transfer. Unless `blocks`
+ * is set, a new call sets journal->suspended. INVALID or LIMIT: the call is
+ * refused. REFUSED: it differs from the previous run's. */
+enum status journal_call(struct journal *journal, struct http_client *client,
+                         const struct http_request *request, bool blocks,
+                         struct http_transfer **transfer,
+                         struct diag *diag) MUST_CHECK;
+
+#endif

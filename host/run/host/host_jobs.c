@@ -1,0 +1,329 @@
+#include "run/host/host_jobs.h"
+
+#include "app/typed_events.h"
+#include "base/memory.h"
+#include "job/job_lane.h"
+#include "job/job_upkeep.h"
+#include "outcall/caller.h"
+#include "outcall/http_client.h"
+#include "run/host/host_parts.h"
+
+#define BUSY_POLL_US  (CLOCK_SECOND / 20) /* while only consumers have work */
+#define UPKEEP_US     (2 * CLOCK_SECOND)
+#define DRAIN_POLL_US (CLOCK_SECOND / 100)
+
+struct deferred {
+    const struct declaration *declaration;
+    struct job_lane *lane;
+    struct job cursor;
+    struct diag trouble; /* not OK: stalled until the next upkeep */
+};
+
+struct host_jobs {
+    struct typed_env env;
+    struct arena arena; /* of one step */
+    struct job_heads heads;
+    struct deferred *listeners;
+    size_t count;
+    struct typed_page *expiry; /* per event type; NULL: none is stored */
+    int64_t poll_at, upkeep_at, due_at; /* monotonic */
+};
+
+static void add_listener(struct host *host, const struct declaration *d)
+{
+    struct application *app = host->app;
+    const struct job_lane_options options = {
+        .listener = {d, script_handler(app->script), app->db,
+                     declared_consumer_effects(app),
+                     app->settings->limit_time_us},
+        .lease_us = app->settings->lease_duration_us,
+        .batch = app->settings->batch,
+        .log = &app->log,
+        .tracer = app->telemetry.tracer,
+        .slot = host->options.slot,
+    };
+
+    host->jobs->listeners[host->jobs->count++] = (struct deferred){
+        .declaration = d, .lane = job_lane_new(&options)};
+}
+
+enum status host_jobs_open(struct host *host, struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct event_types *types = script_event_types(app->script);
+    char **allow = app->settings->http_allow;
+    struct host_jobs *jobs;
+
+    if (host->jobs != NULL)
+        return STATUS_OK;
+    if (allow != NULL && *allow != NULL &&
+        host_bell_open(host, diag) != STATUS_OK)
+        return STATUS_FAILED;
+    http_client_set_wake(app->http, host_bell_ring, host);
+    host->jobs = jobs = mem_alloc(sizeof(*jobs));
+    jobs->env = typed_events_env(app, app->script, &jobs->arena);
+    jobs->due_at = JOB_NEVER;
+    jobs->listeners = mem_alloc(types->nlisteners * sizeof(*jobs->listeners) +
+                                1);
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (types->listeners[i].delivery.mode == DELIVERY_DEFERRED)
+            add_listener(host, &types->listeners[i]);
+    for (size_t i = 0; jobs->expiry == NULL && i < types->count; i++)
+        if (typed_is_stored(types, &types->items[i]))
+            jobs->expiry = mem_alloc(types->count * sizeof(*jobs->expiry));
+    return STATUS_OK;
+}
+
+/* Finishes what has its response. Returns whether anything still waits. */
+static bool drain(struct host *host)
+{
+    struct job_progress progress = {.worked = false};
+    struct diag ignored;
+    bool waits = false, unused;
+
+    for (size_t i = 0; i < host->jobs->count; i++) {
+        struct job_lane *lane = host->jobs->listeners[i].lane;
+
+        waits |= job_lane_has_jobs(lane) &&
+                 flight_settle(&host->flight, &unused, &ignored) == STATUS_OK &&
+                 job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
+                 job_lane_has_jobs(lane);
+    }
+    for (size_t i = 0; i < host->nworkers; i++) {
+        struct worker *w = &host->workers[i];
+        struct caller *caller = w->declared.caller;
+
+        waits |= caller != NULL && caller_is_suspended(caller) &&
+                 caller_step(caller, &w->declared.consumer,
+                             &w->topic->watch.mark, &unused,
+                             &ignored) == STATUS_OK &&
+                 caller_is_suspended(caller);
+    }
+    host->before.applied += progress.completed;
+    return waits;
+}
+
+void host_jobs_close(struct host *host, int64_t patience_us)
+{
+    struct host_jobs *jobs = host->jobs;
+    int64_t until = clock_monotonic() + patience_us;
+    struct diag ignored;
+
+    if (jobs == NULL)
+        return;
+    while (drain(host) && clock_monotonic() < until)
+        host_pause(host, DRAIN_POLL_US);
+    for (size_t i = 0; i < jobs->count; i++) {
+        /* If this fails, the leases expire. */
+        (void)!job_lane_release(jobs->listeners[i].lane, &ignored);
+        job_lane_free(jobs->listeners[i].lane);
+    }
+    http_client_set_wake(host->app->http, NULL, NULL);
+    arena_free(&jobs->arena);
+    mem_free(jobs->listeners);
+    mem_free(jobs->expiry);
+    mem_free(jobs);
+    host->jobs = NULL;
+}
+
+static enum status expire(struct host_jobs *jobs,
+                          const struct settings *settings, int64_t now,
+                          bool *more, struct diag *diag)
+{
+    const struct event_types *types = jobs->env.types;
+    struct typed_env env = jobs->env;
+    struct arena arena = ARENA_EMPTY;
+    enum status status = STATUS_OK;
+
+    env.arena = &arena;
+    for (size_t i = 0; status == STATUS_OK && settings->jobs_keep_us > 0 &&
+                       i < jobs->heads.count;
+         i++) {
+        status = job_upkeep_expire_jobs(&env, jobs->heads.items[i].listener,
+                                        now - settings->jobs_keep_us, more,
+                                        diag);
+        arena_reset(&arena);
+    }
+    for (size_t i = 0; status == STATUS_OK && i < types->count; i++) {
+        const struct event_type *type = &types->items[i];
+        int64_t keep = type->recorded ? settings->recorded_keep_us
+                                      : settings->jobs_keep_us;
+
+        if (keep > 0 && typed_is_stored(types, type))
+            status = job_upkeep_expire_events(&env, type, now - keep,
+                                              &jobs->expiry[i], more, diag);
+        arena_reset(&arena);
+    }
+    arena_free(&arena);
+    return status;
+}
+
+static enum status upkeep(struct host *host, int64_t now, bool *more,
+                          struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+        struct deferred *d = &jobs->listeners[i];
+
+        d->trouble.status = STATUS_OK;
+        status = job_upkeep_listener(&jobs->env, d->declaration, &jobs->heads,
+                                     &d->cursor, diag);
+    }
+    if (status == STATUS_OK)
+        status = expire(jobs, host->app->settings, now, more, diag);
+    if (backoff_helps(status))
+        return status;
+    if (status != STATUS_OK) {
+        log_write(&host->app->log, LOG_ERROR, NULL,
+                  "the upkeep of jobs failed: %s", diag->message);
+        *more = false;
+    }
+    jobs->upkeep_at = *more ? 0 : clock_monotonic() + UPKEEP_US;
+    return job_store_heads(&jobs->env, &jobs->heads, diag);
+}
+
+static enum status step_listeners(struct host *host, int64_t now,
+                                  struct job_progress *progress,
+                                  struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    int64_t began = clock_monotonic();
+    enum status result = STATUS_OK;
+
+    for (size_t i = 0;
+         i < jobs->count && (result == STATUS_OK || result == STATUS_CONFLICT);
+         i++) {
+        struct deferred *d = &jobs->listeners[i];
+        const struct job_head *head = job_upkeep_head(&jobs->heads,
+                                                      d->declaration->name);
+        enum status status;
+        struct diag own;
+        int64_t due, before = progress->completed;
+
+        if (head == NULL || d->trouble.status != STATUS_OK)
+            continue;
+        status = job_lane_step(d->lane, head, progress, &own);
+        metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
+                    d->declaration->name, "", progress->completed - before);
+        due = job_lane_due(d->lane, head, now);
+        if (due != JOB_NEVER && began + (due - now) < jobs->due_at)
+            jobs->due_at = began + (due - now);
+        if (backoff_helps(status)) {
+            result = diag_set(diag, status, "%s", own.message);
+        } else if (status != STATUS_OK) {
+            diag_set(&d->trouble, status, "listener '%s' is stalled: %s",
+                     d->declaration->name, own.message);
+            log_write(&host->app->log, LOG_ERROR, NULL, "%s",
+                      d->trouble.message);
+            (void)!job_lane_release(d->lane, &own);
+        }
+    }
+    return result;
+}
+
+enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
+{
+    struct host_jobs *jobs = host->jobs;
+    struct job_progress progress = {.worked = false};
+    bool undone = false;
+    int64_t now = 0;
+    enum status status;
+
+    if (jobs == NULL || jobs->expiry == NULL ||
+        (*worked && clock_monotonic() < jobs->poll_at))
+        return STATUS_OK;
+    arena_reset(&jobs->arena);
+    jobs->heads.count = 0;
+    jobs->due_at = JOB_NEVER;
+    status = flight_settle(&host->flight, &undone, diag);
+    if (status == STATUS_OK)
+        status = job_store_heads(&jobs->env, &jobs->heads, diag);
+    if (status == STATUS_OK)
+        status = job_store_now(&jobs->env, &now, diag);
+    if (status == STATUS_OK && clock_monotonic() >= jobs->upkeep_at)
+        status = upkeep(host, now, &progress.worked, diag);
+    if (status == STATUS_OK)
+        status = step_listeners(host, now, &progress, diag);
+    jobs->poll_at = progress.worked ? 0 : clock_monotonic() + BUSY_POLL_US;
+    host->before.applied += progress.completed;
+    host->before.failed += progress.failed;
+    *worked |= progress.worked || undone;
+    return status;
+}
+
+void host_jobs_wake(struct host *host)
+{
+    if (host->jobs != NULL)
+        host->jobs->upkeep_at = 0;
+}
+
+int64_t host_jobs_due(const struct host *host, int64_t us)
+{
+    int64_t left = host->jobs != NULL ? host->jobs->due_at - clock_monotonic()
+                                      : us;
+
+    for (size_t i = 0; i < host->nworkers; i++) {
+        const struct caller *caller = host->workers[i].declared.caller;
+
+        if (caller != NULL && caller_delay(caller) > 0 &&
+            caller_delay(caller) < us)
+            us = caller_delay(caller);
+    }
+    if (left < 0)
+        return 0;
+    return left < us ? left : us;
+}
+
+/* The name of a working listener that has jobs in this status, or NULL. */
+static const char *listener_with(const struct host_jobs *jobs,
+                                 enum job_status status)
+{
+    for (size_t i = 0; jobs != NULL && i < jobs->count; i++) {
+        const struct deferred *d = &jobs->listeners[i];
+        const struct job_head *head = job_upkeep_head(&jobs->heads,
+                                                      d->declaration->name);
+
+        if (head != NULL && head->due_at[status] != JOB_NEVER &&
+            d->trouble.status == STATUS_OK)
+            return d->declaration->name;
+    }
+    return NULL;
+}
+
+bool host_jobs_is_idle(const struct host *host)
+{
+    for (size_t i = 0; i < host->nworkers; i++) {
+        const struct caller *caller = host->workers[i].declared.caller;
+
+        if (caller != NULL && !host->workers[i].stuck &&
+            (caller_is_suspended(caller) || caller_delay(caller) > 0))
+            return false;
+    }
+    return listener_with(host->jobs, JOB_PENDING) == NULL &&
+           listener_with(host->jobs, JOB_RUNNING) == NULL;
+}
+
+enum status host_jobs_stuck(const struct host *host, struct diag *diag)
+{
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++) {
+        const struct diag *trouble = &host->jobs->listeners[i].trouble;
+
+        if (trouble->status != STATUS_OK)
+            return diag_set(diag, trouble->status, "%s", trouble->message);
+    }
+    return STATUS_OK;
+}
+
+enum status host_jobs_report(const struct host *host, struct diag *diag)
+{
+    const char *name = listener_with(host->jobs, JOB_DELAYED);
+
+    if (name == NULL)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_BUSY,
+                    "jobs of listener '%s' are waiting for a retry; see "
+                    "`moontide jobs`, and run again later",
+                    name);
+}

@@ -1,0 +1,34 @@
+/*
+ * Host jobs -- schedules the deferred listeners, their upkeep, and the
+ * listeners that wait for HTTP responses.
+ */
+#ifndef HOST_RUN_HOST_HOST_JOBS_H
+#define HOST_RUN_HOST_HOST_JOBS_H
+
+#include "run/host/host.h"
+
+struct host_jobs;
+
+/** Both follow the host's current script. Closing waits that long for HTTP
+ * responses. */
+enum status host_jobs_open(struct host *host, struct diag *diag) MUST_CHECK;
+void host_jobs_close(struct host *host, int64_t patience_us);
+
+/** On entry, *worked says whether the round has done other work. */
+enum status host_jobs_step(struct host *host, bool *worked,
+                           struct diag *diag) MUST_CHECK;
+/** Makes the next step do its periodic work. */
+void host_jobs_wake(struct host *host);
+/** Microseconds until a step is needed, at most `us`. */
+int64_t host_jobs_due(const struct host *host, int64_t us);
+/** Whether no job is ready or running on any host, and no listener is
+ * suspended. */
+bool host_jobs_is_idle(const struct host *host);
+/** The error that stalls a listener, if any. */
+enum status host_jobs_stuck(const struct host *host,
+                            struct diag *diag) MUST_CHECK;
+/** BUSY: jobs wait for a retry. */
+enum status host_jobs_report(const struct host *host,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

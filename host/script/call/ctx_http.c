@@ -1,0 +1,350 @@
+#include "script/call/ctx_http.h"
+
+#include "consumer/apply/attempt_slot.h"
+#include "outcall/journal.h"
+#include "script/call/ctx_effect.h"
+#include "script/call/ctx_internal.h"
+#include "script/call/ctx_option.h"
+#include "script/value/json_codec.h"
+#include "script/vm/lua_call.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <strings.h>
+
+#define OPTIONS       2 /* stack index */
+#define TIMEOUT_MAX_S 3600
+#define QUERY_MAX     100
+
+struct journal *ctx_http_journal(const struct handler_code *code)
+{
+    return code->call->effects != NULL
+               ? effects_scope(code->call->effects)->journal
+               : NULL;
+}
+
+/* --- the request: its strings stay on the Lua stack ----------------------- */
+
+static const char *string_at(lua_State *L, int index, const char *what)
+{
+    size_t len = 0;
+    const char *string = lua_type(L, index) == LUA_TSTRING
+                             ? lua_tolstring(L, index, &len)
+                             : NULL;
+
+    if (string != NULL && strlen(string) == len)
+        return string;
+    luaL_error(L, "ctx:http: %s must be a string without NUL characters", what);
+    return "";
+}
+
+/* Pushes the option. */
+static bool has_option(lua_State *L, const char *name)
+{
+    lua_getfield(L, OPTIONS, name);
+    return !lua_isnil(L, -1);
+}
+
+static bool has_table(lua_State *L, const char *name)
+{
+    if (has_option(L, name) && !lua_istable(L, -1))
+        luaL_error(L, "ctx:http: %s must be a table", name);
+    return lua_istable(L, -1);
+}
+
+static const char *secret(lua_State *L, const struct http_options *options,
+                          const char *name)
+{
+    if (options->stub != NULL) /* specs run without the real secrets */
+        return name;
+    for (size_t i = 0; i < options->secrets->secret_count; i++)
+        if (strcmp(options->secrets->secrets[i].name, name) == 0)
+            return options->secrets->secrets[i].value;
+    /* The name is not shown, in case it is the secret itself. */
+    luaL_error(L, "ctx:http: bearer and secret_headers take names from "
+                  "`secrets` in moontide.conf.lua, and this name is not set");
+    return "";
+}
+
+static void default_header(struct http_request *request, const char *name,
+                           const char *value)
+{
+    for (size_t i = 0; i < request->nheaders; i++)
+        if (strcasecmp(request->headers[i].name, name) == 0)
+            return;
+    request->headers[request->nheaders++] = (struct connector_pair){name,
+                                                                    value};
+}
+
+static void take_headers(lua_State *L, const char *option,
+                         const struct http_options *secrets,
+                         struct http_request *request)
+{
+    if (!has_table(L, option))
+        return;
+    for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1)) {
+        const char *value = string_at(L, -1, "a header's value");
+
+        if (request->nheaders == HTTP_HEADERS_MAX)
+            luaL_error(L, "ctx:http: a request has at most %d headers",
+                       HTTP_HEADERS_MAX);
+        default_header(request, string_at(L, -2, "a header's name"),
+                       secrets != NULL ? secret(L, secrets, value) : value);
+    }
+}
+
+static void append_escaped(struct buffer *out, const char *text)
+{
+    for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; c++)
+        if ((*c < 128 && isalnum(*c)) || strchr("-_.~", *c) != NULL)
+            buffer_append_char(out, (char)*c);
+        else
+            buffer_printf(out, "%%%02X", *c);
+}
+
+static int compare_pairs(const void *a, const void *b)
+{
+    return strcmp(((const struct connector_pair *)a)->name,
+                  ((const struct connector_pair *)b)->name);
+}
+
+/* Percent-encodes the table at the top, sorted so that every run gives the same
+ * text. */
+static const char *push_encoded(lua_State *L, struct buffer *out)
+{
+    struct connector_pair pairs[QUERY_MAX];
+    size_t count = 0;
+
+    for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1)) {
+        if (count == QUERY_MAX)
+            luaL_error(L, "ctx:http: query and form take at most %d fields",
+                       QUERY_MAX);
+        pairs[count].name = string_at(L, -2, "a name in query or form");
+        pairs[count++].value = string_at(L, -1, "a value in query or form");
+    }
+    qsort(pairs, count, sizeof(*pairs), compare_pairs);
+    buffer_clear(out);
+    for (size_t i = 0; i < count; i++) {
+        buffer_append_string(out, i > 0 ? "&" : "");
+        append_escaped(out, pairs[i].name);
+        buffer_append_char(out, '=');
+        append_escaped(out, pairs[i].value);
+    }
+    return lua_pushfstring(L, "%s", buffer_text(out).data);
+}
+
+static void take_body(struct handler_code *code, lua_State *L,
+                      struct http_request *request)
+{
+    const char *type = "application/octet-stream";
+    int bodies;
+
+    request->body = ctx_option_text(L, OPTIONS, "body");
+    bodies = request->body.data != NULL;
+    if (has_option(L, "json")) {
+        request->body = ctx_option_json(code, L, lua_gettop(L), "http", "json");
+        type = "application/json";
+        bodies++;
+    }
+    if (has_table(L, "form")) {
+        request->body = text_of(push_encoded(L, &code->scratch));
+        type = "application/x-www-form-urlencoded";
+        bodies++;
+    }
+    if (bodies > 1)
+        luaL_error(L, "ctx:http takes only one of json, form and body");
+    if ((int64_t)request->body.len > code->payload)
+        luaL_error(L, "ctx:http: the body exceeds limits.payload");
+    default_header(request, "Content-Type", bodies > 0 ? type : "");
+    request->method = bodies > 0 ? "POST" : "GET";
+    if (has_option(L, "method"))
+        request->method = string_at(L, -1, "method");
+    if (bodies == 0 &&
+        *request->method == 'P') /* POST, PUT and PATCH need a length */
+        request->body = TEXT_LITERAL("");
+}
+
+static void take_timeout(lua_State *L, int64_t *us)
+{
+    if (has_option(L, "timeout") &&
+        (!lua_isstring(L, -1) ||
+         clock_parse_duration(text_of(lua_tostring(L, -1)), us, NULL) !=
+             STATUS_OK ||
+         *us <= 0 || *us > TIMEOUT_MAX_S * CLOCK_SECOND))
+        luaL_error(
+            L,
+            "ctx:http: timeout must be a duration like \"10s\", up to an hour");
+}
+
+static void take_request(struct handler_code *code, lua_State *L,
+                         struct http_client *client, int number,
+                         struct http_request *request)
+{
+    const struct http_options *options = http_client_options(client);
+
+    if (!has_option(L, "url"))
+        luaL_error(L, "ctx:http: url is missing");
+    request->url = string_at(L, -1, "url");
+    if (has_table(L, "query"))
+        request->url = lua_pushfstring(L, "%s%s%s", request->url,
+                                       strchr(request->url, '?') != NULL ? "&"
+                                                                         : "?",
+                                       push_encoded(L, &code->scratch));
+    take_headers(L, "headers", NULL, request);
+    take_headers(L, "secret_headers", options, request);
+    if (has_option(L, "bearer"))
+        default_header(
+            request, "Authorization",
+            lua_pushfstring(L, "Bearer %s",
+                            secret(L, options, string_at(L, -1, "bearer"))));
+    take_body(code, L, request);
+    request->timeout_us = options->timeout_us;
+    take_timeout(L, &request->timeout_us);
+    ctx_effect_push_delivery_id(code, L);
+    if (number > 1)
+        lua_pushfstring(L, "%s-%d", lua_tostring(L, -1), number);
+    default_header(request, "Idempotency-Key", lua_tostring(L, -1));
+}
+
+/* --- the response --------------------------------------------------------- */
+
+static void set_header(lua_State *L, const char *name, const char *colon,
+                       const char *end)
+{
+    const char *value = colon + 1;
+    luaL_Buffer lower;
+
+    while (value < end && isspace((unsigned char)*value))
+        value++;
+    while (end > value && isspace((unsigned char)end[-1]))
+        end--;
+    luaL_buffinit(L, &lower);
+    for (; name < colon; name++)
+        luaL_addchar(&lower, tolower((unsigned char)*name));
+    luaL_pushresult(&lower);
+    lua_pushvalue(L, -1);
+    lua_rawget(L, -3);
+    lua_pushfstring(L, lua_isnil(L, -1) ? "" : "%s, ", lua_tostring(L, -1));
+    lua_pushlstring(L, value, (size_t)(end - value));
+    lua_concat(L, 2);
+    lua_remove(L, -2);
+    lua_rawset(L, -3);
+}
+
+void ctx_http_push_headers(lua_State *L, struct text lines)
+{
+    const char *line = lines.data, *end;
+
+    lua_newtable(L);
+    for (; (end = memchr(line, '\n', (size_t)(text_end(lines) - line))) != NULL;
+         line = end + 1) {
+        const char *colon = memchr(line, ':', (size_t)(end - line));
+
+        if (colon != NULL)
+            set_header(L, line, colon, end);
+    }
+}
+
+static int push_response(lua_State *L, const char *method,
+                         struct http_transfer *transfer)
+{
+    const struct http_response *response = http_transfer_response(transfer,
+                                                                  true);
+    const struct text body = buffer_text(&response->body);
+    bool ok = response->status / 100 == 2;
+    struct diag ignored;
+
+    if (response->error[0] != '\0')
+        return luaL_error(L, "ctx:http: %s to %s failed: %s", method,
+                          http_transfer_peer(transfer), response->error);
+    if (!ok && (!has_option(L, "check") || lua_toboolean(L, -1)))
+        return luaL_error(L, "ctx:http: %s to %s returned status %d", method,
+                          http_transfer_peer(transfer), response->status);
+    lua_createtable(L, 0, 5);
+    lua_pushboolean(L, ok);
+    lua_setfield(L, -2, "ok");
+    lua_pushinteger(L, response->status);
+    lua_setfield(L, -2, "status");
+    ctx_http_push_headers(L, buffer_text(&response->headers));
+    lua_setfield(L, -2, "headers");
+    lua_pushlstring(L, body.data, body.len);
+    lua_setfield(L, -2, "body");
+    if (json_codec_decode(L, body, "body", &ignored) == STATUS_OK)
+        lua_setfield(L, -2, "json");
+    return 1;
+}
+
+/* --- the call ------------------------------------------------------------- */
+
+/* An expired time limit unwinds the handler past pcall and ctx:try. */
+static int suspend(lua_State *L)
+{
+    limits_of(L)->deadline = 0;
+    limits_spent(L);
+    limits_check(L);
+    return 0;
+}
+
+/* The script must not take this for a request that was never sent. */
+static int fail_attempt(struct handler_code *code, lua_State *L,
+                        struct diag *diag)
+{
+    lua_call_where(L, code->fault.where);
+    snprintf(code->fault.class, sizeof(code->fault.class), "http");
+    diag->status = STATUS_PERMANENT;
+    return lua_call_raise_host(L, diag);
+}
+
+int ctx_http(lua_State *L)
+{
+    static const char *const names[] = {
+        "url",  "method", "query", "headers", "secret_headers", "bearer",
+        "json", "form",   "body",  "timeout", "check",          NULL};
+    struct handler_code *code = ctx_check(L, "http");
+    struct journal *journal = ctx_http_journal(code);
+    struct http_request request = {.nheaders = 0};
+    struct http_transfer *transfer;
+    struct effects_scope *scope;
+    struct http_client *client;
+    int64_t left;
+    struct diag diag;
+    bool blocks;
+
+    if (code->call->declaration->kind != DECLARATION_LISTENER ||
+        code->call->effects == NULL)
+        return luaL_error(L, "ctx:http is available only in listeners");
+    if (!lua_istable(L, OPTIONS) || lua_gettop(L) != OPTIONS)
+        return luaL_error(L, "ctx:http takes one table, as in ctx:http { url = "
+                             "\"https://...\" }");
+    luaL_checkstack(L, 64, NULL);
+    ctx_option_check(L, OPTIONS, "http", names);
+    scope = effects_scope(code->call->effects);
+    client = effects_http(code->call->effects);
+    take_request(code, L, client, ++scope->calls, &request);
+    limits_check(L);
+    /* The request may depend on the result of a write, which a second run would
+     * not repeat. */
+    blocks = journal == NULL || handler_sql_call_wrote(code->call->sql);
+    left = limits_of(L)->deadline - clock_monotonic();
+    if (blocks && request.timeout_us > left)
+        request.timeout_us = left > 0 ? left : 0;
+    if (journal == NULL) {
+        handler_sql_note_effect(
+            code->call->sql); /* the emitter must not run again */
+        journal = &code->unscoped;
+        journal_clear(journal);
+    }
+    if (journal_call(journal, client, &request, blocks, &transfer, &diag) !=
+        STATUS_OK)
+        return diag_wrap(&diag, "ctx:http") == STATUS_REFUSED
+                   ? fail_attempt(code, L, &diag)
+                   : luaL_error(L, "%s", diag.message);
+    if (journal->suspended)
+        return suspend(L);
+    attempt_slot_wait(code->slot, true);
+    http_transfer_response(transfer, true);
+    attempt_slot_wait(code->slot, false);
+    limits_spent(L);
+    return push_response(L, request.method, transfer);
+}

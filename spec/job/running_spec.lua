@@ -1,0 +1,129 @@
+-- Jobs on running hosts, with a real HTTP service that can keep them waiting.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
+local jobs = require "spec.support.jobs"
+local kit = require "spec.support.kit"
+local process = require "spec.support.process"
+local webhook = require "spec.support.webhook_sink"
+
+local CONFIG = [[workers = 1, retry = { attempts = 50, delay = 0 }, secrets = { mail = "s3cret" },
+  http = { allow = { "127.0.0.1" }, timeout = "5m", max_response = 100 },]]
+local LONG_LEASE = 'lease = { duration = "5m", heartbeat = "200ms", rebalance = "200ms" },'
+
+dialect.each(function(database)
+  local app, sink
+
+  local function declare(declarations)
+    app:write("handlers/a.lua", ([[local moontide = require "moontide" local t = moontide.types %s
+      local URL = %q
+      local function call(event, ctx) ctx:http { url = URL, json = event.payload, bearer = "mail" } end
+      return { typed "Said", %s }]]):format(jobs.HEAD, sink.url, declarations))
+  end
+
+  local function say(names, event_type)
+    app:ok("emit", { stdin = names:gsub("(%a)(%d?) ?",
+      '{"type":"' .. (event_type or "Said") .. '","key":"%1","payload":{"n":"%1%2"}}\n') })
+  end
+
+  local function wait_for(count, rows)
+    process.wait_until(function() return app:count(rows) == count end, 60, rows)
+  end
+
+  before_each(function()
+    app = application.new { database = database, config = CONFIG }
+    app:write("ledger.sql", app.db:ddl(kit.LEDGER_SQL))
+    sink = webhook(app)
+    sink:answer { ["*"] = "hang" }
+  end)
+
+  after_each(function() app:close() end)
+
+  it("keeps other consumers and the API working while listeners wait, within their concurrency", function()
+    app:configure(CONFIG .. LONG_LEASE)
+    declare [[listen("mail", { concurrency = 3 }, call),
+      listen("log", { type = "Log", source = "event-capture", start = "beginning", concurrency = 9 }, call),
+      listen("other", { type = "Other", source = "event-capture", start = "beginning" })]]
+    say "a b c d"
+    say("x1 y1 x2", "Log")
+    local api = http.serve(app)
+    sink:wait(5)
+    assert.equal(200, api:post("/v1/emit",
+      '[{"type":"Said","payload":{"n":"e"}},{"type":"Other","payload":{"n":"o"}}]').code)
+    wait_for(1, "ledger")
+    local counts = api:get("/v1/jobs/counts").json.jobs[1]
+    assert.same({ 5, 3, 2 }, { #sink:requests(), counts.running, counts.pending })
+    sink:answer {}
+    wait_for(9, "ledger WHERE attempt = 1")
+    api:stop()
+    assert.same({ 8, "Bearer s3cret" }, { #sink:requests(), sink:requests()[1].headers.authorization })
+  end)
+
+  it("shares the jobs and the concurrency between hosts", function()
+    app:configure(CONFIG .. LONG_LEASE)
+    declare 'listen("mail", { concurrency = 2 }, call)'
+    say "a b c d e f"
+    local hosts = { app:start("run", "--until-idle"), app:start("run", "--until-idle") }
+    wait_for(2, "PARTITION_INSTANCES")
+    sink:wait(2)
+    assert.equal(2, app:count "MOONTIDE_JOBS WHERE status = 'running'")
+    sink:answer {}
+    assert.same({ 0, 0 }, { hosts[1]:wait(60).code, hosts[2]:wait(60).code })
+    assert.same({ 6, 6 }, { #sink:requests(), app:count "ledger" })
+  end)
+
+  it("renews a lease, and repeats the call with the same key after a crash", function()
+    declare 'listen("mail", {}, call)'
+    say "a"
+    local host = app:start("run", "--workers", "0")
+    sink:wait(1)
+    for _ = 1, 4 do
+      local expiry = app.db:value "SELECT due_at FROM MOONTIDE_JOBS"
+      wait_for(1, ("MOONTIDE_JOBS WHERE due_at > '%s'"):format(expiry))
+    end
+    host:signal "KILL"
+    host:wait(60)
+    sink:answer {}
+    app:ok("run", "--until-idle")
+    local requests, job = sink:requests(), app:json("jobs", "--status", "done").jobs[1]
+    assert.same({ 2, 2, 1 }, { #requests, job.attempts, app:count "ledger" })
+    assert.same({ job.id, job.id }, { requests[1].headers["idempotency-key"], requests[2].headers["idempotency-key"] })
+  end)
+
+  for _, status in ipairs { 204, 500 } do
+    it("lets a worker with a stale token commit nothing after status " .. status, function()
+      app:configure(CONFIG .. LONG_LEASE)
+      declare 'listen("mail", {}, call)'
+      say "a b"
+      local host = app:start("run", "--workers", "0")
+      sink:wait(2)
+      app.db:query "UPDATE MOONTIDE_JOBS SET claim_token = id WHERE ordering_key = 'a'"
+      sink:answer { a = status }
+      process.wait_until(function() return host:err():find "no longer holds the claim on 1 job" end, 60, "the fence")
+      wait_for(1, "MOONTIDE_JOBS WHERE status = 'done'")
+      assert.same({ 1, 1 }, { app:count "ledger",
+        app:count "MOONTIDE_JOBS WHERE status = 'running' AND claim_token = id AND last_error IS NULL" })
+    end)
+  end
+
+  it("bounds the time of a call and the size of its response", function()
+    declare [[listen("slow", { retry = { attempts = 1 } }, function(_, ctx)
+        ctx:http { url = URL, json = {}, timeout = "50ms" }
+      end),
+      -- The service answers GET with an error page.
+      listen("large", { retry = { attempts = 1 } }, function(_, ctx) ctx:http { url = URL, check = false } end)]]
+    say "a"
+    app:ok("run", "--until-idle")
+    assert.matches("Timeout", app:json("jobs", "--listener", "slow").jobs[1].last_error)
+    assert.matches("exceeds http.max_response", app:json("jobs", "--listener", "large").jobs[1].last_error)
+  end)
+
+  it("fails only the job that kills its worker", function()
+    app:configure(CONFIG .. 'grants = { "os" },')
+    declare 'listen("a", { retry = { attempts = 2 } }, function(_, _, n) if n == "b" then os.exit(9) end end)'
+    say "a b c"
+    app:start "run"
+    wait_for(1, "MOONTIDE_JOBS WHERE status = 'failed' AND ordering_key = 'b'")
+    wait_for(2, "ledger")
+  end)
+end)
