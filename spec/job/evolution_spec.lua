@@ -10,13 +10,13 @@ local function run(app, command)
   for word in command:match("moontide ([^|]*)"):gmatch "%S+" do words[#words + 1] = word end
   words[#words + 1] = { stdin = command:match "^echo '(.*)'" }
   local result = app:moontide(unpack(words))
-  if command:find "migration.sql" then app.db:query(result.out) end
+  if command:find "migration.sql" then app.db:execute(result.out) end
   return result.out .. result.err
 end
 
 local BLOCKS = {
   lua = function(app, text) app:write(SCRIPT, text) end,
-  sql = function(app, text) app.db:query(text) end,
+  sql = function(app, text) app.db:execute(text) end,
   diff = function(app, text)
     local old, new = text:match "^%-(.*)\n%+(.*)\n"
     app:write(SCRIPT, (app:read(SCRIPT):gsub(old:gsub("%p", "%%%0"), new)))

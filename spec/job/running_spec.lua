@@ -97,7 +97,7 @@ dialect.each(function(database)
       say "a b"
       local host = app:start("run", "--workers", "0")
       sink:wait(2)
-      app.db:query "UPDATE MOONTIDE_JOBS SET claim_token = id WHERE ordering_key = 'a'"
+      app.db:execute "UPDATE MOONTIDE_JOBS SET claim_token = id WHERE ordering_key = 'a'"
       sink:answer { a = status }
       process.wait_until(function() return host:err():find "no longer holds the claim on 1 job" end, 60, "the fence")
       wait_for(1, "MOONTIDE_JOBS WHERE status = 'done'")

@@ -133,7 +133,7 @@ dialect.each(function(database)
     rig = jobs.rig(database, script:format "size = t.integer()")
     rig.host:emit("Said", { n = "a", size = 1 })
     assert.error_matches(function() rig.declare(changed) end, "jobs migration")
-    rig.app.db:query(rig.app:ok("jobs", "migration"))
+    rig.app.db:execute(rig.app:ok("jobs", "migration"))
     assert.error_matches(function() rig.declare(changed) end, "payload.size: missing")
     rig:query "UPDATE typed_said SET size = 'S' WHERE old_size = 1"
     rig.declare(changed)

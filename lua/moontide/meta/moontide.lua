@@ -134,6 +134,31 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 ---@param options? moontide.PublishOptions
 function Ctx:publish(publisher, type, payload, options) end
 
+---@class moontide.HttpRequest
+---@field url string its host must be in the setting `http.allow`
+---@field method? string default "POST" with a body, else "GET"
+---@field query? table<string, string>
+---@field headers? table<string, string>
+---@field secret_headers? table<string, string> the values are keys of the setting `secrets`
+---@field bearer? string a key of the setting `secrets`
+---@field json? any
+---@field form? table<string, string>
+---@field body? string
+---@field timeout? number | string
+---@field check? boolean false: do not raise for a status other than 2xx
+
+---@class moontide.HttpResponse
+---@field status integer
+---@field ok boolean
+---@field headers table<string, string> names in lower case
+---@field body string
+---@field json any nil unless the body is JSON
+
+--- Calls a service. The handler runs again from its start when the response arrives. Listeners only.
+---@param request moontide.HttpRequest
+---@return moontide.HttpResponse
+function Ctx:http(request) end
+
 --- Answers the request or saga step that an inbox stored as this event.
 ---@param type string
 ---@param payload? any
@@ -214,7 +239,14 @@ function moontide.projection(name) end
 function moontide.sql_projection(name) end
 
 ---@class moontide.ListenerSpec
----@field start "now" | "beginning" skip or process the messages that exist at its first start
+---@field delivery? "sync" | "deferred" for typed events; otherwise `start` is required
+---@field concurrency? integer the most handlers that run or wait at once
+---@field rate? number | string starts per second, or text like "600/m"
+---@field ordered? boolean deferred: one job per key at a time, in order
+---@field max_age? number | string deferred: older jobs fail
+---@field renamed_from? string | string[] deferred: former names whose jobs it takes over
+---@field tables? string | table<string, string> an SQL file that creates its tables
+---@field start? "now" | "beginning" skip or process the messages that exist at its first start
 ---@field source? moontide.Source
 ---@field aggregates? string[]
 ---@field key? fun(event: moontide.Event): moontide.Key, ... the ordering key
@@ -436,7 +468,9 @@ function moontide.outbox(name) end
 ---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
 ---@field into? string[] types of the parts that a step may split an event into
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
----@field store? "log"
+---@field store? "log" | "typed" "typed": a table of its own instead of a topic
+---@field recorded? boolean typed: store it even without a deferred listener
+---@field table? string typed: the name of its table
 
 --- Declares the payload of an event type and how to upcast older revisions.
 ---@param type string

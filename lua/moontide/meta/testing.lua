@@ -181,6 +181,30 @@ function Host:sent(publisher) end
 ---@param options? { type?: string, times?: integer, outage?: boolean }
 function Host:fail_publisher(publisher, options) end
 
+--- The jobs with their payloads, by default the unfinished ones.
+---@param filter? { id?: string, listener?: string, type?: string, key?: string, event?: string, status?: string }
+---@return table[]
+function Host:jobs(filter) end
+
+---@alias moontide.testing.Request { method: string, url: string, headers: table, body: string, json: any }
+
+---@class moontide.testing.Stub
+---@field status? integer default 200
+---@field headers? table<string, string>
+---@field json? any
+---@field body? string
+---@field error? string a network failure
+---@field times? integer
+
+--- Answers the calls of ctx:http whose URL starts with `prefix`. The newest stub wins.
+---@param prefix string
+---@param response? moontide.testing.Stub | fun(request: moontide.testing.Request): moontide.testing.Stub
+function Host:stub_http(prefix, response) end
+
+--- The calls of ctx:http since the first stub, in order.
+---@return moontide.testing.Request[]
+function Host:requests() end
+
 --- Applies the available messages. Raises an error on an unexpected handler failure.
 ---@param options? { failures?: boolean }
 ---@return integer applied
