@@ -33,12 +33,12 @@ static int ask(lua_State *L)
     return 0;
 }
 
-static void stub(void *thread, const struct http_request *request,
+static void mock(void *thread, const struct http_request *request,
                  struct http_response *response)
 {
     struct exchange x = {request, response, BUFFER_EMPTY};
     struct diag diag = {
-        .message = "the testing kit sends no requests; use host:stub_http"};
+        .message = "the testing kit sends no requests; use host:mock_http"};
 
     for (size_t i = 0; i < request->nheaders; i++)
         if (*request->headers[i].value != '\0')
@@ -52,7 +52,7 @@ static void stub(void *thread, const struct http_request *request,
 
 void test_http_install(struct http_client *client)
 {
-    http_client_options(client)->stub = stub;
+    http_client_options(client)->mock = mock;
 }
 
 /* host:answer_http(answer). The function runs on a Lua thread of its own, which
@@ -71,7 +71,7 @@ static int method_answer_http(lua_State *L)
     lua_setmetatable(L, 3);
     lua_pushvalue(L, 2);
     lua_setfield(L, 3, "answer");
-    http_client_options(host->app.http)->stub_arg = lua_newthread(L);
+    http_client_options(host->app.http)->mock_arg = lua_newthread(L);
     lua_pushvalue(L, 3);
     lua_setfenv(L, 4);
     lua_setfield(L, 3, "thread");

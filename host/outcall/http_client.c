@@ -303,8 +303,8 @@ enum status http_client_start(struct http_client *client,
     t->client = client;
     if (status == STATUS_OK)
         status = check_url(t, request->url, diag);
-    if (status == STATUS_OK && client->options.stub != NULL)
-        client->options.stub(client->options.stub_arg, request, &t->response);
+    if (status == STATUS_OK && client->options.mock != NULL)
+        client->options.mock(client->options.mock_arg, request, &t->response);
     else if (status == STATUS_OK)
         status = submit(t, request, diag);
     if (status == STATUS_OK)

@@ -37,9 +37,9 @@ struct http_options {
     const char *ca; /* NULL or "": the system's certificates */
     const struct connector_settings *secrets;
     /** Set by the testing kit: replaces the network. */
-    void (*stub)(void *arg, const struct http_request *request,
+    void (*mock)(void *arg, const struct http_request *request,
                  struct http_response *response);
-    void *stub_arg;
+    void *mock_arg;
 };
 
 struct http_client *http_client_new(const struct http_options *options);

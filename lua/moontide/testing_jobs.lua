@@ -16,37 +16,37 @@ function methods:jobs(filter)
   return stored.pick(stored.call(self, "jobs.list", args).jobs, FIELDS)
 end
 
----@param stubs table[]
+---@param mocks table[]
 ---@param request table
 ---@return table
-local function response_to(stubs, request)
-  for _, stub in ipairs(stubs) do
-    if stub.left > 0 and request.url:sub(1, #stub.prefix) == stub.prefix then
-      stub.left = stub.left - 1
-      if type(stub.response) == "function" then return stub.response(request) or {} end
-      return stub.response
+local function response_to(mocks, request)
+  for _, mock in ipairs(mocks) do
+    if mock.left > 0 and request.url:sub(1, #mock.prefix) == mock.prefix then
+      mock.left = mock.left - 1
+      if type(mock.response) == "function" then return mock.response(request) or {} end
+      return mock.response
     end
   end
-  return { error = "no host:stub_http matches " .. request.url }
+  return { error = "no host:mock_http matches " .. request.url }
 end
 
 ---@param prefix string
 ---@param response? table|function
-function methods:stub_http(prefix, response)
-  if type(prefix) ~= "string" then error("stub_http takes the start of a URL and a response", 2) end
+function methods:mock_http(prefix, response)
+  if type(prefix) ~= "string" then error("mock_http takes the start of a URL and a response", 2) end
   local fixed = type(response) == "table" and response or {}
   for key in pairs(fixed) do
-    if not RESPONSE_KEYS[key] then error("stub_http: unknown option " .. tostring(key), 2) end
+    if not RESPONSE_KEYS[key] then error("mock_http: unknown option " .. tostring(key), 2) end
   end
-  local http = self.http or { stubs = {}, requests = {} }
-  table.insert(http.stubs, 1, { prefix = prefix, response = response or {}, left = fixed.times or math.huge })
+  local http = self.http or { mocks = {}, requests = {} }
+  table.insert(http.mocks, 1, { prefix = prefix, response = response or {}, left = fixed.times or math.huge })
   if self.http then return end
   self.http = http
   self.core:answer_http(function(method, url, headers, body)
     local is_json, value = pcall(json.decode, body)
     local request = { method = method, url = url, headers = headers, body = body, json = is_json and value or nil }
     table.insert(http.requests, request)
-    local answer, lines = response_to(http.stubs, request), {}
+    local answer, lines = response_to(http.mocks, request), {}
     if answer.error then error(answer.error, 0) end
     for name, text in pairs(answer.headers or {}) do lines[#lines + 1] = ("%s: %s\n"):format(name, text) end
     local content = answer.json ~= nil and json.encode(answer.json) or answer.body

@@ -1,4 +1,4 @@
--- ctx:http against the testing kit's stubs.
+-- ctx:http against the testing kit's mocks.
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 
@@ -7,7 +7,7 @@ dialect.each(function(database)
   local function start(declarations)
     rig = jobs.rig(database, 'typed "Said", ' .. declarations,
       { http = { allow = { "mail.test:443", "*.api.test" } }, log = { level = "info" } })
-    rig.host:stub_http("https://", function(request) return { json = request.json, headers = { ETag = "e" } } end)
+    rig.host:mock_http("https://", function(request) return { json = request.json, headers = { ETag = "e" } } end)
   end
 
   after_each(function() rig:close() end)
@@ -44,8 +44,8 @@ dialect.each(function(database)
 
     it("repeats a failed call of a " .. kind .. " listener with the same key", function()
       start([[listen("a", ]] .. options .. [[, function(_, ctx) ctx:http { url = "https://mail.test/s3cret" } end)]])
-      rig.host:stub_http("https://", { status = 503, times = 1 })
-      rig.host:stub_http("https://", { error = "refused", times = 1 })
+      rig.host:mock_http("https://", { status = 503, times = 1 })
+      rig.host:mock_http("https://", { error = "refused", times = 1 })
       rig.say("a", event_type)
       for _ = 1, 2 do
         rig:run()
@@ -89,7 +89,7 @@ dialect.each(function(database)
       assert.error_matches(function() rig.host:emit("Said", { n = request }) end, message)
     end
     assert.same({}, rig.host:requests())
-    rig.host:stub_http("https://", { status = 404 })
+    rig.host:mock_http("https://", { status = 404 })
     rig.say '{"url":"https://MAIL.test","check":false}'
     assert.equal(1, rig.count "ledger")
   end)

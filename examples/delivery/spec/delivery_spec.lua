@@ -10,7 +10,7 @@ describe("moving a stop", function()
 
   before_each(function()
     host = testing.host()
-    host:stub_http("http://127.0.0.1:8025/", { json = { id = "m-1" } })
+    host:mock_http("http://127.0.0.1:8025/", { json = { id = "m-1" } })
   end)
 
   after_each(function() host:close() end)
@@ -30,7 +30,7 @@ describe("moving a stop", function()
   end)
 
   it("keeps the order of messages during an outage, which does not delay the fees", function()
-    host:stub_http("http://127.0.0.1:8025/", { status = 503, times = 1 })
+    host:mock_http("http://127.0.0.1:8025/", { status = 503, times = 1 })
     move "Storgata 1"
     move "Storgata 9"
     host:run { failures = true }

@@ -56,7 +56,7 @@ static bool has_table(lua_State *L, const char *name)
 static const char *secret(lua_State *L, const struct http_options *options,
                           const char *name)
 {
-    if (options->stub != NULL) /* specs run without the real secrets */
+    if (options->mock != NULL) /* specs run without the real secrets */
         return name;
     for (size_t i = 0; i < options->secrets->secret_count; i++)
         if (strcmp(options->secrets->secrets[i].name, name) == 0)

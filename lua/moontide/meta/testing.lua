@@ -188,7 +188,7 @@ function Host:jobs(filter) end
 
 ---@alias moontide.testing.Request { method: string, url: string, headers: table, body: string, json: any }
 
----@class moontide.testing.Stub
+---@class moontide.testing.Mock
 ---@field status? integer default 200
 ---@field headers? table<string, string>
 ---@field json? any
@@ -196,12 +196,12 @@ function Host:jobs(filter) end
 ---@field error? string a network failure
 ---@field times? integer
 
---- Answers the calls of ctx:http whose URL starts with `prefix`. The newest stub wins.
+--- Answers the calls of ctx:http whose URL starts with `prefix`. The newest mock wins.
 ---@param prefix string
----@param response? moontide.testing.Stub | fun(request: moontide.testing.Request): moontide.testing.Stub
-function Host:stub_http(prefix, response) end
+---@param response? moontide.testing.Mock | fun(request: moontide.testing.Request): moontide.testing.Mock
+function Host:mock_http(prefix, response) end
 
---- The calls of ctx:http since the first stub, in order.
+--- The calls of ctx:http since the first mock, in order.
 ---@return moontide.testing.Request[]
 function Host:requests() end
 
