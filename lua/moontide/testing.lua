@@ -8,12 +8,12 @@
 --   host:close()
 local moontide = require "moontide" -- first: it refuses a Lua that is none of ours
 local core = require "moontide.core"
+local http = require "moontide.testing_http"
 local stored = require "moontide.testing_rows"
 
 local testing = {}
 local Host = {}
 Host.__index = Host
-for name, method in pairs(require "moontide.testing_jobs") do Host[name] = method end
 
 local INJECTED = "failure asked for by the test"
 
@@ -286,6 +286,34 @@ end
 function Host:fail_publisher(publisher, options)
   local fault = check_words(options or {}, { "type", "times", "outage" }, "fail_publisher")
   at_spec(self.core.fail_publisher, self.core, publisher, fault.type, fault.times, fault.outage)
+end
+
+--- The jobs with their payloads, by default the unfinished ones.
+---@param filter? table
+---@return table[]
+function Host:jobs(filter)
+  local found = at_spec(stored.call, self, "jobs.list", merge({ payloads = true, limit = stored.ALL }, filter or {}))
+  return stored.pick(found and found.jobs or {}, [[id listener type event_id key status attempts last_error created_at
+    last_attempt_at next_attempt_at completed_at failed_at retried_at payload metadata]])
+end
+
+--- Answers the calls of ctx:http whose URL starts with `prefix`.
+---@param prefix string
+---@param response? table|function
+function Host:mock_http(prefix, response)
+  if type(prefix) ~= "string" or response ~= nil and type(response) ~= "table" and type(response) ~= "function" then
+    raise "mock_http takes the start of a URL, and a table or a function"
+  elseif type(response) == "table" then
+    check_words(response, { "status", "headers", "json", "body", "error", "times" }, "mock_http")
+  end
+  self.http = self.http or http.attach(self.core)
+  http.add(self.http, prefix, response or {})
+end
+
+--- The calls of ctx:http since the first mock, in order.
+---@return table[]
+function Host:requests()
+  return self.http and self.http.requests or {}
 end
 
 --- read(projection[, key]): the state of one read model (nil when there is
