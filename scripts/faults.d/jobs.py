@@ -1,0 +1,183 @@
+"""Two hosts run jobs while they are killed, stopped past their leases, or cut off."""
+
+import collections
+import http.server
+import json
+import pathlib
+import random
+import signal
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+from campaigns import Host, end_well, kill
+from databases import DEADLINE, ROOT, comes_true, wait_until
+from processes import Tracked
+
+LISTENERS = ("sync", "flaky", "ordered", "calling", "chained")
+KEYS, EVENTS_PER_FAULT = 7, 25
+SETTINGS = """return { workers = 1, stop_timeout = "90s", http = { allow = { "127.0.0.1" } },
+  lease = { duration = "500ms", heartbeat = "100ms", rebalance = "100ms" },
+  poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
+"""
+EFFECTS = """CREATE TABLE IF NOT EXISTS effects (
+    listener VARCHAR(20), n BIGINT, delivery_id VARCHAR(36), attempt BIGINT);"""
+UNFINISHED = "FROM MOONTIDE_JOBS WHERE status <> 'done'"
+WAITING = "FROM MOONTIDE_JOBS WHERE listener = 'calling' AND status = 'running'"
+
+Rule = Callable[[str, bool, str], None]
+
+
+class Service(http.server.ThreadingHTTPServer):
+    """Records each call, and answers while the gate is open."""
+    request_queue_size = 256
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.calls: list[tuple[int, str]] = []
+        self.gate = threading.Event()
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        """Killed hosts close their connections."""
+
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    server: Service
+    protocol_version = "HTTP/1.1"
+
+    def do_POST(self) -> None:
+        number = int(self.rfile.read(int(self.headers["Content-Length"])))
+        self.server.calls.append((number, self.headers["Idempotency-Key"]))
+        self.server.gate.wait()
+        self.send_response_only(204)
+        self.end_headers()
+
+
+class Campaign:
+    def __init__(self, host: Host, service: Service, chance: random.Random) -> None:
+        self.host, self.service, self.chance = host, service, chance
+        self.sent = 0
+        self.codes: list[int] = []
+        host.run("run", "--until-idle")
+        self.running = [host.start("run"), host.start("run")]
+
+    def count(self, rest: str) -> int:
+        return int(self.host.query("SELECT count(*) " + rest)[0][0])
+
+    def feed(self) -> None:
+        """Returns when jobs wait at the closed gate."""
+        path = self.host.folder / "events.ndjson"
+        path.write_text("\n".join(
+            json.dumps({"id": n, "type": "Numbered", "key": f"k{n % KEYS}", "payload": {"n": n}})
+            for n in range(self.sent, self.sent + EVENTS_PER_FAULT)))
+        self.sent += EVENTS_PER_FAULT
+        self.service.gate.clear()
+        wait_until(lambda: self.host.start("emit", path).code() == 0, "the events are emitted")
+        wait_until(lambda: self.count(WAITING), "jobs are claimed")
+
+    def release(self) -> None:
+        self.service.gate.set()
+        time.sleep(self.chance.uniform(0, 0.01))
+
+    def children(self) -> list[Tracked]:
+        return [Tracked(pid) for pid in Tracked(self.running[0].pid).children()]
+
+    # Each fault returns whether it met unfinished jobs.
+
+    def kill_after_claim(self) -> bool:
+        if not kill(self.running[0]):
+            self.codes.append(self.running[0].returncode)
+        self.running[0] = self.host.start("run")
+        return self.count(UNFINISHED) > 0
+
+    def kill_while_committing(self) -> bool:
+        children = self.children()
+        self.release()
+        return any([one.signal(signal.SIGKILL) for one in children]) and self.count(UNFINISHED) > 0
+
+    def stop_past_lease(self) -> bool:
+        """The stopped worker wakes up with responses for jobs that it has lost."""
+        comes_true(lambda: self.count(WAITING) > 10, 1)  # more than one worker takes
+        stopped = [Tracked(self.running[0].pid), *self.children()]
+        for process in stopped:
+            process.signal(signal.SIGSTOP)
+        self.release()
+        # A worker that was stopped in a transaction keeps its locks.
+        taken = comes_true(lambda: not self.count(WAITING), 2)
+        for process in stopped:
+            process.signal(signal.SIGCONT)
+        return bool(taken)
+
+    def end_sessions(self) -> bool:
+        children = self.children()
+        self.release()
+        ended = any([self.host.database.end_session(one) for one in children])
+        return ended and self.count(UNFINISHED) > 0
+
+    def crash_database(self) -> bool:
+        self.host.database.crash()
+        return self.count(UNFINISHED) > 0
+
+    def fenced(self) -> int:
+        return int((self.host.folder / "run.log").read_text().count("no longer holds the claim"))
+
+    def disturb(self, rule: Rule, count: int) -> None:
+        faults = [self.kill_after_claim, self.kill_while_committing, self.stop_past_lease]
+        if self.host.database.name != "sqlite":
+            faults = [self.crash_database, *[*faults, self.end_sessions] * 6]
+        schedule = (faults * count)[:count]
+        self.chance.shuffle(schedule)
+        hits: collections.Counter[str] = collections.Counter()
+        # A kind of fault that has always missed gets more attempts.
+        for number, fault in enumerate(schedule + faults * 10):
+            if number >= count and hits[fault.__name__] and self.fenced():
+                continue
+            self.chance.shuffle(self.running)
+            self.feed()
+            hits[fault.__name__] += fault()
+            self.service.gate.set()
+            wait_until(lambda: self.count(UNFINISHED) < 4 * EVENTS_PER_FAULT, "jobs complete")
+        rule(f"{count} faults, and every kind met unfinished jobs", all(hits.values()),
+             ", ".join(f"{times} {name}" for name, times in sorted(hits.items())))
+
+    def judge(self, rule: Rule) -> None:
+        rule("every job completed", bool(comes_true(lambda: not self.count(UNFINISHED), DEADLINE)),
+             f"{self.count('FROM MOONTIDE_JOBS')} jobs")
+        self.codes += [end_well(process) for process in self.running]
+        effects = self.host.query("SELECT listener, n, delivery_id, attempt FROM effects")
+        for name in LISTENERS:
+            numbers = sorted(row[1] for row in effects if row[0] == name)
+            rule(f"{name}: each event had one effect", numbers == list(range(self.sent)),
+                 f"{len(numbers)} of {self.sent}")
+        last = {tuple(row) for row in self.host.query("SELECT id, attempts FROM MOONTIDE_JOBS")}
+        rule("only the last claim of a job committed, although workers were stale",
+             self.fenced() > 0 and last == {tuple(row[2:]) for row in effects if row[0] != "sync"},
+             f"fenced {self.fenced()} times")
+        seen = [int(row[0]) for row in self.host.query(
+            "SELECT payload FROM EVENT_CAPTURE_RECORDS ORDER BY global_position")]
+        rule("ordered jobs committed in order per key", sorted(seen, key=lambda n: n % KEYS)
+             == sorted(range(self.sent), key=lambda n: n % KEYS), "")
+        calls = self.service.calls
+        rule("repeated calls had the same idempotency key", len(calls) > self.sent
+             and set(calls) == {tuple(row[1:3]) for row in effects if row[0] == "calling"},
+             f"{len(calls)} calls")
+        rule("hosts exit only on request, with status 0", self.codes == [0, 0], str(self.codes))
+
+
+def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
+        chance: random.Random, count: int) -> None:
+    service = Service()
+    script = (ROOT / "scripts/faults.d/jobs.lua").read_text(encoding="utf-8")
+    (folder / "handlers").mkdir(parents=True)
+    (folder / "handlers/jobs.lua").write_text(
+        script.replace("${url}", f"http://127.0.0.1:{service.server_port}"))
+    (folder / "effects.sql").write_text(EFFECTS)
+    (folder / "moontide.conf.lua").write_text(SETTINGS)
+    try:
+        campaign = Campaign(Host(program, folder, database), service, chance)
+        campaign.disturb(rule, count)
+        campaign.judge(rule)
+    finally:
+        service.shutdown()
