@@ -1,7 +1,7 @@
 -- Makes the first held job of a key pending.
 -- ?1 listener  ?2 key
 UPDATE ${jobs_table} SET status = 'pending'
- WHERE id = (SELECT id FROM (
+ WHERE status = 'held' AND id = (SELECT id FROM (
        SELECT id FROM ${jobs_table}
         WHERE ordering_key = ?2::text AND listener = ?1::text
           AND status <> 'done' AND status = 'held'

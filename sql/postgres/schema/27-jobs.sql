@@ -25,8 +25,9 @@ CREATE INDEX IF NOT EXISTS idx_${jobs_table}_due
 CREATE INDEX IF NOT EXISTS idx_${jobs_table}_event
     ON ${jobs_table} (event_id);
 
+-- The expression keeps searches by key from using the first index.
 CREATE INDEX IF NOT EXISTS idx_${jobs_table}_key
-    ON ${jobs_table} (ordering_key, listener, status, created_at, id)
+    ON ${jobs_table} (ordering_key, (listener || ''), status, created_at, id)
     WHERE ordering_key IS NOT NULL AND status <> 'done';
 
 -- Every deferred listener that was ever declared. Claims that obey an order, a
