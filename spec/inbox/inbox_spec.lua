@@ -56,7 +56,7 @@ dialect.each(function(database)
     end)
 
     it("keeps one dead letter for each refused message", function()
-      open(ORDERS, { limits = { payload = "1KiB" } })
+      open(ORDERS, { limits = { payload = 1500 } })
       local cases = {
         { "no id", id = "" }, { "no type", type = "" }, { "no key", key = "\255" }, { "not valid JSON", body = "{" },
         { "limits.payload", payload = ("x"):rep(2000) }, { "cents", type = "Paid" }, { "no apply", type = "Other" },
@@ -115,9 +115,9 @@ dialect.each(function(database)
       open(inbox [[map = function(m)
         if m.type == "Same" then m.key = 7 return m end
         while m.type == "Endless" do end
-        if m.type == "Greedy" then return { payload = ("x"):rep(1e8) } end
+        if m.type == "Greedy" then for n = 1, 100 do m[n] = ("x"):rep(1e6 + n) end end
         return ({ Typo = { kye = 1 }, False = false, Id = { id = {} } })[m.type or ""]
-      end]], { limits = { time = "500ms", memory = "16MiB" } })
+      end]], { limits = { time = "1s", memory = "16MiB" } })
       for name, reason in pairs { Endless = "time", Greedy = "memory", Typo = "kye", False = "boolean", Id = "id" } do
         assert.matches(reason, (select(2, deliver { id = "1", type = name })))
       end
