@@ -86,6 +86,21 @@ dialect.each(function(database)
       assert.equal(0, host:wait(60).code)
     end)
 
+    it("does not overtake a message that a former reader takes while it waits", function()
+      app:ok("run", "--until-idle")
+      app:start "run"
+      server:send(topic, { message("1", "1") })
+      await("stored", 1)
+      app:exec("redis-cli", "-u", server.url, { stdin = ([[MULTI
+        XADD @ * id 2 type T data 2
+        XREADGROUP GROUP moontide-in moontide STREAMS @ >
+        XADD @ * id 3 type T data 3
+        EXEC]]):gsub("@", topic) .. "\n" })
+      await("stored", 3)
+      local events = app:events("--topic", "event-capture")
+      assert.same({ 1, 2, 3 }, { events[1].payload, events[2].payload, events[3].payload })
+    end)
+
     it("acknowledges nothing while the database refuses the batch", function()
       app:ok("run", "--until-idle")
       app:start "run"

@@ -139,9 +139,10 @@ static struct text field(const redisReply *fields, const char *name)
 
 /* A pending entry that was trimmed has no fields. It is delivered empty, so
  * that the loss becomes a visible dead letter. */
-static void take_entries(struct redis *redis, struct transport_receipt *receipt)
+static void take_entries(struct redis *redis, const redisReply *reply,
+                         struct transport_receipt *receipt)
 {
-    const redisReply *entries = element(element(redis->link.reply, 0), 1);
+    const redisReply *entries = element(element(reply, 0), 1);
 
     for (size_t i = 0; element(entries, i) != NULL && i < receipt->max; i++) {
         const redisReply *fields = element(element(entries, i), 1);
@@ -155,6 +156,32 @@ static void take_entries(struct redis *redis, struct transport_receipt *receipt)
                                      element_text(fields, f + 1));
         redis->ack[redis->ack_words++] = arena_copy(&redis->arena, id);
     }
+}
+
+/* Another reader can take entries while this one waits. New entries must not
+ * overtake those, so they are used only if no older entry is pending. */
+static enum status take_new_entries(struct redis *redis,
+                                    struct transport_receipt *receipt,
+                                    struct diag *diag)
+{
+    const struct endpoint *e = redis->link.endpoint;
+    redisReply *reply = redis->link.reply;
+    const redisReply *first = element(element(element(reply, 0), 1), 0);
+    enum status status;
+
+    if (first == NULL)
+        return STATUS_OK;
+    redis->link.reply = NULL;
+    status = redis_link_call(&redis->link,
+                             receipt->deadline + CONNECTOR_CONNECT_US, diag,
+                             "XPENDING", e->destination, e->group, NULL);
+    if (status == STATUS_OK &&
+        text_equal(element_text(first, 0), element_text(redis->link.reply, 1)))
+        take_entries(redis, reply, receipt);
+    else
+        receipt->catching_up = true;
+    freeReplyObject(reply);
+    return status;
 }
 
 static enum status redis_receive(void *session,
@@ -185,9 +212,12 @@ static enum status redis_receive(void *session,
             "XREADGROUP", "GROUP", e->group, CONSUMER, "COUNT", count, "BLOCK",
             wait, "STREAMS", e->destination, pass == 0 ? "0" : ">", NULL);
 
+        if (status == STATUS_OK && pass == 0)
+            take_entries(redis, redis->link.reply, receipt);
+        else if (status == STATUS_OK)
+            status = take_new_entries(redis, receipt, diag);
         if (status != STATUS_OK)
             return status;
-        take_entries(redis, receipt);
     }
     if (receipt->bytes > 0)
         redis->read_count = 1 + TRANSPORT_RECEIPT_BYTES * receipt->count /
