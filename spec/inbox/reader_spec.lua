@@ -103,7 +103,7 @@ dialect.each(function(database)
 
     it("acknowledges nothing while the database refuses the batch", function()
       app:ok("run", "--until-idle")
-      app:start "run"
+      app:start("run", "--workers", "0") -- a worker that starts late would recreate the table
       server:send(topic, { message "1" })
       await("stored", 1)
       app.db:execute "ALTER TABLE MOONTIDE_INBOX RENAME TO away"
