@@ -74,6 +74,22 @@ static void write_consumer(struct op_call *call, const struct declaration *d)
     buffer_append_string(out, "]}");
 }
 
+static void write_typed_listeners(struct buffer *out,
+                                  const struct event_types *types)
+{
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        const struct declaration *d = &types->listeners[i];
+
+        open_declaration(out,
+                         d->delivery.mode == DELIVERY_SYNC
+                             ? "sync_listener"
+                             : "deferred_listener",
+                         d->name, d->file, d->line);
+        write_texts(out, "types", d->types, d->ntypes);
+        buffer_append_char(out, '}');
+    }
+}
+
 /* Only the scheme, because a URL may contain a secret. */
 static void write_transport(struct buffer *out, const char *address)
 {
@@ -133,6 +149,7 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     d = script_declarations(script, &count);
     for (size_t i = 0; i < count; i++)
         write_consumer(call, &d[i]);
+    write_typed_listeners(out, script_event_types(script));
     write_endpoints(out, script);
     buffer_append_string(out, "]}");
     return STATUS_OK;

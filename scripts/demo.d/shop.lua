@@ -24,6 +24,14 @@ return {
     },
   },
 
+  moontide.event_type "invoice.Requested" { store = "typed", fields = { order_id = t.text() } },
+  moontide.listener "billing" { start = "now", on = {
+    ["order.Completed"] = function(event, ctx)
+      ctx:emit("invoice.Requested", { order_id = event.key }, { key = event.key })
+    end,
+  } },
+  moontide.listener "print-invoice" { delivery = "deferred", rate = "12/s", on = { ["invoice.Requested"] = discard } },
+
   moontide.inbox "carrier-hooks" { from = "http:", secret = "carrier", aggregate = "shop.parcel" },
 
   moontide.publisher "payments" { to = discard },

@@ -104,6 +104,7 @@ await scenario("markup stays text, and numbers stay exact", async (t) => {
   }
   host.edit("book = 7", `["${markup}!"] = 1, book = 7`);
   host.edit('"http:", secret = "carrier"', '"redis:parcels"');
+  host.edit("] = discard", "] = function(event) error(moontide.permanent(event.key)) end");
   host.edit("a guest has no mail address", markup);
   await reload(page, host);
   await host.append([placed(markup, markup, { customer: "guest" }), placed("O-2", `${markup}!`),
@@ -117,6 +118,7 @@ await scenario("markup stays text, and numbers stay exact", async (t) => {
     ["dead-letters", { key: markup }, "Messages", "order.Placed", "Payload"],
     ["events", { key: markup }, "event-store", "order.Placed", "Payload"],
     ["read-models", { key: `${markup}!` }, "tax-by-item"],
+    ["jobs", { status: "failed" }, "Jobs", "invoice.Requested", "Payload"],
     ["outbox", { status: "parked" }, "Messages", "mail.ConfirmOrder", "Payload"],
   ]) {
     await host.open(screen, query);
@@ -125,6 +127,13 @@ await scenario("markup stays text, and numbers stay exact", async (t) => {
   }
   await confirm(page, "Delete");
   await see(page, "No messages");
+  await host.open("flow");
+  await page.getByRole("link", { name: "print-invoice: 0 pending · 1 failed" }).click();
+  await press(page, "Retry failed");
+  await see(page, "Retry failed: 1 changed");
+  await until(async () => (await host.get("jobs?status=failed")).jobs.length);
+  await confirm(page, "Delete failed");
+  await see(page, "No jobs");
   await host.open("inbox");
   await inspect(await until(async () => (await host.get("inbox")).dead_letters[0]?.id), "Body");
   await press(page, "Retry");

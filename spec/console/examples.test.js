@@ -10,7 +10,7 @@ await scenario("the demo has live traffic, and every screen fits a phone", async
   assert.ok(await page.evaluate(() =>
     Chart.getChart(document.querySelector("canvas")).data.datasets.some(({ data }) => data.some(({ y }) => y > 0))));
   const screens = await page.getByRole("navigation").getByRole("link").all();
-  assert.ok(screens.length >= 11);
+  assert.ok(screens.length >= 12);
   for (const screen of screens) {
     const title = (await screen.textContent()).replace(/[\d,]+$/, "");
     await screen.click();

@@ -11,6 +11,7 @@ import { events } from "./screen_events.js";
 import { flow } from "./screen_flow.js";
 import { hosts } from "./screen_hosts.js";
 import { inbox } from "./screen_inbox.js";
+import { jobs } from "./screen_jobs.js";
 import { outbox } from "./screen_outbox.js";
 import { overview } from "./screen_overview.js";
 import { readModels } from "./screen_read_models.js";
@@ -35,6 +36,8 @@ const SCREENS = [
     alerts: (s) => sum(s.outbox.map((o) => o.parked)) },
   { path: "inbox", title: "Inbox", view: inbox, icon: "M2 10v4h12v-4M8 2v8M5 7l3 3 3-3",
     alerts: (s) => sum(s.inboxes.map((i) => i.dead_letters)) },
+  { path: "jobs", title: "Jobs", view: jobs, icon: "M2 5h12v9H2zM6 5V2h4v3",
+    alerts: (s) => sum(s.jobs.map((j) => j.failed + j.blocked)) },
   { path: "scripts", title: "Scripts", view: scripts, icon: "M5 4L1 8l4 4M11 4l4 4-4 4" },
   { path: "hosts", title: "Hosts", view: hosts, icon: "M2 2h12v5H2zM2 9h12v5H2z" },
 ];

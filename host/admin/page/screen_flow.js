@@ -2,6 +2,7 @@ import { h, svg } from "./dom.js";
 import { count, rate, shorten, words } from "./format.js";
 import { rateOf } from "./history.js";
 import { undelivered } from "./screen_consumers.js";
+import { jobCounts } from "./screen_jobs.js";
 import { publisherStatus } from "./screen_outbox.js";
 import { empty, heading, href, muted, panel, tone } from "./widgets.js";
 
@@ -17,6 +18,11 @@ function describe({ kind, name, file, line, source, transport, types }, status) 
     const backlog = failed ? `${count(failed)} undelivered` : `lag ${count(consumer.lag?.messages ?? 0)}`;
     return { kind, name, text: `${consumer.state === "RUNNING" ? rate(speed) : words(consumer.state)} · ${backlog}`,
       tone: failed ? "bad" : tone(consumer.state), href: href("consumers", { name }), moving: !!speed };
+  }
+  if (kind === "deferred_listener") {
+    const { pending, running, failed } = jobCounts(status, name);
+    return { kind, name, text: `${count(pending)} pending · ${count(failed)} failed`, tone: failed ? "bad" : "good",
+      href: href("jobs", { listener: name }), moving: running > 0 };
   }
   if (kind === "publisher") {
     const { pending, parked, state } = publisherStatus(status, name);
@@ -44,6 +50,10 @@ function graph({ declarations, status }) {
     if (d.source) edges.push([topic(d.source), id]);
     if (d.target) edges.push([id, topic(d.target)]);
     if (d.kind === "projection" && status.topics.some((t) => t.name === changes)) edges.push([id, topic(changes)]);
+    for (const type of d.kind.endsWith("_listener") && d.types || []) {
+      boxes.set(`event ${type}`, { kind: "typed event", name: type, text: "", tone: "info", href: href("jobs", { type }) });
+      edges.push([`event ${type}`, id]);
+    }
     for (const name of new Set([d.publisher, ...d.steps?.flatMap((s) => [s.publisher, s.compensation_publisher]) ?? []])) {
       if (name) edges.push([id, `publisher ${name}`]);
     }
@@ -58,7 +68,7 @@ function layout({ boxes, edges }) {
   /** @param {string} id @param {string[]} path @returns {number} */
   function depth(id, path) {
     if (id.startsWith("publisher ")) return Infinity;
-    return Math.max({ topic: 1, outbox: 2 }[id.split(" ")[0]] ?? 0,
+    return Math.max({ topic: 1, event: 1, outbox: 2 }[id.split(" ")[0]] ?? 0,
       ...inputs(id).filter((from) => !path.includes(from)).map((from) => depth(from, [...path, id]) + 1));
   }
   const layers = [...Map.groupBy(boxes.keys(), (id) => depth(id, []))].sort(([a], [b]) => a - b).map(([, ids]) => ids);

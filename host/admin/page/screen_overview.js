@@ -10,6 +10,7 @@ function linkSubject(text, { status, declarations }) {
     if (status.consumers.some((c) => c.name === name)) return link("Inspect", "consumers", { name });
     if (namesOf(declarations, "publisher").includes(name)) return link("Inspect", "outbox", { publisher: name });
     if (namesOf(declarations, "inbox").includes(name)) return link("Inspect", "inbox", { inbox: name });
+    if (status.jobs.some((j) => j.listener === name)) return link("Inspect", "jobs", { listener: name });
   }
   return null;
 }

@@ -21,6 +21,9 @@ declare namespace Api {
       name: string; from: string | null; stored: number; duplicate: number; refused: number; dead_letters: number;
       received_at: string | null; error: string | null;
     }[];
+    jobs: {
+      listener: string; pending: number; running: number; failed: number; blocked: number; oldest_at: string | null;
+    }[];
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
     scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
     problems: string[];
@@ -60,6 +63,10 @@ declare namespace Api {
     payload?: unknown; metadata: unknown;
   }
   interface Incoming { id: string; inbox: string; reason: string; size: number; received_at: string }
+  interface Job {
+    id: string; listener: string; type: string; event_id: string; key: string | null; status: string; attempts: number;
+    last_error: string | null; created_at: string; last_attempt_at: string | null; next_attempt_at: string | null;
+  }
   interface Results {
     "status": Status;
     "declarations": { declarations: Declaration[] };
@@ -81,6 +88,8 @@ declare namespace Api {
     "outbox/show": { messages: Outgoing[] };
     "inbox": { dead_letters: Incoming[]; more: boolean };
     "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown };
+    "jobs": { jobs: Job[]; more: boolean };
+    "jobs/show": { jobs: (Job & { payload: unknown; metadata: unknown; payload_error: string | null })[] };
     "scripts": { version: string; files: { name: string }[] };
     "scripts/source": { source: string };
   }

@@ -6,9 +6,9 @@ import { words } from "./format.js";
 const PAGE_ROWS = 50;
 const MAX_ROWS = 1000;
 const TONES = {
-  good: ["running", "succeeded", "completed", "published", "live", "up to date"],
+  good: ["running", "succeeded", "completed", "done", "published", "live", "up to date"],
   info: ["active", "sent", "pending", "processing", "rebuilding", "replaying"],
-  warn: ["paused", "waiting", "overdue", "compensating", "compensated", "timed out"],
+  warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "timed out"],
   bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired"],
 };
 
