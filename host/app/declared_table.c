@@ -18,6 +18,7 @@ static struct query_table table_of(const struct declaration *declaration)
             .precision = field->precision,
             .scale = field->scale,
             .unique = field->unique,
+            .unindexed = field->unindexed,
         };
     }
     return (struct query_table){

@@ -43,6 +43,14 @@ enum status json_check(struct text t, size_t *offset,
 enum status json_check_envelope(struct text t, size_t *offset,
                                 struct diag *diag) MUST_CHECK;
 
+/**
+ * Checks an object and finds the raw value of its last member called `name`, in
+ * one pass. Returns false if that member is missing or no scalar, and whenever
+ * a decoder has to decide: for invalid text, escaped names, deep nesting and
+ * numbers that might overflow.
+ */
+bool json_find_scalar(struct text t, struct text name, struct text *raw);
+
 /** First value of checked text (white space skipped). */
 struct json_value json_first(struct text t);
 

@@ -281,38 +281,37 @@ static inline bool at_close(struct checker *c, char close)
     return c->at < c->end && *c->at == close;
 }
 
+__attribute__((always_inline)) static inline enum expect
+check_step(struct checker *c, enum expect expect)
+{
+    switch (expect) {
+    case EXPECT_FIRST_VALUE:
+        return at_close(c, ']') ? close_level(c) : check_value(c);
+    case EXPECT_VALUE:
+        return check_value(c);
+    case EXPECT_FIRST_KEY:
+        return at_close(c, '}')
+                   ? close_level(c)
+                   : check_key(c, "expected a key in quotes or '}'");
+    case EXPECT_KEY:
+        return check_key(c, "expected a key in quotes");
+    case EXPECT_NEXT:
+        return check_next(c);
+    default:
+        return expect;
+    }
+}
+
 static enum expect check_all(struct checker *c)
 {
     enum expect expect = EXPECT_VALUE;
 
-    for (;;) {
-        switch (expect) {
-        case EXPECT_FIRST_VALUE:
-            expect = at_close(c, ']') ? close_level(c) : check_value(c);
-            break;
-        case EXPECT_VALUE:
-            expect = check_value(c);
-            break;
-        case EXPECT_FIRST_KEY:
-            expect = at_close(c, '}')
-                         ? close_level(c)
-                         : check_key(c, "expected a key in quotes or '}'");
-            break;
-        case EXPECT_KEY:
-            expect = check_key(c, "expected a key in quotes");
-            break;
-        case EXPECT_NEXT:
-            expect = check_next(c);
-            break;
-        case EXPECT_NOTHING:
-            skip_white(c);
-            if (c->at < c->end)
-                return fail(c, "unexpected text after the value");
-            return EXPECT_NOTHING;
-        case EXPECT_FAILED:
-            return EXPECT_FAILED;
-        }
-    }
+    while (expect < EXPECT_NOTHING)
+        expect = check_step(c, expect);
+    if (expect == EXPECT_FAILED)
+        return expect;
+    skip_white(c);
+    return c->at < c->end ? fail(c, "unexpected text after the value") : expect;
 }
 
 static enum status check_text(struct text t, unsigned depth_max, size_t *offset,
@@ -340,4 +339,59 @@ enum status json_check_envelope(struct text t, size_t *offset,
                                 struct diag *diag)
 {
     return check_text(t, JSON_DEPTH_MAX + 1, offset, diag);
+}
+
+#define FIND_DEPTH_MAX 16
+#define SAFE_DIGITS    18 /* always fit 64 bits */
+
+static bool may_overflow(struct text token)
+{
+    if (*token.data != '-' && (*token.data < '0' || *token.data > '9'))
+        return false;
+    for (size_t i = 0; i < token.len; i++)
+        if (token.data[i] == 'e' || token.data[i] == 'E')
+            return true;
+    return token.len > SAFE_DIGITS;
+}
+
+/* `token` runs from the opening quote to the colon. */
+static struct text name_of(struct text token)
+{
+    while (token.data[token.len - 1] != '"')
+        token.len--;
+    return (struct text){token.data + 1, token.len - 2};
+}
+
+bool json_find_scalar(struct text t, struct text name, struct text *raw)
+{
+    struct checker c = {.at = t.data, .depth_max = FIND_DEPTH_MAX};
+    enum expect expect = EXPECT_VALUE;
+    bool wanted = false, escapes;
+
+    *raw = TEXT_NONE;
+    if (t.len == 0)
+        return false;
+    c.end = t.data + t.len;
+    escapes = memchr(t.data, '\\', t.len) != NULL;
+    while (expect != EXPECT_NOTHING) {
+        bool key = expect == EXPECT_KEY || expect == EXPECT_FIRST_KEY;
+        struct text token;
+
+        skip_white(&c);
+        token.data = c.at;
+        expect = check_step(&c, expect);
+        token.len = (size_t)(c.at - token.data);
+        if (expect == EXPECT_FAILED || may_overflow(token))
+            return false;
+        if (wanted) {
+            *raw = c.depth == 1 ? token : TEXT_NONE;
+            wanted = false;
+        } else if (key && expect == EXPECT_VALUE && c.depth == 1) {
+            if (escapes && memchr(token.data, '\\', token.len) != NULL)
+                return false;
+            wanted = text_equal(name_of(token), name);
+        }
+    }
+    skip_white(&c);
+    return c.at == c.end && raw->data != NULL;
 }

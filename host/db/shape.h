@@ -38,6 +38,7 @@ struct db_shape_column {
     bool primary;
     bool indexed;         /* wants an index idx_<table>_<column> */
     bool unique;          /* ... a unique one; describe: has one of its own */
+    bool in_place;        /* its updates want free room in each page */
     const char *declared; /* describe: the type as the database names it */
 };
 

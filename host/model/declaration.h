@@ -55,6 +55,7 @@ struct declaration_field {
     enum field_type type;
     int precision, scale;
     bool unique;
+    bool unindexed;            /* index = false; not in the fingerprint */
     bool optional;             /* may be nil or null in the state */
     const char *const *values; /* ENUM: the words, NULL-terminated */
     /* LIST, SET: one, of the items; RECORD: its fields, sorted by name */

@@ -129,7 +129,8 @@ static struct db_shape declared_shape(const struct query_table *table)
             .kind = field->kind,
             .precision = field->precision,
             .scale = field->scale,
-            .indexed = true,
+            .indexed = !field->unindexed,
+            .in_place = field->unindexed,
             .unique = field->unique};
     }
     return (struct db_shape){

@@ -16,7 +16,7 @@ struct query_field {
     const char *name;
     enum db_kind kind;
     int precision, scale;
-    bool unique;
+    bool unique, unindexed;
 };
 
 struct query_table {

@@ -166,17 +166,24 @@ static struct text text_or_none(struct db_rows *rows, enum page_column column)
 }
 
 /* Only in the event store is there an aggregate, whose id is the key. */
+static void copy_texts(struct arena *arena, struct message *m)
+{
+    char *at = arena_alloc(arena, m->aggregate_type.len + m->key.len +
+                                      m->type.len + m->payload.len +
+                                      m->metadata.len + 1);
+
+    m->aggregate_type = put(&at, m->aggregate_type);
+    m->key = put(&at, m->key);
+    if (m->aggregate_type.data != NULL)
+        m->aggregate_id = m->key;
+    m->type = put(&at, m->type);
+    m->payload = put(&at, m->payload);
+    m->metadata = put(&at, m->metadata);
+}
+
 void topic_message_copy(struct arena *arena, struct db_rows *rows,
                         struct message *message)
 {
-    struct text aggregate_type = text_or_none(rows, PAGE_AGGREGATE_TYPE);
-    struct text key = text_or_none(rows, PAGE_KEY);
-    struct text type = db_get_text(rows, PAGE_TYPE);
-    struct text payload = db_get_text(rows, PAGE_PAYLOAD);
-    struct text metadata = text_or_none(rows, PAGE_METADATA);
-    char *at = arena_alloc(arena, aggregate_type.len + key.len + type.len +
-                                      payload.len + metadata.len + 1);
-
     *message = (struct message){
         .position = db_get_int64(rows, PAGE_POSITION),
         .id = db_get_uuid(rows, PAGE_ID),
@@ -186,14 +193,13 @@ void topic_message_copy(struct arena *arena, struct db_rows *rows,
         .sequence = db_is_null(rows, PAGE_SEQUENCE)
                         ? MESSAGE_NO_SEQUENCE
                         : db_get_int64(rows, PAGE_SEQUENCE),
+        .aggregate_type = text_or_none(rows, PAGE_AGGREGATE_TYPE),
+        .key = text_or_none(rows, PAGE_KEY),
+        .type = db_get_text(rows, PAGE_TYPE),
+        .payload = db_get_text(rows, PAGE_PAYLOAD),
+        .metadata = text_or_none(rows, PAGE_METADATA),
     };
-    message->aggregate_type = put(&at, aggregate_type);
-    message->key = put(&at, key);
-    if (aggregate_type.data != NULL)
-        message->aggregate_id = message->key;
-    message->type = put(&at, type);
-    message->payload = put(&at, payload);
-    message->metadata = put(&at, metadata);
+    copy_texts(arena, message);
 }
 
 static struct message *next_message(struct event_page *page)
@@ -204,6 +210,15 @@ static struct message *next_message(struct event_page *page)
                                   sizeof(*page->messages));
     }
     return &page->messages[page->count];
+}
+
+void event_page_add(struct event_page *page, const struct message *message)
+{
+    struct message *copy = next_message(page);
+
+    *copy = *message;
+    copy_texts(&page->arena, copy);
+    page->count++;
 }
 
 /* What is wrong with a row shows when the next one is asked for. */

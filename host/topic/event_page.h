@@ -63,6 +63,8 @@ void event_page_announce(struct topic *topic, struct db *db,
 void event_page_fetch(struct topic *topic, struct db *db,
                       const struct event_filter *filter,
                       struct event_page *page);
+/** Appends a copy of a message of another page. */
+void event_page_add(struct event_page *page, const struct message *message);
 /** Forgets what was announced or fetched. */
 void event_page_forget(struct event_page *page);
 void event_page_free(struct event_page *page);

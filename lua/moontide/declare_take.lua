@@ -169,7 +169,7 @@ function take.field(field, t)
     end
   end
   return {
-    name = field, type = t.type, unique = t.unique, optional = t.optional,
+    name = field, type = t.type, unique = t.unique, optional = t.optional, unindexed = t.index == false or nil,
     precision = t.precision, scale = t.scale, values = t.values, inner = inner,
   }
 end

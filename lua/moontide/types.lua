@@ -1,5 +1,5 @@
 --- Types of declared fields. Each is called: t.text(), t.decimal(12, 2). Every
--- type takes a table of options last: optional, and for columns unique.
+-- type takes a table of options last: optional, and for columns unique and index.
 local name, native = ...
 if type(native) ~= "table" then
   native = require "moontide.core"
@@ -32,7 +32,7 @@ local function fail(message, ...)
   error(where .. message:format(...), 0)
 end
 
-local COLUMN_OPTIONS = { "optional", "unique" }
+local COLUMN_OPTIONS = { "optional", "unique", "index" }
 local NESTED_OPTIONS = { "optional" }
 
 local function take_options(kind, options, known)
@@ -63,6 +63,9 @@ end
 --- column: whether a read model can keep it in a column of its own.
 local function make(kind, column, options, more)
   local t = take_options(kind, options, column and COLUMN_OPTIONS or NESTED_OPTIONS)
+  if t.unique and t.index == false then
+    fail("t.%s: a unique field needs its index; remove unique = true or index = false", kind)
+  end
   t.type, t.column = kind, column
   t.optional, t.unique = t.optional or false, t.unique or false
   for key, value in pairs(more or {}) do

@@ -55,6 +55,26 @@ static void walk(struct json_value value, struct text whole)
     buffer_free(&scratch);
 }
 
+/* A scalar that is found is the last member of that name in a valid object. */
+static void find(struct text text, struct text name)
+{
+    struct buffer scratch = BUFFER_EMPTY;
+    struct text raw, key, last = TEXT_NONE;
+    struct json_members members;
+    struct json_value member;
+
+    if (!json_find_scalar(text, name, &raw))
+        return;
+    require(json_check(text, NULL, NULL) == STATUS_OK &&
+            json_first(text).kind == JSON_OBJECT);
+    members = json_members_of(json_first(text));
+    while (json_members_next(&members, &scratch, &key, &member))
+        if (text_equal(key, name))
+            last = member.raw;
+    require(raw.data == last.data && raw.len == last.len);
+    buffer_free(&scratch);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char *copy = malloc(size > 0 ? size : 1);
@@ -70,6 +90,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     } else {
         require(offset <= size && text_utf8_valid(text_of(diag.message)));
     }
+    find(text, TEXT_LITERAL("a"));
     free(copy);
     return 0;
 }

@@ -75,6 +75,13 @@ struct applier_ops {
     /** Before begin: whether what is made goes to the topic of the read models
      * as well. NULL here: there are none. */
     void (*topic)(void *self, bool on);
+    /** Before begin: this one batch may use and extend a cache of earlier
+     * writes. `used` counts the bytes of the worker's caches, and `first` says
+     * that the batch starts the topic. Any other batch empties the cache. An
+     * outdated entry fails the transaction. NULL here: there is no cache. */
+    void (*use_cache)(void *self, size_t *used, bool first);
+    /** Returns whether the latest batch relied on the cache. */
+    bool (*drop_cache)(void *self);
     /** Loads in bulk what the units need. Units are borrowed until end.
      * `replay_epoch` is 0, or the epoch of the rebuild whose replay this is
      * part of: what an older one made counts as absent. */
@@ -134,5 +141,11 @@ struct applier {
     const struct applier_ops *ops;
     void *self;
 };
+
+static inline bool applier_drop_cache(const struct applier *applier)
+{
+    return applier->ops->drop_cache != NULL &&
+           applier->ops->drop_cache(applier->self);
+}
 
 #endif

@@ -142,6 +142,19 @@ static void end_early(struct consumer *c, const struct page_end *end,
     *through = c->units[c->nunits - 1].message->position;
 }
 
+/* Only a page that is applied as a whole uses cached states. */
+static void offer_cache(struct consumer *c, const struct poll *poll,
+                        const struct apply_search *search)
+{
+    const struct applier_ops *ops = c->applier.ops;
+
+    if (ops->use_cache != NULL && c->env->cached_bytes != NULL &&
+        c->nunits > 0 && !search->careful && search->refused == NULL)
+        ops->use_cache(c->applier.self, c->env->cached_bytes,
+                       poll->after <= 0 &&
+                           poll->npartitions == c->leases.count);
+}
+
 /* Everything of the page but begin and the end of the transaction. `looked`
  * is NULL when it passes without a look. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
@@ -191,8 +204,10 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status == STATUS_OK && looked == NULL)
         status = flight_pass(c, *through, diag);
     end = (struct page_end){c->nunits, c->nentries, c->nskipping};
-    if (status == STATUS_OK)
+    if (status == STATUS_OK) {
+        offer_cache(c, poll, search);
         status = apply_units(c, &run, repeat, diag);
+    }
     if (status != STATUS_OK || *repeat)
         return status;
     if (c->nunits < end.units) {
@@ -306,8 +321,10 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
         }
     }
     c->applier.ops->end(c->applier.self);
-    if (status != STATUS_OK || *again || *repeat)
+    if (status != STATUS_OK || *again || *repeat) {
         db_rollback(db);
+        applier_drop_cache(&c->applier);
+    }
     return before == STATUS_OK && *again ? STATUS_OK : status;
 }
 

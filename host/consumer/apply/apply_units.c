@@ -476,6 +476,9 @@ enum status apply_search_on(struct consumer *c, struct apply_search *search,
     db_rollback(c->env->db);
     c->row.state = CONSUMER_RUNNING;
     c->row.halt_reason = HALT_NONE;
+    /* A cached state may be outdated: repeat at once with the stored ones. */
+    if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
+        return STATUS_OK;
     if (may_pass(status) && search->refused == NULL) {
         bool enough = one_more_conflict(conflicts, single);
 

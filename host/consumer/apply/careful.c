@@ -5,7 +5,7 @@
 #include "consumer/apply/careful_page.h"
 
 /* So many messages behind its checkpoint the dead one's page is taken to have
- * had. Pages have more only where a message takes less than 0.1 ms
+ * had. Pages have more only where a message takes less than 0.4 ms
  * (consumer_adapt), and never the first one of a process. What lies further
  * behind may end another process; whoever takes over then begins where that
  * page began, so it is found all the same. */

@@ -24,6 +24,10 @@
  * times a read model is written. */
 #define REPLAY_TARGET_US (100 * CLOCK_SECOND / 1000)
 
+/* With more than a full batch waiting, a projection's throughput matters most:
+ * a larger batch writes each read model less often. */
+#define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
+
 /* Messages of the first page, when nothing is known of what they cost. */
 #define FIRST_LIMIT 500
 
@@ -151,17 +155,19 @@ enum status consumer_reload(struct consumer *c, struct diag *diag)
     return STATUS_OK;
 }
 
-static int64_t target_us(const struct consumer *c)
+static int64_t target_us(const struct consumer *c, int64_t backlog)
 {
-    return c->replay_through != CHECKPOINT_NONE &&
-                   (db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) != 0
-               ? REPLAY_TARGET_US
-               : TARGET_US;
+    if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
+        return TARGET_US;
+    if (!c->applier.ops->has_effects && backlog > (int64_t)c->env->batch)
+        return BACKLOG_TARGET_US;
+    return c->replay_through != CHECKPOINT_NONE ? REPLAY_TARGET_US : TARGET_US;
 }
 
-void consumer_adapt(struct consumer *c, size_t count, int64_t took_us)
+void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
+                    int64_t backlog)
 {
-    int64_t target = target_us(c);
+    int64_t target = target_us(c, backlog);
     size_t fits;
 
     if (count == 0)
@@ -217,8 +223,10 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     enum status status;
 
     *worked = false;
-    if (!consumer_runs(c) || c->leases.count == 0)
+    if (!consumer_runs(c) || c->leases.count == 0) {
+        applier_drop_cache(&c->applier);
         return STATUS_OK;
+    }
     if (c->unchecked) {
         status = declared_check_again(c, diag);
         if (status != STATUS_OK)
@@ -273,6 +281,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         *worked = true;
         return gap_settle(c, c->page.start, diag);
     }
+    if (!found)
+        applier_drop_cache(&c->applier);
     if (!found && c->retries.doubtful)
         return retry_turn_take(c, worked, diag);
     if (!found) {
@@ -295,7 +305,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     began = clock_monotonic();
     status = apply_page(c, &poll, diag);
     if (status == STATUS_OK && c->singly == 0 && !careful && !flight_is_of(c))
-        consumer_adapt(c, c->page.count, clock_monotonic() - began);
+        consumer_adapt(c, c->page.count, clock_monotonic() - began,
+                       upto - c->page.through);
     /* before anything else wants the connection */
     if (status == STATUS_OK && flight_is_of(c))
         poll_fetch(c, &poll);

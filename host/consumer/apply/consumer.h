@@ -16,6 +16,7 @@
 #include "telemetry/telemetry.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
+#include "topic/page_cache.h"
 
 /** What all consumers of a process share; borrowed, one thread. */
 struct attempt_slot; /* consumer/apply/attempt_slot.h */
@@ -36,6 +37,8 @@ struct consumer_env {
     int64_t time_limit;        /* microseconds a handler call may take */
     size_t batch_bytes;        /* payload bytes per transaction, about */
     struct flight *flight;     /* of the connection */
+    struct page_cache *pages;  /* may be NULL */
+    size_t *cached_bytes;      /* of all appliers; NULL: they cache nothing */
     struct attempt_slot *slot; /* told whose attempts are made; may be NULL */
 };
 
@@ -231,8 +234,10 @@ enum status consumer_step(struct consumer *consumer,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag) MUST_CHECK;
 
-/** Shrinks or grows the page after one of `count` messages took so long. */
-void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us);
+/** Shrinks or grows the page after one of `count` messages took so long.
+ * `backlog` is the number of positions left to read. */
+void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
+                    int64_t backlog);
 
 /** Whether it runs and has something to read below `mark`. */
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);

@@ -91,6 +91,7 @@ enum status flight_send(struct consumer *c, const struct poll *poll,
         .stored = stored_at(c),
         .after = poll->after,
         .page = c->page.count,
+        .backlog = poll->mark - through,
         .sent_at = sent_at,
     };
     for (size_t i = 0; i < c->page.count; i++)
@@ -114,10 +115,12 @@ enum status flight_settle(struct flight *flight, bool *undone,
     if (status == STATUS_OK) {
         observe_applied(c, (int64_t)flight->messages);
         apply_committed(c);
-        consumer_adapt(c, flight->page, clock_monotonic() - flight->sent_at);
+        consumer_adapt(c, flight->page, clock_monotonic() - flight->sent_at,
+                       flight->backlog);
         return STATUS_OK;
     }
     *undone = true;
+    applier_drop_cache(&c->applier);
     move_to(c, flight->stored, flight->after);
     c->quiet = false;
     /* somebody's doing: find out whose, or whether it was moved or stopped */

@@ -25,6 +25,7 @@ struct flight {
     int64_t after;          /* ... and how far it had been read in memory */
     size_t messages;        /* passed by it */
     size_t page;            /* messages of its page */
+    int64_t backlog;        /* positions left after it */
     int64_t sent_at;        /* monotonic */
 };
 

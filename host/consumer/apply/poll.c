@@ -70,7 +70,9 @@ void poll_announce(struct consumer *consumer, const struct poll *poll,
     struct event_filter filter = filter_of(consumer, leases->mine,
                                            leases->count);
 
-    if (is_of_all(consumer, poll) && consumer->singly == 0)
+    if (is_of_all(consumer, poll) && consumer->singly == 0 &&
+        !page_cache_has(consumer->env->pages, consumer->topic, &filter,
+                        through))
         event_page_announce(consumer->topic, consumer->env->db, &filter, &range,
                             &consumer->page);
 }
@@ -81,9 +83,13 @@ void poll_fetch(struct consumer *consumer, const struct poll *poll)
     struct event_filter filter = filter_of(consumer, leases->mine,
                                            leases->count);
 
-    if (is_of_all(consumer, poll))
-        event_page_fetch(consumer->topic, consumer->env->db, &filter,
-                         &consumer->page);
+    if (!is_of_all(consumer, poll))
+        return;
+    event_page_fetch(consumer->topic, consumer->env->db, &filter,
+                     &consumer->page);
+    if (consumer->page.fetched.limit > 0)
+        page_cache_put(consumer->env->pages, consumer->topic, &filter,
+                       consumer->page.fetched.after, &consumer->page);
 }
 
 bool poll_has(const struct poll *poll, int partition)
@@ -92,6 +98,22 @@ bool poll_has(const struct poll *poll, int partition)
         if (poll->partitions[i] == partition)
             return true;
     return false;
+}
+
+static enum status read_shared(struct consumer *c,
+                               const struct event_filter *filter,
+                               const struct event_range *range,
+                               struct diag *diag)
+{
+    enum status status;
+
+    if (page_cache_read(c->env->pages, c->topic, filter, range, &c->page))
+        return STATUS_OK;
+    status = event_page_read(c->topic, c->env->db, filter, range, &c->page,
+                             diag);
+    if (status == STATUS_OK)
+        page_cache_put(c->env->pages, c->topic, filter, range->after, &c->page);
+    return status;
 }
 
 enum status poll_page(struct consumer *consumer, int64_t mark,
@@ -121,8 +143,7 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
             poll->partitions[poll->npartitions++] = p;
 
     filter = filter_of(consumer, poll->partitions, poll->npartitions);
-    return event_page_read(consumer->topic, consumer->env->db, &filter, &range,
-                           &consumer->page, diag);
+    return read_shared(consumer, &filter, &range, diag);
 }
 
 enum status poll_read(struct consumer *consumer, const struct poll *poll,

@@ -68,6 +68,8 @@ enum status standing_take(struct consumer *c, struct diag *diag)
     buffer_clear(&c->swept);
     c->finish_at = 0;
     event_page_forget(&c->page);
+    page_cache_clear(env->pages);
+    applier_drop_cache(&c->applier);
     /* where it has not moved on, it met its conflicts over the same messages:
      * they count, also when one of them has cost the connection */
     if (!standing_is_at(c, &c->before))

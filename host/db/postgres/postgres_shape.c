@@ -88,6 +88,8 @@ void postgres_shape_name(const char *name, struct buffer *out)
 
 void postgres_shape_print(const struct db_shape *shape, struct buffer *out)
 {
+    bool in_place = false;
+
     buffer_append_string(out, "CREATE TABLE IF NOT EXISTS ");
     print_name(out, shape->name);
     buffer_append_string(out, " (\n");
@@ -101,9 +103,11 @@ void postgres_shape_print(const struct db_shape *shape, struct buffer *out)
             buffer_printf(out, "(%d,%d)", column->precision, column->scale);
         if (column->not_null || column->primary)
             buffer_append_string(out, " NOT NULL");
+        in_place |= column->in_place;
     }
     print_primary_key(shape, out);
-    buffer_append_string(out, "\n);\n");
+    buffer_append_string(out,
+                         in_place ? "\n) WITH (fillfactor = 50);\n" : "\n);\n");
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
 

@@ -21,6 +21,7 @@ struct projection {
     bool retraces; /* what was applied and told before is applied again */
 
     /* the batch in hand */
+    bool cached; /* it uses slots.cache */
     const struct unit *units;
     size_t nunits;
     int64_t replay_epoch; /* 0: no replay */
@@ -38,6 +39,10 @@ static enum status projection_begin(void *self, struct db *db,
 {
     struct projection *p = self;
 
+    if (!p->cached || replay_epoch != p->replay_epoch)
+        state_cache_clear(&p->slots.cache);
+    if (replay_epoch > 0) /* rows of the previous epoch remain */
+        p->slots.cache.complete = false;
     p->units = units;
     p->nunits = count;
     p->replay_epoch = replay_epoch;
@@ -232,6 +237,7 @@ static enum status projection_apply(void *self, struct db *db, size_t unit,
     enum status status;
 
     (void)db;
+    slot->used = true;
     handler_sql_call_begin(p->sql);
     status = run_handler(p, unit, failure, diag);
     if (status == STATUS_OK) {
@@ -377,7 +383,7 @@ static enum status projection_finish(void *self, struct db *db,
         const struct projection_slot *slot = &p->slots.slots[i];
         enum read_model_write what;
 
-        if (!slot->dirty || (!slot->stored && !slot->present))
+        if (!projection_slot_is_written(slot))
             continue;
         what = !slot->present ? READ_MODEL_DELETE
                : slot->stored ? READ_MODEL_UPDATE
@@ -386,7 +392,13 @@ static enum status projection_finish(void *self, struct db *db,
         if (status != STATUS_OK)
             return status;
     }
-    status = free_unique_values(p, db, rows, counts, diag);
+    for (size_t what = 0; p->cached && what < 3; what++)
+        for (size_t i = 0; i < counts[what]; i++)
+            state_cache_put(&p->slots.cache, &rows[what][i],
+                            p->declaration->nfields);
+    status = projection_slots_verify(&p->slots, &p->table, db, &p->arena, diag);
+    if (status == STATUS_OK)
+        status = free_unique_values(p, db, rows, counts, diag);
     for (size_t i = 0; status == STATUS_OK && i < 3; i++)
         status = read_model_table_write(&p->table, db, order[i], rows[order[i]],
                                         counts[order[i]], &p->arena, diag);
@@ -466,6 +478,28 @@ static void projection_set_topic(void *self, bool on)
     p->topic.on = on;
 }
 
+static void projection_use_cache(void *self, size_t *used, bool first)
+{
+    struct projection *p = self;
+
+    p->cached = true;
+    p->slots.cache.used = used;
+    if (first) {
+        state_cache_clear(&p->slots.cache);
+        p->slots.cache.complete = true;
+    }
+}
+
+static bool projection_drop_cache(void *self)
+{
+    struct projection *p = self;
+    bool relied = p->slots.any_predicted;
+
+    p->slots.any_predicted = false;
+    state_cache_clear(&p->slots.cache);
+    return relied;
+}
+
 static const char *projection_where(void *self, int64_t tag)
 {
     (void)self;
@@ -477,6 +511,7 @@ static void projection_end(void *self)
 {
     struct projection *p = self;
 
+    p->cached = false;
     p->units = NULL;
     p->nunits = 0;
     p->handler.ops->batch_end(p->handler.code);
@@ -485,6 +520,8 @@ static void projection_end(void *self)
 static const struct applier_ops projection_ops = {
     .keys = projection_keys,
     .topic = projection_set_topic,
+    .use_cache = projection_use_cache,
+    .drop_cache = projection_drop_cache,
     .begin = projection_begin,
     .apply = projection_apply,
     .finish = projection_finish,

@@ -22,6 +22,7 @@ void projection_slots_free(struct projection_slots *slots)
     map_free(&slots->keys);
     mem_free(slots->slots);
     made_anew_free(&slots->made);
+    state_cache_clear(&slots->cache);
     mem_free(slots->asked);
 }
 
@@ -50,15 +51,18 @@ static enum status slot_stored(void *arg, size_t index, struct db_rows *row,
                                struct diag *diag)
 {
     const struct reading *reading = arg;
-    struct projection_slot *slot = &reading->slots->slots[index];
+    struct projection_slots *slots = reading->slots;
+    struct projection_slot *slot = &slots->slots[slots->asked[index]];
+    struct db_value *fields = arena_alloc(
+        reading->arena, reading->nfields * sizeof(*fields) + 1);
 
     (void)diag;
+    slots->cache.complete = false;
     slot->stored = slot->present = true;
     slot->read_id = db_get_uuid(row, 0);
     slot->json = arena_copy(reading->arena, db_get_text(row, 1));
-    slot->fields = arena_alloc(reading->arena,
-                               reading->nfields * sizeof(*slot->fields) + 1);
-    read_model_table_take(reading->table, row, reading->arena, slot->fields,
+    slot->fields = fields;
+    read_model_table_take(reading->table, row, reading->arena, fields,
                           &slot->unknown);
     return STATUS_OK;
 }
@@ -87,15 +91,10 @@ static enum status read_epochs(struct reading *reading, struct db *db,
     size_t count = 0;
 
     made_anew_begin(&slots->made, reading->replay_epoch);
-    if (slots->count > slots->asked_capacity) {
-        slots->asked_capacity = slots->count;
-        slots->asked = mem_grow(slots->asked, slots->count,
-                                sizeof(*slots->asked));
-    }
     for (size_t i = 0; i < slots->count; i++) {
         const struct projection_slot *slot = &slots->slots[i];
 
-        if (!slot->stored ||
+        if (!slot->stored || slot->predicted ||
             made_anew_has(&slots->made, slot->key, &slot->read_id))
             continue;
         slots->asked[count] = i;
@@ -107,6 +106,22 @@ static enum status read_epochs(struct reading *reading, struct db *db,
                                    reading, diag);
 }
 
+/* An empty cache predicts nothing, so the first batch tests `complete`. */
+static bool predict(const struct reading *reading, struct projection_slot *slot)
+{
+    const struct state_cache *cache = &reading->slots->cache;
+    struct read_model_row row;
+
+    if (!state_cache_get(cache, slot->key, reading->nfields, reading->arena,
+                         &row))
+        return cache->complete && cache->keys.count > 0;
+    slot->stored = slot->present = true;
+    slot->read_id = row.message_id;
+    slot->json = row.state;
+    slot->fields = row.fields;
+    return true;
+}
+
 enum status projection_slots_read(struct projection_slots *slots,
                                   const struct read_model_table *table,
                                   size_t nfields, int64_t replay_epoch,
@@ -115,13 +130,75 @@ enum status projection_slots_read(struct projection_slots *slots,
 {
     struct reading reading = {slots, table, nfields, replay_epoch, arena};
     struct text *keys = arena_alloc(arena, slots->count * sizeof(*keys) + 1);
+    size_t count = 0;
     enum status status;
 
-    for (size_t i = 0; i < slots->count; i++)
-        keys[i] = slots->slots[i].key;
-    status = db_lookup(db, &table->lookup, keys, slots->count, slot_stored,
-                       &reading, diag);
+    if (slots->count > slots->asked_capacity) {
+        slots->asked_capacity = slots->count;
+        slots->asked = mem_grow(slots->asked, slots->count,
+                                sizeof(*slots->asked));
+    }
+    for (size_t i = 0; i < slots->count; i++) {
+        struct projection_slot *slot = &slots->slots[i];
+
+        slot->predicted = predict(&reading, slot);
+        if (slot->predicted)
+            continue;
+        slots->asked[count] = i;
+        keys[count++] = slot->key;
+    }
+    slots->any_predicted = count < slots->count;
+    if (count == 0)
+        return STATUS_OK;
+    status = db_lookup(db, &table->lookup, keys, count, slot_stored, &reading,
+                       diag);
     if (status == STATUS_OK && replay_epoch > 0)
         status = read_epochs(&reading, db, diag);
+    return status;
+}
+
+static enum status take_id(void *arg, size_t index, struct db_rows *row,
+                           struct diag *diag)
+{
+    struct read_model_row *rows = arg;
+
+    (void)diag;
+    rows[index].found = true;
+    rows[index].read_id = db_get_uuid(row, 0);
+    return STATUS_OK;
+}
+
+enum status projection_slots_verify(struct projection_slots *slots,
+                                    const struct read_model_table *table,
+                                    struct db *db, struct arena *arena,
+                                    struct diag *diag)
+{
+    struct text *keys = arena_alloc(arena, slots->count * sizeof(*keys) + 1);
+    struct read_model_row *rows;
+    size_t count = 0;
+    enum status status;
+
+    for (size_t i = 0; i < slots->count; i++) {
+        const struct projection_slot *slot = &slots->slots[i];
+
+        if (!slot->predicted || !slot->used || projection_slot_is_written(slot))
+            continue;
+        slots->asked[count] = i;
+        keys[count++] = slot->key;
+    }
+    if (count == 0)
+        return STATUS_OK;
+    rows = arena_alloc_zero(arena, count * sizeof(*rows));
+    status = db_lookup(db, &table->lookup, keys, count, take_id, rows, diag);
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const struct projection_slot *slot = &slots->slots[slots->asked[i]];
+
+        if (rows[i].found != slot->stored ||
+            !uuid_equal(&rows[i].read_id, &slot->read_id))
+            status = diag_set(diag, STATUS_CONFLICT,
+                              "the row \"%.*s\" of table %s was changed by "
+                              "another process",
+                              TEXT_ARGS(slot->key), table->lookup.name);
+    }
     return status;
 }

@@ -10,6 +10,7 @@
 #include "model/projection/made_anew.h"
 #include "model/projection/projection_topic.h"
 #include "model/projection/read_model_table.h"
+#include "model/projection/state_cache.h"
 
 /** A chain of a slot's applied units ends here. */
 #define PROJECTION_NO_UNIT SIZE_MAX
@@ -22,15 +23,17 @@ struct projection_slot {
     bool stale;          /* ... from before the rebuild: it counts as absent */
     struct uuid read_id; /* message_id that was read */
     struct text json;    /* the state that was read */
-    struct db_value *fields; /* the fields that were read */
-    uint64_t unknown;        /* those that cannot be compared */
-    bool present;            /* exists after what was applied so far */
-    bool filled;             /* the handlers hold its state */
-    bool dirty;              /* has to be written */
-    bool resumed;            /* `json` comes from a batch that was refused */
-    size_t last_unit;        /* newest applied unit, or ..._NO_UNIT */
-    size_t changed_by;       /* newest unit that changed it, or ..._NO_UNIT */
-    size_t entry; /* in the topic, of its newest state, or ..._NONE */
+    const struct db_value *fields; /* the fields that were read */
+    uint64_t unknown;              /* those that cannot be compared */
+    bool predicted;    /* the fields above come from the cache, not the table */
+    bool used;         /* a handler was called with its state */
+    bool present;      /* exists after what was applied so far */
+    bool filled;       /* the handlers hold its state */
+    bool dirty;        /* has to be written */
+    bool resumed;      /* `json` comes from a batch that was refused */
+    size_t last_unit;  /* newest applied unit, or ..._NO_UNIT */
+    size_t changed_by; /* newest unit that changed it, or ..._NO_UNIT */
+    size_t entry;      /* in the topic, of its newest state, or ..._NONE */
 };
 
 /** All zero at first. */
@@ -38,11 +41,13 @@ struct projection_slots {
     struct projection_slot *slots;
     size_t count;
     struct made_anew made; /* by the replay under way */
+    struct state_cache cache;
+    bool any_predicted;
 
     /* for projection_slots.c */
     struct map keys; /* key -> slot number */
     size_t capacity;
-    size_t *asked; /* slots whose epochs are asked for */
+    size_t *asked; /* slot of each key in the current query */
     size_t asked_capacity;
 };
 
@@ -60,6 +65,19 @@ enum status projection_slots_read(struct projection_slots *slots,
                                   size_t nfields, int64_t replay_epoch,
                                   struct db *db, struct arena *arena,
                                   struct diag *diag) MUST_CHECK;
+
+/** Checks the predicted slots that a handler used and that no write will check.
+ * CONFLICT if the table differs; otherwise statuses as db_lookup. */
+enum status projection_slots_verify(struct projection_slots *slots,
+                                    const struct read_model_table *table,
+                                    struct db *db, struct arena *arena,
+                                    struct diag *diag) MUST_CHECK;
+
+static inline bool
+projection_slot_is_written(const struct projection_slot *slot)
+{
+    return slot->dirty && (slot->stored || slot->present);
+}
 
 void projection_slots_free(struct projection_slots *slots);
 

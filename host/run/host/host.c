@@ -34,6 +34,7 @@ void host_free_workers(struct host *host)
         host->before.fired += declared->consumer.fired;
         declared_consumer_free(declared);
     }
+    page_cache_clear(&host->pages);
     mem_free(host->workers);
     host->workers = NULL;
     host->nworkers = 0;
@@ -199,6 +200,8 @@ enum status host_open(struct application *app,
         host->options = *options;
     host->env = declared_consumer_env(app);
     host->env.flight = &host->flight;
+    host->env.pages = &host->pages;
+    host->env.cached_bytes = &host->cached_bytes;
     host->env.slot = host->options.slot;
     script_watch(app->script, host->options.slot);
     host->env.instance = host->lease.coordinator.id;
@@ -467,6 +470,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
         host_fill_forget(host);
     if (status == STATUS_OK)
         status = host_fill_topics(host, &any, diag);
+    host->pages.enabled = host->nworkers > 1;
     for (size_t i = 0; i < host->nworkers && !ends_round(status); i++) {
         struct worker *worker = &host->workers[i];
         enum status own = STATUS_OK;
@@ -497,6 +501,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         if (status == STATUS_OK)
             status = own;
     }
+    if (!any)
+        page_cache_clear(&host->pages);
     if (!ends_round(status)) {
         struct diag other;
         enum status own = host_outbox_step(host, &any,

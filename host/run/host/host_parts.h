@@ -66,6 +66,8 @@ struct host {
     struct burden_watch burden; /* not when it is supervised */
     struct host_options options;
     struct consumer_env env;
+    struct page_cache pages;
+    size_t cached_bytes; /* of the projections' states */
     struct flight flight;
     struct host_lease lease;
     struct host_inbox inbox;

@@ -1,5 +1,6 @@
 #include "script/call/handler_keys.h"
 
+#include "base/json.h"
 #include "script/call/handler_parts.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
@@ -207,6 +208,38 @@ int handler_keys_enter(lua_State *L)
     return 0;
 }
 
+/* Whether the handler gets the stored payload, neither upcast nor split. */
+static bool is_read_as_stored(const struct handler_code *code,
+                              const struct handler_call *call)
+{
+    const struct message *m = call->message;
+    const struct event_type *type = event_types_find(&code->set->event_types,
+                                                     m->type);
+
+    return type == NULL ||
+           (type->ninto == 0 &&
+            event_type_age(type, m->revision) == EVENT_CURRENT &&
+            handler_code_find(code, call->declaration, m->type) != MAP_ABSENT);
+}
+
+/* The key of moontide.by without decoding, for plain strings and unsigned
+ * integers. The Lua function handles all other values and every error. */
+static bool find_key(const struct handler_code *code,
+                     const struct handler_call *call, struct text *key)
+{
+    struct text field = code->set->code[call->declaration->index].key_field;
+
+    if (field.data == NULL || !is_read_as_stored(code, call) ||
+        !json_find_scalar(call->message->payload, field, key))
+        return false;
+    if (*key->data != '"')
+        return *key->data >= '0' && *key->data <= '9' &&
+               memchr(key->data, '.', key->len) == NULL;
+    *key = (struct text){key->data + 1, key->len - 2};
+    return key->len > 0 && key->len <= MESSAGE_KEY_MAX &&
+           memchr(key->data, '\\', key->len) == NULL;
+}
+
 enum status handler_keys_tell(void *self, const struct handler_call *call,
                               handler_key_fn emit, void *arg,
                               struct failure *failure)
@@ -217,10 +250,11 @@ enum status handler_keys_tell(void *self, const struct handler_call *call,
         .emit = emit,
         .arg = arg,
     };
+    struct text key = call->message->key;
 
-    if (call->declaration->own_key)
+    if (call->declaration->own_key && !find_key(self, call, &key))
         return handler_run(self, ENTRY_KEYS, &job, NULL);
-    if (call->message->key.data != NULL)
-        emit(arg, call->message->key);
+    if (key.data != NULL)
+        emit(arg, key);
     return STATUS_OK;
 }

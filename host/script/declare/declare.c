@@ -240,7 +240,7 @@ static void take_fingerprint(const struct declare_build *b,
 {
     const struct fingerprint_code code = {
         .file = declare_text(b, "returned_by").data,
-        .key_field = declare_text(b, "key_field").data,
+        .key_field = b->code->key_field.data,
         .key = b->code->key,
         .raw_tables = raw_tables,
     };
@@ -271,6 +271,7 @@ static void take_common(struct declare_build *b, size_t index)
     b->declaration = d;
     b->code = &b->set->code[index];
     *b->code = (struct declare_code){
+        .key_field = declare_text(b, "key_field"),
         .key = LUA_NOREF,
         .reset = LUA_NOREF,
         .on_error = LUA_NOREF,

@@ -19,6 +19,8 @@
 
 /** The user's functions of one declaration, as registry references. */
 struct declare_code {
+    struct text key_field; /* of moontide.by; NULL data otherwise */
+
     int key;        /* LUA_NOREF: the message's own key */
     int initial;    /* LUA_NOREF: an empty table */
     int reset;      /* LUA_NOREF: none */

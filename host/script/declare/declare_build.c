@@ -129,6 +129,7 @@ static void take_field(const struct declare_build *b, int at,
     field->precision = (int)declare_integer(b, at, "precision");
     field->scale = (int)declare_integer(b, at, "scale");
     field->unique = declare_boolean(b, at, "unique");
+    field->unindexed = declare_boolean(b, at, "unindexed");
     field->optional = declare_boolean(b, at, "optional");
     field->values = take_words(b, at);
     lua_getfield(b->L, at, "inner");

@@ -1,6 +1,7 @@
 #include "script/value/json_codec.h"
 
 #include "base/json.h"
+#include "base/json_scan.h"
 #include "script/value/int64.h"
 #include "script/value/json_place.h"
 #include "script/value/json_tags.h"
@@ -27,16 +28,6 @@ struct decoder {
 
 static enum status decode_value(struct decoder *d, const struct json_place *up);
 
-/* 1: a byte that ends the plain part of a string. */
-static const unsigned char CLASS[256] = {
-    [0x00] = 1, [0x01] = 1, [0x02] = 1, [0x03] = 1, [0x04] = 1, [0x05] = 1,
-    [0x06] = 1, [0x07] = 1, [0x08] = 1, [0x09] = 1, [0x0a] = 1, [0x0b] = 1,
-    [0x0c] = 1, [0x0d] = 1, [0x0e] = 1, [0x0f] = 1, [0x10] = 1, [0x11] = 1,
-    [0x12] = 1, [0x13] = 1, [0x14] = 1, [0x15] = 1, [0x16] = 1, [0x17] = 1,
-    [0x18] = 1, [0x19] = 1, [0x1a] = 1, [0x1b] = 1, [0x1c] = 1, [0x1d] = 1,
-    [0x1e] = 1, [0x1f] = 1, ['"'] = 1,  ['\\'] = 1,
-};
-
 static const double POWERS[] = {
     1e0,  1e1,  1e2,  1e3,  1e4,  1e5,  1e6,  1e7,  1e8,  1e9,  1e10, 1e11,
     1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19, 1e20, 1e21, 1e22,
@@ -49,7 +40,7 @@ static enum status fail(struct decoder *d, const struct json_place *place,
                            (size_t)(d->at - d->start));
 }
 
-static void skip_space(struct decoder *d)
+static inline void skip_space(struct decoder *d)
 {
     while (d->at < d->end && (*d->at == ' ' || *d->at == '\n' ||
                               *d->at == '\r' || *d->at == '\t'))
@@ -186,16 +177,16 @@ static enum status decode_long_string(struct decoder *d, const char *start,
 static enum status decode_string(struct decoder *d,
                                  const struct json_place *place)
 {
-    const char *start = d->at, *at = start, *end = d->end;
-    unsigned char high = 0;
+    const char *start = d->at, *end = d->end;
+    const char *at = json_scan_special_or_high(start, end);
+    bool high = at < end && (*at & 0x80) != 0;
 
-    while (at < end && CLASS[(unsigned char)*at] == 0)
-        high |= (unsigned char)*at++;
+    if (high)
+        at = json_scan_special(at, end);
     d->at = at;
     if (at == end || *at != '"')
         return decode_long_string(d, start, place);
-    if (high >= 0x80 &&
-        !text_utf8_valid((struct text){start, (size_t)(at - start)}))
+    if (high && !text_utf8_valid((struct text){start, (size_t)(at - start)}))
         return fail(d, place, "invalid UTF-8 in the string that ends");
     d->at = at + 1;
     lua_pushlstring(d->L, start, (size_t)(at - start));

@@ -614,6 +614,7 @@ function moontide.date.from_unix(seconds) end
 
 ---@class moontide.ColumnOptions
 ---@field unique? boolean
+---@field index? boolean false creates the column without an index
 ---@field optional? boolean may be nil or null
 
 ---@class moontide.NestedOptions
