@@ -127,6 +127,36 @@ dialect.each(function(database)
     assert.same({ "a", "a" }, { rig.noted "now", rig.noted "later" })
   end)
 
+  it("stores fields with reserved, long and non-ASCII names", function()
+    local long = ("long"):rep(16)
+    rig = jobs.rig(database, ([[typed("Один", true), typed("Пять", true),
+      moontide.event_type "Said" { store = "typed", fields = { eventId = t.text(), occurred_at = t.timestamp(),
+        xmin = t.double(), db_row_id = t.integer(), ["2fa"] = t.boolean(), ["имя"] = t.text(), ["код"] = t.text(),
+        pupil = t.record { present = t.boolean() }, LONG1 = t.list(t.list(t.date())), LONG2 = t.set(t.text()) } },
+      listen("l", {})]]):gsub("LONG", long), { schema = { prefix = "p_" } })
+    local payload = { eventId = "concert", occurred_at = "0000-01-01T00:00:00.000000001Z", xmin = 0.5, db_row_id = 1,
+      ["2fa"] = true, ["имя"] = "a", ["код"] = "b", pupil = { present = false },
+      [long .. 1] = { { "2025-03-01" } }, [long .. 2] = { "x" } }
+    rig.host:emit("Said", payload)
+    assert.same(payload, rig.host:jobs()[1].payload)
+    assert.equal(1, rig.count "p_typed_said WHERE field_event_id = 'concert' AND _9155d183 = 'a'")
+    payload[long .. 1][1][1] = "0000-01-01"
+    assert.error_matches(function() rig.host:emit("Said", payload) end, "long1[1][1]: expected a date", 1, true)
+  end)
+
+  it("migrates the type of one field twice", function()
+    local script = 'moontide.event_type "E" { store = "typed", recorded = true, fields = { n = t.%s() } }'
+    rig = jobs.rig(database, script:format "integer")
+    rig.host:emit("E", { n = 1 })
+    for _, change in ipairs { { "text", "a" }, { "double", 0.5 } } do
+      assert.error_matches(function() rig.declare(script:format(change[1])) end, "jobs migration")
+      rig.app.db:execute(rig.app:ok("jobs", "migration"))
+      rig.declare(script:format(change[1]))
+      rig.host:emit("E", { n = change[2] })
+    end
+    assert.equal(3, rig.count "typed_e WHERE old_n = 1 OR old_old_n = 'a' OR n = 0.5")
+  end)
+
   it("migrates a field to another type and adds a list", function()
     local script = 'moontide.event_type "Said" { store = "typed", fields = { n = t.text(), %s } }, listen("l", {})'
     local changed = script:format "size = t.text(), tags = t.list(t.uuid(), { optional = true })"
@@ -166,7 +196,7 @@ describe("declarations", function()
     ['listen("a", {}), listen("b", { renamed_from = "a" })'] = "already belong to",
     ['typed "said"'] = "typed_said is already in use",
     ['typed(("x"):rep(50), true)'] = "set a shorter one",
-    ['moontide.event_type "E" { store = "typed", fields = { eventId = t.text() } }'] = "column event_id twice",
+    ['moontide.event_type "E" { store = "typed", fields = { aB = t.text(), a_b = t.text() } }'] = "column a_b twice",
   } do
     it("refuses " .. declarations, function() assert.matches(message, check(declarations).err, 1, true) end)
   end

@@ -137,6 +137,10 @@ static enum status encode_scalar(struct codec *c, const struct place *place,
         good = field_value_from_text(field, buffer_text(&c->text), c->arena,
                                      value, &wanted);
     }
+    /* The DATE of PostgreSQL has no year 0. */
+    if (good && field->type == FIELD_DATE &&
+        strncmp(c->text.data, "0000", 4) == 0)
+        return mismatch(c, place, "a date in the years 1 to 9999", json.raw);
     if (good && (field->type == FIELD_TIME || field->type == FIELD_TIMESTAMP))
         value[1] = db_integer(clock_nanos(buffer_text(&c->text)));
     if (good)

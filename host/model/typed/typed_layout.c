@@ -4,8 +4,11 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <strings.h>
 
-#define COLUMNS_MAX 300 /* MariaDB's row size allows little more */
+#define COLUMNS_MAX  300 /* MariaDB's row size allows little more */
+#define SQL_NAME_MAX 63
+#define SUFFIX_LEN   9
 
 struct builder {
     struct typed_layout *layout;
@@ -34,11 +37,51 @@ static const struct db_shape_column ITEM_COLUMNS[] = {
     {.name = NULL},
 };
 
+/* PostgreSQL or InnoDB refuses these column names. */
+static const char *const SYSTEM_COLUMNS[] = {
+    "tableoid",  "xmin",      "xmax",        "cmin",       "cmax", "ctid",
+    "db_row_id", "db_trx_id", "db_roll_ptr", "fts_doc_id", NULL};
+
+/* Keeps names distinct that lose characters. Stored tables depend on it. */
+static void write_suffix(char *out, const char *original)
+{
+    unsigned char hash[crypto_generichash_BYTES_MIN];
+
+    crypto_generichash(hash, sizeof(hash), (const unsigned char *)original,
+                       strlen(original), NULL, 0);
+    *out = '_';
+    sodium_bin2hex(out + 1, SUFFIX_LEN, hash, SUFFIX_LEN / 2);
+}
+
+const char *typed_layout_name(struct arena *arena, const char *prefix,
+                              const char *name)
+{
+    char *whole = arena_alloc(arena, strlen(prefix) + strlen(name) + 1);
+
+    if (stpcpy(stpcpy(whole, prefix), name) - whole > SQL_NAME_MAX)
+        write_suffix(whole + SQL_NAME_MAX - SUFFIX_LEN, name);
+    return whole;
+}
+
+/* Ignores the other fields, so that adding one never renames a column. */
+static const char *column_name(struct arena *arena, const char *name)
+{
+    bool reserved = isdigit((unsigned char)*name);
+
+    for (size_t i = 0; EVENT_COLUMNS[i].name != NULL; i++)
+        reserved |= strcmp(name, EVENT_COLUMNS[i].name) == 0;
+    for (size_t i = 0; SYSTEM_COLUMNS[i] != NULL; i++)
+        reserved |= strcmp(name, SYSTEM_COLUMNS[i]) == 0;
+    return typed_layout_name(arena, reserved ? "field_" : "", name);
+}
+
 /* "typed" and "delivery.StopMoved" give "typed_delivery_stop_moved". */
 static const char *join(struct arena *arena, const char *head, const char *tail)
 {
-    char *name = arena_alloc_zero(arena, strlen(head) + 2 * strlen(tail) + 2);
+    char *name = arena_alloc_zero(arena, strlen(head) + 2 * strlen(tail) +
+                                             SUFFIX_LEN + 2);
     char *end = stpcpy(name, head);
+    bool ascii = true;
 
     if (*head != '\0')
         *end++ = '_';
@@ -47,8 +90,13 @@ static const char *join(struct arena *arena, const char *head, const char *tail)
 
         if (i > 0 && isupper(c) && islower((unsigned char)tail[i - 1]))
             *end++ = '_';
-        *end++ = (char)(c < 128 && isalnum(c) ? tolower(c) : '_');
+        if (c < 128)
+            *end++ = (char)(isalnum(c) ? tolower(c) : '_');
+        else
+            ascii = false;
     }
+    if (!ascii)
+        write_suffix(end, tail);
     return name;
 }
 
@@ -105,12 +153,14 @@ static size_t add_field(struct builder *b, size_t table, const char *name,
     } else if (field->type != FIELD_TEXT && field->type != FIELD_ENUM) {
         column.kind = declaration_field_kind(field->type);
     }
+    column.name = column_name(b->arena, column.name);
     index = add_column(b, table, column);
     if (field->type == FIELD_TIME || field->type == FIELD_TIMESTAMP)
         add_column(
             b, table,
-            (struct db_shape_column){.name = join(b->arena, name, "nanos"),
-                                     .kind = DB_KIND_INTEGER});
+            (struct db_shape_column){
+                .name = column_name(b->arena, join(b->arena, name, "nanos")),
+                .kind = DB_KIND_INTEGER});
     return index;
 }
 
@@ -128,6 +178,8 @@ static struct typed_node *add_fields(struct builder *b, size_t table,
                                 *field->name != '\0' ? field->name : "item");
         struct typed_node *node = &nodes[i];
 
+        if (*prefix != '\0' && strcasecmp(field->name, "present") == 0)
+            name = join(b->arena, prefix, "field_present");
         add_to_digest(&b->digest, field);
         node->field = field;
         node->column = add_field(b, table, name, field);
@@ -154,11 +206,6 @@ static enum status check_columns(const struct typed_table *table,
     for (size_t i = 0; i < table->ncolumns; i++) {
         const char *name = table->columns[i].name;
 
-        if (strlen(name) > 63 || isdigit((unsigned char)*name))
-            return diag_set(diag, STATUS_CONFIG,
-                            "the column name %s starts with a digit or exceeds "
-                            "63 characters; rename the field",
-                            name);
         for (size_t j = 0; j < i; j++)
             if (strcmp(name, table->columns[j].name) == 0)
                 return diag_set(

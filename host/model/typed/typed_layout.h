@@ -48,6 +48,10 @@ enum status typed_layout_build(struct event_type *type, const char *table,
                                struct arena *arena,
                                struct diag *diag) MUST_CHECK;
 
+/** Concatenates both, and shortens the result to fit an SQL identifier. */
+const char *typed_layout_name(struct arena *arena, const char *prefix,
+                              const char *name);
+
 /** The name of a table that occurs twice among the types, or NULL. */
 const char *typed_layout_clash(const struct event_type *types, size_t count);
 

@@ -47,6 +47,17 @@ static void add_column(struct comparison *c,
     buffer_free(&ddl);
 }
 
+/* An earlier migration, or a field, may already use old_NAME. */
+static const char *spare_name(const struct comparison *c,
+                              const struct db_shape *wanted,
+                              const struct db_shape *actual, const char *name)
+{
+    do
+        name = typed_layout_name(c->env->arena, "old_", name);
+    while (find(wanted, name) != NULL || find(actual, name) != NULL);
+    return name;
+}
+
 static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                             const struct db_shape *actual)
 {
@@ -61,9 +72,9 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                  column->name, wanted->name,
                  old != NULL ? "has a different type" : "is missing");
         if (old != NULL)
-            buffer_printf(c->sql,
-                          "ALTER TABLE %s RENAME COLUMN %s TO old_%.59s;\n",
-                          c->table, name, column->name);
+            buffer_printf(c->sql, "ALTER TABLE %s RENAME COLUMN %s TO %s;\n",
+                          c->table, name,
+                          spare_name(c, wanted, actual, column->name));
         add_column(c, column);
         buffer_printf(
             c->sql, "-- %s:\n-- UPDATE %s SET %s = ...;\n",
@@ -158,16 +169,12 @@ enum status typed_schema_check_names(const struct typed_env *env,
                                      const struct event_type *type,
                                      struct diag *diag)
 {
-    for (size_t i = 0; i < type->layout->ntables; i++) {
-        const char *name = typed_store_shape(env, &type->layout->tables[i])
-                               .name;
-        size_t limit = i == 0 ? EVENT_TABLE_MAX : TABLE_NAME_MAX;
+    const char *prefix = env->names->prefix, *name = type->layout->tables->name;
 
-        if (strlen(name) > limit)
-            return diag_set(diag, STATUS_CONFIG,
-                            "the table name %s exceeds %zu characters; set a "
-                            "shorter one with table = \"...\"",
-                            name, limit);
-    }
+    if (strlen(prefix) + strlen(name) > EVENT_TABLE_MAX)
+        return diag_set(diag, STATUS_CONFIG,
+                        "the table name %s%s exceeds %zu characters; set a "
+                        "shorter one with table = \"...\"",
+                        prefix, name, EVENT_TABLE_MAX);
     return STATUS_OK;
 }

@@ -11,10 +11,9 @@
 struct db_shape typed_store_shape(const struct typed_env *env,
                                   const struct typed_table *table)
 {
-    size_t size = strlen(env->names->prefix) + strlen(table->name) + 1;
-    char *name = arena_alloc(env->arena, size);
+    const char *name = typed_layout_name(env->arena, env->names->prefix,
+                                         table->name);
 
-    snprintf(name, size, "%s%s", env->names->prefix, table->name);
     return (struct db_shape){name, table->columns, table->ncolumns};
 }
 
