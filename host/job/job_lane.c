@@ -122,8 +122,10 @@ static struct job next_row(const struct job_lane *lane, const struct task *task,
         (task->permanent || !retry_policy_allows(retry, job.attempts))) {
         job_set(&job, JOB_FAILED, now);
     } else if (task->state == TASK_FAILED) {
-        job_set(&job, JOB_DELAYED,
-                now + retry_policy_delay(retry, job.attempts, random));
+        int64_t delay = retry_policy_delay(retry, job.attempts, random);
+        int64_t asked = journal_retry_after(&task->journal, now);
+
+        job_set(&job, JOB_DELAYED, now + (asked > delay ? asked : delay));
     } else if (task->journal.count > 0) {
         job_set(&job, JOB_RUNNING, now + lane->options.lease_us);
     } else {

@@ -1,5 +1,6 @@
 #include "outcall/http_client.h"
 
+#include "base/clock.h"
 #include "base/memory.h"
 #include "connector/connector_thread.h"
 
@@ -7,11 +8,13 @@
 #include <fnmatch.h>
 #include <pthread.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <strings.h>
 
-#define HEADER_BYTES_MAX 65536
-#define UPPER            "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define NAME_CHARACTERS  UPPER "abcdefghijklmnopqrstuvwxyz0123456789-_."
+#define HEADER_BYTES_MAX  65536
+#define RETRY_AFTER_MAX_S 86400
+#define UPPER             "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define NAME_CHARACTERS   UPPER "abcdefghijklmnopqrstuvwxyz0123456789-_."
 
 struct http_transfer {
     struct http_client *client;
@@ -188,7 +191,8 @@ static enum status check_url(struct http_transfer *t, const char *url,
         curl_url_get(t->url, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) !=
             CURLUE_OK) {
         status = diag_set(diag, STATUS_INVALID,
-                          "url must be a valid http:// or https:// URL");
+                          "url must be a valid http:// or https:// URL; "
+                          "the options path and query encode other text");
     } else {
         buffer_printf(&t->peer, "%s:%s", host, port);
         if (!is_allowed(allow, host) && !is_allowed(allow, t->peer.data))
@@ -326,6 +330,33 @@ const struct http_response *http_transfer_response(struct http_transfer *t,
     running = t->running;
     pthread_mutex_unlock(&client->mutex);
     return running ? NULL : &t->response;
+}
+
+/* CURLINFO_RETRY_AFTER would miss the responses of the testing kit. */
+int64_t http_transfer_retry_after(struct http_transfer *t, int64_t now)
+{
+    const struct http_response *response = http_transfer_response(t, false);
+    const char *line;
+    char value[64], *rest;
+    int64_t seconds;
+
+    if (response == NULL || response->status < 400)
+        return 0;
+    line = buffer_text(&response->headers).data;
+    while (strncasecmp(line, "retry-after:", 12) != 0) {
+        line = strchr(line, '\n');
+        if (line == NULL)
+            return 0;
+        line++;
+    }
+    if (sscanf(line + 12, "%63[^\r\n]", value) != 1)
+        return 0;
+    seconds = strtoll(value, &rest, 10);
+    if (rest[strspn(rest, " \t")] != '\0')
+        seconds = curl_getdate(value, NULL) - now / CLOCK_SECOND;
+    if (seconds > RETRY_AFTER_MAX_S)
+        seconds = RETRY_AFTER_MAX_S;
+    return seconds > 0 ? seconds * CLOCK_SECOND : 0;
 }
 
 const char *http_transfer_peer(const struct http_transfer *t)

@@ -17,7 +17,7 @@ struct http_transfer;
 /** Borrowed during http_client_start. */
 struct http_request {
     const char *method, *url;
-    struct connector_pair headers[HTTP_HEADERS_MAX + 3];
+    struct connector_pair headers[HTTP_HEADERS_MAX + 4];
     size_t nheaders;
     struct text body; /* TEXT_NONE: no body */
     int64_t timeout_us;
@@ -63,6 +63,8 @@ enum status http_client_start(struct http_client *client,
 /** NULL while the transfer runs, unless `wait` is set. */
 const struct http_response *
 http_transfer_response(struct http_transfer *transfer, bool wait);
+/** The microseconds that an error response asks to wait, or 0. */
+int64_t http_transfer_retry_after(struct http_transfer *transfer, int64_t now);
 /** "host:port", for messages. */
 const char *http_transfer_peer(const struct http_transfer *transfer);
 /** Cancels the transfer if it is still running. */

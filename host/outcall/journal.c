@@ -49,6 +49,14 @@ int64_t journal_now(struct journal *journal, int64_t now)
     return journal->times[journal->next_time++];
 }
 
+int64_t journal_retry_after(const struct journal *journal, int64_t now)
+{
+    if (journal->count == 0)
+        return 0;
+    return http_transfer_retry_after(
+        journal->calls[journal->count - 1].transfer, now);
+}
+
 struct effects_scope journal_begin(struct journal *journal,
                                    const struct uuid *delivery_id)
 {

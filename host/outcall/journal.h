@@ -36,6 +36,9 @@ bool journal_replays(const struct journal *journal);
 /** The result of ctx:now(): the same as in the previous run, or else `now`. */
 int64_t journal_now(struct journal *journal, int64_t now);
 
+/** The Retry-After of the last call in microseconds, or 0. */
+int64_t journal_retry_after(const struct journal *journal, int64_t now);
+
 /** Prepares a run; pass the result to listener_set_scope. */
 struct effects_scope journal_begin(struct journal *journal,
                                    const struct uuid *delivery_id);

@@ -60,6 +60,34 @@ dialect.each(function(database)
     end)
   end
 
+  it("encodes path segments and scalars, and passes the trace on", function()
+    start [[listen("a", {}, function(_, ctx, n)
+      ctx:http { url = "https://mail.test/v1/?a=b#top", path = { n, 9007199254740993LL }, headers = { n = 2 },
+        query = { id = 2 ^ 53, on = false }, form = { x = 0.5 } }
+    end)]]
+    local trace = "00-" .. ("a"):rep(32) .. "-" .. ("b"):rep(16) .. "-01"
+    rig.host:emit("Said", { n = "../é ?" }, { metadata = { traceparent = trace } })
+    rig.host:run()
+    local request = rig.host:requests()[1]
+    assert.equal("https://mail.test/v1/..%2F%C3%A9%20%3F/9007199254740993?a=b&id=9007199254740992&on=false",
+      request.url)
+    assert.same({ "x=0.5", "2", trace }, { request.body, request.headers.n, request.headers.traceparent })
+  end)
+
+  it("delays a job by the longer of its backoff and Retry-After, up to a day", function()
+    start [[listen("a", {}, function(_, ctx, n) ctx:http { url = "https://mail.test", path = { n } } end)]]
+    for n, value in pairs { a = "1", b = "soon", c = "7200", d = "Fri, 31 Dec 2100 00:00:00 GMT", e = ("9"):rep(30) } do
+      rig.host:mock_http("https://mail.test/" .. n, { status = 429, headers = { ["Retry-After"] = value }, times = 1 })
+    end
+    rig.say "a b c d e"
+    rig:run()
+    for _, step in ipairs { { "50m", "" }, { "20m", "a b" }, { "1h", "a b c" }, { "22h", "a b c d e" } } do
+      rig.host:advance(step[1])
+      rig:run()
+      assert.equal(step[2], rig.noted())
+    end
+  end)
+
   it("fails an attempt whose request changes while it waits", function()
     start [[listen("emitted", { delivery = "sync" }), moontide.listener "a" { delivery = "deferred", on = {
       Said = function(event, ctx)
@@ -85,6 +113,10 @@ dialect.each(function(database)
       ['{"url":"https://mail.test","method":"GET /"}'] = "method must be",
       ['{"url":"https://mail.test","body":"","json":1}'] = "only one of",
       ['{"url":"https://mail.test","timeout":0}'] = "timeout must be",
+      ['{"url":"https://mail.test","path":["a",".."]}'] = "path%[2%] must not be",
+      ['{"url":"https://mail.test","path":[""]}'] = "path%[1%] must not be",
+      ['{"url":"https://mail.test","path":{"a":1}}'] = "path%[1%] must not be",
+      ['{"url":"https://mail.test","query":{"a":null}}'] = "string, number or boolean",
     } do
       assert.error_matches(function() rig.host:emit("Said", { n = request }) end, message)
     end

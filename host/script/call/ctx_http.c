@@ -7,6 +7,7 @@
 #include "script/call/ctx_option.h"
 #include "script/value/json_codec.h"
 #include "script/vm/lua_call.h"
+#include "telemetry/traceparent.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@
 #include <strings.h>
 
 #define OPTIONS       2 /* stack index */
+#define ANCHORS       3 /* stack index of a table that keeps strings alive */
 #define TIMEOUT_MAX_S 3600
 #define QUERY_MAX     100
 
@@ -37,6 +39,21 @@ static const char *string_at(lua_State *L, int index, const char *what)
         return string;
     luaL_error(L, "ctx:http: %s must be a string without NUL characters", what);
     return "";
+}
+
+/* The value at the top as text. JSON keeps all digits of a number. */
+static const char *scalar(struct handler_code *code, lua_State *L,
+                          const char *what)
+{
+    struct text json;
+
+    if (lua_type(L, -1) == LUA_TSTRING)
+        return string_at(L, -1, what);
+    json = ctx_option_json(code, L, lua_gettop(L), "http", what);
+    if (strchr("-0123456789tf", *json.data) == NULL)
+        luaL_error(L, "ctx:http: %s must be a string, number or boolean", what);
+    lua_rawseti(L, ANCHORS, (int)lua_objlen(L, ANCHORS) + 1);
+    return json.data;
 }
 
 /* Pushes the option. */
@@ -77,14 +94,14 @@ static void default_header(struct http_request *request, const char *name,
                                                                     value};
 }
 
-static void take_headers(lua_State *L, const char *option,
-                         const struct http_options *secrets,
+static void take_headers(struct handler_code *code, lua_State *L,
+                         const char *option, const struct http_options *secrets,
                          struct http_request *request)
 {
     if (!has_table(L, option))
         return;
     for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1)) {
-        const char *value = string_at(L, -1, "a header's value");
+        const char *value = scalar(code, L, "a header's value");
 
         if (request->nheaders == HTTP_HEADERS_MAX)
             luaL_error(L, "ctx:http: a request has at most %d headers",
@@ -111,8 +128,9 @@ static int compare_pairs(const void *a, const void *b)
 
 /* Percent-encodes the table at the top, sorted so that every run gives the same
  * text. */
-static const char *push_encoded(lua_State *L, struct buffer *out)
+static const char *push_encoded(struct handler_code *code, lua_State *L)
 {
+    struct buffer *out = &code->scratch;
     struct connector_pair pairs[QUERY_MAX];
     size_t count = 0;
 
@@ -121,7 +139,7 @@ static const char *push_encoded(lua_State *L, struct buffer *out)
             luaL_error(L, "ctx:http: query and form take at most %d fields",
                        QUERY_MAX);
         pairs[count].name = string_at(L, -2, "a name in query or form");
-        pairs[count++].value = string_at(L, -1, "a value in query or form");
+        pairs[count++].value = scalar(code, L, "a value in query or form");
     }
     qsort(pairs, count, sizeof(*pairs), compare_pairs);
     buffer_clear(out);
@@ -132,6 +150,58 @@ static const char *push_encoded(lua_State *L, struct buffer *out)
         append_escaped(out, pairs[i].value);
     }
     return lua_pushfstring(L, "%s", buffer_text(out).data);
+}
+
+/* Appends the list of segments at the top to the path of `url`. */
+static const char *push_with_path(struct handler_code *code, lua_State *L,
+                                  const char *url)
+{
+    const char *segments[QUERY_MAX], *query = url + strcspn(url, "?");
+    struct buffer *out = &code->scratch;
+    int count = 0;
+
+    /* Unlike the length, this count reveals a nil between segments. */
+    for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1))
+        count++;
+    if (count == 0 || count > QUERY_MAX)
+        luaL_error(L, "ctx:http: path takes 1 to %d segments", QUERY_MAX);
+    for (int i = 0; i < count; i++) {
+        lua_rawgeti(L, -1, i + 1);
+        segments[i] = lua_isnil(L, -1) ? ""
+                                       : scalar(code, L, "a segment of path");
+        if (strstr("..", segments[i]) != NULL)
+            luaL_error(
+                L, "ctx:http: path[%d] must not be nil, empty, \".\" or \"..\"",
+                i + 1);
+        lua_pop(L, 1);
+    }
+    buffer_clear(out);
+    buffer_append(out, url,
+                  (size_t)(query - url) - (query > url && query[-1] == '/'));
+    for (int i = 0; i < count; i++) {
+        buffer_append_char(out, '/');
+        append_escaped(out, segments[i]);
+    }
+    return lua_pushfstring(L, "%s%s", buffer_text(out).data, query);
+}
+
+static const char *push_url(struct handler_code *code, lua_State *L)
+{
+    const char *url;
+
+    if (!has_option(L, "url"))
+        luaL_error(L, "ctx:http: url is missing");
+    url = string_at(L, -1, "url");
+    /* A fragment is never sent, and would swallow the path and query. */
+    lua_pushlstring(L, url, strcspn(url, "#"));
+    url = lua_tostring(L, -1);
+    if (has_table(L, "path"))
+        url = push_with_path(code, L, url);
+    if (has_table(L, "query"))
+        url = lua_pushfstring(L, "%s%s%s", url,
+                              strchr(url, '?') != NULL ? "&" : "?",
+                              push_encoded(code, L));
+    return url;
 }
 
 static void take_body(struct handler_code *code, lua_State *L,
@@ -148,7 +218,7 @@ static void take_body(struct handler_code *code, lua_State *L,
         bodies++;
     }
     if (has_table(L, "form")) {
-        request->body = text_of(push_encoded(L, &code->scratch));
+        request->body = text_of(push_encoded(code, L));
         type = "application/x-www-form-urlencoded";
         bodies++;
     }
@@ -182,17 +252,13 @@ static void take_request(struct handler_code *code, lua_State *L,
                          struct http_request *request)
 {
     const struct http_options *options = http_client_options(client);
+    /* Not the current span: a suspended run does not export its span. */
+    const struct text traceparent = traceparent_get(
+        code->call->message->metadata);
 
-    if (!has_option(L, "url"))
-        luaL_error(L, "ctx:http: url is missing");
-    request->url = string_at(L, -1, "url");
-    if (has_table(L, "query"))
-        request->url = lua_pushfstring(L, "%s%s%s", request->url,
-                                       strchr(request->url, '?') != NULL ? "&"
-                                                                         : "?",
-                                       push_encoded(L, &code->scratch));
-    take_headers(L, "headers", NULL, request);
-    take_headers(L, "secret_headers", options, request);
+    request->url = push_url(code, L);
+    take_headers(code, L, "headers", NULL, request);
+    take_headers(code, L, "secret_headers", options, request);
     if (has_option(L, "bearer"))
         default_header(
             request, "Authorization",
@@ -205,6 +271,10 @@ static void take_request(struct handler_code *code, lua_State *L,
     if (number > 1)
         lua_pushfstring(L, "%s-%d", lua_tostring(L, -1), number);
     default_header(request, "Idempotency-Key", lua_tostring(L, -1));
+    if (traceparent.data != NULL) {
+        lua_pushlstring(L, traceparent.data, traceparent.len);
+        default_header(request, "traceparent", lua_tostring(L, -1));
+    }
 }
 
 /* --- the response --------------------------------------------------------- */
@@ -299,8 +369,9 @@ static int fail_attempt(struct handler_code *code, lua_State *L,
 int ctx_http(lua_State *L)
 {
     static const char *const names[] = {
-        "url",  "method", "query", "headers", "secret_headers", "bearer",
-        "json", "form",   "body",  "timeout", "check",          NULL};
+        "url",    "path", "method", "query", "headers", "secret_headers",
+        "bearer", "json", "form",   "body",  "timeout", "check",
+        NULL};
     struct handler_code *code = ctx_check(L, "http");
     struct journal *journal = ctx_http_journal(code);
     struct http_request request = {.nheaders = 0};
@@ -318,6 +389,7 @@ int ctx_http(lua_State *L)
         return luaL_error(L, "ctx:http takes one table, as in ctx:http { url = "
                              "\"https://...\" }");
     luaL_checkstack(L, 64, NULL);
+    lua_newtable(L); /* ANCHORS */
     ctx_option_check(L, OPTIONS, "http", names);
     scope = effects_scope(code->call->effects);
     client = effects_http(code->call->effects);
