@@ -178,6 +178,19 @@ static enum status accept_type(struct review *review,
     return job_store_end(env, status, diag);
 }
 
+static bool was_paused(const struct job_heads *heads,
+                       const struct delivery_rule *rule)
+{
+    for (size_t i = 0; i < rule->nformer; i++) {
+        const struct job_head *head = job_upkeep_head(heads,
+                                                      rule->former[i].data);
+
+        if (head != NULL && head->paused)
+            return true;
+    }
+    return false;
+}
+
 static enum status register_listeners(struct application *app,
                                       const struct script *script,
                                       struct diag *diag)
@@ -196,6 +209,9 @@ static enum status register_listeners(struct application *app,
         status = db_begin(env.db, diag);
         if (status == STATUS_OK)
             status = job_store_set_rate(&env, d->name, 0, diag);
+        if (status == STATUS_OK && was_paused(&heads, &d->delivery))
+            status = job_store_set_paused(&env, d->name, clock_now(env.clock),
+                                          diag);
         status = job_store_end(&env, status, diag);
     }
     arena_free(&arena);

@@ -142,6 +142,11 @@ static void print_count(struct cli *cli, int64_t count)
     buffer_free(&line);
 }
 
+static bool sets_pause(struct cli *cli)
+{
+    return operator_is(cli, "pause") || operator_is(cli, "resume");
+}
+
 static void print_result(struct cli *cli, const struct op_call *call)
 {
     const char *sql = call->data;
@@ -155,6 +160,9 @@ static void print_result(struct cli *cli, const struct op_call *call)
                           clock_now(call->env.clock));
     else if (operator_is(cli, "migration"))
         fputs(*sql != '\0' ? sql : "-- No table needs a change.\n", cli->out);
+    else if (!cli->quiet && sets_pause(cli))
+        fprintf(cli->out, "listener '%s' is %s\n", op_text(call, "listener"),
+                operator_is(cli, "pause") ? "paused" : "running");
     else if (!cli->quiet)
         print_count(cli, *(const int64_t *)call->data);
 }
@@ -164,6 +172,7 @@ enum status cli_jobs(struct cli *cli, struct diag *diag)
     static const char *const id[] = {"id", NULL};
     static const char *const listener[] = {"listener", NULL};
 
-    return operator_run(cli, operator_is(cli, "replay") ? listener : id,
-                        print_result, diag);
+    return operator_run(
+        cli, operator_is(cli, "replay") || sets_pause(cli) ? listener : id,
+        print_result, diag);
 }

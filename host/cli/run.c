@@ -94,6 +94,7 @@ static enum status run_forever(struct application *app, struct host *host,
     enum status status;
 
     (void)script_declarations(app->script, &count);
+    count += script_event_types(app->script)->nlisteners;
     log_write(&app->log, LOG_INFO, NULL, "running %zu consumers on %s", count,
               db_url_shown(app->db));
     status = host_run(host, stop, diag);

@@ -132,9 +132,9 @@ static const char *const dead_letters_words[] = {"list", "show", "retry",
 
 static const char *const inbox_words[] = {"list", "show", "retry", "delete",
                                           NULL};
-static const char *const jobs_words[] = {"list",  "show",      "counts",
-                                         "retry", "delete",    "replay",
-                                         "check", "migration", NULL};
+static const char *const jobs_words[] = {
+    "list",  "show",   "counts", "retry",     "delete", "replay",
+    "pause", "resume", "check",  "migration", NULL};
 
 static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
@@ -282,11 +282,12 @@ const struct cli_verb cli_verbs[] = {
      .run = cli_dead_letters},
     {.name = "jobs",
      .arguments = "[ACTION] [ID|LISTENER]",
-     .doc = "inspect, retry or replay the jobs of deferred listeners",
+     .doc = "inspect, retry, pause or replay the jobs of deferred listeners",
      .details =
          "`list` (the default) prints unfinished jobs, `show` one job with its "
          "event, and `counts` the totals per listener. `retry` and `delete` "
          "act on job ID, or on the failed jobs that a filter or --all selects. "
+         "`pause` and `resume` stop and continue the jobs of LISTENER. "
          "`replay` delivers recorded events to LISTENER. After a typed event "
          "has changed, `migration` prints SQL for its tables, and `check` "
          "reads all waiting jobs with the new declaration.",

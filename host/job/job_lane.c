@@ -258,7 +258,7 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
             report(lane, &changed, progress);
         pending |= changed.count > 0;
     }
-    if (status != STATUS_OK || !pending || lane->rate_at > now)
+    if (status != STATUS_OK || !pending || head->paused || lane->rate_at > now)
         return status;
     return claim_jobs(lane, progress, diag);
 }

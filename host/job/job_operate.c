@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "job/job_claim.h"
+#include "job/job_upkeep.h"
 #include "sql_statements.h"
 #include "topic/notify.h"
 
@@ -76,6 +77,36 @@ enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op, struct diag *diag)
 {
     return job_view_each(env, &op->filter, delete_page, op, diag);
+}
+
+enum status job_operate_pause(const struct typed_env *env,
+                              struct job_operation *op, bool paused,
+                              struct diag *diag)
+{
+    const struct declaration *d = job_view_listener(env->types,
+                                                    op->filter.listener);
+    const struct job_head *head;
+    struct job_heads heads;
+    enum status status = job_view_heads(env, &heads, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    /* A former name stands for the current one, once that is deployed. */
+    head = d != NULL ? job_upkeep_head(&heads, d->name) : NULL;
+    if (head == NULL)
+        head = job_upkeep_head(&heads, op->filter.listener);
+    if (head == NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "the database has no deferred listener '%.255s'; "
+                        "`moontide jobs counts` lists them",
+                        op->filter.listener);
+    if (head->paused == paused)
+        return STATUS_OK;
+    status = begin(env, op, diag);
+    if (status == STATUS_OK)
+        status = job_store_set_paused(env, head->listener, paused ? op->now : 0,
+                                      diag);
+    return end(env, op, status, 1, diag);
 }
 
 /* --- replay --------------------------------------------------------------- */

@@ -1,5 +1,6 @@
 /*
- * Job operations -- retry, delete and replay, in one transaction per page.
+ * Job operations -- retry, delete, pause and replay, in one transaction per
+ * page.
  */
 #ifndef HOST_JOB_JOB_OPERATE_H
 #define HOST_JOB_JOB_OPERATE_H
@@ -22,6 +23,11 @@ enum status job_operate_retry(const struct typed_env *env,
 enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op,
                                struct diag *diag) MUST_CHECK;
+
+/** Pauses or resumes the filter's listener. USAGE: the database lacks it. */
+enum status job_operate_pause(const struct typed_env *env,
+                              struct job_operation *op, bool paused,
+                              struct diag *diag) MUST_CHECK;
 
 /** Gives the listener a pending job for each recorded event that was stored
  * since then, unless it has an unfinished one. Uses the filter's type and key.

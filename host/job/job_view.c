@@ -36,8 +36,8 @@ const char *job_view_status(const struct event_types *types,
 }
 
 /* A database without the optional tables has no listeners. */
-static enum status read_heads(const struct typed_env *env,
-                              struct job_heads *heads, struct diag *diag)
+enum status job_view_heads(const struct typed_env *env, struct job_heads *heads,
+                           struct diag *diag)
 {
     bool exists = false;
     enum status status = schema_has_table(env->db, env->names,
@@ -122,7 +122,7 @@ enum status job_view_each(const struct typed_env *env,
     int last = filter->status != NULL ? JOB_DONE : JOB_FAILED;
     struct arena arena = ARENA_EMPTY;
     struct job_heads heads;
-    enum status status = read_heads(env, &heads, diag);
+    enum status status = job_view_heads(env, &heads, diag);
 
     if (status == STATUS_OK && heads.count > 0 && id.data != NULL) {
         const struct db_value ids = db_texts(&id, 1);
@@ -151,7 +151,7 @@ enum status job_view_counts(const struct typed_env *env,
                             struct job_counts *counts, struct diag *diag)
 {
     struct job_heads heads;
-    enum status status = read_heads(env, &heads, diag);
+    enum status status = job_view_heads(env, &heads, diag);
 
     *counts = (struct job_counts){
         arena_alloc(env->arena, heads.count * sizeof(*counts->items) + 1), 0};
@@ -173,7 +173,8 @@ enum status job_view_counts(const struct typed_env *env,
             counts->items[counts->count++] = (struct job_count){
                 head->listener,   sum[JOB_PENDING],
                 sum[JOB_RUNNING], sum[JOB_FAILED],
-                sum[JOB_BLOCKED], oldest != JOB_NEVER ? oldest : 0};
+                sum[JOB_BLOCKED], oldest != JOB_NEVER ? oldest : 0,
+                head->paused};
     }
     return status;
 }
@@ -191,6 +192,7 @@ void job_view_write_counts(const struct job_counts *counts, struct buffer *out)
         json_member_int64(out, &first, "failed", count->failed);
         json_member_int64(out, &first, "blocked", count->blocked);
         json_member_time_or_null(out, &first, "oldest_at", count->oldest_at);
+        json_member_bool(out, &first, "paused", count->paused);
         buffer_append_char(out, '}');
     }
 }

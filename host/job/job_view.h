@@ -20,6 +20,7 @@ struct job_count {
     const char *listener;
     int64_t pending, running, failed, blocked;
     int64_t oldest_at; /* creation of the oldest job that could run; 0: none */
+    bool paused;
 };
 
 struct job_counts {
@@ -34,6 +35,10 @@ const struct declaration *job_view_listener(const struct event_types *types,
 /** "pending", "running", "blocked", "failed" or "done". */
 const char *job_view_status(const struct event_types *types,
                             const struct job *job);
+
+/** Like job_store_heads, but the optional tables may be missing. */
+enum status job_view_heads(const struct typed_env *env, struct job_heads *heads,
+                           struct diag *diag) MUST_CHECK;
 
 /** `env` and the jobs are valid during the call. No transaction is open. */
 typedef enum status (*job_view_fn)(void *arg, const struct typed_env *env,

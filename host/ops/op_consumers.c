@@ -1,5 +1,6 @@
 #include "ops/op_consumers.h"
 
+#include "job/job_view.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
 #include "ops/status/status_rate.h"
@@ -106,12 +107,28 @@ static enum status finish(struct op_call *call, enum status status)
     return STATUS_OK;
 }
 
+/* Deferred listeners are not consumers, but operators try these commands. */
+static enum status hint_at_jobs(const struct op_call *call, const char *action,
+                                enum status status, struct diag *diag)
+{
+    const struct script *script = call->context.app->script;
+    const char *name = op_text(call, "consumer");
+
+    if (status != STATUS_USAGE || script == NULL ||
+        job_view_listener(script_event_types(script), name) == NULL)
+        return status;
+    return diag_set(diag, status,
+                    "'%s' is a deferred listener; use `moontide jobs %s`", name,
+                    action);
+}
+
 static enum status run_pause(struct op_call *call, struct diag *diag)
 {
     struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = operate_pause(&call->env, op_text(call, "consumer"),
+                                       result, diag);
 
-    return finish(call, operate_pause(&call->env, op_text(call, "consumer"),
-                                      result, diag));
+    return finish(call, hint_at_jobs(call, "pause", status, diag));
 }
 
 static enum status check_resume(struct op_call *call, struct diag *diag)
@@ -133,9 +150,10 @@ static enum status run_resume(struct op_call *call, struct diag *diag)
         .accept = op_flag(call, "accept"),
     };
     struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = operate_resume(&call->env, op_text(call, "consumer"),
+                                        &how, result, diag);
 
-    return finish(call, operate_resume(&call->env, op_text(call, "consumer"),
-                                       &how, result, diag));
+    return finish(call, hint_at_jobs(call, "resume", status, diag));
 }
 
 static enum status run_unsubscribe(struct op_call *call, struct diag *diag)

@@ -46,6 +46,13 @@ static const struct op_param change_params[] = {
     {.name = "all", .type = OP_FLAG, .doc = "select all failed jobs"},
     {.name = NULL},
 };
+static const struct op_param pause_params[] = {
+    {.name = "listener",
+     .argument = "NAME",
+     .required = true,
+     .doc = "the deferred listener"},
+    {.name = NULL},
+};
 static const struct op_param replay_params[] = {
     {.name = "listener",
      .argument = "NAME",
@@ -249,13 +256,15 @@ struct change {
     struct job_operation op;
     const struct declaration *replays_to;
     int64_t since;
-    bool deletes;
+    bool deletes, pauses, resumes;
 };
 
 static enum status change_once(void *arg, struct diag *diag)
 {
     struct change *c = arg;
 
+    if (c->pauses || c->resumes)
+        return job_operate_pause(&c->env, &c->op, c->pauses, diag);
     if (c->replays_to != NULL)
         return job_operate_replay(&c->env, &c->op, c->replays_to, c->since,
                                   diag);
@@ -291,6 +300,28 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
     return change_jobs(
         call, &(struct change){.op.filter = filter_of(call), .deletes = true},
         diag);
+}
+
+static enum status set_paused(struct op_call *call, bool paused,
+                              struct diag *diag)
+{
+    struct change c = {.op.filter.listener = op_text(call, "listener"),
+                       .pauses = paused,
+                       .resumes = !paused};
+    enum status status = change_jobs(call, &c, diag);
+
+    call->missing = status == STATUS_USAGE;
+    return status;
+}
+
+static enum status run_pause(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, true, diag);
+}
+
+static enum status run_resume(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, false, diag);
 }
 
 static enum status run_replay(struct op_call *call, struct diag *diag)
@@ -385,6 +416,16 @@ const struct op op_jobs[] = {
      .needs = OP_WRITES | OP_DECLARATIONS | OP_STOPPABLE,
      .check = check_selection,
      .run = run_delete},
+    {.name = "jobs.pause",
+     .doc = "Stop starting the jobs of a listener",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_pause},
+    {.name = "jobs.resume",
+     .doc = "Resume a paused deferred listener",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_resume},
     {.name = "jobs.replay",
      .doc = "Deliver recorded events to one listener",
      .params = replay_params,

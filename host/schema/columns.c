@@ -94,7 +94,7 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
                     "ordering_key", "created_at", "status", "due_at",
                     "attempts", "claim_token", "last_error", "last_attempt_at",
                     "retried_at"},
-    [TABLE_JOB_LISTENERS] = {"listener", "rate_at"},
+    [TABLE_JOB_LISTENERS] = {"listener", "rate_at", "paused_at"},
     [TABLE_TYPED_TYPES] = {"event_type", "digest"},
     [TABLE_SCRIPT_VERSIONS] = {"id", "host_id", "host_name", "version",
                                "outcome", "loaded_at", "seen_at", "changes",

@@ -14,6 +14,24 @@ dialect.each(function(database)
 
   after_each(function() rig:close() end)
 
+  it("keeps the jobs of a paused listener until it is resumed, also after a rename", function()
+    start 'typed "Said", listen("a", {}), listen("other", {})'
+    rig.say "x"
+    assert.matches("moontide jobs pause", rig.app:moontide("pause", "a").err)
+    assert.matches("no deferred listener 'typo'", rig.app:moontide("jobs", "pause", "typo").err)
+    assert.matches("'a' is paused", rig.app:ok("jobs", "pause", "a"))
+    assert.equal(0, rig.host:call("jobs.pause", { listener = "a" }).changed)
+    rig.say "y"
+    rig.app:ok("run", "--until-idle")
+    rig.declare 'typed "Said", listen("b", { renamed_from = "a" })'
+    rig:run()
+    assert.same({ "x y", "x pending 0, y pending 0" }, { rig.noted "other", rig.jobs() })
+    assert.matches("'b' is paused", table.concat(rig.host:call("status").problems))
+    assert.equal(1, rig.host:call("jobs.resume", { listener = "b" }).changed)
+    rig:run()
+    assert.same({ "x y", false }, { rig.noted "b", rig.host:call("jobs.counts").jobs[1].paused })
+  end)
+
   describe("an emit", function()
     it("commits its event, jobs and synchronous effects with the emitter, or none of them", function()
       start [[typed "Said", listen("now", { delivery = "sync" }, function(_, _, n) assert(n ~= "refused") end),

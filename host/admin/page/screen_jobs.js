@@ -10,7 +10,7 @@ const STATUSES = ["unfinished", "pending", "running", "failed", "blocked", "done
 
 /** The status omits idle listeners. @param {Api.Status} status @param {string} listener */
 export const jobCounts = (status, listener) => status.jobs.find((j) => j.listener === listener) ??
-  { listener, pending: 0, running: 0, failed: 0, blocked: 0, oldest_at: null };
+  { listener, pending: 0, running: 0, failed: 0, blocked: 0, oldest_at: null, paused: false };
 
 /** @param {string} id */
 async function inspect(id) {
@@ -43,6 +43,8 @@ export async function jobs({ query, status, declarations }) {
       Listener: ({ listener }) => link(listener, "jobs", { listener }),
       Pending: counter("pending"), Running: counter("running"), Failed: counter("failed"), Blocked: counter("blocked"),
       Oldest: (j) => time(j.oldest_at),
+      Actions: ({ listener, paused }) =>
+        paused ? action("Resume", "jobs/resume", { listener }) : action("Pause", "jobs/pause", { listener }),
     }) ?? empty("No deferred listeners", 'Declare a listener with delivery = "deferred".')),
     filters("jobs", query, { listener: ["", ...names], status: STATUSES, type: "", key: "" }),
     panel("Jobs", [table(list, (j) => j.id, {

@@ -23,6 +23,7 @@ declare namespace Api {
     }[];
     jobs: {
       listener: string; pending: number; running: number; failed: number; blocked: number; oldest_at: string | null;
+      paused: boolean;
     }[];
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
     scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];

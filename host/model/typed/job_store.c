@@ -153,7 +153,8 @@ static enum status take_head(void *arg, struct db_rows *row, struct diag *diag)
     const struct reading *r = arg;
     struct job_heads *heads = r->list;
     struct job_head head = {
-        .listener = arena_string(r->arena, db_get_text(row, 0))};
+        .listener = arena_string(r->arena, db_get_text(row, 0)),
+        .paused = !db_is_null(row, JOB_DONE + 1)};
 
     (void)diag;
     for (size_t i = 0; i < JOB_DONE; i++)
@@ -316,6 +317,17 @@ enum status job_store_set_rate(const struct typed_env *env,
 
     put(&row, DB_KEY, "listener", DB_TEXT, db_string(listener));
     put_time(&row, "rate_at", rate_at);
+    return queue(env, DB_UPSERT, TABLE_JOB_LISTENERS, &row, 1, diag);
+}
+
+enum status job_store_set_paused(const struct typed_env *env,
+                                 const char *listener, int64_t paused_at,
+                                 struct diag *diag)
+{
+    struct row row = rows_new(env->arena, 1);
+
+    put(&row, DB_KEY, "listener", DB_TEXT, db_string(listener));
+    put_time(&row, "paused_at", paused_at);
     return queue(env, DB_UPSERT, TABLE_JOB_LISTENERS, &row, 1, diag);
 }
 

@@ -47,6 +47,7 @@ struct jobs {
 struct job_head {
     const char *listener;
     int64_t due_at[JOB_DONE];
+    bool paused;
 };
 
 struct job_heads {
@@ -117,6 +118,10 @@ enum status job_store_change(const struct typed_env *env,
 enum status job_store_set_rate(const struct typed_env *env,
                                const char *listener, int64_t rate_at,
                                struct diag *diag) MUST_CHECK;
+/** The same for a pause; 0 resumes. */
+enum status job_store_set_paused(const struct typed_env *env,
+                                 const char *listener, int64_t paused_at,
+                                 struct diag *diag) MUST_CHECK;
 
 /** Locks the listener's row. */
 enum status job_store_lock(const struct typed_env *env, const char *listener,

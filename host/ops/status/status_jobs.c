@@ -41,6 +41,15 @@ void status_jobs_add(struct application *app, const struct script *script,
     for (size_t i = 0; i < report->jobs.count; i++) {
         const struct job_count *count = &report->jobs.items[i];
 
+        if (count->paused) {
+            buffer_printf(&sentence,
+                          "listener '%s' is paused; continue it with `moontide "
+                          "jobs resume`",
+                          count->listener);
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+            buffer_free(&sentence);
+        }
         add_problem(report, count->listener, count->failed, "failed",
                     "retry or delete");
         add_problem(report, count->listener, count->blocked, "blocked",

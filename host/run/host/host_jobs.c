@@ -286,6 +286,7 @@ static const char *listener_with(const struct host_jobs *jobs,
                                                       d->declaration->name);
 
         if (head != NULL && head->due_at[status] != JOB_NEVER &&
+            (!head->paused || status == JOB_RUNNING) &&
             d->trouble.status == STATUS_OK)
             return d->declaration->name;
     }

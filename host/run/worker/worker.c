@@ -225,6 +225,7 @@ static enum status tell_ready(const struct application *app, struct diag *diag)
     size_t count = 0;
 
     (void)script_declarations(app->script, &count);
+    count += script_event_types(app->script)->nlisteners;
     ready.number = (int64_t)count;
     ready.text = text_of(db_url_shown(app->db));
     return channel_send(WORKER_CHANNEL_FD, &ready, diag);

@@ -11,6 +11,7 @@ SELECT l.listener,
        (SELECT due_at FROM ${jobs_table} AS j
          WHERE j.listener = l.listener AND status = 'blocked' ORDER BY due_at LIMIT 1),
        (SELECT due_at FROM ${jobs_table} AS j
-         WHERE j.listener = l.listener AND status = 'failed' ORDER BY due_at LIMIT 1)
+         WHERE j.listener = l.listener AND status = 'failed' ORDER BY due_at LIMIT 1),
+       l.paused_at
   FROM ${job_listeners_table} AS l
  ORDER BY l.listener

@@ -26,8 +26,9 @@ CREATE TABLE IF NOT EXISTS ${jobs_table} (
 -- Every deferred listener that was ever declared. Claims that obey an order, a
 -- concurrency or a rate lock its row. rate_at is the earliest next start.
 CREATE TABLE IF NOT EXISTS ${job_listeners_table} (
-    listener VARCHAR(255) NOT NULL PRIMARY KEY,
-    rate_at  DATETIME(6)
+    listener  VARCHAR(255) NOT NULL PRIMARY KEY,
+    rate_at   DATETIME(6),
+    paused_at DATETIME(6)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
 

@@ -33,8 +33,9 @@ CREATE INDEX IF NOT EXISTS idx_${jobs_table}_key
 -- Every deferred listener that was ever declared. Claims that obey an order, a
 -- concurrency or a rate lock its row. rate_at is the earliest next start.
 CREATE TABLE IF NOT EXISTS ${job_listeners_table} (
-    listener VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
-    rate_at  TIMESTAMPTZ
+    listener  VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
+    rate_at   TIMESTAMPTZ,
+    paused_at TIMESTAMPTZ
 );
 
 -- The digest of the fields that each typed event type was last accepted with.

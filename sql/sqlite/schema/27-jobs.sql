@@ -32,8 +32,9 @@ CREATE INDEX IF NOT EXISTS idx_${jobs_table}_key
 -- Every deferred listener that was ever declared. Claims that obey an order, a
 -- concurrency or a rate lock its row. rate_at is the earliest next start.
 CREATE TABLE IF NOT EXISTS ${job_listeners_table} (
-    listener TEXT NOT NULL PRIMARY KEY,
-    rate_at  TEXT
+    listener  TEXT NOT NULL PRIMARY KEY,
+    rate_at   TEXT,
+    paused_at TEXT
 ) STRICT;
 
 -- The digest of the fields that each typed event type was last accepted with.
