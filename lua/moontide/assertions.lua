@@ -115,9 +115,9 @@ end)
 
 function assertions.in_state(state, arguments)
   local host, consumer, wanted, reason = arguments[1], arguments[2], arguments[3], arguments[4]
-  local row = host:query(host.core:fill [[
-    SELECT state, halt_reason AS reason FROM ${consumers_table} WHERE consumer_name = ?]], consumer)[1]
-  local found = row and (row.state or "RUNNING") or "NEW"
+  local report = stored.call(host, "consumers.show", { consumer = consumer, sample = false })
+  local row = report and stored.pick(report.consumers, "state reason=halt_reason")[1]
+  local found = row and row.state or "NEW"
   state.failure_message = ("'%s' is %s%s, not %s%s%s"):format(consumer, found,
     row and row.reason and " with " .. row.reason or "", wanted, reason and " with " .. reason or "",
     all_of(host, consumer))

@@ -239,11 +239,12 @@ local function failure_of(host)
       return ("%s could not handle %s: %s"):format(job.listener, job.type, job.last_error)
     end
   end
-  local row = host:query(host.core:fill [[
-    SELECT saga_type, saga_id, name, failure_reason AS reason FROM ${saga_deadlines_table}
-     WHERE attempts > 0 AND failure_reason IS NOT NULL ORDER BY due_at, id LIMIT 1]])[1]
-  return row and ("%s could not fire the deadline '%s' of '%s': %s"):format(row.saga_type, row.name, row.saga_id,
-    row.reason)
+  for _, row in ipairs(stored.call(host, "deadlines.list", { limit = stored.ALL }).deadlines) do
+    if row.attempts > 0 and row.failure_reason ~= moontide.null then
+      return ("%s could not fire the deadline '%s' of '%s': %s"):format(row.saga_type, row.name, row.saga_id,
+        row.failure_reason)
+    end
+  end
 end
 
 --- run([{ failures = true }]): applies what is there. Raises when a handler
