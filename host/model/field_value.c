@@ -278,6 +278,13 @@ enum status field_value_parse(const struct declaration_field *field,
     }
     if (good)
         return STATUS_OK;
+    if (field->type == FIELD_DECIMAL)
+        return diag_set(diag, STATUS_INVALID,
+                        "field '%s' takes a decimal with at most %d digits "
+                        "before the point and %d after it, not '" TEXT_FORMAT
+                        "'",
+                        field->name, field->precision - field->scale,
+                        field->scale, TEXT_ARGS(text));
     return diag_set(diag, STATUS_INVALID,
                     "field '%s' takes %s, not '" TEXT_FORMAT "'", field->name,
                     wants, TEXT_ARGS(text));

@@ -11,7 +11,7 @@ local moontide = require "moontide"
 local t = moontide.types
 return moontide.projection "items" { source = "event-capture",
   fields = { n = t.integer { optional = true }, price = t.decimal(8, 2), at = t.timestamp(), name = t.text(),
-    ratio = t.double(), even = t.boolean() },
+    ratio = t.double(), even = t.boolean(), day = t.date() },
   on = { Set = function(_, event) return event.payload end } }]]
 
 dialect.each(function(database)
@@ -80,6 +80,10 @@ dialect.each(function(database)
       assert.same({ 400, "args.tags[2]" }, { invalid.status, invalid.detail:match "args[^:]*" })
       assert.matches("args.by", app:fails(1, "command", "counter", "A", "add"))
       assert.equal(400, api:post(path .. "nothing", "null").code)
+      for _, text in ipairs { '{"n":99999999999999999999}', '{"n":1e999}' } do
+        assert.equal(400, api:post(path .. "nothing", text).code)
+        assert.equal(400, api:post(path .. "nothing", nil, { ["Moontide-Metadata"] = text }).code)
+      end
       assert.same({ 404, 500, 409 },
         { api:post(path .. "ad").code, api:post(path .. "crash").code, api:post(path .. "nothing", nil, key).code })
       assert.equal(200, read("totals/A", api:post(path .. "nothing")).code)
@@ -151,7 +155,8 @@ dialect.each(function(database)
       for i = 1, 9 do
         events[i] = { type = "Set", key = tostring(i), payload = { n = i % 4 ~= 0 and i % 4 * 1e15 or nil,
           price = i % 2 == 0 and "9.1" or "10.25", at = ("2027-01-01T12:00:00.5+0%d:00"):format(i % 3),
-          name = ({ "", "null", "'é\"" })[i % 3 + 1], ratio = i % 3 / 3, even = i % 2 == 0 } }
+          name = ({ "", "null", "'é\"" })[i % 3 + 1], ratio = i % 3 / 3, even = i % 2 == 0,
+          day = ("000%d-01-01"):format(i) } }
       end
       assert.equal(200, read("items", api:post("/v1/emit", events)).code)
       local function keys(query)
@@ -169,10 +174,14 @@ dialect.each(function(database)
         ["order=-ratio"] = "258147369", ["order=even"] = "135792468", ["where=n="] = "48",
         ["where=n!=null"] = "1235679", ["where=n!=1000000000000000"] = "234678",
         ["where=price>9.1&where=ratio<=0.5&order=n"] = "1937",
+        ["where=day>=0001-01-01&where=day<0004-01-01&order=-day"] = "321",
       } do
         assert.equal(expected, keys(query), query)
       end
       assert.equal(5, #app:json("read", "items", "--where", "price>=10"))
+      assert.matches("6 digits before the point and 2 after", api:get("/v1/read-models/items?where=price>1.001").body)
+      assert.equal(app.db.url:find "^postgres" and 400 or 200,
+        api:get("/v1/read-models/items?where=day>0000-01-01").code)
       local cursor = api:get("/v1/read-models/items?limit=1").json.cursor
       for _, query in ipairs { "cursor=x", "order=n&cursor=" .. cursor, "where=n>x", "where=m=1", "order=;" } do
         assert.equal(400, api:get("/v1/read-models/items?" .. query).code, query)
@@ -200,7 +209,8 @@ dialect.each(function(database)
       assert.equal(last, api:get("/v1/events?after=" .. page.next).json.events[1].id)
     end)
 
-    it("keeps acknowledged writes through kill -9, and stores a retried one once", function()
+    -- Kills the processes that `victims` lists while writes are in progress. Returns the number of writes.
+    local function write_through_kills(victims, recover)
       local function send(i)
         local key = { ["Idempotency-Key"] = "request-" .. i }
         if i % 2 == 0 then return api:send("POST", "/v1/events", added("E", { by = i }), key) end
@@ -208,13 +218,16 @@ dialect.each(function(database)
       end
       local sent, interrupted = 0, 0
       for _ = 1, 30 do
-        local pid, open, codes = api:pid(), {}, {}
+        assert.equal(200, api:get("/livez").code)
+        local pids, open, codes = victims(), {}, {}
         for i = 1, 40 do open[i] = send(sent + i) end
         for i = 1, 40 do
           codes[i] = open[i]:response().code
-          if i == 2 then process.signal(pid, "KILL") end
+          if i == 2 then
+            for _, pid in ipairs(pids) do process.signal(pid, "KILL") end
+          end
         end
-        process.wait_until(function() return api:pid() ~= pid end, 30, "a new server")
+        recover(pids)
         local lost = 0
         for i, code in ipairs(codes) do
           if code ~= 200 then
@@ -229,6 +242,24 @@ dialect.each(function(database)
       local seen = {}
       for _, event in ipairs(app:events()) do seen[event.payload.by] = (seen[event.payload.by] or 0) + 1 end
       for i = 1, sent do assert.equal(1, seen[i], i) end
+      return sent
+    end
+
+    it("keeps acknowledged writes through kill -9, and stores a retried one once", function()
+      write_through_kills(function() return { api:pid() } end, function(pids)
+        process.wait_until(function() return api:pid() ~= pids[1] end, 30, "a new server")
+      end)
+    end)
+
+    it("stores and projects each write once through kill -9 of the whole host #slow", function()
+      local sent = write_through_kills(function()
+        return { api.host.pid, api:pid(), unpack(api.host:workers()) }
+      end, function()
+        api.host:wait()
+        api = http.serve(app)
+      end)
+      local sum = read("sum/all", api:post("/v1/events", added("E", { by = 0 })))
+      assert.equal(sent * (sent + 1) / 2, sum.json.state.total)
     end)
   end)
 end)

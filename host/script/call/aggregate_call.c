@@ -466,8 +466,11 @@ int aggregate_call_enter_command(lua_State *L)
         return 0;
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
     push_state(L, job);
+    /* JSON that Lua cannot represent is the caller's error. */
+    job->decision->invalid = true;
     push_json(L, job->command->args, "args");
     push_ctx(L, job);
+    job->decision->invalid = false;
     lua_call(L, 3, LUA_MULTRET);
     return take_decision(L, job, first);
 }
