@@ -24,7 +24,7 @@ CREATE TABLE IF NOT EXISTS ${inbox_state_table} (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
 
--- Refused messages. id is a digest of the message; arrival is a UUIDv7.
+-- Refused messages. id is a digest of the message, and arrival is a UUIDv7.
 CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     id          CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL PRIMARY KEY,
     arrival     CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,

@@ -24,7 +24,7 @@ CREATE TABLE IF NOT EXISTS ${inbox_state_table} (
     refused_count   BIGINT NOT NULL DEFAULT 0
 );
 
--- Refused messages. id is a digest of the message; arrival is a UUIDv7.
+-- Refused messages. id is a digest of the message, and arrival is a UUIDv7.
 CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     id          UUID NOT NULL PRIMARY KEY,
     arrival     UUID NOT NULL,

@@ -24,7 +24,7 @@ CREATE TABLE IF NOT EXISTS ${inbox_state_table} (
     refused_count   INTEGER NOT NULL DEFAULT 0
 ) STRICT, WITHOUT ROWID;
 
--- Refused messages. id is a digest of the message; arrival is a UUIDv7.
+-- Refused messages. id is a digest of the message, and arrival is a UUIDv7.
 CREATE TABLE IF NOT EXISTS ${inbox_letters_table} (
     id          TEXT NOT NULL PRIMARY KEY,
     arrival     TEXT NOT NULL,
