@@ -1,5 +1,6 @@
 #include "inbox/inbox_decode.h"
 
+#include "base/encoding.h"
 #include "base/json_member.h"
 #include "model/outgoing.h"
 
@@ -15,6 +16,7 @@ struct decoding {
     struct inbox_item *item;
     struct arena *arena;
     struct buffer out, scratch;
+    struct wire_message unmarked; /* without a byte order mark */
 };
 
 struct uuid inbox_decode_namespace(const char *inbox)
@@ -31,7 +33,7 @@ static bool is(struct text text, const char *word)
  * with a changed header would count as a new message. */
 static enum status read_signed(struct decoding *d, struct diag *diag)
 {
-    const struct wire_message *message = d->item->message;
+    const struct wire_message *message = &d->unmarked;
     const struct wire_header id = {TEXT_LITERAL("webhook-id"),
                                    wire_header(message, "webhook-id")};
     const struct wire_message covered = {
@@ -114,7 +116,7 @@ static enum status apply_map(struct decoding *d, struct diag *diag)
 
 static enum status read_attributes(struct decoding *d, struct diag *diag)
 {
-    const struct wire_message *message = d->item->message;
+    const struct wire_message *message = &d->unmarked;
     struct cloudevent *a = &d->item->attributes;
     enum status status = cloudevent_decode(message, d->arena, a, diag);
 
@@ -304,11 +306,17 @@ void inbox_decode(const struct inbox_env *env,
                   const struct wire_message *message, struct arena *arena,
                   struct inbox_item *item)
 {
-    struct decoding d = {env, inbox, item, arena, BUFFER_EMPTY, BUFFER_EMPTY};
+    struct decoding d = {env,          inbox,        item,    arena,
+                         BUFFER_EMPTY, BUFFER_EMPTY, *message};
+    const size_t mark = strlen(ENCODING_BOM);
     char *reason = NULL;
     struct diag diag;
 
     *item = (struct inbox_item){.message = message, .expires_at = INT64_MAX};
+    if (message->body.len >= mark &&
+        memcmp(message->body.data, ENCODING_BOM, mark) == 0)
+        d.unmarked.body = (struct text){message->body.data + mark,
+                                        message->body.len - mark};
     if (decode(&d, &diag) != STATUS_OK) {
         item->outcome = INBOX_REFUSED;
         reason = arena_alloc(arena, REASON_SIZE);

@@ -43,6 +43,15 @@ dialect.each(function(database)
         rig:query "SELECT aggregate_type, aggregate_id, payload, metadata FROM EVENT_STORE")
     end)
 
+    it("accepts a byte order mark before a payload or an envelope", function()
+      open(inbox())
+      assert.equal("stored", deliver { id = "1", type = "T", body = '\239\187\191{"n":1}' })
+      assert.equal("stored", deliver { headers = { ["content-type"] = "application/cloudevents+json" },
+        body = '\239\187\191{"specversion":"1.0","id":"2","source":"s","type":"T","data":{"n":2}}' })
+      local events = rig.host:emitted()
+      assert.same({ 1, 2 }, { events[1].payload.n, events[2].payload.n })
+    end)
+
     it("expires ids, and still recognizes a message whose event exists", function()
       open(ORDERS, { inbox = { keep = "1d" } })
       deliver { id = "1", type = "Noted", key = "a" }
