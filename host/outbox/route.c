@@ -1,5 +1,6 @@
 #include "outbox/route.h"
 
+#include "base/hash.h"
 #include "base/map.h"
 #include "base/memory.h"
 #include "consumer/apply/flight.h"
@@ -8,6 +9,15 @@
 
 /* A pass maps no further events once its messages are this large. */
 #define QUEUE_BYTES (16 << 20)
+
+/* More simultaneous timeouts than this are an outage. */
+#define SUSPECTS_MAX 8
+
+/* A message that timed out while nothing else succeeded. */
+struct suspect {
+    uint64_t id;   /* hashed */
+    uint64_t sent; /* the route's count at that time */
+};
 
 /* The messages of one unit. An event that is split can have several. */
 struct entry {
@@ -48,6 +58,10 @@ struct route {
     bool sending;
     int64_t mark; /* keeps the batch from growing between passes; 0: none */
     struct arena send_arena;
+
+    uint64_t sent;
+    struct suspect suspects[SUSPECTS_MAX]; /* a ring */
+    size_t next_suspect;
 };
 
 static struct entry *ledger_add(struct ledger *ledger, struct entry entry)
@@ -189,6 +203,7 @@ static void enqueue(struct route *route, struct delivery *delivery)
                                 sizeof(struct delivery *));
     }
     delivery->result = (struct connector_result){.outcome = CONNECTOR_UNTRIED};
+    delivery->unanswered = false;
     route->queue[route->queued++] = delivery;
 }
 
@@ -199,9 +214,12 @@ static enum apply_verdict judge(struct route *route, struct entry *entry,
     for (struct part *p = entry->parts; p != NULL; p = p->next) {
         const struct connector_result *result = &p->delivery.result;
 
-        if (delivery_failed(&p->delivery) && entry->attempt == attempt) {
+        if ((delivery_failed(&p->delivery) || p->delivery.unanswered) &&
+            entry->attempt == attempt) {
             failure_set(failure, result->outcome == CONNECTOR_OVERSIZE,
                         "publish", "%s", result->error);
+            /* Holds the key at no cost, so that other keys get their turn. */
+            failure->waits = !delivery_failed(&p->delivery);
             return APPLY_FAILED;
         }
         if (result->outcome != CONNECTOR_SENT)
@@ -361,15 +379,54 @@ int64_t route_delay(const struct route *route)
     return route->sending ? 0 : sender_delay(route->sender);
 }
 
+/* Whether other messages were sent since this one last timed out. */
+static bool note_timeout(struct route *route, struct text id)
+{
+    const struct suspect now = {hash_fnv1a64(id), route->sent};
+
+    for (size_t i = 0; i < SUSPECTS_MAX; i++) {
+        struct suspect before = route->suspects[i];
+
+        if (before.id == now.id) {
+            route->suspects[i] = now;
+            return before.sent < now.sent;
+        }
+    }
+    route->suspects[route->next_suspect++ % SUSPECTS_MAX] = now;
+    return false;
+}
+
+/* A page or a retry can consist of one key, so one batch cannot distinguish a
+ * message that always times out from an outage. */
+static void judge_timeouts(struct route *route)
+{
+    size_t unanswered = 0;
+
+    for (size_t i = 0; i < route->queued; i++) {
+        route->sent += route->queue[i]->result.outcome == CONNECTOR_SENT;
+        unanswered += route->queue[i]->unanswered;
+    }
+    for (size_t i = 0; unanswered > 0 && i < route->queued; i++) {
+        struct delivery *delivery = route->queue[i];
+
+        if (unanswered > SUSPECTS_MAX)
+            delivery->unanswered = false;
+        else if (delivery->unanswered &&
+                 note_timeout(route, delivery->event.id))
+            delivery->result.outcome = CONNECTOR_TIMEOUT;
+    }
+}
+
 static void send_job(void *data)
 {
     struct route *route = data;
 
     sender_send(route->sender, route->queue, route->queued, &route->send_arena);
+    judge_timeouts(route);
     for (size_t i = 0; i < route->queued; i++) {
         struct connector_result *result = &route->queue[i]->result;
 
-        if (delivery_failed(route->queue[i]))
+        if (delivery_failed(route->queue[i]) || route->queue[i]->unanswered)
             result->error = arena_string(&route->ledger.arena,
                                          text_of(result->error));
     }

@@ -312,6 +312,9 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
                               wave.results);
         else
             call_function(sender, &wave, until, arena);
+        for (size_t i = 0; i < wave.count; i++)
+            deliveries[wave.places[i]]->unanswered = wave.results[i].outcome ==
+                                                     CONNECTOR_TIMEOUT;
         judge(sender, &wave);
         end_spans(sender, &wave);
         count_wave(sender, &wave, clock_monotonic() - began);
@@ -319,6 +322,8 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
             size_t place = wave.places[i];
 
             deliveries[place]->result = wave.results[i];
+            deliveries[place]->unanswered &= wave.results[i].outcome ==
+                                             CONNECTOR_OUTAGE;
             if (wave.results[i].outcome == CONNECTOR_SENT &&
                 next[place] != NO_NEXT)
                 wave.places[left++] = next[place];

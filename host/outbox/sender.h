@@ -21,6 +21,7 @@ struct sender;
 struct delivery {
     struct cloudevent event;
     struct connector_result result;
+    bool unanswered; /* its OUTAGE is a timeout while nothing else succeeded */
 };
 
 /** Replaces the connector: a Lua function, or the testing kit. */

@@ -148,6 +148,21 @@ dialect.each(function(database)
   end)
 
   describe("a route", function()
+    it("continues past a key that fills the page and always times out #slow", function()
+      app:configure "batch = 2,"
+      declare(ROUTE:gsub("on_error", 'retry = { attempts = 1, delay = "100ms" }, %0'), 'timeout = "2s"')
+      local function dead() return app:ok("dead-letters", "--json"):upper():find "DEAD_LETTER_KEY" end
+      sink:answer { a1 = "hang" }
+      say "a1 a2 a3"
+      app:start("run", "--workers", "0")
+      sink:wait(3)
+      assert.is_nil(dead())
+      say "b1 b2"
+      process.wait_until(function() return sink:accepted().b == "b1 b2" end, 60, "the other key")
+      process.wait_until(dead, 60, "the dead letter")
+      assert.is_nil(sink:accepted().a)
+    end)
+
     it("forwards stored events, and holds the key of a dead letter", function()
       declare(ROUTE)
       sink:answer { a2 = 400 }
