@@ -1,6 +1,7 @@
 #include "app/publishing.h"
 
 #include "app/optional_tables.h"
+#include "outbox/foreign_columns.h"
 #include "outbox/foreign_source.h"
 #include "outbox/foreign_table.h"
 #include "outbox/outbox_source.h"
@@ -49,6 +50,14 @@ publishing_collection(const struct foreign_outbox *declared)
         .route = declared->route,
         .checkpoint = declared->checkpoint,
     };
+}
+
+bool publishing_skips(const struct application *app,
+                      const struct foreign_outbox *declared)
+{
+    return app->stand_in != NULL &&
+           (declared->collection != NULL ||
+            foreign_columns_table_missing(&app->outbox, declared));
 }
 
 static enum status open_collection(const struct application *app,
@@ -111,7 +120,8 @@ enum status publishing_prepare(struct application *app,
     for (size_t i = 0; status == STATUS_OK && i < publishers->noutboxes; i++) {
         struct foreign_table table;
 
-        if (app->stages_only || publishers->outboxes[i].table == NULL)
+        if (app->stages_only || publishers->outboxes[i].table == NULL ||
+            publishing_skips(app, &publishers->outboxes[i]))
             continue;
         tables |= TABLE_BIT(TABLE_OUTBOX_CLAIMS);
         status = foreign_table_open(&app->outbox, &publishers->outboxes[i],
@@ -235,8 +245,7 @@ static enum status add_foreign(const struct opening *opening,
     struct relay_source source;
     enum status status;
 
-    /* The testing kit makes no connections. */
-    if (declared->collection != NULL && opening->app->stand_in != NULL)
+    if (publishing_skips(opening->app, declared))
         return STATUS_OK;
     status = add_lane(opening, declared->publisher, lane, diag);
     if (status == STATUS_OK && declared->collection != NULL)

@@ -54,6 +54,10 @@ enum status publishing_refresh(struct publishing *publishing,
                                struct application *app,
                                struct diag *diag) MUST_CHECK;
 
+/** The testing kit skips collections, and tables that no spec has created. */
+bool publishing_skips(const struct application *app,
+                      const struct foreign_outbox *declared);
+
 struct collection_target
 publishing_collection(const struct foreign_outbox *declared);
 

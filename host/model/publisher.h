@@ -28,6 +28,12 @@ struct foreign_column {
     bool required;
 };
 
+/** SQL literals. A status that the table lacks equals `pending`. */
+struct foreign_statuses {
+    const char *pending, *processing, *published, *parked;
+    bool declared;
+};
+
 /** The rows of another program's outbox that go to one publisher. */
 struct foreign_outbox {
     const char *name;
@@ -40,6 +46,8 @@ struct foreign_outbox {
     const char *table;
     const struct foreign_column *columns;
     size_t ncolumns;
+    struct foreign_statuses statuses;
+    const char *sent_as; /* optional */
     /* For MongoDB, instead of `table`; the last two are optional. */
     const char *collection, *broker, *checkpoint;
 };

@@ -80,6 +80,8 @@ static enum status update_rows(const struct source *source,
     struct db_value params[1 + FOREIGN_TABLE_IDS] = {db_timestamp(now)};
     enum status status = STATUS_OK;
 
+    if (sql == &source->table.sent && source->table.sent_unit_us != 0)
+        params[0] = db_integer(now / source->table.sent_unit_us);
     for (size_t i = 0;
          status == STATUS_OK && sql->text.data != NULL && i < ids->count;
          i += FOREIGN_TABLE_IDS) {
@@ -182,7 +184,7 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
         db_texts(ids, count),
         db_timestamp(claim->now),
         db_timestamp(claim->expires_at),
-        db_boolean(source->table.has_status)};
+        db_boolean(source->table.shows_parked)};
     enum status status = db_begin(db, diag);
 
     arena_reset(&source->arena);
@@ -246,16 +248,17 @@ static enum status settle_failure(const struct source *source,
         db_text_value(failure->id),
         db_string(source->declared->name),
         db_uuid(claim->token)};
+    const struct db_sql *update = failure->parked ? &source->table.park
+                                                  : &source->table.fail;
     int64_t held = 0;
     enum status status = db_execute(
         outbox->db, catalog_sql(outbox->catalog, SQL_CLAIMS_FAIL), params, 6,
         &held, diag);
 
-    if (status != STATUS_OK || held == 0 || !source->table.has_status)
+    if (status != STATUS_OK || held == 0 || update->text.data == NULL)
         return status;
     params[3] = id_value(source, failure->id);
-    return db_queue(outbox->db, &source->table.fail, params, 4, DB_ANY_ROWS, -1,
-                    diag);
+    return db_queue(outbox->db, update, params, 4, DB_ANY_ROWS, -1, diag);
 }
 
 static enum status settle(void *self, const struct relay_claim *claim,

@@ -1,9 +1,8 @@
 #include "outbox/foreign_table.h"
 
-#include "db/shape.h"
+#include "outbox/foreign_columns.h"
 #include "sql_statements.h"
 
-#include <assert.h>
 #include <strings.h>
 
 #define RELATION "${outbox_table}"
@@ -12,8 +11,7 @@ struct builder {
     const struct outbox *outbox;
     const struct foreign_outbox *declared;
     struct arena *arena;
-    const char *table;
-    const char **found; /* by declared column: its quoted name, or NULL */
+    struct foreign_columns columns;
     const char *id, *view;
     struct buffer text;
 };
@@ -36,86 +34,88 @@ static struct db_sql keep_sql(struct builder *b)
     return db_sql_make(text_of(keep(b)), DB_HOST);
 }
 
-static const char *column_of(const struct builder *b, const char *role)
+static const struct found_column *column_of(const struct builder *b,
+                                            const char *role)
 {
-    for (size_t i = 0; i < b->declared->ncolumns; i++)
-        if (strcmp(b->declared->columns[i].role, role) == 0)
-            return b->found[i];
-    return NULL;
+    return foreign_columns_find(&b->columns, role);
 }
 
-static enum status find_columns(struct builder *b, struct diag *diag)
+/* An infinite time in one row would fail the whole query. */
+static void append_time(struct builder *b, const char *role)
 {
-    const struct foreign_outbox *declared = b->declared;
-    struct db_rows *rows;
-    struct db_sql probe;
-    bool more;
-    enum status status;
+    const struct found_column *c = column_of(b, role);
 
-    /* A new text each time: a cached statement would keep its old columns. */
-    buffer_printf(
-        &b->text,
-        "SELECT t.* FROM (SELECT 1 AS n) AS one LEFT JOIN %s AS t ON 0 = %lld",
-        b->table, (long long)clock_monotonic());
-    probe = keep_sql(b);
-    status = db_query(b->outbox->db, &probe, NULL, 0, &rows, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = db_next(rows, &more, diag); /* notices a changed schema */
-    for (size_t i = 0; status == STATUS_OK && i < declared->ncolumns; i++) {
-        const struct foreign_column *column = &declared->columns[i];
+    if (c != NULL && c->is_time)
+        buffer_printf(&b->text,
+                      ", CASE WHEN t.%s < '0001-01-02' THEN NULL "
+                      "WHEN t.%s > '9999-01-01' THEN TIMESTAMP '9999-01-01 "
+                      "00:00:00' ELSE t.%s END AS %s",
+                      c->name, c->name, c->name, role);
+    else
+        buffer_printf(&b->text, ", %s AS %s", c != NULL ? c->name : "NULL",
+                      role);
+}
 
-        for (size_t c = 0; c < db_columns(rows); c++) {
-            if (strcasecmp(db_column_name(rows, c), column->name) != 0)
-                continue;
-            buffer_printf(&b->text, "\"%s\"", db_column_name(rows, c));
-            b->found[i] = keep(b);
-        }
-        if (b->found[i] == NULL && column->required)
-            status = diag_set(diag, STATUS_CONFIG,
-                              "the table %s has no column %s; check `layout`, "
-                              "or give the column's name in `columns`",
-                              declared->table, column->name);
+/* The conditions are simple, so that they match the table's partial indexes. */
+static void append_unsent(struct builder *b)
+{
+    const struct foreign_statuses *values = &b->declared->statuses;
+    const struct found_column *status = column_of(b, "status");
+    const struct found_column *sent = column_of(b, "published_at");
+
+    if (status != NULL) {
+        buffer_printf(&b->text, " WHERE t.%s IN (%s, %s, %s)", status->name,
+                      values->pending, values->processing, values->parked);
+    } else if (sent != NULL && (sent->is_boolean || sent->is_number)) {
+        buffer_printf(&b->text, " WHERE t.%s = %s", sent->name,
+                      sent->is_boolean ? "FALSE" : "0");
+        if (sent->nullable)
+            buffer_printf(&b->text, " OR t.%s IS NULL", sent->name);
+    } else if (sent != NULL) {
+        buffer_printf(&b->text, " WHERE t.%s IS NULL", sent->name);
     }
-    db_rows_close(rows);
-    return status;
+}
+
+static bool shows_parked(const struct builder *b)
+{
+    const struct foreign_statuses *values = &b->declared->statuses;
+
+    return column_of(b, "status") != NULL &&
+           strcmp(values->parked, values->pending) != 0;
 }
 
 static void build_view(struct builder *b)
 {
-    static const char *const roles[] = {"id",
-                                        "outbox_route",
-                                        "event_id",
-                                        "event_type",
-                                        "payload",
-                                        "status",
-                                        "created_at",
-                                        "occurred_at",
-                                        "available_at",
-                                        "ordering_key",
-                                        "tenant_id",
-                                        "execution_id",
-                                        "traceparent",
-                                        "correlation_id",
-                                        "causation_id",
-                                        "hlc",
+    static const char *const plain[] = {"outbox_route", "created_at", "hlc",
                                         NULL};
+    static const char *const texts[] = {"event_id",     "event_type",
+                                        "payload",      "ordering_key",
+                                        "tenant_id",    "execution_id",
+                                        "traceparent",  "correlation_id",
+                                        "causation_id", NULL};
+    const struct found_column *c;
 
-    for (size_t i = 0; roles[i] != NULL; i++) {
-        const char *column = column_of(b, roles[i]);
-
-        buffer_printf(&b->text, "%s%s%s AS %s", i == 0 ? "(SELECT " : ", ",
-                      column != NULL ? "t." : "",
-                      column != NULL ? column : "NULL", roles[i]);
+    buffer_printf(&b->text, "(SELECT %s AS id", b->id);
+    for (size_t i = 0; plain[i] != NULL; i++) {
+        c = column_of(b, plain[i]);
+        buffer_printf(&b->text, ", %s AS %s", c != NULL ? c->name : "NULL",
+                      plain[i]);
     }
-    buffer_printf(&b->text, " FROM %s AS t", b->table);
-    if (column_of(b, "status") != NULL)
-        buffer_printf(&b->text,
-                      " WHERE t.%s IN ('pending', 'processing', 'parked')",
-                      column_of(b, "status"));
-    else if (column_of(b, "published_at") != NULL)
-        buffer_printf(&b->text, " WHERE t.%s IS NULL",
-                      column_of(b, "published_at"));
+    for (size_t i = 0; texts[i] != NULL; i++) {
+        c = column_of(b, texts[i]);
+        buffer_printf(&b->text, ", %s AS %s", c != NULL ? c->content : "NULL",
+                      texts[i]);
+    }
+    append_time(b, "occurred_at");
+    append_time(b, "available_at");
+    if (shows_parked(b))
+        buffer_printf(
+            &b->text, ", CASE WHEN t.%s = %s THEN 'parked' ELSE 'pending' END",
+            column_of(b, "status")->name, b->declared->statuses.parked);
+    else
+        buffer_append_string(&b->text, ", NULL");
+    buffer_printf(&b->text, " AS status FROM %s AS t", b->columns.table);
+    append_unsent(b);
     buffer_append_char(&b->text, ')');
     b->view = keep(b);
 }
@@ -150,7 +150,8 @@ static void append_order(struct builder *b)
         buffer_append_string(&b->text, "f.hlc IS NOT NULL, f.hlc, ");
     if (column_of(b, "created_at") != NULL)
         buffer_append_string(&b->text, "f.created_at, ");
-    else if (column_of(b, "published_at") == NULL &&
+    else if ((column_of(b, "published_at") == NULL ||
+              !column_of(b, "id")->is_number) &&
              column_of(b, "occurred_at") != NULL)
         buffer_append_string(&b->text, "f.occurred_at, ");
     buffer_append_string(&b->text, "f.id LIMIT ?3");
@@ -161,17 +162,18 @@ static struct db_sql build_update(struct builder *b,
                                   int ids)
 {
     for (; set->role != NULL; set++) {
-        const char *column = column_of(b, set->role);
+        const struct found_column *column = column_of(b, set->role);
 
-        if (column == NULL)
+        if (column == NULL || set->value == NULL)
             continue;
         if (b->text.len == 0)
-            buffer_printf(&b->text, "UPDATE %s SET ", b->table);
+            buffer_printf(&b->text, "UPDATE %s SET ", b->columns.table);
         else
             buffer_append_string(&b->text, ", ");
-        buffer_printf(&b->text, "%s = %s%s", column,
-                      strchr("+-", set->value[0]) != NULL ? column : "",
-                      set->value);
+        buffer_printf(&b->text, "%s = ", column->name);
+        if (strchr("+-", set->value[0]) != NULL)
+            buffer_printf(&b->text, "coalesce(%s, 0) ", column->name);
+        buffer_append_string(&b->text, set->value);
     }
     if (b->text.len == 0)
         return (struct db_sql){.text = TEXT_NONE};
@@ -183,35 +185,82 @@ static struct db_sql build_update(struct builder *b,
     return keep_sql(b);
 }
 
+/* The unit of a numeric time is unknown, so such a column is not written. */
+static struct assignment set_time(const struct builder *b, const char *role)
+{
+    const struct found_column *c = column_of(b, role);
+
+    return (struct assignment){role, c != NULL && c->is_number ? NULL : "?1"};
+}
+
+static struct assignment set_null(const struct builder *b, const char *role)
+{
+    const struct found_column *c = column_of(b, role);
+
+    return (struct assignment){role, c != NULL && c->nullable ? "NULL" : NULL};
+}
+
+static const char *sent_value(const struct builder *b, int64_t *unit_us)
+{
+    const struct found_column *c = column_of(b, "published_at");
+
+    if (c == NULL || !c->is_number)
+        return c != NULL && c->is_boolean ? "TRUE" : "?1";
+    if (strcmp(b->declared->sent_as, "flag") == 0)
+        return "1";
+    *unit_us = strcmp(b->declared->sent_as, "seconds") == 0
+                   ? CLOCK_SECOND
+                   : CLOCK_SECOND / 1000;
+    return "?1";
+}
+
+/* OUTBOX_CLAIMS keeps the whole error. */
+static const char *error_value(struct builder *b)
+{
+    const struct found_column *c = column_of(b, "last_error");
+
+    if (c == NULL || c->length == 0)
+        return "?3";
+    buffer_printf(&b->text, "substr(?3, 1, %lld)", (long long)c->length);
+    return keep(b);
+}
+
+/* Statuses are literals, because a text parameter does not fit an enum. */
 static void build_updates(struct builder *b, struct foreign_table *table)
 {
-    static const struct assignment claim[] = {
-        {"status", "'processing'"},
-        {"processing_at", "?1"},
+    const struct foreign_statuses *values = &b->declared->statuses;
+    const struct assignment claim[] = {
+        {"status", values->processing},
+        set_time(b, "processing_at"),
         {"attempts", "+ 1"},
         {NULL, NULL},
     };
-    static const struct assignment sent[] = {
-        {"status", "'published'"},
-        {"published_at", "?1"},
-        {"last_error", "NULL"},
+    const struct assignment sent[] = {
+        {"status", values->published},
+        {"published_at", sent_value(b, &table->sent_unit_us)},
+        set_null(b, "last_error"),
         {NULL, NULL},
     };
-    static const struct assignment release[] = {
-        {"status", "'pending'"},
-        {"processing_at", "NULL"},
+    const struct assignment release[] = {
+        {"status", values->pending},
+        set_null(b, "processing_at"),
         {"attempts", "- 1"},
         {NULL, NULL},
     };
-    static const struct assignment fail[] = {
-        {"available_at", "?1"},    {"status", "?2"}, {"last_error", "?3"},
-        {"processing_at", "NULL"}, {NULL, NULL},
+    struct assignment fail[] = {
+        {"status", values->pending},
+        set_time(b, "available_at"),
+        {"last_error", error_value(b)},
+        set_null(b, "processing_at"),
+        {NULL, NULL},
     };
 
     table->claim = build_update(b, claim, 1, FOREIGN_TABLE_IDS);
     table->sent = build_update(b, sent, 1, FOREIGN_TABLE_IDS);
     table->release = build_update(b, release, 1, FOREIGN_TABLE_IDS);
     table->fail = build_update(b, fail, 3, 1);
+    fail[0].value = values->parked;
+    table->park = build_update(b, fail, 3, 1);
 }
 
 static void build_queries(struct builder *b, struct foreign_table *table)
@@ -226,7 +275,8 @@ static void build_queries(struct builder *b, struct foreign_table *table)
     table->summary = keep_sql(b);
     append_statement(b, SQL_FOREIGN_PRUNE);
     table->prune = keep_sql(b);
-    buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", b->id, b->table);
+    buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", b->id,
+                  b->columns.table);
     table->any_id = keep_sql(b);
 }
 
@@ -237,15 +287,8 @@ enum status foreign_table_open(const struct outbox *outbox,
     struct builder b = {.outbox = outbox, .declared = declared};
     enum status status;
 
-    *table = (struct foreign_table){.has_status = false};
+    *table = (struct foreign_table){.shows_parked = false};
     b.arena = &table->arena;
-    b.found = arena_alloc_zero(b.arena, declared->ncolumns * sizeof(*b.found));
-    if (declared->schema != NULL) {
-        db_print_name(outbox->db, declared->schema, &b.text);
-        buffer_append_char(&b.text, '.');
-    }
-    db_print_name(outbox->db, declared->table, &b.text);
-    b.table = keep(&b);
     if (declared->schema == NULL &&
         strcasecmp(declared->table, outbox->names->table[TABLE_OUTBOX]) == 0)
         status = diag_set(diag, STATUS_CONFIG,
@@ -253,11 +296,13 @@ enum status foreign_table_open(const struct outbox *outbox,
                           "table's schema, or set schema.prefix",
                           declared->table);
     else
-        status = find_columns(&b, diag);
+        status = foreign_columns_read(outbox, declared, b.arena, &b.columns,
+                                      diag);
+    if (status == STATUS_OK)
+        status = foreign_columns_check(&b.columns, outbox->db, diag);
     if (status == STATUS_OK) {
-        table->has_status = column_of(&b, "status") != NULL;
-        b.id = column_of(&b, "id");
-        assert(b.id != NULL); /* every layout requires it */
+        table->shows_parked = shows_parked(&b);
+        b.id = column_of(&b, "id")->name; /* every layout requires it */
         build_view(&b);
         build_queries(&b, table);
         build_updates(&b, table);

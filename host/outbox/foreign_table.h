@@ -21,8 +21,9 @@ struct foreign_table {
     struct db_sql scan, read, summary, prune; /* as in their files */
     struct db_sql any_id;                     /* shows the type of the ids */
     struct db_sql claim, sent, release;       /* ?1 now */
-    struct db_sql fail; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
-    bool has_status;
+    struct db_sql fail, park; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
+    int64_t sent_unit_us;     /* if not 0, `sent` takes an integer time */
+    bool shows_parked;        /* its status column can release a parked row */
 };
 
 /** Reads the table's columns, outside a transaction. CONFIG: the table or a

@@ -16,6 +16,37 @@ local LAYOUTS = {
     timestamp?=occurred_at sequence?=created_at traceparent?]],
 }
 
+local ESSENTIAL = { id = true, event_id = true, type = true, event_type = true, payload = true, status = true,
+  sent_at = true }
+local STATUSES = { "pending", "processing", "published", "parked" }
+local SENT_AS = { seconds = true, milliseconds = true, flag = true }
+
+--- Stores each value as a SQL literal in `status_NAME`.
+---@param d table
+---@param given any
+local function take_statuses(d, given)
+  d.has_statuses = given ~= nil
+  if given == nil then
+    given = {}
+    for _, name in ipairs(STATUSES) do given[name] = name end
+  elseif d.layout ~= "status" then
+    fail(d, 'statuses requires layout = "status"')
+  elseif type(given) ~= "table" or not given.pending or not given.published then
+    fail(d, 'statuses must have at least two entries, like { pending = "NEW", published = "SENT" }')
+  end
+  take.only(d, given, STATUSES, "statuses: ")
+  local seen = {}
+  for _, name in ipairs(STATUSES) do
+    local value = tostring(given[name] or given.pending)
+    if not value:find "^[%w_ -]+$" then
+      fail(d, "statuses.%s must be an integer, or consist of letters, digits, spaces, _ and -", name)
+    elseif given[name] and seen[value] then
+      fail(d, "statuses.%s repeats the value %s; the values must differ", name, value)
+    end
+    seen[value], d["status_" .. name] = true, "'" .. value .. "'"
+  end
+end
+
 ---@param d table
 ---@param renamed any
 local function take_columns(d, renamed)
@@ -26,10 +57,11 @@ local function take_columns(d, renamed)
   d.columns, d.required = {}, {}
   for name, optional, roles in LAYOUTS[d.layout]:gmatch "([%w_]+)(%??)=?([%w_,]*)" do
     names[#names + 1] = name
-    if renamed[name] ~= nil and not take.is_identifier(renamed[name]) then
+    local absent = renamed[name] == false and not ESSENTIAL[name]
+    if renamed[name] ~= nil and not absent and not take.is_identifier(renamed[name]) then
       fail(d, "columns.%s is %s; it must be a column name", name, describe(renamed[name]))
     end
-    for role in (roles ~= "" and roles or name):gmatch "[^,]+" do
+    for role in (absent and "" or roles ~= "" and roles or name):gmatch "[^,]+" do
       d.columns[role], d.required[role] = renamed[name] or name, optional == "" or renamed[name] ~= nil
     end
   end
@@ -39,7 +71,7 @@ end
 ---@param d table
 ---@param spec table
 local function take_table(d, spec)
-  take.only(d, spec, { "table", "layout", "columns", "collection", "to" })
+  take.only(d, spec, { "table", "layout", "columns", "statuses", "sent_as", "collection", "to" })
   local name = type(spec.table) == "string" and spec.table or ""
   local schema, rest = name:match "^(.-)%.(.*)$"
   if not take.is_identifier(rest or name) or schema and not take.is_identifier(schema) then
@@ -49,6 +81,13 @@ local function take_table(d, spec)
   end
   d.schema, d.table, d.layout = schema, rest or name, spec.layout
   take_columns(d, spec.columns == nil and {} or spec.columns)
+  take_statuses(d, spec.statuses)
+  if spec.sent_as ~= nil and not SENT_AS[spec.sent_as] then
+    fail(d, "sent_as is %s%s", describe(spec.sent_as), take.hint(spec.sent_as, take.sorted_keys(SENT_AS)))
+  elseif type(spec.to) == "table" and not d.columns.outbox_route then
+    fail(d, "to must be one publisher, because the table has no route column")
+  end
+  d.sent_as = spec.sent_as
   d.required.outbox_route = d.required.outbox_route or type(spec.to) == "table"
 end
 

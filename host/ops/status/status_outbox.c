@@ -185,7 +185,7 @@ void status_outbox_add(struct application *app, const struct script *script,
 
     judge_own(app, script, report);
     for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
-        if (publishers->outboxes[i].table != NULL || app->stand_in == NULL)
+        if (!publishing_skips(app, &publishers->outboxes[i]))
             add_foreign(app, &publishers->outboxes[i], report);
     if (app->settings->outbox_relay ||
         (script != NULL && publishing_sends(app, script)))

@@ -447,7 +447,9 @@ function moontide.route(name) end
 ---@field checkpoint? string with `collection`: the collection of clock marks
 ---@field table? string "TABLE" or "SCHEMA.TABLE"
 ---@field layout? "status" | "sent_at" | "debezium"
----@field columns? table<string, string> the table's names for columns of the layout
+---@field columns? table<string, string | false> the table's names for columns of the layout; false if absent
+---@field statuses? table<"pending" | "processing" | "published" | "parked", string | integer> the table's values
+---@field sent_as? "seconds" | "milliseconds" | "flag" the meaning of a numeric `sent_at` or `published_at`
 ---@field to string | table<string, string> a publisher, or publishers by route
 
 --- Relays an outbox that another program writes.

@@ -2,7 +2,7 @@
 -- the list of ids.
 -- ?1 outbox  ?2 token
 SELECT c.row_id, c.attempts, @as_text(f.event_id), @as_text(f.event_type),
-       @as_text(f.payload), f.occurred_at, @as_text(f.tenant_id),
+       f.payload, f.occurred_at, @as_text(f.tenant_id),
        @as_text(f.execution_id), @as_text(f.correlation_id),
        @as_text(f.causation_id), @as_text(f.traceparent), NULL, f.hlc
   FROM ${outbox_table} AS f
