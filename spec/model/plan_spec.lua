@@ -2,6 +2,7 @@
 -- depend on the batch, and not on what is there already.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local kit = require "spec.support.kit"
 local process = require "spec.support.process"
 
 local KEYS, GONE, BATCH = 20000, 600, 20
@@ -14,6 +15,25 @@ local HANDLERS = [[
 
 dialect.each(function(database)
   if database.name ~= "postgres" then return end -- whose plans are kept
+
+  it("a burst of keys replaces the lookup plan that was made for a small table", function()
+    local rig = kit.start(database, HANDLERS, { batch = 500 })
+    finally(function() rig:close() end)
+    local function prepared_at()
+      return rig:value [[SELECT prepare_time::text AS value FROM pg_prepared_statements
+        WHERE statement LIKE 'SELECT t."message_id"%']]
+    end
+    for _ = 1, 20 do
+      rig:append("only", "spec.Put", {})
+      rig:run()
+    end
+    local before, events = prepared_at(), {}
+    for i = 1, 500 do events[i] = { ("%036d"):format(i), "spec.Put", {} } end
+    rig:append_all(events)
+    rig:run()
+    assert.is_string(before)
+    assert.are_not.equal(before, prepared_at())
+  end)
 
   describe("a batch on tables that nobody has analyzed", function()
     local app

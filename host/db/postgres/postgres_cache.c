@@ -14,6 +14,10 @@
  */
 #define FIRST_PLAN 16
 
+/* Large arrays count as many runs, or a burst after a long quiet time would
+ * keep the plan of the small table. */
+#define BYTES_PER_RUN 256
+
 /* The name of a place's statement on the server. */
 static void name_of(int place, char out[24])
 {
@@ -226,8 +230,9 @@ enum status postgres_cache_send(struct db_session *session,
     if (!session->prepare)
         return send_unnamed(session, statement->sent_text, params, binary,
                             place, item, diag);
-    if (statement->runs++ == statement->plans) {
-        statement->plans *= 2;
+    statement->runs += 1 + params->bytes.len / BYTES_PER_RUN;
+    if (statement->runs > statement->plans) {
+        statement->plans = 2 * statement->runs;
         if (statement->pipe != session->pipe)
             statement->ready = false;
     }

@@ -21,12 +21,21 @@ struct postgres_rows {
     uint64_t stream;            /* which of its streams they are */
     int row;                    /* -1 before the first */
     int nrows;
+    size_t ncolumns;
+    bool binary; /* libpq requests one format for all columns */
     struct buffer decoded;
 };
 
 static const struct postgres_rows *own(const struct db_rows *rows)
 {
     return (const struct postgres_rows *)rows;
+}
+
+static void describe(struct postgres_rows *rows)
+{
+    rows->nrows = PQntuples(rows->result);
+    rows->ncolumns = (size_t)PQnfields(rows->result);
+    rows->binary = PQbinaryTuples(rows->result) == 1;
 }
 
 struct db_rows *postgres_rows_new(PGresult *result)
@@ -36,7 +45,7 @@ struct db_rows *postgres_rows_new(PGresult *result)
     rows->base.driver = &db_postgres_driver;
     rows->result = result;
     rows->row = -1;
-    rows->nrows = PQntuples(result);
+    describe(rows);
     return &rows->base;
 }
 
@@ -68,7 +77,7 @@ static enum status next_of_stream(struct postgres_rows *rows, bool *more,
         status = postgres_stream_next(rows->session, &rows->result, diag);
     *more = rows->result != NULL;
     rows->row = 0;
-    rows->nrows = *more ? 1 : 0;
+    describe(rows);
     return status;
 }
 
@@ -115,25 +124,26 @@ struct cell {
     const char *data; /* NULL: SQL NULL, or no such cell */
     size_t len;
     unsigned type;
-    int modifier; /* -1: no length or precision is declared */
+    int modifier; /* -1: no numeric with a declared precision */
     bool binary;
 };
 
-static struct cell cell_of(const struct db_rows *rows, size_t column)
+static inline struct cell cell_of(const struct db_rows *rows, size_t column)
 {
     const struct postgres_rows *result = own(rows);
     int at = (int)column;
     struct cell cell = {.data = NULL};
 
     if (result->row < 0 || result->row >= result->nrows ||
-        column >= (size_t)PQnfields(result->result) ||
-        PQgetisnull(result->result, result->row, at))
+        column >= result->ncolumns)
+        return cell;
+    cell.len = (size_t)PQgetlength(result->result, result->row, at);
+    if (cell.len == 0 && PQgetisnull(result->result, result->row, at))
         return cell;
     cell.data = PQgetvalue(result->result, result->row, at);
-    cell.len = (size_t)PQgetlength(result->result, result->row, at);
     cell.type = PQftype(result->result, at);
-    cell.modifier = PQfmod(result->result, at);
-    cell.binary = PQfformat(result->result, at) == 1;
+    cell.modifier = cell.type == PG_NUMERIC ? PQfmod(result->result, at) : -1;
+    cell.binary = result->binary;
     return cell;
 }
 
@@ -256,7 +266,7 @@ static bool short_number(struct cell cell)
 
 /* --- types --------------------------------------------------------------- */
 
-static enum db_type type_of(struct cell cell)
+static inline enum db_type type_of(struct cell cell)
 {
     int64_t number;
 
