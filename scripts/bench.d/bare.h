@@ -14,7 +14,9 @@
 #include <string.h>
 #include <time.h>
 
-#define BARE_BATCH      500
+#ifndef BARE_BATCH
+#define BARE_BATCH 500
+#endif
 #define BARE_PARTITIONS 16
 #define BARE_KEY_MAX    256
 

@@ -6,7 +6,9 @@
 
 #include "bare.h"
 
+#ifndef SLOTS
 #define SLOTS 2048 /* more than twice a page */
+#endif
 
 struct account {
     char key[BARE_KEY_MAX];

@@ -9,7 +9,7 @@ import statistics
 import subprocess
 import time
 
-LATENCY_GOAL = (2.0, 3.0)  # times the bare loop's median and 99th percentile
+LATENCY_GOAL = (1.5, 3.0)  # times the bare loop's median and 99th percentile
 POLLING_GOAL = 30          # ms, of the 99th percentile
 SCALING_GOAL = 0.90
 IDLE_GOAL = 0.02           # of a core
