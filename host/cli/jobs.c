@@ -2,6 +2,7 @@
 
 #include "cli/operator.h"
 #include "cli/output.h"
+#include "model/typed/typed_history.h"
 #include "ops/op_jobs.h"
 
 #define FIELD_WIDTH 14
@@ -123,6 +124,26 @@ static void print_job(FILE *out, const struct op_job_list *list)
     print_field(out, "unreadable", list->events->error);
 }
 
+static void print_events(struct cli *cli, const struct typed_history *history)
+{
+    for (size_t i = 0; i < history->count; i++) {
+        const struct message *m = &history->events[i].message;
+
+        fputs(i > 0 ? "\n" : "", cli->out);
+        output_field_id(cli->out, FIELD_WIDTH, "event id", &m->id);
+        output_field(cli->out, FIELD_WIDTH, "key", m->key);
+        print_time(cli->out, "occurred at", m->occurred_at);
+        output_field(cli->out, FIELD_WIDTH, "metadata", m->metadata);
+        output_field(cli->out, FIELD_WIDTH, "payload", m->payload);
+        print_field(cli->out, "unreadable", history->events[i].error);
+    }
+    if (history->count == 0 && !cli->quiet)
+        fputs("no events\n", cli->err);
+    if (history->more && !cli->quiet)
+        fprintf(cli->err, "the first %zu; --limit shows more\n",
+                history->count);
+}
+
 static void print_count(struct cli *cli, int64_t count)
 {
     struct buffer line = BUFFER_EMPTY;
@@ -155,6 +176,8 @@ static void print_result(struct cli *cli, const struct op_call *call)
         print_list(cli, call->data, clock_now(call->env.clock));
     else if (operator_is(cli, "show"))
         print_job(cli->out, call->data);
+    else if (operator_is(cli, "events"))
+        print_events(cli, call->data);
     else if (operator_is(cli, "counts"))
         jobs_print_counts(cli->out, cli->color_out, call->data,
                           clock_now(call->env.clock));

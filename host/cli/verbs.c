@@ -133,8 +133,8 @@ static const char *const dead_letters_words[] = {"list", "show", "retry",
 static const char *const inbox_words[] = {"list", "show", "retry", "delete",
                                           NULL};
 static const char *const jobs_words[] = {
-    "list",  "show",   "counts", "retry",     "delete", "replay",
-    "pause", "resume", "check",  "migration", NULL};
+    "list",   "show",  "counts", "events", "retry",     "delete",
+    "replay", "pause", "resume", "check",  "migration", NULL};
 
 static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
@@ -288,6 +288,7 @@ const struct cli_verb cli_verbs[] = {
          "event, and `counts` the totals per listener. `retry` and `delete` "
          "act on job ID, or on the failed jobs that a filter or --all selects. "
          "`pause` and `resume` stop and continue the jobs of LISTENER. "
+         "`events` prints the stored events of one --type. "
          "`replay` delivers recorded events to LISTENER. After a typed event "
          "has changed, `migration` prints SQL for its tables, and `check` "
          "reads all waiting jobs with the new declaration.",

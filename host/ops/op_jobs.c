@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "job/job_operate.h"
+#include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
 
 #include <inttypes.h>
@@ -17,6 +18,9 @@ static const char *const statuses[] = {"pending", "running", "done",
 #define EVENT_PARAMS                                                           \
     {.name = "type", .argument = "T", .doc = "only events of this type"},      \
     {.name = "key", .argument = "K", .doc = "only events with this key"}
+#define SINCE_PARAM                                                            \
+    {.name = "since", .argument = "TIME",                                      \
+     .doc = "only events stored since this time or age, like 2h"}
 #define FILTER_PARAMS                                                          \
     {.name = "id", .type = OP_UUID, .no_option = true, .doc = "the job's id"}, \
     {.name = "listener", .argument = "NAME", .doc = "only this listener"},     \
@@ -59,9 +63,16 @@ static const struct op_param replay_params[] = {
      .required = true,
      .doc = "the deferred listener"},
     EVENT_PARAMS,
-    {.name = "since",
-     .argument = "TIME",
-     .doc = "replay only events stored since this time or age, like 2h"},
+    SINCE_PARAM,
+    {.name = NULL},
+};
+static const struct op_param events_params[] = {
+    {.name = "type",
+     .argument = "T",
+     .required = true,
+     .doc = "the typed event"},
+    SINCE_PARAM,
+    OP_PARAM_LIMIT,
     {.name = NULL},
 };
 
@@ -81,6 +92,24 @@ static struct job_filter filter_of(const struct op_call *call)
         .key = op_text(call, "key"),
         .status = op_text(call, "status"),
     };
+}
+
+static enum status since_of(const struct op_call *call, int64_t *since,
+                            struct diag *diag)
+{
+    const struct text text = text_of(op_text(call, "since"));
+
+    *since = 0;
+    if (text.data == NULL)
+        return STATUS_OK;
+    if (clock_parse_duration(text, since, NULL) == STATUS_OK)
+        *since = clock_now(&call->context.app->clock) - *since;
+    else if (clock_parse(text, since, NULL) != STATUS_OK)
+        return diag_set(diag, STATUS_USAGE,
+                        "--since must be an RFC 3339 time or an age like 2h");
+    if (*since < 0)
+        *since = 0;
+    return STATUS_OK;
 }
 
 /* --- reading -------------------------------------------------------------- */
@@ -221,6 +250,33 @@ static enum status run_counts(struct op_call *call, struct diag *diag)
     return status;
 }
 
+static enum status run_events(struct op_call *call, struct diag *diag)
+{
+    const struct typed_env env = env_of(call);
+    const char *name = op_text(call, "type");
+    const struct event_type *type = typed_find(env.types, text_of(name));
+    struct typed_history *history = op_data(call, sizeof(*history));
+    int64_t since;
+    enum status status = since_of(call, &since, diag);
+
+    call->missing = type == NULL;
+    if (type == NULL)
+        return diag_set(diag, STATUS_USAGE, "no typed event is called '%.255s'",
+                        name);
+    if (!typed_is_stored(env.types, type))
+        return diag_set(
+            diag, STATUS_USAGE,
+            "'%s' events are not stored; set recorded = true to list them",
+            name);
+    if (status == STATUS_OK)
+        status = typed_history_read(&env, type, since,
+                                    (size_t)op_integer(call, "limit"), history,
+                                    diag);
+    if (status == STATUS_OK)
+        typed_history_write(history, &call->json);
+    return status;
+}
+
 /* --- changing ------------------------------------------------------------- */
 
 static enum status check_selection(struct op_call *call, struct diag *diag)
@@ -327,7 +383,6 @@ static enum status run_resume(struct op_call *call, struct diag *diag)
 static enum status run_replay(struct op_call *call, struct diag *diag)
 {
     struct application *app = call->context.app;
-    const struct text since = text_of(op_text(call, "since"));
     struct change c = {
         .op.filter = {.type = op_text(call, "type"),
                       .key = op_text(call, "key")},
@@ -342,16 +397,9 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
                         "no deferred listener is called '%.255s'; `moontide "
                         "check` lists them",
                         op_text(call, "listener"));
-    if (since.data != NULL &&
-        clock_parse_duration(since, &c.since, NULL) == STATUS_OK)
-        c.since = clock_now(&app->clock) - c.since;
-    else if (since.data != NULL &&
-             clock_parse(since, &c.since, NULL) != STATUS_OK)
-        return diag_set(diag, STATUS_USAGE,
-                        "--since must be an RFC 3339 time or an age like 2h");
-    if (c.since < 0)
-        c.since = 0;
-    status = typed_events_prepare(app, app->script, diag);
+    status = since_of(call, &c.since, diag);
+    if (status == STATUS_OK)
+        status = typed_events_prepare(app, app->script, diag);
     return status == STATUS_OK ? change_jobs(call, &c, diag) : status;
 }
 
@@ -404,6 +452,11 @@ const struct op op_jobs[] = {
      .params = op_no_params,
      .needs = OP_DECLARATIONS,
      .run = run_counts},
+    {.name = "jobs.events",
+     .doc = "List the stored events of one typed event type",
+     .params = events_params,
+     .needs = OP_SCRIPTS,
+     .run = run_events},
     {.name = "jobs.retry",
      .doc = "Run jobs again, by default failed ones",
      .params = change_params,

@@ -159,8 +159,8 @@ local function has_event(state, name, list, event_type, filter)
   end
   filter = filter or {}
   local count, lines = 0, {}
-  for _, event in ipairs(list) do
-    lines[#lines + 1] = ("  %d %s %s %s"):format(event.position, event.type, tostring(event.key),
+  for i, event in ipairs(list) do
+    lines[#lines + 1] = ("  %d %s %s %s"):format(event.position or i, event.type, tostring(event.key),
       require("moontide").json.encode(event.payload))
     if (event_type == nil or event.type == event_type) and (filter.key == nil or event.key == filter.key)
       and (filter.payload == nil or same(event.payload, filter.payload)) then
@@ -199,7 +199,9 @@ end
 function assertions.emitted(state, arguments)
   local outcome, event_type, payload = arguments[1], arguments[2], arguments[3]
   if type(outcome) == "table" and type(outcome.emitted) == "function" then -- a host: what was captured
-    return has_event(state, "emitted", outcome:emitted(), event_type, payload)
+    local list = outcome:emitted(event_type) -- typed events are found only by their type
+    if #list == 0 or list[1].position then list = outcome:emitted() end
+    return has_event(state, "emitted", list, event_type, payload)
   end
   state.failure_message = ("%s; expected %s%s"):format(decided(outcome), event_type,
     payload ~= nil and " " .. require("moontide").json.encode(payload) or "")

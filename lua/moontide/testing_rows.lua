@@ -32,11 +32,14 @@ function rows.pick(items, fields)
   return list
 end
 
---- All events that match the arguments of events.list.
+--- All events that match the arguments of events.list. An emitted type may be a typed event.
 ---@param host table
 ---@param args table
 ---@return table[]
 function rows.events(host, args)
+  local typed = args.topic == "event-capture" and args.type
+    and rows.call(host, "jobs.events", { type = args.type, limit = rows.ALL })
+  if typed then return typed.events end
   local list = {}
   args.limit = rows.ALL
   repeat

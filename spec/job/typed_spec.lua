@@ -144,6 +144,19 @@ dialect.each(function(database)
     assert.error_matches(function() rig.host:emit("Said", payload) end, "long1[1][1]: expected a date", 1, true)
   end)
 
+  it("lists stored events on the command line and in specs", function()
+    rig = jobs.rig(database, 'typed("Said", true), typed "Unheard"')
+    assert.same({}, rig.host:emitted "Said")
+    rig.say "a1"
+    assert.emitted(rig.host, "Said", { key = "a", payload = { n = "a1" }, count = 1 })
+    assert.error_matches(function() rig.host:emitted "Unheard" end, "not stored")
+    rig.app:moontide("emit", { stdin = ('{"type":"Said","payload":{"n":"b"}}\n'):rep(1000) })
+    assert.equal(1001, #rig.host:emitted "Said")
+    assert.is_true(rig.host:call("jobs.events", { type = "Said", limit = 1000 }).more)
+    assert.same({}, rig.host:call("jobs.events", { type = "Said", since = "2999-01-01T00:00:00Z" }).events)
+    assert.matches('{"n":"a1"}\n$', rig.app:ok("jobs", "events", "--type", "Said", "--limit", "1"))
+  end)
+
   it("migrates the type of one field twice", function()
     local script = 'moontide.event_type "E" { store = "typed", recorded = true, fields = { n = t.%s() } }'
     rig = jobs.rig(database, script:format "integer")

@@ -20,8 +20,9 @@ function describe({ kind, name, file, line, source, transport, types }, status) 
       tone: failed ? "bad" : tone(consumer.state), href: href("consumers", { name }), moving: !!speed };
   }
   if (kind === "deferred_listener") {
-    const { pending, running, failed } = jobCounts(status, name);
-    return { kind, name, text: `${count(pending)} pending · ${count(failed)} failed`, tone: failed ? "bad" : "good",
+    const { pending, running, failed, paused } = jobCounts(status, name);
+    return { kind, name, text: `${count(pending)} pending · ${count(failed)} failed`,
+      tone: failed ? "bad" : paused ? "warn" : "good",
       href: href("jobs", { listener: name }), moving: running > 0 };
   }
   if (kind === "publisher") {

@@ -1,0 +1,25 @@
+/*
+ * Typed history -- lists the stored events of one type, oldest first.
+ */
+#ifndef HOST_MODEL_TYPED_TYPED_HISTORY_H
+#define HOST_MODEL_TYPED_TYPED_HISTORY_H
+
+#include "model/typed/typed_store.h"
+
+struct typed_history {
+    struct typed_event *events; /* in env->arena */
+    size_t count;
+    bool more;
+};
+
+/** A type without a table has no events. CONFIG: a migration is needed. */
+enum status typed_history_read(const struct typed_env *env,
+                               const struct event_type *type, int64_t since,
+                               size_t limit, struct typed_history *history,
+                               struct diag *diag) MUST_CHECK;
+
+/** Appends a JSON object. */
+void typed_history_write(const struct typed_history *history,
+                         struct buffer *out);
+
+#endif
