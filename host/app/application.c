@@ -65,6 +65,7 @@ enum status application_script(struct application *app, struct text bundle,
         .policy = settings->policy,
         .jit = settings->jit,
         .grants = (const char *const *)settings->grants,
+        .inputs = settings->inputs,
         .clock = &app->clock,
         .log = &app->log,
     };

@@ -250,6 +250,7 @@ static enum status open_map(const struct run *run, struct input_options *input,
         .limits = {.time_us = settings->limit_time_us,
                    .memory = settings->limit_memory},
         .grants = (const char *const *)settings->grants,
+        .inputs = settings->inputs,
         .log = &run->app->log,
     };
     struct record_map *map = NULL;

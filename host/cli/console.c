@@ -50,14 +50,14 @@ static void push_limits(lua_State *L, const struct settings *settings)
     lua_setfield(L, -2, "limits");
 }
 
-static void push_grants(lua_State *L, const struct settings *settings)
+static void set_list(lua_State *L, const char *key, char **list)
 {
     lua_newtable(L);
-    for (int i = 0; settings->grants[i] != NULL; i++) {
-        lua_pushstring(L, settings->grants[i]);
+    for (int i = 0; list[i] != NULL; i++) {
+        lua_pushstring(L, list[i]);
         lua_rawseti(L, -2, i + 1);
     }
-    lua_setfield(L, -2, "grants");
+    lua_setfield(L, -2, key);
 }
 
 /* Every table by its whole name, so the prefix is in it already. */
@@ -100,7 +100,10 @@ static void push_configuration(lua_State *L, const struct console *console)
     set_boolean(L, "jit", settings->jit);
     set_seconds(L, "clock_offset", settings->clock_offset_us);
     push_limits(L, settings);
-    push_grants(L, settings);
+    set_list(L, "grants", settings->grants);
+    set_list(L, "modules", settings->inputs.modules);
+    script_inputs_push_config(L, &settings->inputs);
+    lua_setfield(L, -2, "app");
     push_schema(L, settings);
 }
 
@@ -138,6 +141,8 @@ static int run_console(lua_State *L)
     lua_getglobal(L, "require");
     lua_pushstring(L, "moontide.core");
     lua_call(L, 1, 1);
+    script_inputs_push_config(L, &console->settings->inputs);
+    lua_setfield(L, -2, "config");
     lua_getfield(L, -1, "host");
     push_configuration(L, console);
     lua_pushstring(L, console->settings->app_dir);

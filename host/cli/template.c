@@ -14,6 +14,7 @@ const struct template_file template_files[] = {
      "  database = \"" DB_URL_DEFAULT "\",\n"
      "  scripts = \"handlers\",\n"
      "  outbox = { relay = true, keep = \"7d\" },\n"
+     "  test = { scratch = true }, -- specs never write to the file in DATABASE_URL\n"
      "}\n"},
     {"handlers/orders.lua",
      "-- One read model per order: its customer, its total, and whether it is\n"
@@ -155,6 +156,18 @@ const struct template_file template_files[] = {
      "max_line_length = 120\n"
      "files[\"spec\"] = { std = \"+busted\" }\n"
      "files[\"moontide.conf.lua\"] = { globals = { \"env\", \"file\" } }\n"},
+    {".busted",
+     "-- Plain `busted` may run any Lua version, so it hands over to `moontide test`.\n"
+     "if not package.preload[\"moontide.core\"] then\n"
+     "  local command = \"moontide test\"\n"
+     "  for _, word in ipairs(arg) do\n"
+     "    command = command .. \" '\" .. word:gsub(\"'\", [['\\'']]) .. \"'\"\n"
+     "  end\n"
+     "  local result = os.execute(command)\n"
+     "  os.exit((result == true or result == 0) and 0 or 1)\n"
+     "end\n"
+     "\n"
+     "return { default = { ROOT = { \"spec\" } } }\n"},
     {".gitignore",
      "*.db\n"
      "*.db-wal\n"

@@ -191,6 +191,21 @@ static enum status take_value(struct load *load, const struct settings_key *key,
     return STATUS_OK;
 }
 
+static enum status take_app(struct load *load, const struct table_entry *entry)
+{
+    const struct table_entry shown = {.kind = TABLE_STRING,
+                                      .string = TEXT_LITERAL("***")};
+    struct script_inputs *inputs = &load->settings->inputs;
+
+    inputs->config = mem_copy_text(entry->string.data, entry->string.len);
+    inputs->secrets = mem_alloc((entry->nitems + 1) * sizeof(*inputs->secrets));
+    for (size_t i = 0; i < entry->nitems; i++)
+        inputs->secrets[i] = mem_copy_text(entry->items[i].data,
+                                           entry->items[i].len);
+    settings_origins_set(load->settings->origins, "app", &shown, load->where);
+    return STATUS_OK;
+}
+
 static enum status take_entry(void *arg, const struct table_entry *entry,
                               struct diag *diag)
 {
@@ -199,6 +214,8 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
 
     if (key != NULL)
         return take_value(load, key, entry, diag);
+    if (strcmp(entry->key, "app") == 0 && load->settings->inputs.config == NULL)
+        return take_app(load, entry);
     if (strncmp(entry->key, TABLES_KEY, strlen(TABLES_KEY)) == 0 ||
         strncmp(entry->key, AGGREGATES_KEY, strlen(AGGREGATES_KEY)) == 0) {
         names_come_from(load);
@@ -524,6 +541,9 @@ static void free_list(char **list)
 void settings_free(struct settings *settings)
 {
     free_list(settings->grants);
+    free_list(settings->inputs.modules);
+    free_list(settings->inputs.secrets);
+    mem_free(settings->inputs.config);
     free_list(settings->http_allow);
     mem_free(settings->http_ca);
     mem_free(settings->app_dir);

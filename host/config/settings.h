@@ -14,6 +14,7 @@
 #include "connector/connector_settings.h"
 #include "consumer/store/policy.h"
 #include "schema/names.h"
+#include "script/vm/script_inputs.h"
 #include "topic/retention.h"
 
 struct lua_State;
@@ -51,7 +52,9 @@ struct settings {
     int outbox_batch;
     int64_t outbox_keep_us; /* 0: for good */
     int inbox_batch;
-    int64_t inbox_keep_us; /* 0: no expiry */
+    int64_t inbox_keep_us;       /* 0: no expiry */
+    struct script_inputs inputs; /* `modules` and `app` */
+    bool test_scratch;
     bool jit;
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */

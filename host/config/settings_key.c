@@ -297,6 +297,18 @@ const struct settings_key settings_keys[] = {
      .fallback = "",
      .allowed = "a list of names, like { \"os\" }",
      .doc = "additional libraries that scripts may use"},
+    {.name = "modules",
+     .kind = SETTINGS_LIST,
+     TARGET(inputs.modules),
+     .fallback = "",
+     .allowed = "a list of names, like { \"pl\", \"lpeg\" }",
+     .doc = "installed Lua modules that scripts may require"},
+    {.name = "test.scratch",
+     .kind = SETTINGS_BOOLEAN,
+     TARGET(test_scratch),
+     .fallback = "false",
+     .allowed = "true or false",
+     .doc = "specs use a temporary file if DATABASE_URL names a file"},
     {.name = "prepare",
      .kind = SETTINGS_BOOLEAN,
      TARGET(prepare),
@@ -461,7 +473,8 @@ const struct settings_key settings_keys[] = {
 };
 
 /* Tables whose keys are free. */
-static const char *const open_tables[] = {"admin.tokens", "brokers", "secrets",
+static const char *const open_tables[] = {"admin.tokens",  "app",
+                                          "brokers",       "secrets",
                                           "schema.tables", "schema.aggregates"};
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))

@@ -9,6 +9,7 @@
 #include "kit/core_read.h"
 #include "kit/test_host.h"
 #include "kit/test_http.h"
+#include "kit/test_mock.h"
 #include "script/value/native.h"
 #include "script/value/value.h"
 
@@ -312,6 +313,20 @@ static int method_stand(lua_State *L)
     return 0;
 }
 
+/* host:freeze(RFC 3339 text) */
+static int method_freeze(lua_State *L)
+{
+    struct clock *clock = &core_module_host(L, 1)->app.clock;
+    struct diag diag;
+    int64_t time;
+
+    if (clock_parse(text_of(luaL_checkstring(L, 2)), &time, &diag) != STATUS_OK)
+        return raise_diag(L, &diag);
+    *clock = (struct clock){
+        .offset_us = time - clock_now(NULL), .stands = true, .stands_at = time};
+    return 0;
+}
+
 /* host:now() -> RFC 3339 text */
 static int method_now(lua_State *L)
 {
@@ -378,34 +393,41 @@ int core_module_answer(lua_State *L, enum status status, struct buffer *out,
 
 /* --- pure checks ------------------------------------------------------ */
 
-/* The list stays on the stack for the rest of the call. */
-static const char *const *grants_at(lua_State *L, int index)
+static int settings_gc(lua_State *L)
 {
-    int count = lua_istable(L, index) ? (int)lua_objlen(L, index) : 0;
-    const char **grants;
+    settings_free(lua_touserdata(L, 1));
+    return 0;
+}
 
-    if (count == 0)
-        return NULL;
-    grants = lua_newuserdata(L, ((size_t)count + 1) * sizeof(*grants));
-    for (int i = 0; i < count; i++) {
-        lua_rawgeti(L, index, i + 1);
-        if (lua_type(L, -1) != LUA_TSTRING)
-            luaL_error(L, "grants must be a list of names");
-        grants[i] = lua_tostring(L, -1);
-        lua_pop(L, 1);
-    }
-    grants[count] = NULL;
-    return grants;
+/* The settings stay on the stack for the rest of the call. */
+static const struct settings *settings_at(lua_State *L, int index)
+{
+    struct settings *settings;
+    struct diag diag;
+
+    luaL_checktype(L, index, LUA_TTABLE);
+    settings = lua_newuserdata(L, sizeof(*settings));
+    lua_createtable(L, 0, 1);
+    lua_pushcfunction(L, settings_gc);
+    lua_setfield(L, -2, "__gc");
+    if (settings_from_table(L, index, ".", settings, &diag) != STATUS_OK)
+        (void)raise_diag(L, &diag);
+    lua_setmetatable(L, -2);
+    test_mock_connect(L, &settings->inputs);
+    return settings;
 }
 
 struct script_options core_module_options(lua_State *L,
                                           const struct clock *clock,
                                           const struct log *log)
 {
+    const struct settings *settings = settings_at(L, 5);
+
     return (struct script_options){
         .app_dir = luaL_checkstring(L, 1),
         .scripts = luaL_checkstring(L, 2),
-        .grants = grants_at(L, 5),
+        .grants = (const char *const *)settings->grants,
+        .inputs = settings->inputs,
         .dialect = db_url_dialect(DB_URL_DEFAULT),
         .limits = {.time_us = 5 * CLOCK_SECOND,
                    .memory = INT64_C(256) << 20,
@@ -452,19 +474,13 @@ static int core_drop_scratch(lua_State *L)
 }
 
 static const luaL_Reg host_methods[] = {
-    {"append", method_append},
-    {"emit", method_emit},
-    {"run", method_run},
-    {"redeliver", method_redeliver},
-    {"restart", method_restart},
-    {"reload", method_reload},
-    {"advance", method_advance},
-    {"advance_to", method_advance_to},
-    {"stand", method_stand},
-    {"now", method_now},
-    {"fail", method_fail},
-    {"close", method_close},
-    {NULL, NULL},
+    {"append", method_append},   {"emit", method_emit},
+    {"run", method_run},         {"redeliver", method_redeliver},
+    {"restart", method_restart}, {"reload", method_reload},
+    {"advance", method_advance}, {"advance_to", method_advance_to},
+    {"stand", method_stand},     {"freeze", method_freeze},
+    {"now", method_now},         {"fail", method_fail},
+    {"close", method_close},     {NULL, NULL},
 };
 
 int luaopen_moontide_core(lua_State *L)
@@ -496,6 +512,8 @@ int luaopen_moontide_core(lua_State *L)
     lua_setfield(L, -2, "fold");
     lua_pushcfunction(L, core_command_decide);
     lua_setfield(L, -2, "decide");
+    lua_pushcfunction(L, test_mock_serve);
+    lua_setfield(L, -2, "serve_mocks");
     lua_pushcfunction(L, core_normalize);
     lua_setfield(L, -2, "normalize");
     lua_pushcfunction(L, core_scratch);

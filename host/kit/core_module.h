@@ -31,7 +31,7 @@ int core_module_answer(lua_State *L, enum status status, struct buffer *out,
 /** Reads the event at the top of the stack, whose texts live with it. */
 void core_module_event(lua_State *L, struct append_event *event);
 /** How the application in the folder at 1 with the scripts folder at 2 is
- * loaded for a pure check, with the optional list of grants at 5. */
+ * loaded for a pure check, with the table of settings at 5. */
 struct script_options core_module_options(lua_State *L,
                                           const struct clock *clock,
                                           const struct log *log);

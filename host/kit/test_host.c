@@ -3,6 +3,7 @@
 #include "app/emit.h"
 #include "base/memory.h"
 #include "kit/test_http.h"
+#include "kit/test_mock.h"
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host_out,
@@ -15,6 +16,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     status = settings_from_table(L, index, app_dir, &host->settings, diag);
     if (status != STATUS_OK)
         goto fail_settings;
+    test_mock_connect(L, &host->settings.inputs);
     status = application_load(&host->settings, APPLICATION_SCRIPTS, TEXT_NONE,
                               &host->app, diag);
     if (status != STATUS_OK)

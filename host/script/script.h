@@ -15,6 +15,7 @@
 #include "model/handler.h"
 #include "model/inbox_declaration.h"
 #include "model/publisher.h"
+#include "script/vm/script_inputs.h"
 #include "script/vm/source_set.h"
 #include "topic/append.h"
 
@@ -37,6 +38,7 @@ struct script_options {
     struct failure_policy policy; /* where a declaration does not say */
     bool jit;
     const char *const *grants; /* NULL-terminated names, or NULL */
+    struct script_inputs inputs;
     const struct clock *clock;
     const struct log *log;
 };

@@ -142,7 +142,7 @@ end
 local function decide(kit, d, asked)
   if d.file:match "_spec%.lua$" then return decide_here(kit, d, asked) end
   local app, scripts = kit.folders(d.file)
-  return kit.decode(kit.core.decide(app, scripts, asked, nil, kit.grants(app)))
+  return kit.decode(kit.core.decide(app, scripts, asked, nil, kit.sandbox(app)))
 end
 
 --- when(command[, args[, { metadata }]]): what the command makes of the events.

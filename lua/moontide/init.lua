@@ -16,6 +16,8 @@ local types = require "moontide.types"
 local moontide = {
   types = types,
   date = require "moontide.date",
+  decimal = require "moontide.decimal",
+  config = native.config or {},
   json = { decode = native.json_decode, encode = native.json_encode },
   null = native.null,
   delete = native.delete,

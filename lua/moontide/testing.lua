@@ -9,6 +9,7 @@
 local moontide = require "moontide" -- first: it refuses a Lua that is none of ours
 local core = require "moontide.core"
 local http = require "moontide.testing_http"
+local mocks = require "moontide.testing_mocks"
 local stored = require "moontide.testing_rows"
 
 local testing = {}
@@ -24,16 +25,8 @@ local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
 -- URLs of the databases that were made here and are dropped with their host.
 local made = {}
 
---- database(): the URL of a fresh database: on the server that DATABASE_URL
--- names, until the host that uses it is closed, or in memory without one. A
--- file is taken as it is.
-function testing.database()
-  local url = os.getenv "DATABASE_URL"
-  if url == nil or url == "" then return "sqlite::memory:" end
-  local fresh = core.scratch(url)
-  if fresh ~= url then made[fresh] = true end
-  return fresh
-end
+-- Whether the file in DATABASE_URL was checked, and the values of `configure`.
+local checked, configured = false, {}
 
 local function copy(value)
   if type(value) ~= "table" then return value end
@@ -109,22 +102,119 @@ local function at_spec(fn, ...)
   return result
 end
 
+--- The nearest configuration at or above `folder`. Tests without a database
+-- must work without its secrets, so errors are left to the host.
+---@param folder string
+---@return table
+local function nearest(folder)
+  local good, settings = pcall(configuration, folder)
+  if not good then good, settings = pcall(configuration, folder, function() return "" end) end
+  if not good or type(settings) ~= "table" then return {} end
+  if next(settings) ~= nil or folder == "." then return settings end
+  return nearest(folder:match "^(.+)/[^/]*$" or ".")
+end
+
+--- The settings that apply to tests without a database.
+---@param folder string
+---@return table
+local function sandbox(folder)
+  local settings = nearest(folder)
+  return merge({ grants = settings.grants, modules = settings.modules, app = settings.app }, { app = configured })
+end
+
+--- Overrides values of moontide.config, here and in scripts loaded later.
+---@param values table
+function testing.configure(values)
+  if type(values) ~= "table" then raise "configure takes a table of application settings" end
+  merge(configured, values)
+  for key in pairs(moontide.config) do moontide.config[key] = nil end
+  merge(moontide.config, sandbox(".").app)
+end
+
+testing.configure {} -- specs require scripts, which may read settings as they load
+
+--- Replaces a module, here and in scripts loaded later.
+---@param name string
+---@param module table|function
+function testing.mock_module(name, module)
+  if type(name) ~= "string" or type(module) ~= "table" and type(module) ~= "function" then
+    raise "mock_module takes the name of a module, and a table or a function"
+  elseif (name .. "."):find "^moontide%." then
+    raise "Moontide's own modules cannot be mocked"
+  end
+  mocks.set(name, module)
+end
+
+--- Undoes `configure` and `mock_module`.
+function testing.restore()
+  mocks.clear()
+  configured = {}
+  testing.configure {}
+end
+
+---@param settings table
+---@return string
+local function fresh_database(settings)
+  local url = os.getenv "DATABASE_URL"
+  if url == nil or url == "" then return "sqlite::memory:" end
+  local fresh, scratch = core.scratch(url), os.getenv "MOONTIDE_TEST_SCRATCH"
+  if fresh ~= url then
+    made[fresh] = core.drop_scratch
+  elseif scratch == "true" or scratch ~= "false" and type(settings.test) == "table" and settings.test.scratch then
+    local path = os.tmpname()
+    fresh = "sqlite:" .. path
+    made[fresh] = function()
+      for _, suffix in ipairs { "", "-wal", "-shm" } do os.remove(path .. suffix) end
+    end
+  end
+  return fresh
+end
+
+--- database(): the URL of a fresh database: on the server that DATABASE_URL
+-- names, until the host that uses it is closed, or in memory without one. A
+-- file is used directly unless test.scratch is set.
+function testing.database()
+  return fresh_database(nearest ".")
+end
+
+---@param host table
+local function warn_if_used(host)
+  if checked or host.database ~= os.getenv "DATABASE_URL" or not host.database:find "^sqlite" then return end
+  checked = true
+  if host:call("events.list", { limit = 1 }).events[1]
+    or host:call("events.list", { limit = 1, topic = "event-capture" }).events[1] then
+    io.stderr:write(("warning: specs are writing to %s, which already holds events; unset DATABASE_URL, or add "
+      .. "test = { scratch = true } to moontide.conf.lua\n"):format(host.database))
+  end
+end
+
 --- host(options): a host of the application in `options.app` (the working
--- folder unless said otherwise). All other options are configuration keys; they
+-- folder unless said otherwise). `config` overrides moontide.config, and `now`
+-- freezes the clock. All other options are configuration keys; they
 -- win over moontide.conf.lua, whose database is never used.
 function testing.host(options)
   options = copy(options or {})
   local app = options.app or "."
-  options.app = nil
-  local settings = configuration(app)
+  local config, now = options.config or {}, options.now
+  if type(app) ~= "string" then raise "app is the application's folder; pass its settings as config = { ... }" end
+  if now ~= nil then at_spec(moontide.date.of, now) end
+  options.app, options.config, options.now = nil, nil, nil
+  local settings = merge(merge(configuration(app), { app = configured }), { app = config })
   settings.database = nil
   merge(settings, options)
-  settings.database = settings.database or testing.database()
+  settings.database = settings.database or fresh_database(settings)
   settings.log = merge({ level = "error" }, settings.log or {})
-  return setmetatable({
-    core = at_spec(core.host, settings, app),
+  local host = setmetatable({
+    core = at_spec(core.host, settings, app, now ~= nil),
     database = settings.database,
+    frozen = now ~= nil,
   }, Host)
+  warn_if_used(host)
+  if now ~= nil then
+    host.core:freeze(now)
+    at_spec(host.core.restart, host.core)
+  end
+  return host
 end
 
 -- Options are taken by their names; another one is a slip of the pen.
@@ -343,6 +433,15 @@ function Host:advance(duration)
   at_spec(self.core.advance, self.core, type(duration) == "number" and ("%.6fs"):format(duration) or duration)
 end
 
+--- Moves the host's clock forward to an RFC 3339 time.
+---@param time string
+function Host:advance_to(time)
+  if at_spec(moontide.date.seconds, self:now(), time) < 0 then
+    raise(("the clock is at %s and cannot go back; start earlier with testing.host { now = ... }"):format(self:now()))
+  end
+  self.core:advance_to(time)
+end
+
 --- next_retry([consumer]): when the next message is tried again, as RFC 3339
 -- text; nil when none waits for that.
 function Host:next_retry(consumer)
@@ -494,10 +593,9 @@ end
 
 function Host:close()
   self.core:close()
-  if made[self.database] then
-    made[self.database] = nil
-    core.drop_scratch(self.database)
-  end
+  local drop = made[self.database]
+  made[self.database] = nil
+  if drop then drop(self.database) end
 end
 
 --- stream(aggregate, id, events): the events with their stream, for project.
@@ -517,18 +615,6 @@ local function folders(file)
   local parent, last = scripts:match "^(.*)/([^/]+)$"
   if parent then app, scripts = parent, last end
   return app, scripts
-end
-
---- The grants of the nearest configuration at or above `folder`. Tests without
--- a database must work without its secrets, so errors are left to the host.
----@param folder string
----@return string[]?
-local function grants(folder)
-  local good, settings = pcall(configuration, folder)
-  if not good then good, settings = pcall(configuration, folder, function() return "" end) end
-  if not good or type(settings) ~= "table" then return nil end
-  if next(settings) ~= nil or folder == "." then return settings.grants end
-  return grants(folder:match "^(.+)/[^/]*$" or ".")
 end
 
 local function keys_of(declaration, event)
@@ -608,8 +694,8 @@ function testing.project(declaration, events)
     list[i] = flat
   end
   if declaration.file:match "_spec%.lua$" then return project_here(declaration, list) end
-  local first = core.fold(app, scripts, declaration.name, list, grants(app))
-  local second = core.fold(app, scripts, declaration.name, list, grants(app))
+  local first = core.fold(app, scripts, declaration.name, list, sandbox(app))
+  local second = core.fold(app, scripts, declaration.name, list, sandbox(app))
   if first ~= second then
     error(("projection '%s' gives a different result each time: %s and %s"):format(declaration.name, first, second), 2)
   end
@@ -637,7 +723,7 @@ testing.prove = require "moontide.prove" {
 -- when, and the fields outcome, reason, details, events and state.
 testing.given = require "moontide.given" {
   core = core, decode = moontide.json.decode, encode = moontide.json.encode, event_of = event_of, flatten = flatten,
-  folders = folders, grants = grants, object = moontide.object,
+  folders = folders, sandbox = sandbox, object = moontide.object,
   plain = function(value)
     if value == nil then return nil end
     return moontide.json.decode(moontide.json.encode(value))

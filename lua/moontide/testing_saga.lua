@@ -347,7 +347,7 @@ function Saga:now()
 end
 
 function Saga:close()
-  if self.owned then self.host:close() else self.host.core:stand(false) end
+  if self.owned then self.host:close() else self.host.core:stand(self.host.frozen == true) end
 end
 
 local OPTIONS = { id = true, host = true }

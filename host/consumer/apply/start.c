@@ -38,6 +38,22 @@ static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
                       params, 3, NULL, diag);
 }
 
+/* Sets *end to the topic's last position if this is a saga's first start. */
+static enum status find_saga_history(struct consumer *c, int64_t *end,
+                                     struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct consumer_row row;
+    enum status status;
+
+    if (strcmp(c->name.type, CONSUMER_TYPE_SAGA) != 0)
+        return STATUS_OK;
+    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
+    if (status != STATUS_OK || row.exists)
+        return status;
+    return high_water_mark_look(env->db, env->catalog, c->source, end, diag);
+}
+
 static enum status start_once(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
@@ -48,6 +64,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK && c->starts_now)
         status = high_water_mark_look(env->db, env->catalog, c->source, &end,
                                       diag);
+    else if (status == STATUS_OK)
+        status = find_saga_history(c, &end, diag);
     if (status == STATUS_OK)
         status = db_begin(env->db, diag);
 
@@ -71,6 +89,13 @@ static enum status start_once(struct consumer *c, struct diag *diag)
         db_rollback(env->db);
     else
         declared_tell(c, &outcome);
+    if (status == STATUS_OK && !c->starts_now && end > 0)
+        log_write(env->log, LOG_WARN,
+                  &(struct log_about){.consumer = c->name.name},
+                  "this new saga will act on existing events of %s, up to "
+                  "position %lld; if that is not intended, pause it now (start "
+                  "= \"now\" makes a new saga skip existing events)",
+                  c->source, (long long)end);
     return status;
 }
 

@@ -20,7 +20,7 @@ static void append_mark(struct driver_bulk_text *text, size_t column)
 static void append_sum(struct driver_bulk_text *text, size_t column)
 {
     const struct db_column *c = &text->table->columns[column];
-    bool decimal = c->type == DB_DECIMAL;
+    bool decimal = c->type == DB_DECIMAL || c->type == DB_TEXT;
 
     buffer_printf(text->out, "COALESCE(\"%s\", 0) + %s", c->name,
                   decimal ? "CAST(" : "");

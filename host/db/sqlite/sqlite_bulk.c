@@ -1,6 +1,7 @@
 #include "db/sqlite/sqlite.h"
 
 #include "db/driver_bulk.h"
+#include "db/sqlite/sqlite_decimal.h"
 
 /* --- building the statement of one row ----------------------------------- */
 
@@ -19,6 +20,11 @@ static void append_sum(struct driver_bulk_text *text, size_t column)
     const char *c = text->table->columns[column].name;
     bool integer = text->table->columns[column].type == DB_INT64;
 
+    if (text->table->columns[column].type == DB_TEXT) {
+        buffer_printf(text->out, SQLITE_DECIMAL_ADD "(\"%s\".\"%s\", ?%zu)", t,
+                      c, column + 1);
+        return;
+    }
     if (integer)
         buffer_printf(text->out,
                       "CASE WHEN typeof(\"%s\".\"%s\" + ?%zu) = 'real'"

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "db/sqlite/sqlite_decimal.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -173,6 +174,8 @@ enum status sqlite_file_open(struct db_session *session, bool create,
     code = sqlite3_open_v2(session->path, &session->handle, flags, NULL);
     if (code == SQLITE_OK)
         code = sqlite_head_register(session->handle);
+    if (code == SQLITE_OK)
+        code = sqlite_decimal_register(session->handle);
     if (code != SQLITE_OK) {
         status = sqlite_error_open(
             session->path, code,

@@ -38,6 +38,10 @@ static struct snapshot_of snapshot_of(const struct dispatch *d)
         .aggregate_type = text_of(d->declaration->name),
         .aggregate_id = d->command->id,
         .version = d->declaration->snapshot_version,
+        /* A snapshot derived from an outdated one matches no digest. */
+        .code = d->outdated
+                    ? "???"
+                    : d->declaration->fingerprint.part[FINGERPRINT_CODE],
     };
 }
 
@@ -78,6 +82,10 @@ static enum status begin_with_snapshot(struct dispatch *d,
     status = snapshot_read(a->snapshots, d->db, &of, &a->arena, snapshot, diag);
     if (status != STATUS_OK || !snapshot->found)
         return status;
+    if (snapshot->other_code)
+        tell_snapshot(d, snapshot->sequence, "may be out of date",
+                      "`apply` or `initial` has changed since it was stored; "
+                      "raise snapshot.version");
     status = handler->ops->state_decode(handler->code, &call, AGGREGATE_SLOT,
                                         snapshot->state, &failure);
     if (status != STATUS_FAILED)
@@ -177,8 +185,10 @@ enum status aggregate_load(struct dispatch *d, struct diag *diag)
 {
     struct snapshot snapshot;
     bool ahead = false;
-    enum status status = begin_with_snapshot(d, &snapshot, diag);
+    enum status status;
 
+    d->outdated = false;
+    status = begin_with_snapshot(d, &snapshot, diag);
     d->last = -1;
     d->outcome->loaded = 0;
     if (status == STATUS_OK && snapshot.found) {
@@ -188,6 +198,7 @@ enum status aggregate_load(struct dispatch *d, struct diag *diag)
             snapshot.found = false;
         }
     }
+    d->outdated = snapshot.found && snapshot.other_code;
     d->outcome->snapshot = snapshot.found ? snapshot.sequence : -1;
     if (status != STATUS_OK || snapshot.found)
         return status;

@@ -116,7 +116,20 @@ static const struct snapshot_table *table_of(const struct snapshots *snapshots,
     return &snapshots->tables[0];
 }
 
+/* A snapshot's id is a version 8 UUID that ends with the start of the code's
+ * digest, which needs no new column. Older ids have version 7. */
+enum { CODE_AT = 13, CODE_LEN = 3 };
+
+static struct uuid id_with_code(struct uuid id, const char *code)
+{
+    id.bytes[6] = (uint8_t)((id.bytes[6] & 0x0F) | 0x80);
+    id.bytes[8] |= 0x20; /* MariaDB's UUID type may refuse 0x80 here */
+    memcpy(id.bytes + CODE_AT, code, CODE_LEN);
+    return id;
+}
+
 struct reading {
+    const char *code;
     struct arena *arena;
     struct snapshot *snapshot;
 };
@@ -124,10 +137,17 @@ struct reading {
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *reading = arg;
+    struct uuid id;
 
     (void)diag;
+    if (db_column_type(row, 2) != DB_TEXT)
+        id = db_get_uuid(row, 2);
+    else if (!uuid_parse(db_get_text(row, 2), &id))
+        id = (struct uuid){{0}}; /* a text column accepts any id */
     *reading->snapshot = (struct snapshot){
         .found = true,
+        .other_code = id.bytes[6] >> 4 == 8 &&
+                      memcmp(id.bytes + CODE_AT, reading->code, CODE_LEN) != 0,
         .sequence = db_get_int64(row, 0),
         .state = arena_copy(reading->arena, db_get_text(row, 1)),
     };
@@ -143,7 +163,7 @@ enum status snapshot_read(struct snapshots *snapshots, struct db *db,
         db_text_value(of->aggregate_id),
         db_integer(of->version),
     };
-    struct reading reading = {arena, snapshot};
+    struct reading reading = {of->code, arena, snapshot};
 
     *snapshot = (struct snapshot){.found = false};
     return db_rows_each(db, &table_of(snapshots, of->aggregate_type)->read,
@@ -166,7 +186,7 @@ enum status snapshot_write(struct snapshots *snapshots, struct db *db,
     struct db_value *row = arena_alloc(arena, COLUMN_COUNT * sizeof(*row));
     enum status status;
 
-    row[0] = db_uuid(id);
+    row[0] = db_uuid(id_with_code(id, of->code));
     row[1] = params[0];
     row[2] = params[1];
     row[3] = db_integer(snapshot->sequence);

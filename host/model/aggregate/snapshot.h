@@ -25,10 +25,12 @@ struct snapshot_of {
     struct text aggregate_type;
     struct text aggregate_id;
     int version;
+    const char *code; /* digest of `initial` and `apply` */
 };
 
 struct snapshot {
     bool found;
+    bool other_code;   /* known to be written by different code */
     int64_t sequence;  /* of the last event that is in the state */
     struct text state; /* JSON; lives in the arena */
 };

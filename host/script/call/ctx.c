@@ -1,6 +1,7 @@
 #include "script/call/ctx.h"
 
 #include "base/clock.h"
+#include "base/memory.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/ctx_http.h"
@@ -214,6 +215,7 @@ static int write_log(lua_State *L, enum log_level level)
     const char *text = luaL_checkstring(L, 1);
     char id[UUID_TEXT_LEN + 1];
     struct log_about about;
+    char *masked;
 
     if (code->call == NULL)
         return luaL_error(L, "ctx is only usable inside its handler");
@@ -236,7 +238,12 @@ static int write_log(lua_State *L, enum log_level level)
         .alike = text,
         .every = level < LOG_WARN, /* the script's own choice */
     };
-    log_write(code->log, level, &about, "%s", text);
+    masked = mem_copy_text(text, strlen(text));
+    script_inputs_mask(&script_state_of(L)->inputs, masked);
+    if (about.fields != NULL)
+        script_inputs_mask(&script_state_of(L)->inputs, code->scratch.data);
+    log_write(code->log, level, &about, "%s", masked);
+    mem_free(masked);
     return 0;
 }
 

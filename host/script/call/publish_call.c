@@ -148,6 +148,7 @@ static int enter_send(lua_State *L)
     text_clean(text_of(lua_isstring(L, 3) ? lua_tostring(L, 3)
                                           : "the function reported a failure"),
                sending->error, sizeof(sending->error));
+    script_inputs_mask(&script_state_of(L)->inputs, sending->error);
     return 0;
 }
 

@@ -369,6 +369,8 @@ static void take_aggregate(struct declare_build *b, size_t index)
     d->arguments = take_arguments(b, d);
     d->snapshot_every = declare_integer(b, b->at, "snapshot_every");
     d->snapshot_version = (int)declare_integer(b, b->at, "snapshot_version");
+    if (d->snapshot_every > 0)
+        fingerprint_compute_apply(b->L, d, b->code);
 }
 
 static void take_route(const struct declare_build *b)

@@ -21,4 +21,9 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
                          const struct fingerprint_code *code,
                          const struct declare_set *set);
 
+/** Fills only the code part: a digest of an aggregate's `initial` and `apply`
+ * functions, and of the local functions that they call. */
+void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
+                               const struct declare_code *code);
+
 #endif

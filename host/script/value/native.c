@@ -47,7 +47,18 @@ static void push_boxed(lua_State *L)
     lua_setmetatable(L, -2);
 }
 
-/* add(number) -> a value for ctx:upsert */
+static bool is_decimal(const char *text, size_t len)
+{
+    static const char digits[] = "0123456789";
+    const char *at = text + (*text == '-' || *text == '+');
+    size_t whole = strspn(at, digits);
+    size_t fraction = at[whole] == '.' ? strspn(at + whole + 1, digits) : 0;
+
+    return whole > 0 && whole <= 35 && fraction <= 30 &&
+           at + whole + (fraction > 0) + fraction == text + len;
+}
+
+/* add(number or decimal) -> a value for ctx:upsert */
 static int native_add(lua_State *L)
 {
     int64_t integer;
@@ -56,6 +67,12 @@ static int native_add(lua_State *L)
     if (lua_type(L, 1) == LUA_TNUMBER) {
         if (!isfinite(lua_tonumber(L, 1)))
             return luaL_argerror(L, 1, "a finite number expected");
+    } else if (lua_type(L, 1) == LUA_TSTRING) {
+        if (!is_decimal(lua_tostring(L, 1), lua_objlen(L, 1)))
+            return luaL_argerror(L, 1,
+                                 "number expected, got string that is not a "
+                                 "decimal like \"12.50\" with at most 35 "
+                                 "digits before the point and 30 after it");
     } else if (int64_read(L, 1, &integer) != INT64_VALUE) {
         return luaL_typerror(L, 1, "number");
     }
@@ -197,6 +214,30 @@ static int native_duration(lua_State *L)
     return 1;
 }
 
+/* zone_file(name) -> the bytes of a tzdata file; nil if there is none */
+static int native_zone_file(lua_State *L)
+{
+    enum { ZONE_FILE_MAX = 1 << 16 };
+    const char *name = luaL_checkstring(L, 1), *folder = getenv("TZDIR");
+    char *bytes = lua_newuserdata(L, ZONE_FILE_MAX);
+    FILE *file;
+    size_t len;
+
+    if (strchr(name, '.') != NULL)
+        return 0;
+    if (folder == NULL || folder[0] == '\0')
+        folder = "/usr/share/zoneinfo";
+    file = fopen(lua_pushfstring(L, "%s/%s", folder, name), "rbe");
+    if (file == NULL)
+        return 0;
+    len = fread(bytes, 1, ZONE_FILE_MAX, file);
+    (void)fclose(file);
+    if (len == 0 || len == ZONE_FILE_MAX)
+        return 0;
+    lua_pushlstring(L, bytes, len);
+    return 1;
+}
+
 static const luaL_Reg FUNCTIONS[] = {
     {"array", json_codec_array},
     {"object", json_codec_object},
@@ -207,6 +248,7 @@ static const luaL_Reg FUNCTIONS[] = {
     {"characters", native_characters},
     {"timestamp", native_timestamp},
     {"duration", native_duration},
+    {"zone_file", native_zone_file},
     {NULL, NULL},
 };
 

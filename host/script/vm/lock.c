@@ -2,6 +2,7 @@
 
 #include <lauxlib.h>
 #include <stdint.h>
+#include <string.h>
 
 static const char LOCKED_KEY; /* its address marks metatables of locks */
 
@@ -56,7 +57,10 @@ void lock_members(lua_State *L, const char *name)
     for (lua_pushnil(L); lua_next(L, table) != 0; lua_settop(L, key)) {
         const char *path;
 
-        if (!lua_istable(L, value) || lock_push_real(L, value))
+        /* A lock would hide the settings from pairs and the JSON encoder. */
+        if (!lua_istable(L, value) ||
+            strcmp(lua_tostring(L, key), "config") == 0 ||
+            lock_push_real(L, value))
             continue;
         path = lua_pushfstring(L, "%s.%s", name, lua_tostring(L, key));
         lua_pushvalue(L, key);

@@ -12,7 +12,7 @@
  * protected code. */
 void lock_library(lua_State *L, const char *name);
 
-/** Locks each table inside the table on the top. */
+/** Locks each table inside the table on the top, except `config`. */
 void lock_members(lua_State *L, const char *name);
 
 /** lock_library for the globals: "assignment to global 'x' (...)". */

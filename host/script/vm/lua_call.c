@@ -224,7 +224,8 @@ static const char *hint_of(const char *message)
 }
 
 /* where: why (hint), clean and cut to the size of a failure reason. */
-static void compose(struct lua_failure *failure, const char *where,
+static void compose(const struct script_state *state,
+                    struct lua_failure *failure, const char *where,
                     struct text why)
 {
     char raw[FAILURE_REASON_SIZE];
@@ -241,6 +242,7 @@ static void compose(struct lua_failure *failure, const char *where,
     used += cut;
     text_clean((struct text){raw, used}, failure->message,
                sizeof(failure->message));
+    script_inputs_mask(&state->inputs, failure->message);
     used = strlen(failure->message);
     if (used < FAILURE_REASON_CHARS / 2) {
         const char *hint = hint_of(failure->message);
@@ -292,7 +294,7 @@ static void tell_error(lua_State *L, struct lua_failure *failure)
             description.text = text_of(late);
         }
     }
-    compose(failure, state->error_where, description.text);
+    compose(state, failure, state->error_where, description.text);
     if (description.permanent)
         failure->outcome = LUA_CALL_PERMANENT;
     lua_settop(L, value - 1);
@@ -338,16 +340,16 @@ static void tell(lua_State *L, bool raised, bool memory,
     if (state->host_failed) {
         failure->outcome = LUA_CALL_HOST;
         failure->host = state->host_diag;
-        compose(failure, "", text_of(state->host_diag.message));
+        compose(state, failure, "", text_of(state->host_diag.message));
     } else if (limits->expired) {
         failure->outcome = LUA_CALL_TIMEOUT;
         limits_time_text(limits, text);
-        compose(failure, limits->where, text_of(text));
+        compose(state, failure, limits->where, text_of(text));
     } else if (memory || limits->refused) {
         failure->outcome = LUA_CALL_MEMORY;
         state->out_of_memory = true;
         limits_memory_text(limits, text);
-        compose(failure, "", text_of(text));
+        compose(state, failure, "", text_of(text));
     } else {
         tell_error(L, failure);
         return;

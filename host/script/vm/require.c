@@ -2,6 +2,7 @@
 
 #include "base/buffer.h"
 #include "base/encoding.h"
+#include "script/vm/installed.h"
 #include "script/vm/lock.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/lua_files.h"
@@ -279,13 +280,16 @@ static int not_found(lua_State *L, const char *name)
                           "grants in moontide.conf.lua lists it",
                           name);
     if (state->scripts == NULL)
-        return luaL_error(L, "require \"%s\": there is no such module", name);
+        return luaL_error(L, "require \"%s\": there is no such module; %s",
+                          name, installed_hint(L, name));
     require_chunk_name(state, state->scripts, scripts, sizeof(scripts));
+    (void)installed_hint(L, name);
     luaL_gsub(L, name, ".", "/");
     return luaL_error(L,
                       "require \"%s\": there is neither %s/%s.lua nor"
-                      " %s.lua in the application",
-                      name, scripts, lua_tostring(L, -1), lua_tostring(L, -1));
+                      " %s.lua in the application; %s",
+                      name, scripts, lua_tostring(L, -1), lua_tostring(L, -1),
+                      lua_tostring(L, -2));
 }
 
 /* Notes which file of the application has asked. */
@@ -302,6 +306,19 @@ static void note_caller(lua_State *L, const char *name)
         source_set_require(state->sources, info.source + 1, name);
         return;
     }
+}
+
+/* Pushes the replacement that a spec has set for the module, if any. */
+static bool push_mock(lua_State *L, const char *name)
+{
+    if (script_state_of(L)->inputs.mock == NULL || embedded(name) != NULL)
+        return false;
+    lua_pushcfunction(L, require_module);
+    lua_pushliteral(L, "moontide.mock_proxy");
+    lua_call(L, 1, 1);
+    lua_pushstring(L, name);
+    lua_call(L, 1, 1);
+    return !lua_isnil(L, -1);
 }
 
 int require_module(lua_State *L)
@@ -321,7 +338,7 @@ int require_module(lua_State *L)
                           " joined with dots, as in \"lib.money\"",
                           name);
     note_caller(L, name);
-    if (push_known(L, name))
+    if (push_known(L, name) || push_mock(L, name))
         return 1;
     lua_settop(L, 1);
     lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
@@ -344,11 +361,8 @@ int require_module(lua_State *L)
         lua_pushlightuserdata(L, (void *)(uintptr_t)&LOADING_KEY);
         lua_setfield(L, 2, name);
         run_module(L, name, false);
-    } else if (state->package_granted) {
-        lua_rawgeti(L, LUA_REGISTRYINDEX, state->hidden_ref);
-        lua_getfield(L, -1, "require");
-        lua_pushvalue(L, 1);
-        lua_call(L, 1, 1);
+    } else if (state->package_granted || installed_allows(state, name)) {
+        installed_push(L, name);
     } else {
         return not_found(L, name);
     }

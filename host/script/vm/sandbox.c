@@ -1,6 +1,7 @@
 #include "script/vm/sandbox.h"
 
 #include "script/vm/guarded.h"
+#include "script/vm/installed.h"
 #include "script/vm/lock.h"
 #include "script/vm/pattern.h"
 #include "script/vm/require.h"
@@ -293,6 +294,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     add_plain(L, hidden, globals, "bit", bit_names);
     add_plain(L, hidden, globals, "coroutine", coroutine_names);
     add_grants(L, hidden, globals, grants);
+    installed_open(L, hidden, globals);
 
     lua_pushvalue(L, globals);
     lock_globals(L);

@@ -86,6 +86,7 @@ static int build(lua_State *L)
     lua_newtable(L);
     state->modules_ref = luaL_ref(L, LUA_REGISTRYINDEX);
     lua_newtable(L);
+    script_inputs_register(L);
     state->native_ref = luaL_ref(L, LUA_REGISTRYINDEX);
     sandbox_open(L, options->grants, options->jit);
     /* Opening a library may turn the engine on again, so this comes last. */
@@ -109,6 +110,7 @@ enum status script_state_open(const struct state_options *options,
     if (status != STATUS_OK)
         return status;
     state = mem_alloc(sizeof(*state));
+    state->inputs = options->inputs;
     state->log = options->log;
     state->limits.time_us = options->time_us;
     state->limits.memory = (size_t)options->memory;

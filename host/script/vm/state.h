@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "script/vm/limits.h"
+#include "script/vm/script_inputs.h"
 
 #include <lauxlib.h>
 #include <lua.h>
@@ -26,6 +27,7 @@ struct state_options {
                                   files */
     const char *scripts;       /* relative to app_dir; may be NULL */
     const struct log *log;     /* where print goes; NULL: nowhere */
+    struct script_inputs inputs;
 };
 
 /** Fields are read by this folder; who writes them is said. */
@@ -36,6 +38,7 @@ struct script_state {
     char *app_dir;              /* real path, NULL: none */
     char *scripts;              /* real path, NULL: none */
     struct source_set *sources; /* script.c's; NULL: none */
+    struct script_inputs inputs;
     bool package_granted;
     uint64_t random[4]; /* of math.random: script_state_seed */
     int globals_ref;    /* real table behind the locked globals */

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/encoding.h"
 #include "base/memory.h"
+#include "script/vm/app_table.h"
 #include "script/vm/lua_call.h"
 
 #include <stdlib.h>
@@ -16,6 +17,7 @@
 
 /* The leaves of a table, as they are found. */
 struct flat {
+    struct app_table app;
     struct arena arena;
     struct table_entry *entries;
     size_t count, capacity;
@@ -26,6 +28,7 @@ struct flat {
 
 static void flat_free(struct flat *flat)
 {
+    app_table_free(&flat->app);
     arena_free(&flat->arena);
     buffer_free(&flat->path);
     mem_free(flat->entries);
@@ -103,8 +106,24 @@ static void take_list(lua_State *L, int index, struct flat *flat)
 
 static void take_table(lua_State *L, int index, int depth, struct flat *flat);
 
+static void take_app(lua_State *L, int index, struct flat *flat)
+{
+    const char *problem = app_table_read(&flat->app, L, index);
+    struct table_entry *entry = add_entry(flat, TABLE_LIST);
+
+    if (problem != NULL)
+        refuse(flat, problem, "");
+    entry->string = arena_copy(&flat->arena, buffer_text(&flat->app.source));
+    entry->items = flat->app.secrets;
+    entry->nitems = flat->app.nsecrets;
+}
+
 static void take_value(lua_State *L, int index, int depth, struct flat *flat)
 {
+    if (text_equal(buffer_text(&flat->path), TEXT_LITERAL("app"))) {
+        take_app(L, index, flat);
+        return;
+    }
     switch (lua_type(L, index)) {
     case LUA_TSTRING:
         add_entry(flat, TABLE_STRING)->string = take_string(L, index, flat);
@@ -198,8 +217,10 @@ static int env_env(lua_State *L)
     const char *value = getenv(luaL_checkstring(L, 1));
 
     lua_settop(L, 2);
-    if (value != NULL && value[0] != '\0')
+    if (value != NULL && value[0] != '\0') {
+        app_table_note(lua_touserdata(L, lua_upvalueindex(1)), text_of(value));
         lua_pushstring(L, value);
+    }
     return 1;
 }
 
@@ -244,6 +265,8 @@ static int env_file(lua_State *L)
         content.len -= content.len > 1 && content.data[content.len - 2] == '\r'
                            ? 2
                            : 1;
+    app_table_note(lua_touserdata(L, lua_upvalueindex(2)),
+                   buffer_text(&content));
     lua_pushlstring(L, content.len > 0 ? content.data : "", content.len);
     buffer_free(&content);
     return 1;
@@ -258,10 +281,12 @@ static int step_run(lua_State *L)
         return 0;
     }
     lua_createtable(L, 0, 2);
-    lua_pushcfunction(L, env_env);
+    lua_pushlightuserdata(L, &run->flat.app);
+    lua_pushcclosure(L, env_env, 1);
     lua_setfield(L, -2, "env");
     lua_pushstring(L, run->folder);
-    lua_pushcclosure(L, env_file, 1);
+    lua_pushlightuserdata(L, &run->flat.app);
+    lua_pushcclosure(L, env_file, 2);
     lua_setfield(L, -2, "file");
     lua_createtable(L, 0, 1);
     lua_pushcfunction(L, env_unknown);

@@ -22,6 +22,8 @@ enum table_kind {
     TABLE_LIST, /* a list of strings; empty table too */
 };
 
+/** The table `app` is one entry, with its Lua source in `string` and its
+ * secrets in `items`. */
 struct table_entry {
     const char *key; /* dotted path */
     enum table_kind kind;

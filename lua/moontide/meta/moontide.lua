@@ -551,7 +551,7 @@ function moontide.array(t) end
 function moontide.object(t) end
 
 --- For ctx:upsert: the stored value plus n.
----@param n number | ffi.cdata*
+---@param n moontide.Decimal
 ---@return moontide.Add
 function moontide.add(n) end
 
@@ -592,17 +592,38 @@ function moontide.json.decode(text) end
 ---@return string
 function moontide.json.encode(value) end
 
---- Days as text, YYYY-MM-DD, in UTC.
+--- Dates (YYYY-MM-DD) and RFC 3339 times as text. The default zone is UTC.
 ---@class moontide.date
 moontide.date = {}
 --- The day of an RFC 3339 time.
 ---@param timestamp string
+---@param zone? string such as "Europe/Berlin"
 ---@return string
-function moontide.date.of(timestamp) end
+function moontide.date.of(timestamp, zone) end
+--- Days and longer units keep the local time of day.
+---@param value string a date or a time
+---@param count integer
+---@param unit? "second" | "minute" | "hour" | "day" | "week" | "month" | "year" | string
+---@param zone? string such as "Europe/Berlin"
+---@return string
+function moontide.date.add(value, count, unit, zone) end
+--- Converts a local date and time to UTC.
 ---@param day string
----@param days integer
+---@param time string such as "15:00"
+---@param zone? string such as "Europe/Berlin"
 ---@return string
-function moontide.date.add(day, days) end
+function moontide.date.at(day, time, zone) end
+---@param timestamp string
+---@param zone? string such as "Europe/Berlin"
+---@return moontide.TimeParts
+function moontide.date.parts(timestamp, zone) end
+---@param from string
+---@param to string
+---@return number
+function moontide.date.seconds(from, to) end
+---@param timestamp string
+---@return number
+function moontide.date.to_unix(timestamp) end
 ---@param from string
 ---@param to string
 ---@return integer
@@ -613,6 +634,63 @@ function moontide.date.weekday(day) end
 ---@param seconds number since 1970, with an optional fraction
 ---@return string time RFC 3339, in UTC
 function moontide.date.from_unix(seconds) end
+
+---@class moontide.TimeParts
+---@field year integer
+---@field month integer
+---@field day integer
+---@field hour integer
+---@field minute integer
+---@field second integer
+---@field microsecond integer
+---@field weekday integer
+---@field offset integer seconds east of UTC
+
+--- The `app` table of moontide.conf.lua.
+---@type table<string, any>
+moontide.config = {}
+
+---@alias moontide.Decimal string | number | ffi.cdata*
+---@alias moontide.Rounding "half_up" | "half_even" | "half_down" | "up" | "down" | "ceiling" | "floor"
+
+--- Exact arithmetic on strings such as "12.50".
+---@class moontide.decimal
+moontide.decimal = {}
+---@param x moontide.Decimal
+---@param y moontide.Decimal
+---@return string
+function moontide.decimal.add(x, y) end
+---@param x moontide.Decimal
+---@param y moontide.Decimal
+---@return string
+function moontide.decimal.sub(x, y) end
+---@param x moontide.Decimal
+---@param y moontide.Decimal
+---@param places? integer
+---@param mode? moontide.Rounding default: "half_up"
+---@return string
+function moontide.decimal.mul(x, y, places, mode) end
+---@param x moontide.Decimal
+---@param y moontide.Decimal
+---@param places integer
+---@param mode? moontide.Rounding default: "half_up"
+---@return string
+function moontide.decimal.div(x, y, places, mode) end
+---@param x moontide.Decimal
+---@param places integer
+---@param mode? moontide.Rounding default: "half_up"
+---@return string
+function moontide.decimal.round(x, places, mode) end
+---@param x moontide.Decimal
+---@return string
+function moontide.decimal.neg(x) end
+---@param x moontide.Decimal
+---@return string
+function moontide.decimal.abs(x) end
+---@param x moontide.Decimal
+---@param y moontide.Decimal
+---@return integer order -1, 0 or 1
+function moontide.decimal.compare(x, y) end
 
 ---@class moontide.ColumnOptions
 ---@field unique? boolean

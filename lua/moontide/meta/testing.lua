@@ -47,9 +47,21 @@ local testing = {}
 function testing.database() end
 
 --- Opens a host for the application in `options.app` (default: the working folder).
----@param options? table configuration keys
+---@param options? table configuration keys, `config` (overrides moontide.config) and `now` (freezes the clock)
 ---@return moontide.testing.Host
 function testing.host(options) end
+
+--- Overrides values of moontide.config, in the spec and in scripts loaded later.
+---@param values table
+function testing.configure(values) end
+
+--- Replaces a module, in the spec and in scripts loaded later.
+---@param name string as passed to require
+---@param module table | function
+function testing.mock_module(name, module) end
+
+--- Undoes `configure` and `mock_module`.
+function testing.restore() end
 
 --- Assigns events to a stream, for project and prove.
 ---@param aggregate string
@@ -241,6 +253,9 @@ function Host:advance_to_retry(consumer) end
 
 ---@param duration number | string seconds or "30m"
 function Host:advance(duration) end
+
+---@param time string RFC 3339, not before host:now()
+function Host:advance_to(time) end
 
 ---@return string
 function Host:now() end

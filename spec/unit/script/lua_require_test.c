@@ -161,9 +161,11 @@ static void faults_of_a_module_name_it_and_who_requires_it(void **state)
     expect_error(*state, "require 'lib.leaks'",
                  "handlers/x.lua:1: require \"lib.leaks\": lib/leaks.lua:1:"
                  " assignment to global 'leaked' (declare it with local)");
-    expect_error(*state, "require 'lib.mony'",
-                 "handlers/x.lua:1: require \"lib.mony\": there is neither"
-                 " handlers/lib/mony.lua nor lib/mony.lua in the application");
+    expect_error(
+        *state, "require 'lib.mony'",
+        "handlers/x.lua:1: require \"lib.mony\": there is neither"
+        " handlers/lib/mony.lua nor lib/mony.lua in the application; to use an "
+        "installed library, add modules = { \"lib\" } to moontide.conf.lua");
     expect_error(*state, "require 'lib.code'",
                  "handlers/x.lua:1: require \"lib.code\": lib/code.lua: is "
                  "bytecode; scripts must be Lua source text");

@@ -1,0 +1,55 @@
+#include "script/vm/script_inputs.h"
+
+#include "script/vm/state.h"
+
+#include <string.h>
+
+#define MASK_LEN 3
+
+void script_inputs_push_config(lua_State *L, const struct script_inputs *inputs)
+{
+    const char *chunk = inputs->config != NULL ? inputs->config : "return {}";
+
+    if (luaL_loadbufferx(L, chunk, strlen(chunk), "=app", "t") != 0)
+        (void)lua_error(L);
+    lua_call(L, 0, 1);
+}
+
+static int call_mock(lua_State *L)
+{
+    const struct script_inputs *inputs = &script_state_of(L)->inputs;
+    struct text text;
+
+    text.data = luaL_checklstring(L, 1, &text.len);
+    text = inputs->mock(inputs->mock_arg, text);
+    if (text.data == NULL)
+        return luaL_error(L, "the spec could not run a mocked module");
+    lua_pushlstring(L, text.data, text.len);
+    return 1;
+}
+
+void script_inputs_register(lua_State *L)
+{
+    const struct script_inputs *inputs = &script_state_of(L)->inputs;
+
+    script_inputs_push_config(L, inputs);
+    lua_setfield(L, -2, "config");
+    if (inputs->mock == NULL)
+        return;
+    lua_pushcfunction(L, call_mock);
+    lua_setfield(L, -2, "mock");
+}
+
+void script_inputs_mask(const struct script_inputs *inputs, char *text)
+{
+    for (char **secret = inputs->secrets; secret != NULL && *secret != NULL;
+         secret++) {
+        size_t len = strlen(*secret);
+
+        for (char *at = strstr(text, *secret); at != NULL;
+             at = strstr(at + MASK_LEN, *secret)) {
+            memset(at, '*', MASK_LEN);
+            memmove(at + MASK_LEN, at + len, strlen(at + len) + 1);
+        }
+    }
+}

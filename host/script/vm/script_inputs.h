@@ -1,0 +1,33 @@
+/*
+ * Script inputs -- values that the configuration and the testing kit pass to
+ * every Lua state of an application.
+ */
+#ifndef HOST_SCRIPT_VM_SCRIPT_INPUTS_H
+#define HOST_SCRIPT_VM_SCRIPT_INPUTS_H
+
+#include "base/text.h"
+
+/** States borrow the members, and each may be NULL. Lists end with NULL. */
+struct script_inputs {
+    char **modules; /* installed modules that scripts may require */
+    char *config;   /* a Lua chunk that returns the `app` table */
+    char **secrets; /* masked in messages; each is longer than the mask */
+    /** Asks a spec about a mocked module. The reply lives until the next call,
+     * and is TEXT_NONE on failure. */
+    struct text (*mock)(void *arg, struct text request);
+    void *mock_arg;
+};
+
+struct lua_State;
+
+/** Pushes a new copy of the `app` table. May raise. */
+void script_inputs_push_config(struct lua_State *L,
+                               const struct script_inputs *inputs);
+
+/** Adds `config` and `mock` to the table on the top of a script state. */
+void script_inputs_register(struct lua_State *L);
+
+/** Replaces each secret in `text` with "***", in place. */
+void script_inputs_mask(const struct script_inputs *inputs, char *text);
+
+#endif

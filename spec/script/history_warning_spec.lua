@@ -1,0 +1,46 @@
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+
+dialect.each(function(database)
+  describe("a warning", function()
+    local app
+
+    local function log(...)
+      local result = app:moontide(...)
+      assert.equal(0, result.code, result.err)
+      return result.err
+    end
+
+    before_each(function() app = application.new { database = database } end)
+    after_each(function() app:close() end)
+
+    it("is logged once when a new saga starts on existing events", function()
+      local function warns(name, option)
+        app:write("handlers/" .. name .. ".lua", ([[return require("moontide").saga "%s" { %s
+          id = function(event) return event.key end, starts = { "Put" }, on = { Put = function() end } }]])
+          :format(name, option))
+        return log("run", "--until-idle"):find "existing events" ~= nil
+      end
+      assert.is_false(warns("first", ""))
+      app:append { { type = "Put" } }
+      assert.is_false(warns("second", 'start = "now",'))
+      assert.is_true(warns("third", ""))
+      assert.is_false(warns("third", ""))
+    end)
+
+    it("is logged when apply has changed and the snapshot version has not", function()
+      local function warns(step, version, extra)
+        app:write("handlers/counter.lua", ([[local moontide = require "moontide"
+          local function step() return %d end
+          return moontide.aggregate "counter" { snapshot = { every = 1, version = %d },
+            commands = { put = function() %s return moontide.event "Put" end },
+            apply = { Put = function(state) state.n = (state.n or 0) + step() end } }]]):format(step, version, extra))
+        return log("command", "counter", "C", "put"):find "raise snapshot.version" ~= nil
+      end
+      for _ = 1, 3 do assert.is_false(warns(1, 1, "")) end
+      assert.is_false(warns(1, 1, "assert(true)\n"))
+      for _ = 1, 2 do assert.is_true(warns(2, 1, "")) end
+      assert.is_false(warns(3, 2, ""))
+    end)
+  end)
+end)
