@@ -137,12 +137,13 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@class moontide.HttpRequest
 ---@field url string its host must be in the setting `http.allow`
 ---@field method? string default "POST" with a body, else "GET"
----@field query? table<string, string>
----@field headers? table<string, string>
+---@field path? (string|number|boolean)[] segments that are encoded and added to the URL
+---@field query? table<string, string|number|boolean>
+---@field headers? table<string, string|number|boolean>
 ---@field secret_headers? table<string, string> the values are keys of the setting `secrets`
 ---@field bearer? string a key of the setting `secrets`
 ---@field json? any
----@field form? table<string, string>
+---@field form? table<string, string|number|boolean>
 ---@field body? string
 ---@field timeout? number | string
 ---@field check? boolean false: do not raise for a status other than 2xx
