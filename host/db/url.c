@@ -158,6 +158,18 @@ void db_url_mask(const char *url, struct buffer *out)
     }
 }
 
+/* Masking "password=***'," again would drop the message's punctuation. */
+static void mask_word(const char *word, struct buffer *out)
+{
+    size_t start = out->len, len;
+
+    db_url_mask(word, out);
+    len = out->len - start;
+    if (strncmp(word, out->data + start, len) == 0 &&
+        word[len + strspn(word + len, "\"').,:;")] == '\0')
+        buffer_append_string(out, word + len);
+}
+
 void db_url_mask_message(struct diag *diag)
 {
     struct buffer out = BUFFER_EMPTY;
@@ -170,9 +182,8 @@ void db_url_mask_message(struct diag *diag)
 
         buffer_clear(&word);
         buffer_append(&word, at, len > 0 ? len : 1);
-        if (strstr(word.data, "://") != NULL &&
-            strstr(word.data, PASSWORD_MASK) == NULL)
-            db_url_mask(word.data, &out);
+        if (strstr(word.data, "://") != NULL)
+            mask_word(word.data, &out);
         else
             buffer_append_string(&out, word.data);
     }
