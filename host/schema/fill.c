@@ -62,12 +62,50 @@ void fill_routine(const char *table, char out[FILL_ROUTINE_MAX + 1])
         snprintf(out, FILL_ROUTINE_MAX + 1, "append_%s", table);
 }
 
-static enum status fill_once(struct text raw, const struct catalog_name *fill,
-                             const char *table, fill_fn fn, void *arg,
-                             struct diag *diag)
+/* Returns the text before `mark`, or all of it, and advances past both. */
+static struct text take_until(struct text *rest, const char *mark)
+{
+    const char *at = memmem(rest->data, rest->len, mark, strlen(mark));
+    struct text before = {rest->data,
+                          at != NULL ? (size_t)(at - rest->data) : rest->len};
+    size_t used = before.len + (at != NULL ? strlen(mark) : 0);
+
+    *rest = (struct text){rest->data + used, rest->len - used};
+    return before;
+}
+
+/* The block is a comment, so raw scripts need no additional placeholder. */
+static void repeat_for_others(struct text raw, const struct names *names,
+                              const char *own, struct buffer *out)
+{
+    struct text tail = raw, block;
+
+    (void)take_until(&tail, "/* for each other event table:");
+    block = take_until(&tail, "*/");
+    buffer_append(out, raw.data, raw.len - tail.len);
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *other = names_table(names, i, &like);
+
+        if (other == NULL || like != TABLE_EVENT_STORE ||
+            strcmp(other, own) == 0)
+            continue;
+        for (struct text rest = block; rest.len > 0;) {
+            buffer_append_text(out, take_until(&rest, "OTHER_TABLE"));
+            if (rest.len > 0)
+                buffer_append_string(out, other);
+        }
+    }
+    buffer_append_text(out, tail);
+}
+
+static enum status fill_once(struct text raw, const struct names *names,
+                             const struct catalog_name *fill, const char *table,
+                             fill_fn fn, void *arg, struct diag *diag)
 {
     struct catalog_name all[TABLE_COUNT + 2];
     char routine[FILL_ROUTINE_MAX + 1];
+    struct buffer repeated = BUFFER_EMPTY;
     struct buffer filled = BUFFER_EMPTY;
     enum status status;
 
@@ -75,7 +113,9 @@ static enum status fill_once(struct text raw, const struct catalog_name *fill,
     memcpy(all, fill, TABLE_COUNT * sizeof(*all));
     all[TABLE_COUNT] = (struct catalog_name){FILL_ROUTINE, routine};
     all[TABLE_COUNT + 1] = (struct catalog_name){NULL, NULL};
-    status = catalog_fill(raw, all, &filled, diag);
+    repeat_for_others(raw, names, fill[TABLE_EVENT_STORE].value, &repeated);
+    status = catalog_fill(buffer_text(&repeated), all, &filled, diag);
+    buffer_free(&repeated);
     if (status == STATUS_OK)
         status = check_lengths(buffer_text(&filled), diag);
     if (status == STATUS_OK)
@@ -90,7 +130,7 @@ enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
     struct catalog_name fill[TABLE_COUNT + 1];
     enum status status;
 
-    status = fill_once(raw, names->fill, NULL, fn, arg, diag);
+    status = fill_once(raw, names, names->fill, NULL, fn, arg, diag);
     for (size_t i = 0; i < sizeof(OWN) / sizeof(OWN[0]); i++) {
         if (!mentions(raw, OWN[i]))
             continue;
@@ -102,7 +142,7 @@ enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
 
             fill[OWN[i]].value = own;
             if (own != NULL && like == OWN[i])
-                status = fill_once(raw, fill, own, fn, arg, diag);
+                status = fill_once(raw, names, fill, own, fn, arg, diag);
         }
     }
     return status;

@@ -73,6 +73,30 @@ dialect.servers(function(database)
     assert.is_true(accepts(("["):rep(512) .. ("]"):rep(512)))
   end)
 
+  it("the routines refuse an id from another event table, and work after that table is dropped", function()
+    local function append(store, id)
+      local sql = database.name == "postgres"
+        and ("SELECT moontide_append(NULL::%s, '%s', 'a', 'any', '{e}', '{1}', ids => '{%s}')"):format(store, store, id)
+        or ([[CALL %s('%s', 'a', 'any', '[{"type": "e", "payload": 1, "id": "%s"}]')]]):format(
+          store == "event_store" and "moontide_append" or "append_" .. store, store, id)
+      return pcall(app.db.execute, app.db, sql)
+    end
+    app:configure 'schema = { aggregates = { ships = { events = "ships" }, cars = { events = "cars" } } }'
+    app:ok("schema", "upgrade")
+    local stores = { "event_store", "ships", "cars" }
+    for i, first in ipairs(stores) do
+      local id = ID:sub(1, -2) .. i
+      assert(append(first, id))
+      for _, second in ipairs(stores) do
+        local ok, why = append(second, id)
+        assert.equal(first == second, ok)
+        if not ok then assert.matches("stored at position " .. i, why) end
+      end
+    end
+    app.db:execute "DROP TABLE cars CASCADE"
+    assert(append("ships", ID))
+  end)
+
   if database.name == "postgres" then
     it("the routine reads arrays that start at 0", function()
       assert.equal(ID, app.db:value(([[SELECT id FROM moontide_append(NULL::event_store, 't', 'a', 'any',

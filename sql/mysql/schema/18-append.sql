@@ -31,7 +31,7 @@ CREATE OR REPLACE PROCEDURE ${append_routine}(
     IN expected LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin,
     IN events LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin)
     MODIFIES SQL DATA
-    COMMENT 'moontide routine version 2'
+    COMMENT 'moontide routine version 3'
 BEGIN
     DECLARE alone BOOLEAN DEFAULT @@autocommit = 1 AND @@in_transaction = 0;
     DECLARE has_savepoint, same BOOLEAN DEFAULT FALSE;
@@ -92,17 +92,17 @@ BEGIN
 
     SET fault = CASE
         WHEN COALESCE(CHAR_LENGTH(wanted_type), 0) NOT BETWEEN 1 AND 255 THEN
-            'aggregate_type takes 1 to 255 characters'
+            'aggregate_type must have 1 to 255 characters'
         WHEN COALESCE(CHAR_LENGTH(wanted_id), 0) NOT BETWEEN 1 AND 255 THEN
-            'aggregate_id takes 1 to 255 characters'
+            'aggregate_id must have 1 to 255 characters'
         WHEN LOCATE(CHAR(0), wanted_type) > 0 OR LOCATE(CHAR(0), wanted_id) > 0
         THEN
             'aggregate_type or aggregate_id contains a NUL character'
         WHEN expected IS NULL OR expected NOT REGEXP REPLACE(
              '~A(any|none|[0-9]{1,18})~z', '~', CHAR(92 USING ascii)) THEN
-            'expected is any, none or the sequence number of the last event'
+            'expected is invalid; use any, none or the last sequence number'
         WHEN depth > 514 THEN
-            'JSON nests at most 512 levels'
+            'JSON nests deeper than 512 levels'
         WHEN shape IS NULL OR shape NOT IN (CHAR(1), CHAR(2)) THEN
             'events is not valid JSON'
         END;
@@ -132,7 +132,7 @@ BEGIN
     END IF;
     IF NOT JSON_VALID(events) OR JSON_TYPE(events) <> 'ARRAY' THEN
         SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT =
-            'events is not a JSON array of objects that this server can read';
+            'events must be a JSON array of objects';
     END IF;
 
     -- FNV-1a over the bytes of the id, as everywhere.
@@ -234,7 +234,7 @@ BEGIN
             WHEN e.opening <> '{' THEN 'it is not an object'
             WHEN COALESCE(CHAR_LENGTH(e.type), 0) NOT BETWEEN 1 AND 255
                  OR LOCATE(CHAR(0), e.type) > 0 THEN
-                'type takes 1 to 255 characters and no NUL'
+                'type must have 1 to 255 characters and no NUL'
             WHEN e.payload IS NULL THEN 'payload is missing'
             WHEN LEFT(e.metadata, 1) <> '{' THEN 'metadata is not a JSON object'
             WHEN e.id IS NOT NULL AND (LENGTH(e.id) <> 36 OR e.id NOT REGEXP
@@ -242,12 +242,12 @@ BEGIN
                 'id is not a UUID'
             WHEN e.revision REGEXP '[^0-9]' OR LENGTH(e.revision) > 10
                  OR e.revision + 0 > 2147483647 THEN
-                'revision is not a whole number from 0 on'
+                'revision must be a whole number from 0 to 2147483647'
             WHEN e.time IS NOT NULL AND its_time IS NULL THEN
                 CONCAT('occurred_at ', LEFT(e.time, 64),
                        ' is not a valid time like 2026-01-31T08:15:00Z')
             WHEN e.other_fields <> 0 THEN
-                'it has an unknown field, or one twice'
+                'the object has a duplicate or unknown field'
             END);
         IF fault IS NOT NULL THEN
             SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
@@ -288,6 +288,19 @@ BEGIN
               FROM ${event_store_table} AS s
              WHERE s.id = its_id
               LOCK IN SHARE MODE;
+            -- An event in another table belongs to another aggregate type.
+            -- A dropped or unreadable table must not stop this writer.
+            /* for each other event table:
+            IF its_position IS NULL THEN
+                BEGIN
+                    DECLARE CONTINUE HANDLER FOR 1142, 1146 BEGIN END;
+                    SELECT MAX(s.global_position), FALSE INTO its_position, same
+                      FROM OTHER_TABLE AS s
+                     WHERE s.id = its_id
+                      LOCK IN SHARE MODE;
+                END;
+            END IF;
+            */
         END IF;
 
         IF its_position IS NULL THEN
@@ -320,7 +333,7 @@ BEGIN
             SET fault = CONCAT('event id ', its_id, ' is ',
                 IF(its_position > counter, 'used earlier in the same batch',
                    CONCAT('stored at position ', its_position)),
-                ' with other content; give the new event an id of its own');
+                ' with other content; use a new id');
             SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = fault;
         END IF;
         SET results = CONCAT_WS(',', results, CONCAT('["', its_id, '",',

@@ -44,7 +44,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 2
+-- moontide routine version 3
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -67,16 +67,16 @@ DECLARE
     random      bytea;
 BEGIN
     IF of_type IS NULL OR length(of_type) NOT BETWEEN 1 AND 255 THEN
-        RAISE EXCEPTION 'aggregate_type takes 1 to 255 characters'
+        RAISE EXCEPTION 'aggregate_type must have 1 to 255 characters'
             USING ERRCODE = '22023';
     END IF;
     IF of_id IS NULL OR length(of_id) NOT BETWEEN 1 AND 255 THEN
-        RAISE EXCEPTION 'aggregate_id takes 1 to 255 characters'
+        RAISE EXCEPTION 'aggregate_id must have 1 to 255 characters'
             USING ERRCODE = '22023';
     END IF;
     IF expected IS NULL OR expected !~ '^(any|none|[0-9]{1,18})$' THEN
-        RAISE EXCEPTION 'expected is "any", "none" or a sequence number from 0'
-            USING ERRCODE = '22023';
+        RAISE EXCEPTION 'expected is invalid; use "any", "none" or the '
+            'sequence number of the last event' USING ERRCODE = '22023';
     END IF;
     IF coalesce(cardinality(payloads), 0) <> count_is
        OR coalesce(cardinality(metadata), count_is) <> count_is
@@ -84,8 +84,8 @@ BEGIN
        OR coalesce(cardinality(revisions), count_is) <> count_is
        OR coalesce(cardinality(times), count_is) <> count_is
     THEN
-        RAISE EXCEPTION 'the arrays have different lengths'
-            USING ERRCODE = '22023';
+        RAISE EXCEPTION 'the arrays have different lengths; each needs one '
+            'element per event' USING ERRCODE = '22023';
     END IF;
 
     IF greatest(array_ndims(types), array_ndims(payloads), array_ndims(ids),
@@ -128,8 +128,8 @@ BEGIN
     FOR number IN 1 .. count_is LOOP
         event_type := types[number];
         IF event_type IS NULL OR length(event_type) NOT BETWEEN 1 AND 255 THEN
-            RAISE EXCEPTION 'event %: type takes 1 to 255 characters', number
-                USING ERRCODE = '22023';
+            RAISE EXCEPTION 'event %: type must have 1 to 255 characters',
+                number USING ERRCODE = '22023';
         END IF;
         payload := payloads[number];
         IF payload IS NULL THEN
@@ -146,8 +146,8 @@ BEGIN
             IF document ~* '\\ud[89a-f]' AND document !~*
                '^([^\\]|\\[^u]|\\u(?!d[89a-f])|\\ud[89ab]..\\ud[c-f]..)*$'
             THEN
-                RAISE EXCEPTION 'event %: not valid JSON: a string has half of '
-                    'a surrogate pair', number USING ERRCODE = '22023';
+                RAISE EXCEPTION 'event %: not valid JSON: a string has an '
+                    'unpaired surrogate', number USING ERRCODE = '22023';
             END IF;
             IF length(translate(document, '[{', '')) < length(document) - 512
                AND (SELECT max(d.depth) FROM (
@@ -158,19 +158,19 @@ BEGIN
                                WITH ORDINALITY AS b (sign, n)) AS d (depth))
                    > 512
             THEN
-                RAISE EXCEPTION 'event %: JSON nests at most 512 levels', number
-                    USING ERRCODE = '22023';
+                RAISE EXCEPTION 'event %: JSON nests deeper than 512 levels',
+                    number USING ERRCODE = '22023';
             END IF;
         END LOOP;
         revision := coalesce(revisions[number], 0);
         IF revision < 0 THEN
-            RAISE EXCEPTION 'event %: revision is below 0', number
+            RAISE EXCEPTION 'event %: revision must not be negative', number
                 USING ERRCODE = '22023';
         END IF;
         happened_at := coalesce(times[number], now_is);
         IF happened_at NOT BETWEEN '0001-01-01 00:00:00+00 BC'
                                AND '9999-12-31 23:59:59.999999+00' THEN
-            RAISE EXCEPTION 'event %: the time lies outside of the years 0 to '
+            RAISE EXCEPTION 'event %: the time must be in the years 0 to '
                 '9999', number USING ERRCODE = '22023';
         END IF;
 
@@ -178,6 +178,14 @@ BEGIN
         IF event_id IS NOT NULL THEN
             SELECT * INTO stored FROM ${event_store_table} AS e
              WHERE e.id = event_id;
+            -- A writer may have privileges on its own event table only.
+            /* for each other event table:
+            IF NOT FOUND AND has_table_privilege(
+                   to_regclass('OTHER_TABLE'), 'SELECT') THEN
+                SELECT * INTO stored FROM OTHER_TABLE AS e
+                 WHERE e.id = event_id;
+            END IF;
+            */
             IF FOUND THEN
                 differs := CASE
                     WHEN stored.aggregate_type <> of_type THEN 'aggregate_type'
@@ -193,8 +201,8 @@ BEGIN
                 END;
                 IF differs IS NOT NULL THEN
                     RAISE EXCEPTION 'event %: id % is stored at position % with '
-                        'another %', number, event_id, stored.global_position,
-                        differs USING ERRCODE = 'MT002';
+                        'another %; use a new id', number, event_id,
+                        stored.global_position, differs USING ERRCODE = 'MT002';
                 END IF;
                 id := event_id;
                 sequence_no := stored.sequence_no;
@@ -236,7 +244,7 @@ BEGIN
                     payload, about, happened_at, partition, position);
         EXCEPTION WHEN unique_violation THEN
             RAISE EXCEPTION 'another writer appended to the same stream at the '
-                'same time (%); run the transaction again', SQLERRM
+                'same time (%); retry the transaction', SQLERRM
                 USING ERRCODE = '40001';
         END;
         id := event_id;
