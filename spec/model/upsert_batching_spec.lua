@@ -26,7 +26,7 @@ local FAMILIES = {
   { sums = true, bad = 1.5, values = { 1, -1, 7, "7", 20000, -20000 }, all = { "SMALLINT", "BIGINT" },
     mysql = { "INT UNSIGNED" } },
   { sums = true, bad = LARGE, values = { 0.1, 0.2, 0.004, 19.99, -0.3, 3, 12345678.12345678 },
-    all = { "NUMERIC(12,2)", "NUMERIC(30,8)", "DOUBLE PRECISION", "FLOAT4" }, postgres = { "NUMERIC" } },
+    all = { "NUMERIC(12,2)", "NUMERIC(30,8)", "DOUBLE PRECISION", "FLOAT4" }, postgres = { "NUMERIC", "MONEY" } },
   { bad = "too long", values = { "a", "A", "a ", "é", 10115, "10115", 0.1, true }, all = { "CHAR(5)", "VARCHAR(5)" },
     sqlite = { "TEXT COLLATE NOCASE" }, postgres = { "short" }, mysql = { "VARCHAR(5) COLLATE utf8mb4_general_ci" } },
   { bad = "2025-02-30", values = { TIME, "2025-03-01T09:00:00Z", "2025-03-01T10:00:00+01:00", "2025-03-01" },
@@ -37,6 +37,8 @@ local FAMILIES = {
   { bad = 1, no_key = true, values = { "BYTES", "a" }, sqlite = { "BLOB" }, postgres = { "BYTEA" },
     mysql = { "VARBINARY(4)" } },
   { bad = "c", values = { "a", "b", 1 }, mysql = { "ENUM('a', 'b')" } },
+  { bad = "x", values = { "1 hour", "60 min", 90, 1.5 }, postgres = { "INTERVAL" } },
+  { bad = 5, values = { "101", 101, "001" }, postgres = { "BIT(3)" } },
   { bad = "{abc}", values = { "{a}", '{"a"}', "{a,b}" }, postgres = { "CHAR(2)[]" } },
 }
 
@@ -152,6 +154,8 @@ dialect.each(function(database)
       { "SMALLINT", { { nil, 20000 }, { nil, 20000 }, { nil, -20000 } }, false, "postgres mysql" },
       { "VARCHAR(3)", { { "long" }, { "a" } }, false, "postgres mysql" },
       { "short", { { "too long" } }, false, "postgres" },
+      { "MONEY", { { 2 }, { nil, 1.25 }, { nil, -0.1 } }, "$3.15", "postgres" },
+      { "BIT(1)", { { 2 } }, false, "postgres" },
       { "BIT(3)", { { "101" } }, "101", "postgres" },
       { "CHAR(2)[]", { { "{ab}" } }, "{ab}", "postgres" },
       { "NUMERIC(30,8)", { { 12345678.12345678 } }, "12345678.12345678", "postgres mysql" },
@@ -177,6 +181,16 @@ dialect.each(function(database)
         "SELECT * FROM " .. name)
       assert.same({ { { k = 1, a = 1, b = 2 } }, 1 }, { rows, failed })
     end)
+
+    for _, key in ipairs { "INTEGER UNIQUE", "INTEGER PRIMARY KEY" } do
+      it("does not change the row of another key with k " .. key, function()
+        local name = create(("k %s, v INTEGER UNIQUE, n INTEGER"):format(key))
+        local rows, failed = compare({ { { name, { k = 1 }, { v = 7, n = 1 } } },
+          { { name, { k = 2 }, { v = 7, n = 2 } } } }, "SELECT * FROM " .. name)
+        assert.same({ { { k = 1, v = 7, n = 1 } }, 1 }, { rows, failed })
+        assert.matches("unique", batched.host:undelivered()[1].reason)
+      end)
+    end
 
     it("writes each parent before its child", function()
       local parent = create "k INTEGER PRIMARY KEY"

@@ -31,8 +31,8 @@ static void append_sum(struct driver_bulk_text *text, size_t column)
 
 /*
  * ON DUPLICATE KEY UPDATE acts on the row of whichever unique key was hit. A
- * row that holds another key than the one asked for must not be touched: its
- * key would become NULL, which a key refuses.
+ * row that holds another key than the one asked for must not be touched: for
+ * such a row, ~0 + 1 overflows and fails the statement.
  */
 static void append_conflict(struct driver_bulk_text *text)
 {
@@ -47,8 +47,8 @@ static void append_conflict(struct driver_bulk_text *text)
             buffer_append_string(text->out, ", ");
         if (table->columns[i].role == DB_KEY)
             buffer_printf(text->out,
-                          "\"%s\" = IF(\"%s\".\"%s\" = VALUES(\"%s\"),"
-                          " \"%s\".\"%s\", NULL)",
+                          "\"%s\" = IF(~0 + (NOT (\"%s\".\"%s\" <=>"
+                          " VALUES(\"%s\"))), \"%s\".\"%s\", NULL)",
                           c, t, c, c, t, c);
         else if (table->columns[i].role == DB_ADD)
             buffer_printf(text->out,

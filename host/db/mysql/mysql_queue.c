@@ -83,17 +83,17 @@ static enum status check_rows(struct run *run, const struct sent *sent,
                     affected, sent->expect);
 }
 
-/* "column cannot be null" of a key is how an upsert that hit another unique
- * key is kept from changing that row. */
+/* The overflow of ~0 is the key guard of append_conflict in mysql_bulk.c. */
 static void explain_upsert(const struct db_queued *item, unsigned code,
                            struct diag *diag)
 {
     if (item->bulk && (item->what == DB_UPSERT || item->what == DB_MERGE) &&
-        code == ER_BAD_NULL_ERROR)
-        (void)diag_wrap(
-            diag,
+        code == ER_DATA_OUT_OF_RANGE && diag != NULL &&
+        strstr(diag->message, "~0 +") != NULL)
+        (void)diag_set(
+            diag, diag->status,
             "an upsert conflicts with another row of table %s that has the "
-            "same value in a unique column, or a key is null",
+            "same value in a unique column",
             item->table->name);
 }
 

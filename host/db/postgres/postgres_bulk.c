@@ -90,6 +90,9 @@ static void append_value(const struct bulk *bulk, size_t i)
     const struct postgres_column *wants = bulk->wants[i];
 
     buffer_printf(bulk->out, "u.c%zu", i + 1);
+    /* A double has no cast to money, and money's text depends on the locale. */
+    if (wants->type == PG_MONEY && bulk->table->columns[i].type != DB_TEXT)
+        buffer_append_string(bulk->out, "::text::numeric");
     if (postgres_bulk_needs_cast(bulk->elements[i], wants->type))
         buffer_printf(bulk->out, "::%s", wants->type_name);
 }

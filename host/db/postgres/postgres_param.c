@@ -337,6 +337,9 @@ unsigned postgres_param_element(const struct db_table *table,
     /* the server would round it */
     if (type == DB_DOUBLE && (is_integer(target) || target == PG_NUMERIC))
         return PG_TEXT;
+    /* a cast would keep only the lowest bit */
+    if (target == PG_BIT)
+        return PG_TEXT;
     /* there is no cast from a number or boolean to these */
     if (target == PG_JSON || target == PG_JSONB ||
         (target == PG_BOOL && type == DB_INT64))
