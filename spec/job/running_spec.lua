@@ -90,6 +90,19 @@ dialect.each(function(database)
     assert.same({ job.id, job.id }, { requests[1].headers["idempotency-key"], requests[2].headers["idempotency-key"] })
   end)
 
+  it("sends each call of a topic's listener once while it recovers from a crash", function()
+    declare [[listen("log", { type = "Log", source = "event-capture", start = "beginning", concurrency = 2,
+      retry = { attempts = 3 } }, function(event, ctx) for _ = 1, 4 do call(event, ctx) end end)]]
+    say("a1 b1 a2 c1 a3", "Log")
+    local host = app:start("run", "--workers", "0")
+    sink:wait(2)
+    host:signal "KILL"
+    host:wait(60)
+    sink:answer {}
+    app:ok("run", "--until-idle")
+    assert.same({ 2 + 5 * 4, 5 }, { #sink:requests(), app:count "ledger" })
+  end)
+
   for _, status in ipairs { 204, 500 } do
     it("lets a worker with a stale token commit nothing after status " .. status, function()
       app:configure(CONFIG .. LONG_LEASE)
