@@ -7,11 +7,13 @@ import os
 import pathlib
 import shutil
 import statistics
+import subprocess
 import threading
 import time
 from typing import Any
 
 KEYS, HISTORY, WAITING = 10_000, 1_000_000, 200
+WORKERS = 2  # the other queues use eight connections or more
 MEMORY_GOAL = 96 * 2**20
 PACKAGES = ("pg-boss@12.40.0", "graphile-worker@0.18.0")
 TOTALS = "CREATE TABLE IF NOT EXISTS totals (account TEXT PRIMARY KEY, total BIGINT NOT NULL);"
@@ -63,9 +65,17 @@ def run_host(bench: Any, db: Any, database: str, count: int) -> Any:
     bench.must(bench.host(db, "jobs", database, "emit", path))
     db.analyze(database)
     db.settle(database)
-    result = bench.measured(bench.host(db, "jobs", database, "run", "--until-idle"))
+    bench.wait_until_quiet(bench.QUIET_LIMIT)
+    command = bench.host(db, "jobs", database, "run", "--until-idle")
+    began = time.perf_counter()
+    hosts = [subprocess.Popen(command) for _ in range(WORKERS)]
+    ends = [os.wait4(host.pid, 0) for host in hosts]
+    seconds = time.perf_counter() - began
+    if any(status for _, status, _ in ends):
+        raise SystemExit("bench: a host failed")
     verify(db, database, count)
-    return result
+    return bench.Measured(seconds, sum(use.ru_utime + use.ru_stime for _, _, use in ends),
+                          max(use.ru_maxrss for _, _, use in ends) * 1024)
 
 
 def install_queues(bench: Any) -> list[pathlib.Path]:
@@ -99,6 +109,7 @@ def queues(bench: Any, options: argparse.Namespace, db: Any) -> list[Report]:
         own.append(run_host(bench, db, bench.fresh(db, "jobs", "host"), count))
         for name in goals:
             url = db.url(bench.fresh(db, "jobs", "bare"))
+            bench.wait_until_quiet(bench.QUIET_LIMIT)
             seconds[name].append(float(bench.must([*command, name, url, count, KEYS]).split()[-1]))
             verify(db, "bare", count)
     rate = count / statistics.median(one.seconds for one in own)
