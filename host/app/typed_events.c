@@ -46,6 +46,8 @@ static enum status each_stored(struct review *review, type_fn fn,
     struct arena arena = ARENA_EMPTY;
     enum status status = STATUS_OK;
 
+    if (types == NULL)
+        return STATUS_OK;
     review->env.arena = &arena;
     for (size_t i = 0; status == STATUS_OK && i < types->count; i++) {
         const struct event_type *type = &types->items[i];

@@ -132,9 +132,8 @@ static void tell_consumer(struct buffer *out, const struct letters_consumer *c,
 {
     buffer_printf(out, "%s '%s': ", c->type, c->name);
     operator_count(out, c->changed, "message");
-    buffer_append_string(out, deleted           ? " deleted and skipped"
-                              : c->changed == 1 ? " will be retried"
-                                                : " will be retried");
+    buffer_append_string(out,
+                         deleted ? " deleted and skipped" : " will be retried");
     if (c->due > 0)
         buffer_printf(out, ", %" PRId64 " %s already due", c->due,
                       c->due == 1 ? "is" : "are");

@@ -11,9 +11,7 @@ static void print_result(struct cli *cli, const struct op_call *call)
     if (result->retried > 0) {
         buffer_append_string(&sentence, "; ");
         operator_count(&sentence, result->retried, "message");
-        buffer_append_string(&sentence, result->retried == 1
-                                            ? " will be retried"
-                                            : " will be retried");
+        buffer_append_string(&sentence, " will be retried");
     }
     if (result->skipped > 0) {
         buffer_append_string(&sentence, "; ");

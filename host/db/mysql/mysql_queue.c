@@ -230,7 +230,8 @@ static enum status run_with_result(struct run *run, size_t index,
                                    struct mysql_statement *statement)
 {
     const struct db_queued *item = &run->queue[index];
-    const struct sent sent = {.item = index, .expect = item->expect};
+    const struct sent sent = {
+        .statement = statement, .item = index, .expect = item->expect};
     int64_t affected;
     enum status status;
 

@@ -98,7 +98,8 @@ static struct text unscale(struct arena *arena, struct text text, size_t scale)
 
     if (scale == 0 || text.len == 0 || memchr(text.data, '.', text.len) != NULL)
         return arena_copy(arena, text);
-    out = memset(arena_alloc(arena, len), '0', len);
+    out = arena_alloc(arena, len);
+    memset(out, '0', len);
     memcpy(out, text.data, sign);
     memcpy(out + sign + scale, text.data + sign, text.len - sign);
     memmove(out + len - scale, out + len - scale - 1, scale);
