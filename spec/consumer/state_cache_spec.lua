@@ -74,6 +74,23 @@ dialect.each(function(database)
         run("AAAAB", "if ctx.key == 'B' then return moontide.delete end", INSERT))
     end)
 
+    -- The drivers send several rows as one statement, which reports only a total.
+    for write, case in pairs {
+      update = { body = "", others = { total = 3, mark = 1 } },
+      delete = { body = "if event.position > 6 and state.mark == 1 then return moontide.delete end" },
+    } do
+      it("detects one replaced row in a bulk " .. write, function()
+        rig = kit.new { database = database, batch = 3, files = { ["sql/ledger.sql"] = kit.LEDGER_SQL },
+          handlers = kit.LEDGER .. ("return { %s, %s }"):format(SUMS:format(case.body), INTRUDER) }
+        rig:trigger { name = "intrude", on = "ledger", at = "AFTER INSERT", only = "NEW.position = 6",
+          body = REPLACE .. " WHERE read_model_id = 'B'" }
+        for key in ("ABC"):rep(3):gmatch "." do rig:append(key, "spec.Put", {}) end
+        rig:run()
+        assert.same({ A = case.others, B = { total = 3, mark = 2 }, C = case.others }, rig.host:read "sums")
+        assert.same({}, rig:undelivered())
+      end)
+    end
+
     it("forgets a deleted state and the changes of a failed handler", function()
       assert.same({ A = { total = 2, mark = 1 } },
         run("AAAAAA", "assert(event.position ~= 5) if event.position == 3 then return moontide.delete end"))
