@@ -10,7 +10,10 @@ local moontide = require "moontide" -- first: it refuses a Lua that is none of o
 local core = require "moontide.core"
 local http = require "moontide.testing_http"
 local mocks = require "moontide.testing_mocks"
+local reader = require "moontide.testing_config"
 local stored = require "moontide.testing_rows"
+
+local copy, merge, configuration, nearest = reader.copy, reader.merge, reader.read, reader.nearest
 
 local testing = {}
 local Host = {}
@@ -28,13 +31,6 @@ local made = {}
 -- Whether the file in DATABASE_URL was checked, and the values of `configure`.
 local checked, configured = false, {}
 
-local function copy(value)
-  if type(value) ~= "table" then return value end
-  local result = {}
-  for key, item in pairs(value) do result[key] = copy(item) end
-  return result
-end
-
 -- The same with the tags of moontide.array and moontide.object, without which
 -- an empty one would be told by nothing.
 local function copy_tagged(value)
@@ -45,45 +41,6 @@ local function copy_tagged(value)
   if tag == "moontide.array" then return moontide.array(result) end
   if tag == "moontide.object" then return moontide.object(result) end
   return result
-end
-
-local function merge(into, from)
-  for key, value in pairs(from) do
-    if type(value) == "table" and type(into[key]) == "table" and #value == 0 then
-      merge(into[key], value)
-    else
-      into[key] = copy(value)
-    end
-  end
-  return into
-end
-
---- What the application's moontide.conf.lua says, as the host would read it.
-local function configuration(folder, read_file)
-  local path = folder .. "/moontide.conf.lua"
-  local handle = io.open(path, "rb")
-  if not handle then return {} end
-  local source = core.normalize(handle:read "*a", path)
-  handle:close()
-  local chunk = assert(loadstring(source, "@" .. path))
-  setfenv(chunk, setmetatable({
-    env = function(name, default)
-      local value = os.getenv(name)
-      if value == nil or value == "" then return default end
-      return value
-    end,
-    file = read_file or function(name)
-      local file = assert(io.open(name:sub(1, 1) == "/" and name or folder .. "/" .. name, "rb"))
-      local text = file:read "*a"
-      file:close()
-      return (core.normalize(text, name):gsub("\r?\n$", ""))
-    end,
-  }, {
-    __index = function(_, key)
-      if key == "os" then error('the configuration has no `os`; env "NAME" reads an environment variable', 2) end
-    end,
-  }))
-  return chunk()
 end
 
 --- Raises at the line of the spec: the first that is none of the kit's.
@@ -100,18 +57,6 @@ local function at_spec(fn, ...)
   local good, result = pcall(fn, ...)
   if not good then raise((tostring(result):gsub("^moontide/[%w_/]+%.lua:%d+: ", ""))) end
   return result
-end
-
---- The nearest configuration at or above `folder`. Tests without a database
--- must work without its secrets, so errors are left to the host.
----@param folder string
----@return table
-local function nearest(folder)
-  local good, settings = pcall(configuration, folder)
-  if not good then good, settings = pcall(configuration, folder, function() return "" end) end
-  if not good or type(settings) ~= "table" then return {} end
-  if next(settings) ~= nil or folder == "." then return settings end
-  return nearest(folder:match "^(.+)/[^/]*$" or ".")
 end
 
 --- The settings that apply to tests without a database.
