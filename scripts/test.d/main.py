@@ -98,7 +98,10 @@ def run_all(builds: list[Job], jobs: list[Job], lanes: list[Lane]) -> list[tuple
     try:
         results = [(job, pool.submit(run_job, free, job).result()) for job in builds]
         if not any(outcome.failed for _, outcome in results):
-            results += zip(jobs, pool.map(partial(run_job, free), jobs))
+            results += [(job, pool.submit(run_job, free, job).result())
+                        for job in jobs if job.alone]
+            others = [job for job in jobs if not job.alone]
+            results += zip(others, pool.map(partial(run_job, free), others))
         return results
     finally:
         pool.shutdown(wait=False, cancel_futures=True)

@@ -27,6 +27,7 @@ class Job:
     run: Callable[[Log], Outcome]
     preset: str = "release"  # the build that it needs
     quick: bool = True  # runs without --full
+    alone: bool = False  # uses every core, so it runs before the parallel jobs
 
     @property
     def name(self) -> str:
@@ -116,7 +117,8 @@ def fuzz(name: str, log: Log) -> Outcome:
 
 def jobs(slow: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
-    yield Job("check", "", partial(script, "scripts/check"))
+    yield Job("check", "", partial(script, "scripts/check" + " --quick" * (not slow)),
+              alone=True)
     yield Job("check-self", "", partial(script, "scripts/check --self-test"), quick=False)
     for case in FAULT_CASES:
         for dialect in DIALECTS:
