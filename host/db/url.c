@@ -165,7 +165,7 @@ static void mask_word(const char *word, struct buffer *out)
 
     db_url_mask(word, out);
     len = out->len - start;
-    if (strncmp(word, out->data + start, len) == 0 &&
+    if (len > 0 && strncmp(word, out->data + start, len) == 0 &&
         word[len + strspn(word + len, "\"').,:;")] == '\0')
         buffer_append_string(out, word + len);
 }
