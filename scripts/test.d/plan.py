@@ -14,8 +14,7 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs")
-QUICK_FAULTS = ("flow sqlite", "hosts postgres", "delivery mysql", "messaging postgres",
-                "jobs sqlite")
+QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
 
