@@ -252,6 +252,9 @@ dialect.each(function(database)
     end)
 
     it("stores and projects each write once through kill -9 of the whole host #slow", function()
+      api:stop()
+      app:configure 'retry = { attempts = 100, delay = "1ms" }' -- repeated kills use up attempts
+      api = http.serve(app)
       local sent = write_through_kills(function()
         return { api.host.pid, api:pid(), unpack(api.host:workers()) }
       end, function()
@@ -259,6 +262,7 @@ dialect.each(function(database)
         api = http.serve(app)
       end)
       local sum = read("sum/all", api:post("/v1/events", added("E", { by = 0 })))
+      assert.equal(200, sum.code, sum.body)
       assert.equal(sent * (sent + 1) / 2, sum.json.state.total)
     end)
   end)
