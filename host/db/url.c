@@ -70,7 +70,8 @@ void db_url_resolve(const char *url, const char *folder, struct buffer *out)
 static bool is_whole_authority(const char *start)
 {
     size_t len = strcspn(start, "/?");
-    const char *colon = memrchr(start, ':', len);
+    const char *colon = start[0] == '[' ? memrchr(start, ':', len)
+                                        : memchr(start, ':', len);
 
     if (colon == NULL || memchr(start, '@', len) != NULL ||
         (start[0] == '[' && start[len - 1] == ']'))
