@@ -63,7 +63,13 @@ dialect.each(function(database)
       process.wait_until(function()
         return #host:workers() == away.workers
           and tonumber(app.db:value "SELECT count(*) FROM PARTITION_MEMBERS") == away.workers
+          and tonumber(app.db:value "SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP") == away.workers
       end, 60, function() return host:err() end)
+      -- A worker joins before its start is complete. Events in every partition prove that all are running.
+      local spread = {}
+      for i = 1, 100 do spread[i] = { aggregate_id = "k" .. i } end
+      app:append(spread)
+      wait_for(102, host)
       local function cpu()
         local sum = process.cpu(host.pid)
         for _, pid in ipairs(host:workers()) do sum = sum + process.cpu(pid) end
@@ -93,7 +99,7 @@ dialect.each(function(database)
       end
       away.come_back()
       app:append { {}, {}, {} }
-      wait_for(5, host)
+      wait_for(105, host)
       if not file then
         process.wait_until(function() return count "the database is available again for all 2 workers" == 1 end, 60,
           function() return host:err() end)
@@ -101,7 +107,7 @@ dialect.each(function(database)
       end
       host:signal "TERM"
       assert.equal(0, host:wait(30).code, host:err())
-      assert.equal("5", app.db:value "SELECT count(DISTINCT position) FROM ledger")
+      assert.equal("105", app.db:value "SELECT count(DISTINCT position) FROM ledger")
     end)
 
     it("ends within stop_timeout all the same", function()
