@@ -83,9 +83,9 @@ class Host:
                 str(self.folder / "moontide.conf.lua"), "--database", self.url,
                 *map(str, words)]
 
-    def start(self, verb, *words):
-        process = Process(self.command(verb, *words), self.folder / f"{verb}.log",
-                          self.environment)
+    def start(self, verb, *words, quiet=True):
+        command = [word for word in self.command(verb, *words) if quiet or word != "--quiet"]
+        process = Process(command, self.folder / f"{verb}.log", self.environment)
         atexit.register(kill, process) # when a campaign is given up
         return process
 

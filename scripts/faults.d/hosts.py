@@ -112,9 +112,14 @@ class Member:
         self.host = Host(program, folder, database, url, clock.environment)
         self.version = 0
         self.process = None
+        self.kills = 0
 
     def start(self):
-        self.process = self.host.start("run")
+        self.process = self.host.start("run", quiet=False)
+        self.kills = 0
+
+    def is_ready(self) -> bool:
+        return b" consumers on " in self.process.path.read_bytes()[self.process.begin:]
 
     @property
     def runs(self):
@@ -214,6 +219,11 @@ class Campaign:
         workers = member.workers() if member else []
         if not workers:
             return False
+        # A host gives up when its first worker dies five times before it is ready.
+        if member.kills >= 3 and not member.is_ready():
+            comes_true(lambda: member.is_ready() or not member.runs, PATIENCE)
+            return False
+        member.kills += 1
         pid = self.chance.choice(workers)
         if self.chance.random() < 0.5:  # mostly in a handler: they take long
             return Tracked(pid).signal(signal.SIGKILL)
