@@ -100,7 +100,8 @@ class Servers:
 
     def __init__(self):
         name = os.environ.get("MOONTIDE_SERVERS") or "servers"
-        self.started = not (ROOT / "build" / name / "state").exists()
+        self.started = not (ROOT / "build" / name / os.environ.get("SERVER_SET", "")
+                            / "state").exists()
         scripts_servers("start")
         words = shlex.split(scripts_servers("env"))
         self.urls = dict(word.split("=", 1) for word in words if "=" in word)

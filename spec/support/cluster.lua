@@ -5,7 +5,9 @@
 --   local primary = cluster.postgres(app)
 --   local standby = primary:standby()
 --   app.db = dialect.at("postgres", app, primary.url)
+local mysql = require "spec.support.dialect_mysql"
 local process = require "spec.support.process"
+local source = require("spec.support.folder").source
 
 local cluster = {}
 
@@ -177,15 +179,21 @@ end
 
 --- mariadb(folder[, options]): a running server with data of its own. `user` may do
 -- everything but write to a read-only server.
+-- It is a MySQL server if the other specs run on one.
 function cluster.mariadb(folder, options)
   local path = place(folder, "mysql", "mariadb")
-  run(folder, join(as "mysql", { "mariadb-install-db", "--no-defaults", "--datadir=" .. path .. "/data",
-    "--auth-root-authentication-method=normal", "--skip-test-db", "--tmpdir=" .. path, { cwd = path } }))
   local port = free_port()
   local self = setmetatable({ folder = folder, path = path, port = port }, Mariadb)
-  self.words = join(as "mysql", { "/usr/sbin/mariadbd", "--no-defaults", "--datadir=" .. path .. "/data",
-    "--socket=" .. path .. "/socket", "--port=" .. port, "--bind-address=127.0.0.1", "--pid-file=" .. path .. "/pid",
-    "--skip-log-bin", "--innodb-flush-log-at-trx-commit=2", "--tmpdir=" .. path }, options)
+  if mysql.oracle then
+    self.words = join({ source "scripts/servers.d/mysql", mysql.version, path, tostring(port), "--tls-version=",
+      "--innodb-flush-log-at-trx-commit=2" }, options)
+  else
+    run(folder, join(as "mysql", { "mariadb-install-db", "--no-defaults", "--datadir=" .. path .. "/data",
+      "--auth-root-authentication-method=normal", "--skip-test-db", "--tmpdir=" .. path, { cwd = path } }))
+    self.words = join(as "mysql", { "/usr/sbin/mariadbd", "--no-defaults", "--datadir=" .. path .. "/data",
+      "--socket=" .. path .. "/socket", "--port=" .. port, "--bind-address=127.0.0.1", "--pid-file=" .. path .. "/pid",
+      "--skip-log-bin", "--innodb-flush-log-at-trx-commit=2", "--tmpdir=" .. path }, options)
+  end
   self.probe = { "mariadb", "--no-defaults", "--user=root", "--socket=" .. path .. "/socket", "-e", "SELECT 1" }
   self:start()
   self:execute [[

@@ -1,4 +1,4 @@
--- MariaDB -- a database of its own on the server that MARIADB_URL names; looked
+-- MariaDB or MySQL -- a database of its own on the server that MARIADB_URL names; looked
 -- into from outside with libmariadb and the program mariadb, in a session that
 -- quotes and adds text as the host's does.
 local connection = require "spec.support.connection"
@@ -50,6 +50,15 @@ function Mysql.check()
   end
   if os.execute "mariadb --version >/dev/null 2>&1" ~= 0 then
     error "the program mariadb is missing: specs look into the database with it"
+  end
+  if Mysql.version == nil then
+    Mysql.version = assert(connection.mysql(select(3, server_of(url)), nil, "SELECT version()"))[1][1]
+    Mysql.oracle = not Mysql.version:find "MariaDB" -- Oracle's MySQL
+    Mysql.product = Mysql.oracle and "MySQL" or "MariaDB"
+    Mysql.exact_collation = Mysql.oracle and "utf8mb4_0900_bin" or "utf8mb4_nopad_bin"
+    if Mysql.oracle then
+      Mysql.settings = Mysql.settings:gsub("information_schema", "performance_schema"):gsub("TX_", "TRANSACTION_")
+    end
   end
 end
 
@@ -133,6 +142,11 @@ function Mysql:hold(sql)
   local held = other_session(self, table.concat(words, " "),
     "SELECT concat('session ', connection_id());\n" .. sql:gsub("BEGIN %u+", "BEGIN"), "\\q")
   function held.blocks()
+    if self.oracle then
+      return self:value(([[SELECT count(*) FROM performance_schema.data_lock_waits w
+        JOIN performance_schema.threads t ON t.thread_id = w.blocking_thread_id WHERE t.processlist_id = %s]]):format(
+        held.said():match "session (%d+)")) ~= "0"
+    end
     process.pause(150) -- who asks more often than every 100 ms is told the same
     return self:value(([[SELECT count(*) FROM information_schema.innodb_lock_waits w
       JOIN information_schema.innodb_trx t ON t.trx_id = w.blocking_trx_id WHERE t.trx_mysql_thread_id = %s]]):format(

@@ -153,7 +153,10 @@ function Rig:query(sql, ...)
 end
 
 local function run_all(self, statements)
-  for _, statement in ipairs(statements) do self.host:query(statement) end
+  for _, statement in ipairs(statements) do
+    -- MySQL cannot prepare statements that define triggers or functions.
+    if self.app.db.oracle then self.app.db:execute(statement) else self.host:query(statement) end
+  end
 end
 
 --- trigger(wanted): makes a trigger; see spec.support.words.

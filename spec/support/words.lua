@@ -94,7 +94,8 @@ function postgres.remove_intruder(_, wanted)
 end
 
 local function mysql_intruder(body)
-  return ("CREATE OR REPLACE FUNCTION intruder() RETURNS INT MODIFIES SQL DATA BEGIN %s RETURN 1; END"):format(body)
+  return "DROP FUNCTION IF EXISTS intruder",
+    ("CREATE FUNCTION intruder() RETURNS INT MODIFIES SQL DATA BEGIN %s RETURN 1; END"):format(body)
 end
 
 function mysql.intruder(_, wanted)
@@ -127,11 +128,31 @@ end
 
 postgres.count_to, postgres.endless = sqlite.count_to, sqlite.endless
 
-function mysql.count_to(_, n)
-  return ("SELECT max(seq + 0) AS m FROM seq_1_to_%d"):format(n)
+--- series(first, last): a table of these integers in the column `seq`. It needs an alias.
+function mysql:series(first, last)
+  if not self.oracle then return ("seq_%d_to_%d"):format(first, last) end
+  local function numbers(count, alias)
+    return ("JSON_TABLE(concat('[0', repeat(',0', %d), ']'), '$[*]' COLUMNS (n FOR ORDINALITY)) AS %s"):format(
+      count - 1, alias)
+  end
+  local count = last - first + 1
+  if count <= 100000 then
+    return ("(SELECT CAST(a.n AS SIGNED) + %d AS seq FROM %s)"):format(first - 1, numbers(count, "a"))
+  end
+  local seq = ("CAST((a.n - 1) * 10000 + b.n AS SIGNED) + %d"):format(first - 1)
+  return ("(SELECT %s AS seq FROM %s, %s WHERE %s <= %d)"):format(seq, numbers(math.ceil(count / 10000), "a"),
+    numbers(10000, "b"), seq, last)
 end
 
-function mysql.endless()
+function mysql:count_to(n)
+  return ("SELECT max(seq + 0) AS m FROM %s AS s"):format(self:series(1, n))
+end
+
+function mysql:endless()
+  if self.oracle then
+    return (("SELECT max(a.seq + b.seq + c.seq + d.seq) AS m FROM @ AS a, @ AS b, @ AS c, @ AS d"):gsub("@",
+      self:series(1, 2000)))
+  end
   return "SELECT max(a.seq + b.seq) AS m FROM seq_1_to_1000000000 AS a, seq_1_to_1000000000 AS b"
 end
 
@@ -158,7 +179,7 @@ function postgres.type_name(_, kind, precision, scale)
   return (POSTGRES_TYPES[kind]:gsub("%%d,%%d", ("%s,%s"):format(precision, scale)))
 end
 
-local EXACT = " CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin"
+local EXACT = " CHARACTER SET utf8mb4 COLLATE "
 local MYSQL_TYPES = {
   key = "varchar(255)" .. EXACT, text = "varchar(255)" .. EXACT, enum = "varchar(255)" .. EXACT,
   integer = "bigint(20)", double = "double", decimal = "decimal(%d,%d)", boolean = "tinyint(1)", date = "date",
@@ -166,8 +187,10 @@ local MYSQL_TYPES = {
   bytes = "longblob", document = "longtext" .. EXACT,
 }
 
-function mysql.type_name(_, kind, precision, scale)
-  return (MYSQL_TYPES[kind]:gsub("%%d,%%d", ("%s,%s"):format(precision, scale)))
+function mysql:type_name(kind, precision, scale)
+  if self.oracle and kind == "integer" then return "bigint" end
+  return (MYSQL_TYPES[kind]:gsub("%%d,%%d", ("%s,%s"):format(precision, scale))
+    :gsub("COLLATE $", "%0" .. self.exact_collation))
 end
 
 -- columns(table): { name, type } each, in order. indexes(table): name and
@@ -256,7 +279,7 @@ function mysql:column_type(kind)
 end
 
 function mysql:make_table(name, columns, indexes)
-  return table_script(self, name, columns, indexes, " DEFAULT" .. EXACT)
+  return table_script(self, name, columns, indexes, " DEFAULT" .. EXACT .. self.exact_collation)
 end
 
 -- Values -- literal(kind, text[, scale]): the SQL for a value of a declared
@@ -339,7 +362,15 @@ function postgres.make_loss(_, times)
     END $body$]]):format(times or 1)
 end
 
-function mysql.make_loss(_, times)
+function mysql:make_loss(times)
+  if self.oracle then -- MySQL has no sequences, but a rollback keeps an AUTO_INCREMENT counter
+    return "CREATE TABLE kills (n INT AUTO_INCREMENT PRIMARY KEY)", ([[
+      CREATE FUNCTION lose_connection() RETURNS INT BEGIN
+        INSERT INTO kills VALUES ();
+        IF LAST_INSERT_ID() <= %d THEN KILL CONNECTION_ID(); END IF;
+        RETURN 1;
+      END]]):format(times or 1)
+  end
   return "CREATE SEQUENCE kills", ([[
     CREATE FUNCTION lose_connection() RETURNS INT BEGIN
       IF NEXT VALUE FOR kills <= %d THEN KILL CONNECTION_ID(); END IF;
