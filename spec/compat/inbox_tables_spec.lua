@@ -4,6 +4,7 @@ local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
 
 dialect.each(function(database)
+  if database.oracle then return end -- version 1 did not run on MySQL
   it("a version 1 database with schema.create = false needs an upgrade only for an inbox", function()
     local app = scenario.new(database)
     finally(function() app:close() end)

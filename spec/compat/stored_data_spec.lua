@@ -20,6 +20,7 @@ local function assert_includes(old, new, path)
 end
 
 dialect.each(function(database)
+  if database.oracle then return end -- version 1 did not run on MySQL
   local app
 
   before_each(function()

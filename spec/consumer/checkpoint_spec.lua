@@ -42,7 +42,7 @@ dialect.each(function(database)
     it("has a row per partition, without a position until something was read", function()
       start()
       assert.same({ { n = kit.partitions, stored = 0, source = "event-store" } }, rig:query [[
-        SELECT count(*) AS n, count(position) AS stored, min(source_name) AS source FROM CONSUMER_CHECKPOINTS]])
+        SELECT count(*) AS n, count(position) AS "stored", min(source_name) AS source FROM CONSUMER_CHECKPOINTS]])
       assert.equal("RUNNING", rig:state "notes")
       assert.is_nil(rig:consumer("notes").epoch)
     end)

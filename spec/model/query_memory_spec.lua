@@ -8,7 +8,7 @@ local ROWS = {
   sqlite = "WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT ?) SELECT i || hex(zeroblob(5000))"
     .. " FROM s",
   postgres = "SELECT generate_series(1, ?) || repeat('x', 10000)",
-  mysql = "SELECT seq || repeat('x', 10000) FROM seq_1_to_1000000 LIMIT ?",
+  mysql = "SELECT seq || repeat('x', 10000) FROM %s AS s LIMIT ?",
 }
 return require("moontide").%s "reader" { %s on_error = "dead_letter", retry = { attempts = 1 },
   on = { Read = function(%s event, ctx) assert(#ctx:query(ROWS, event.payload) == event.payload) end } }]]
@@ -18,7 +18,7 @@ dialect.each(function(database)
   for _, kind in ipairs { { "projection", "", "_," }, { "listener", 'start = "beginning",', "" } } do
     it(("a result of 500 MB fails only its message in a %s, and is never held"):format(kind[1]) .. tag, function()
       local app = application.new { database = database, config = 'limits = { memory = "16MiB", time = "60s" }',
-        handlers = { ["reader.lua"] = SCRIPT:format(unpack(kind)) } }
+        handlers = { ["reader.lua"] = SCRIPT:format(database.series and database:series(1, 100000), unpack(kind)) } }
       finally(function() app:close() end)
       app:append { { type = "Read", payload = "0" }, { type = "Read", payload = "50000" },
         { type = "Read", payload = "3" } }

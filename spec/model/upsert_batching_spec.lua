@@ -168,7 +168,8 @@ dialect.each(function(database)
         it(("gives %s in %s"):format(case[3] or "a failure", case[1]), function()
           local name, calls = create("k INTEGER PRIMARY KEY, v " .. case[1]), {}
           for i, call in ipairs(case[2]) do calls[i] = { name, { k = 1 }, { v = call[1] }, { v = call[2] } } end
-          local rows, failed = compare({ calls }, "SELECT CAST(v AS VARCHAR(40)) AS v FROM " .. name)
+          local text = database.oracle and "CHAR(40)" or "VARCHAR(40)"
+          local rows, failed = compare({ calls }, ("SELECT CAST(v AS %s) AS v FROM %s"):format(text, name))
           assert.same(case[3] and { { { v = case[3] } }, 0 } or { {}, 1 }, { rows, failed })
         end)
       end

@@ -79,7 +79,7 @@ dialect.each(function(database)
       local counter = ({
         sqlite = "SELECT total_changes() AS n",
         postgres = "SELECT n_tup_ins + n_tup_upd AS n FROM pg_stat_xact_user_tables WHERE relid = 'cells'::regclass",
-        mysql = "SELECT variable_value AS n FROM information_schema.session_status "
+        mysql = ("SELECT variable_value AS n FROM %s "):format(database.session_status)
           .. "WHERE variable_name = 'HANDLER_WRITE'",
       })[database.name]
       -- a trigger cannot count here, because it turns merging off

@@ -111,8 +111,8 @@ dialect.servers(function(database)
     local events = {}
     for i = 1, 1000 do events[i] = { aggregate_type = "t", aggregate_id = i % 2 == 0 and "a" or "b" .. i } end
     app:append(events)
-    local reads = [[SELECT sum(variable_value) FROM information_schema.session_status
-      WHERE variable_name LIKE 'HANDLER_READ%';]]
+    local reads = "SELECT sum(variable_value) FROM " .. database.session_status
+      .. " WHERE variable_name LIKE 'HANDLER_READ%';"
     for _, sql in ipairs { call "1", with_id "1", with_id "1" } do
       local before, after = app.db:value(reads .. sql .. reads):match "^(%d+)\n.*\n(%d+)$"
       assert.is_true(after - before < 100, after - before)
@@ -124,7 +124,8 @@ dialect.servers(function(database)
       local first = app.db:hold("BEGIN; " .. with_id "1")
       local words = { unpack(app.db.words) }
       words[#words + 1] = { env = { MYSQL_PWD = app.db.password }, stdin = "USE " .. app.db.database
-        .. ";\nSET innodb_snapshot_isolation = 0; START TRANSACTION WITH CONSISTENT SNAPSHOT;" .. with_id(payload) }
+        .. (database.oracle and ";\n" or ";\nSET innodb_snapshot_isolation = 0;")
+        .. "START TRANSACTION WITH CONSISTENT SNAPSHOT;" .. with_id(payload) }
       local second = app:launch("mariadb", unpack(words))
       process.wait_until(first.blocks, 20, "the second call")
       first.commit()

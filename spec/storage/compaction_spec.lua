@@ -266,7 +266,7 @@ dialect.each(function(database)
   -- The tables were never analyzed, and then they were.
   describe("the statements of compaction", function()
     local function statement(name, values)
-      local text = statement_text(database.name, name)
+      local text = statement_text(database.sql_dialect, name)
       text = text:gsub("%${(.-)_table}", function(table_name) return table_name:upper() end)
       return (text:gsub("%?(%d)", function(n) return values[tonumber(n)] end))
     end

@@ -1,4 +1,4 @@
--- MariaDB with non-default settings, limits, TLS and poolers, on private servers.
+-- MariaDB and MySQL with non-default settings, limits, TLS and poolers, on private servers.
 local application = require "spec.support.application"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
@@ -6,7 +6,7 @@ local folder = require "spec.support.folder"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
 
-dialect.only("mysql", function()
+dialect.only("mysql", function(database)
   local home, server, app
 
   local function open()
@@ -36,8 +36,8 @@ dialect.only("mysql", function()
   describe("a server that folds table names, isolates snapshots and has no TLS", function()
     lazy_setup(function()
       home = folder.new()
-      server = cluster.mariadb(home, { "--lower-case-table-names=1", "--innodb-snapshot-isolation=ON", "--skip-ssl",
-        "--lc-messages=de_DE" })
+      server = cluster.mariadb(home, { "--lower-case-table-names=1", "--lc-messages=de_DE",
+        unpack(database.oracle and { "--tls-version=" } or { "--innodb-snapshot-isolation=ON", "--skip-ssl" }) })
     end)
     lazy_teardown(function() home:close() end)
     before_each(open)
@@ -126,8 +126,11 @@ dialect.only("mysql", function()
       it("does not blame a message for exhausted " .. name, function()
         handler(('ctx:%s("INSERT INTO Seen VALUES (?, 1)", ctx.key)'):format(code % 2 == 0 and "update" or "execute"))
         app:ok("run", "--until-idle")
-        app.db:execute(([[CREATE SEQUENCE tries; CREATE TRIGGER exhausted BEFORE INSERT ON Seen FOR EACH ROW
-          IF NEXTVAL(tries) <= 3 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = %d; END IF]]):format(code))
+        app.db:execute(([[CREATE TABLE tries (n INT AUTO_INCREMENT PRIMARY KEY);
+          CREATE TRIGGER exhausted BEFORE INSERT ON Seen FOR EACH ROW BEGIN
+            INSERT INTO tries VALUES (); -- the counter survives the rollback
+            IF LAST_INSERT_ID() <= 3 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = %d; END IF;
+          END]]):format(code))
         app:append { {} }
         assert.matches(tostring(code), app:expect(0, "run", "--until-idle").err)
         assert.equal(1, app:count "Seen")
@@ -146,7 +149,8 @@ dialect.only("mysql", function()
         -subj /CN=spec -keyout key.pem -out cert.pem && chmod 644 key.pem]]).code)
       server = cluster.mariadb(home, { "--ssl-cert=" .. home:file "cert.pem", "--ssl-key=" .. home:file "key.pem" })
       open()
-      server:execute "GRANT ALL ON moontide.* TO sealed@'127.0.0.1' IDENTIFIED BY 'pw' REQUIRE SSL"
+      server:execute [[CREATE USER sealed@'127.0.0.1' IDENTIFIED BY 'pw' REQUIRE SSL;
+        GRANT ALL ON moontide.* TO sealed@'127.0.0.1']]
       ledger.add(app)
       local url = server.url:gsub("moontide@", "sealed:pw@") .. "?ssl-mode="
       app:ok("schema", "upgrade", "--database", url .. "verify_ca&ssl_ca=" .. home:file "cert.pem")
@@ -154,7 +158,13 @@ dialect.only("mysql", function()
       for round = 1, 4 do
         app:append { {} }
         process.wait_until(function() return assert(host:alive(), host:err()) and ledger.count(app) == round end, 60)
-        server:execute "KILL USER sealed"
+        local admin = dialect.at("mysql", app, server.admin_url)
+        local sessions = admin:query "SELECT id AS id FROM information_schema.processlist WHERE user = 'sealed'"
+        assert.is_true(#sessions > 0)
+        for _, session in ipairs(sessions) do
+          local killed, problem = pcall(admin.execute, admin, "KILL " .. session.id)
+          assert(killed or problem:find "ERROR 1094", problem) -- the host may have closed it
+        end
       end
       assert.same({}, ledger.faults(app))
     end)

@@ -21,9 +21,12 @@ end
 -- Rows and index entries that are walked over; conditions that are put to an
 -- entry are counted apart.
 function READ.mysql(db, sql)
-  local said = db:value("FLUSH STATUS;\n" .. sql .. ";\nSHOW STATUS LIKE 'Handler\\_%';")
+  -- MySQL does not count the entries that a pushed-down condition rejects.
+  if db.oracle then sql = "SET optimizer_switch = 'index_condition_pushdown=off';" .. sql end
+  local said = db:value("FLUSH STATUS;\n" .. sql .. ";\nSHOW STATUS LIKE 'Handler%';")
   local function count(name) return tonumber(said:match("\nHandler_" .. name .. "|(%d+)")) end
-  return math.max(count "read_next", count "icp_attempts") + count "read_prev" + count "read_rnd_next"
+  return math.max(count "read_next", db.oracle and 0 or count "icp_attempts")
+    + count "read_prev" + count "read_rnd_next"
 end
 
 -- What each scan gives, and what it throws away.
@@ -146,7 +149,7 @@ dialect.each(function(database)
     end
 
     local function read_by(name, values, ending)
-      local text = statement_text(database.name, name)
+      local text = statement_text(database.sql_dialect, name)
       text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word) return word:upper() end)
       return READ[database.name](app.db, (text:gsub("%?(%d)", function(n)
         return postgres and "$" .. n or values[tonumber(n)]

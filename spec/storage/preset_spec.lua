@@ -49,7 +49,7 @@ local function outlasts(app)
   assert.equal(1, tonumber(app.db:value "SELECT count(*) FROM slow"))
 end
 
-dialect.only("mysql", function()
+dialect.only("mysql", function(database)
   local app, server
 
   before_each(function()
@@ -63,16 +63,18 @@ dialect.only("mysql", function()
   it("a server that cuts and refuses what is large gets its way with others only", function()
     server:execute [[
       SET GLOBAL sql_select_limit = 2; SET GLOBAL sql_safe_updates = 1; SET GLOBAL group_concat_max_len = 4;
-      SET GLOBAL max_join_size = 4; SET GLOBAL sql_big_selects = 0; SET GLOBAL max_recursive_iterations = 2]]
+      SET GLOBAL max_join_size = 4; SET GLOBAL sql_big_selects = 0]]
+    server:execute(("SET GLOBAL %s = 2"):format(database.oracle and "cte_max_recursion_depth"
+      or "max_recursive_iterations"))
     work(app)
     server:execute "SET GLOBAL max_join_size = DEFAULT; SET GLOBAL sql_select_limit = DEFAULT" -- for our own look
     assert.same({}, ledger.faults(app))
   end)
 
   it("a server with short time limits lets a slow handler end", function()
-    server:execute [[
+    server:execute(database.oracle and "SET GLOBAL wait_timeout = 1" or [[
       SET GLOBAL idle_transaction_timeout = 1; SET GLOBAL idle_write_transaction_timeout = 1;
-      SET GLOBAL idle_readonly_transaction_timeout = 1; SET GLOBAL wait_timeout = 1]]
+      SET GLOBAL idle_readonly_transaction_timeout = 1; SET GLOBAL wait_timeout = 1]])
     outlasts(app)
   end)
 end)

@@ -101,7 +101,7 @@ dialect.each(function(database)
 
     it("gives the DDL as JSON", function()
       local found = app:json("schema", "print")
-      assert.equal(database.name, found.dialect)
+      assert.equal(database.sql_dialect, found.dialect)
       assert.equal(app:ok("schema", "print"), found.ddl)
     end)
 

@@ -41,7 +41,7 @@ dialect.each(function(database)
   if database.name ~= "mysql" then return end
 
   it("a table compares bytes unless it sets its own default", function()
-    local exact, script = "utf8mb4_nopad_bin", {}
+    local exact, script = database.exact_collation, {}
     local cases = {
       { "(k CHARACTER VARYING(9))", exact },
       { "(k VARCHAR(9) CHECK (k LIKE '%)')) COMMENT 'COLLATE' -- CHARSET\n", exact },

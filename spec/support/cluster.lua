@@ -185,7 +185,9 @@ function cluster.mariadb(folder, options)
   local port = free_port()
   local self = setmetatable({ folder = folder, path = path, port = port }, Mariadb)
   if mysql.oracle then
-    self.words = join({ source "scripts/servers.d/mysql", mysql.version, path, tostring(port), "--tls-version=",
+    local cache = os.getenv "XDG_CACHE_HOME" or os.getenv "HOME" .. "/.cache"
+    self.words = join({ "env", "XDG_CACHE_HOME=" .. cache,
+      source "scripts/servers.d/mysql", mysql.version, path, tostring(port),
       "--innodb-flush-log-at-trx-commit=2" }, options)
   else
     run(folder, join(as "mysql", { "mariadb-install-db", "--no-defaults", "--datadir=" .. path .. "/data",

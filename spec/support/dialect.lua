@@ -15,6 +15,7 @@ local dialect = {}
 
 local KNOWN = { sqlite = sqlite, postgres = postgres.postgres, mysql = mysql }
 for name, database in pairs(KNOWN) do
+  database.sql_dialect = name -- its folder in sql/, and its name for --dialect
   for word, value in pairs(own_words[name]) do database[word] = value end
 end
 KNOWN.pooled = postgres.pooled -- with the words of PostgreSQL

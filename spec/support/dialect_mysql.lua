@@ -54,9 +54,10 @@ function Mysql.check()
   if Mysql.version == nil then
     Mysql.version = assert(connection.mysql(select(3, server_of(url)), nil, "SELECT version()"))[1][1]
     Mysql.oracle = not Mysql.version:find "MariaDB" -- Oracle's MySQL
-    Mysql.product = Mysql.oracle and "MySQL" or "MariaDB"
     Mysql.exact_collation = Mysql.oracle and "utf8mb4_0900_bin" or "utf8mb4_nopad_bin"
+    Mysql.session_status = (Mysql.oracle and "performance" or "information") .. "_schema.session_status"
     if Mysql.oracle then
+      Mysql.sql_dialect = "mysql8"
       Mysql.settings = Mysql.settings:gsub("information_schema", "performance_schema"):gsub("TX_", "TRANSACTION_")
     end
   end

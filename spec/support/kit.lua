@@ -245,7 +245,7 @@ end
 -- partitions that hold none.
 function Rig:checkpoints(name)
   local row = self:query([[
-    SELECT min(k.position) AS low, max(k.position) AS high, count(*) AS partitions, count(k.position) AS stored
+    SELECT min(k.position) AS low, max(k.position) AS high, count(*) AS partitions, count(k.position) AS "stored"
       FROM CONSUMER_CHECKPOINTS k JOIN CONSUMERS c ON c.id = k.consumer_id
      WHERE c.consumer_name = ?]], name)[1]
   assert(row.stored == row.partitions or row.stored == 0, "some partitions have no position")

@@ -425,8 +425,8 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     struct fixture *f = *state;
     struct db_sql sql = script_sql(
         is_mariadb(f)
-            ? "SELECT count(*) FROM seq_1_to_100000000 AS a,"
-              " seq_1_to_100000000 AS b"
+            ? "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
+              " WHERE i < 500) SELECT count(*) FROM n a, n b, n c, n d, n e"
             : "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT 1 FROM n)"
               " SELECT count(*) FROM n");
 

@@ -284,7 +284,7 @@ static inline bool has_server(const struct fixture *f)
 
 static inline bool is_mariadb(const struct fixture *f)
 {
-    return strcmp(db_dialect(f->db), "mysql") == 0;
+    return strncmp(db_dialect(f->db), "mysql", 5) == 0; /* or MySQL */
 }
 
 static inline void make_table(struct fixture *f)
