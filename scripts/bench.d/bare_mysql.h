@@ -1,6 +1,6 @@
 /*
- * Bare, MariaDB -- connection, texts of many rows and arrays of parameters with
- * libmariadb.
+ * Bare, MariaDB and MySQL -- connection, texts of many rows and arrays of
+ * parameters with libmariadb.
  */
 #ifndef BENCH_BARE_MYSQL_H
 #define BENCH_BARE_MYSQL_H
@@ -101,7 +101,9 @@ static inline MYSQL *bare_open(const char *url)
     if (db == NULL || mysql_real_connect(db, host, user, NULL, name, port, NULL,
                                          CLIENT_FOUND_ROWS) == NULL)
         bare_die(url, mysql_error(db));
-    bare_do(db, "SET NAMES utf8mb4 COLLATE utf8mb4_nopad_bin");
+    bare_do(db, mariadb_connection(db)
+                    ? "SET NAMES utf8mb4 COLLATE utf8mb4_nopad_bin"
+                    : "SET NAMES utf8mb4 COLLATE utf8mb4_0900_bin");
     bare_do(db, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
     bare_do(db, "SET SESSION autocommit = 0, time_zone = '+00:00',"
                 " sql_mode = 'STRICT_ALL_TABLES,NO_BACKSLASH_ESCAPES'");
@@ -114,7 +116,8 @@ static inline MYSQL *bare_open(const char *url)
 
 /* The rows of a statement that runs once for each of them. */
 struct bare_bulk {
-    MYSQL_STMT *statement;
+    MYSQL_STMT *statement; /* on MariaDB */
+    const char *for_all;   /* on MySQL */
     int columns;
     unsigned rows;
     char *texts[BARE_COLUMNS][BARE_BATCH];
@@ -123,9 +126,15 @@ struct bare_bulk {
     char is_number[BARE_COLUMNS];
 };
 
+/* MySQL has no arrays of parameters. It gets `for_all`, one statement in which
+ * the part in braces is repeated for each row. */
 static inline void bare_prepare(MYSQL *db, struct bare_bulk *bulk,
-                                const char *sql)
+                                const char *sql, const char *for_all)
 {
+    if (!mariadb_connection(db)) {
+        bulk->for_all = for_all;
+        return;
+    }
     bulk->statement = mysql_stmt_init(db);
     if (bulk->statement == NULL ||
         mysql_stmt_prepare(bulk->statement, sql, strlen(sql)) != 0)
@@ -149,6 +158,34 @@ static inline void bare_bulk_int(struct bare_bulk *bulk, int column,
     bulk->is_number[column] = 1;
 }
 
+static inline void bare_bulk_run_text(MYSQL *db, struct bare_bulk *bulk)
+{
+    static struct bare_text sql;
+    const char *first = strchr(bulk->for_all, '{'), *last = strchr(first, '}');
+
+    sql.size = 0;
+    bare_put(&sql, (struct slice){bulk->for_all, (int)(first - bulk->for_all)});
+    for (unsigned row = 0; row < bulk->rows; row++) {
+        int column = -1;
+
+        bare_puts(&sql, row > 0 ? "," : "");
+        for (const char *at = first + 1; at < last; at++) {
+            if (*at != '?')
+                bare_put(&sql, (struct slice){at, 1});
+            else if (bulk->is_number[++column])
+                bare_put_int(&sql, bulk->numbers[column][row]);
+            else
+                bare_quote(&sql, (struct slice){bulk->texts[column][row],
+                                                (int)bulk->sizes[column][row]});
+        }
+    }
+    bare_puts(&sql, last + 1);
+    bare_run(db, &sql);
+    if (mysql_affected_rows(db) != bulk->rows)
+        bare_die("bulk", "rows were changed by another program");
+    bulk->rows = 0;
+}
+
 /* Each row must touch exactly one. */
 static inline void bare_bulk_run(MYSQL *db, struct bare_bulk *bulk)
 {
@@ -156,6 +193,10 @@ static inline void bare_bulk_run(MYSQL *db, struct bare_bulk *bulk)
 
     if (bulk->rows == 0)
         return;
+    if (bulk->for_all != NULL) {
+        bare_bulk_run_text(db, bulk);
+        return;
+    }
     memset(binds, 0, sizeof(binds));
     for (int i = 0; i < bulk->columns; i++) {
         binds[i].buffer_type = bulk->is_number[i] ? MYSQL_TYPE_LONGLONG
@@ -170,9 +211,25 @@ static inline void bare_bulk_run(MYSQL *db, struct bare_bulk *bulk)
         bare_die("bulk", mysql_stmt_error(bulk->statement));
     if (mysql_stmt_affected_rows(bulk->statement) != bulk->rows)
         bare_die("bulk", "rows were changed by another program");
-    (void)db;
     bulk->rows = 0;
 }
+
+/* Both forms of the saga updates, for bare_prepare. */
+#define BARE_SAGA_JOIN                                                         \
+    " STRAIGHT_JOIN SAGA_INSTANCES t FORCE INDEX (PRIMARY)"                    \
+    " ON t.id = CONVERT(n.id USING ascii) AND t.version = n.was"               \
+    " SET t.state_json = n.state, t.version = n.version"
+#define BARE_SAGA_UPDATE                                                       \
+    "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?"                    \
+    " WHERE id = ? AND version = ?",                                           \
+        "UPDATE (VALUES {ROW(?,?,?,?)})"                                       \
+        " n (state, version, id, was)" BARE_SAGA_JOIN
+#define BARE_SAGA_CLOSE                                                        \
+    "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?,"                   \
+    " completed_at = ? WHERE id = ? AND version = ?",                          \
+        "UPDATE (VALUES {ROW(?,?,?,?,?)})"                                     \
+        " n (state, version, at, id, was)" BARE_SAGA_JOIN                      \
+        ", t.completed_at = n.at"
 
 /* --- pages --------------------------------------------------------------- */
 

@@ -64,7 +64,8 @@ FILL = {
                          " = 0)))",
                      payload="concat('{\"text\":\"', lpad(n, 150, '0'), '\"}')",
                      no="0")
-        + f" FROM (SELECT seq AS n FROM seq_1_to_{MESSAGES}) AS seq",
+        + f" FROM JSON_TABLE(concat('[0', repeat(',0', {MESSAGES - 1}), ']'),"
+        " '$[*]' COLUMNS (n FOR ORDINALITY)) AS seq",
         "INSERT INTO READ_MODEL_CAPTURE_POSITIONS VALUES ('totals',"
         f" {MESSAGES})",
         "CREATE TABLE bench_batches (at DOUBLE)",

@@ -105,9 +105,7 @@ int main(int argc, char **argv)
     if (argc != 2)
         bare_die("usage", "mysql_deadlines URL");
     db = bare_open(argv[1]);
-    bare_prepare(db, &update,
-                 "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?"
-                 " WHERE id = ? AND version = ?");
+    bare_prepare(db, &update, BARE_SAGA_UPDATE);
     do {
         got = read_due(db);
         if (got > 0) {

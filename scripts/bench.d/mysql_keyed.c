@@ -22,13 +22,23 @@ static void prepare(MYSQL *db)
     /* The IBAN never changes: leaving it out spares its index. */
     bare_prepare(db, &writes.update,
                  "UPDATE account_summary SET message_id = ?, state = ?,"
-                 " balance = ? WHERE read_model_id = ? AND message_id = ?");
+                 " balance = ? WHERE read_model_id = ? AND message_id = ?",
+                 "UPDATE (VALUES {ROW(?,?,?,?,?)})"
+                 " n (id, state, balance, k, was)"
+                 " STRAIGHT_JOIN account_summary t FORCE INDEX (PRIMARY)"
+                 " ON t.read_model_id = n.k AND t.message_id = n.was"
+                 " SET t.message_id = n.id, t.state = n.state,"
+                 " t.balance = n.balance");
     bare_prepare(db, &writes.insert,
                  "INSERT INTO account_summary (read_model_id, message_id,"
-                 " state, iban, balance) VALUES (?, ?, ?, ?, ?)");
+                 " state, iban, balance) VALUES (?, ?, ?, ?, ?)",
+                 "INSERT INTO account_summary (read_model_id, message_id,"
+                 " state, iban, balance) VALUES {(?,?,?,?,?)}");
     bare_prepare(db, &writes.drop,
                  "DELETE FROM account_summary WHERE read_model_id = ?"
-                 " AND message_id = ?");
+                 " AND message_id = ?",
+                 "DELETE FROM account_summary"
+                 " WHERE (read_model_id, message_id) IN ({(?,?)})");
 }
 
 static void take(struct account *account, MYSQL_ROW row)

@@ -17,16 +17,15 @@ static struct writes writes;
 
 static void prepare(MYSQL *db)
 {
-    bare_prepare(db, &writes.update,
-                 "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?"
-                 " WHERE id = ? AND version = ?");
-    bare_prepare(db, &writes.close,
-                 "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?,"
-                 " completed_at = ? WHERE id = ? AND version = ?");
+    bare_prepare(db, &writes.update, BARE_SAGA_UPDATE);
+    bare_prepare(db, &writes.close, BARE_SAGA_CLOSE);
     bare_prepare(db, &writes.insert,
                  "INSERT INTO SAGA_INSTANCES (id, saga_type, saga_id,"
                  " state_json, version, completed_at) VALUES (?, '" SAGA_TYPE
-                 "', ?, ?, ?, NULLIF(?, ''))");
+                 "', ?, ?, ?, NULLIF(?, ''))",
+                 "INSERT INTO SAGA_INSTANCES (id, saga_type, saga_id,"
+                 " state_json, version, completed_at) VALUES {(?,'" SAGA_TYPE
+                 "',?,?,?,NULLIF(?,''))}");
 }
 
 static void take(struct account *account, MYSQL_ROW row)

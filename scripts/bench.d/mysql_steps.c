@@ -12,16 +12,17 @@ static char states[BARE_BATCH][64], closed_at[48];
 
 static void prepare(MYSQL *db)
 {
-    bare_prepare(db, &update,
-                 "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?"
-                 " WHERE id = ? AND version = ?");
-    bare_prepare(db, &close_,
-                 "UPDATE SAGA_INSTANCES SET state_json = ?, version = ?,"
-                 " completed_at = ? WHERE id = ? AND version = ?");
+    bare_prepare(db, &update, BARE_SAGA_UPDATE);
+    bare_prepare(db, &close_, BARE_SAGA_CLOSE);
     bare_prepare(db, &answer,
                  "UPDATE SAGA_STEPS SET state = 'SUCCEEDED', message_json ="
                  " NULL, deadline_at = NULL, answered_at = ?, updated_at = ?"
-                 " WHERE id = ?");
+                 " WHERE id = ?",
+                 "UPDATE (VALUES {ROW(?,?,?)}) n (answered, updated, id)"
+                 " STRAIGHT_JOIN SAGA_STEPS t FORCE INDEX (PRIMARY)"
+                 " ON t.id = CONVERT(n.id USING ascii) SET state = 'SUCCEEDED',"
+                 " message_json = NULL, deadline_at = NULL,"
+                 " answered_at = n.answered, updated_at = n.updated");
 }
 
 /* --- texts of many rows --------------------------------------------------- */
