@@ -11,7 +11,7 @@ COMMON = "common"
 LITERAL = r"""--[^\n]*|/\*[\s\S]*?\*/|'[^']*'|"[^"]*"|@@"""
 FRAGMENT = re.compile(LITERAL + r"|@(\w+)(?:\(([^()]*)\))?")
 CAST = re.compile(LITERAL + r"|(::\w+(?:\[\])?)")
-DEFINITION = re.compile(r"(parent|casts|@\w+)(?:\((.*?)\))? *= *(.*)")
+DEFINITION = re.compile(r"(parent|casts|inherit_schema|@\w+)(?:\((.*?)\))? *= *(.*)")
 FILE_NAMES = {"statement": r"(?!(count|none)$)[a-z][a-z0-9_]*", "schema": r"\d\d-[a-z][a-z0-9-]*"}
 
 
@@ -112,9 +112,13 @@ class Sources:
         raise SqlError(f"sql/{dialect.name}/statement/{name}.sql: missing, and not in sql/common")
 
     def script(self, dialect: Dialect, name: str) -> str:
-        if dialect.name not in self.scripts[name]:
+        texts = self.scripts[name]
+        if dialect.name in texts:
+            return texts[dialect.name]
+        old, new = dialect.definitions.get("inherit_schema", ([], ""))
+        if not old or dialect.folders[1] not in texts:
             raise SqlError(f"sql/{dialect.name}/schema/{name}.sql: missing")
-        return self.scripts[name][dialect.name]
+        return texts[dialect.folders[1]].replace(old[0], new)
 
     def redundant(self) -> list[str]:
         """Lists the statement files that can be deleted or merged."""

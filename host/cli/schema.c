@@ -85,6 +85,27 @@ static void print_names(struct cli *cli, const struct names *names)
     buffer_free(&out);
 }
 
+/* Printing must also work while the server is unreachable. */
+static const char *server_dialect(struct cli *cli,
+                                  const struct settings *settings)
+{
+    const char *dialect = db_url_dialect(settings->database);
+    struct diag diag;
+    struct db *db;
+
+    if (!db_url_is_ambiguous(settings->database))
+        return dialect;
+    if (application_connect(settings, true, &db, &diag) == STATUS_OK)
+        dialect = db_dialect(db);
+    else
+        fprintf(cli->err,
+                "moontide: cannot ask the server for its dialect; assuming "
+                "--dialect %s\n",
+                dialect);
+    db_close(db);
+    return dialect;
+}
+
 enum status cli_schema(struct cli *cli, struct diag *diag)
 {
     const char *word = cli->nargs > 0 ? cli->args[0] : "print";
@@ -113,6 +134,6 @@ enum status cli_schema(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     if (dialect == NULL)
-        dialect = db_url_dialect(settings->database);
+        dialect = server_dialect(cli, settings);
     return print_schema(cli, dialect, raw ? NULL : &settings->names, diag);
 }

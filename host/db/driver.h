@@ -138,9 +138,11 @@ struct db_driver {
     /** Appends a table's or column's name as create_table made it. */
     void (*print_name)(const char *name, struct buffer *out);
     /** Appends the CREATE statements of a shape to `out`. */
-    void (*print_table)(const struct db_shape *shape, struct buffer *out);
+    void (*print_table)(const struct db_session *session,
+                        const struct db_shape *shape, struct buffer *out);
     /** NULL when `actual` holds every value of `wanted`, else what it is. */
-    const char *(*column_fits)(const struct db_shape_column *wanted,
+    const char *(*column_fits)(const struct db_session *session,
+                               const struct db_shape_column *wanted,
                                const struct db_shape_column *actual);
 
     /* An open result; struct db_rows starts with a pointer to its driver. */

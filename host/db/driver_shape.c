@@ -33,7 +33,8 @@ void driver_shape_print_key(const struct db_shape *shape, char quote,
 
 enum status driver_shape_create(
     struct db_session *session, const struct db_shape *shape,
-    void (*print)(const struct db_shape *shape, struct buffer *out),
+    void (*print)(const struct db_session *session,
+                  const struct db_shape *shape, struct buffer *out),
     enum status (*script)(struct db_session *session, struct text script,
                           enum db_origin origin, struct diag *diag),
     struct diag *diag)
@@ -41,7 +42,7 @@ enum status driver_shape_create(
     struct buffer text = BUFFER_EMPTY;
     enum status status;
 
-    print(shape, &text);
+    print(session, shape, &text);
     status = script(session, buffer_text(&text), DB_HOST, diag);
     buffer_free(&text);
     if (status != STATUS_OK)

@@ -20,7 +20,8 @@ void driver_shape_print_key(const struct db_shape *shape, char quote,
 /** Runs what `print` makes of the shape, a script of the host. */
 enum status driver_shape_create(
     struct db_session *session, const struct db_shape *shape,
-    void (*print)(const struct db_shape *shape, struct buffer *out),
+    void (*print)(const struct db_session *session,
+                  const struct db_shape *shape, struct buffer *out),
     enum status (*script)(struct db_session *session, struct text script,
                           enum db_origin origin, struct diag *diag),
     struct diag *diag) MUST_CHECK;

@@ -34,6 +34,11 @@ static const struct syntax syntaxes[] = {
      .backtick = true,
      .hash_comment = true,
      .dashes_need_space = true}, /* NO_BACKSLASH_ESCAPES: mysql_connect.c */
+    {.dialect = "mysql8",
+     .style = STYLE_QUESTION,
+     .backtick = true,
+     .hash_comment = true,
+     .dashes_need_space = true},
 };
 
 struct scanner {

@@ -37,7 +37,7 @@ enum status db_describe_table(struct db *db, const char *name,
 void db_print_table(const struct db *db, const struct db_shape *shape,
                     struct buffer *out)
 {
-    db->driver->print_table(shape, out);
+    db->driver->print_table(db->session, shape, out);
 }
 
 void db_print_name(const struct db *db, const char *name, struct buffer *out)
@@ -49,7 +49,7 @@ const char *db_column_fits(const struct db *db,
                            const struct db_shape_column *wanted,
                            const struct db_shape_column *actual)
 {
-    return db->driver->column_fits(wanted, actual);
+    return db->driver->column_fits(db->session, wanted, actual);
 }
 
 const char *db_kept_prefix(const char *name)

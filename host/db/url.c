@@ -33,6 +33,13 @@ const char *db_url_dialect(const char *url)
     return form >= 0 ? forms[form].dialect : NULL;
 }
 
+bool db_url_is_ambiguous(const char *url)
+{
+    const char *dialect = db_url_dialect(url);
+
+    return dialect != NULL && strcmp(dialect, "mysql") == 0;
+}
+
 bool db_url_single_process(const char *url)
 {
     int form = form_of(url);

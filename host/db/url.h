@@ -21,6 +21,10 @@
 /** Folder under sql/ of the URL's dialect, or NULL when the form is unknown. */
 const char *db_url_dialect(const char *url);
 
+/** Whether a server at this URL can have another dialect than db_url_dialect.
+ */
+bool db_url_is_ambiguous(const char *url);
+
 /** Whether databases of this URL take one host with one process only. */
 bool db_url_single_process(const char *url);
 

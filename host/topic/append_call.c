@@ -68,7 +68,8 @@ static enum status hand_out(struct append_call *call, struct db_rows *rows,
                                 "run `moontide schema upgrade`",
                                 topic_name(call->topic));
             position = db_get_int64(rows, 0);
-            left = db_get_int64(rows, 1);
+            /* A run without a length covers all events. */
+            left = db_columns(rows) > 1 ? db_get_int64(rows, 1) : INT64_MAX;
         }
         call->results[i].position = position++;
         left--;

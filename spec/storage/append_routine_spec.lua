@@ -111,6 +111,7 @@ dialect.servers(function(database)
     local events = {}
     for i = 1, 1000 do events[i] = { aggregate_type = "t", aggregate_id = i % 2 == 0 and "a" or "b" .. i } end
     app:append(events)
+    app.db:execute(call "0") -- MySQL also counts the first read of its data dictionary
     local reads = "SELECT sum(variable_value) FROM " .. database.session_status
       .. " WHERE variable_name LIKE 'HANDLER_READ%';"
     for _, sql in ipairs { call "1", with_id "1", with_id "1" } do

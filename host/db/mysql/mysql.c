@@ -48,6 +48,7 @@ static enum status reconnect(struct db_session *session, struct diag *diag)
 
 static enum status check_usable(struct db_session *session, struct diag *diag)
 {
+    mysql_connect_revive(session);
     if (!session->broken)
         return STATUS_OK;
     return diag_set(diag, STATUS_LOST,
@@ -142,8 +143,8 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    (void)snprintf(text, sizeof(text),
-                   "SELECT GET_LOCK(CONCAT('moontide:', MD5(DATABASE())), %d)",
+    (void)snprintf(text, sizeof(text), "SELECT GET_LOCK(%s, %d)",
+                   session->server->schema_lock,
                    seconds < 1 ? 1 : (int)seconds);
     status = run_query_int(session, text, &got, diag);
     if (status != STATUS_OK)
@@ -160,11 +161,14 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
 
 static bool end_schema(struct db_session *session)
 {
-    bool was = session->schema;
+    char text[128];
 
+    if (!session->schema)
+        return true;
     session->schema = false;
-    return !was || mysql_statement_run(session, "DO RELEASE_ALL_LOCKS()",
-                                       NULL) == STATUS_OK;
+    (void)snprintf(text, sizeof(text), "DO RELEASE_LOCK(%s)",
+                   session->server->schema_lock);
+    return mysql_statement_run(session, text, NULL) == STATUS_OK;
 }
 
 static bool roll_back(struct db_session *session)
@@ -385,13 +389,7 @@ static void set_deadline(struct db_session *session, int64_t at_us)
 
 static const struct db_dialect *dialect_of(const struct db_session *session)
 {
-    static const struct db_dialect dialect = {
-        .name = "mysql",
-        .can = DB_CAN_MANY_HOSTS,
-    };
-
-    (void)session;
-    return &dialect;
+    return &session->server->dialect;
 }
 
 const struct db_driver db_mysql_driver = {

@@ -78,3 +78,115 @@ enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
     *norder = marks.count;
     return status;
 }
+
+/* --- several rows in one statement ---------------------------------------- */
+
+#define MARKS_MAX 8192
+/* A text parameter in a derived table is a VARCHAR(16383). */
+#define JOINED_BYTES_MAX 16000
+
+static bool is_join(const struct db_queued *item)
+{
+    return item->what == DB_UPDATE || item->what == DB_DELETE;
+}
+
+size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
+                      size_t nrows)
+{
+    size_t width = item->table->ncolumns;
+    size_t size = MYSQL_LISTED_MAX;
+
+    for (size_t i = 0; is_join(item) && i < nrows * width; i++) {
+        if (mysql_param_size(&rows[i]) > JOINED_BYTES_MAX)
+            nrows = i / width;
+    }
+    /* Each size is another prepared statement, so there are only five. */
+    while (size > 1 && (size > nrows || size * width > MARKS_MAX))
+        size /= 4;
+    return size;
+}
+
+/* A UUID in another collation than its column's would bypass the index. */
+static const char *typed_mark(enum db_type declared, enum db_type actual)
+{
+    switch (actual == DB_NULL || declared == DB_UUID ? declared : actual) {
+    case DB_INT64:
+    case DB_BOOL:
+        return "CAST(? AS SIGNED)";
+    case DB_DOUBLE:
+        return "CAST(? AS DOUBLE)";
+    case DB_BYTES:
+        return "CAST(? AS BINARY)";
+    case DB_UUID:
+        return "CAST(? AS CHAR(36) CHARSET ascii) COLLATE ascii_bin";
+    default:
+        return "?";
+    }
+}
+
+static void append_rows(struct buffer *out, const struct db_queued *item,
+                        const struct db_value *rows, size_t nrows)
+{
+    const struct db_table *table = item->table;
+    struct buffer row = BUFFER_EMPTY;
+
+    buffer_append_string(&row, is_join(item) ? "ROW" : "");
+    for (size_t i = 0; i < table->ncolumns; i++) {
+        enum db_type actual = DB_NULL;
+
+        for (size_t k = 0; k < nrows && actual == DB_NULL; k++)
+            actual = rows[k * table->ncolumns + i].type;
+        buffer_append_char(&row, i > 0 ? ',' : '(');
+        buffer_append_string(
+            &row,
+            is_join(item) ? typed_mark(table->columns[i].type, actual) : "?");
+    }
+    buffer_append_char(&row, ')');
+    for (size_t i = 0; i < nrows; i++) {
+        buffer_append_string(out, i > 0 ? "," : "VALUES ");
+        buffer_append_text(out, buffer_text(&row));
+    }
+    buffer_free(&row);
+}
+
+/* Appends either the assignments or the conditions of a join. */
+static void append_pairs(struct buffer *out, const struct db_table *table,
+                         bool assign)
+{
+    const char *before = assign ? " SET" : " ON";
+
+    for (size_t i = 0; i < table->ncolumns; i++) {
+        if ((table->columns[i].role == DB_SET) != assign)
+            continue;
+        buffer_printf(out, "%s t.\"%s\" = n.column_%zu", before,
+                      table->columns[i].name, i);
+        before = assign ? "," : " AND";
+    }
+}
+
+void mysql_bulk_rows_text(const struct db_queued *item,
+                          const struct db_value *rows, size_t nrows,
+                          struct buffer *out)
+{
+    const struct db_table *table = item->table;
+
+    if (is_join(item)) {
+        /* A scan of a small table would wait for other workers' rows. */
+        buffer_append_string(out, item->what == DB_UPDATE
+                                      ? "UPDATE /*+ INDEX(t) */ ("
+                                      : "DELETE /*+ INDEX(t) */ t FROM (");
+        append_rows(out, item, rows, nrows);
+        buffer_printf(out, ") AS n STRAIGHT_JOIN \"%s\" AS t", table->name);
+        append_pairs(out, table, false);
+        append_pairs(out, table, true);
+        return;
+    }
+    buffer_printf(out, "INSERT INTO \"%s\" ", table->name);
+    for (size_t i = 0; i < table->ncolumns; i++)
+        buffer_printf(out, "%c\"%s\"", i > 0 ? ',' : '(',
+                      table->columns[i].name);
+    buffer_append_string(out, ") ");
+    append_rows(out, item, rows, nrows);
+    if (item->what != DB_INSERT)
+        append_conflict(&(struct driver_bulk_text){.out = out, .table = table});
+}

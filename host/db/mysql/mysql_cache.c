@@ -10,28 +10,51 @@ static void statement_free(struct mysql_statement *statement)
 {
     mysql_cell_free_all(statement);
     (void)mysql_stmt_close(statement->handle);
+    mem_free(statement->types);
     mem_free(statement->marks.numbers);
     mem_free((char *)statement->text.data);
     mem_free(statement);
 }
 
+/* After an execution with an integer, MySQL would convert 'five' to 0. Each
+ * combination of types therefore has its own statement. */
+bool mysql_cache_matches(const struct mysql_statement *statement,
+                         const struct db_sql *sql,
+                         const struct db_value *params, size_t nparams)
+{
+    const enum db_type *types = statement->types;
+
+    if (statement->hash != sql->hash || statement->origin != sql->origin ||
+        !text_equal(statement->text, sql->text))
+        return false;
+    for (size_t i = 0;
+         types != NULL && i < nparams && i < statement->marks.nparams; i++) {
+        if (types[i] != DB_NULL && params[i].type != DB_NULL &&
+            types[i] != params[i].type)
+            return false;
+    }
+    return true;
+}
+
 /* Index of the statement, -1 when there is none. */
-static int find(const struct db_session *session, const struct db_sql *sql)
+static int find(const struct db_session *session, const struct db_sql *sql,
+                const struct db_value *params, size_t nparams)
 {
     for (int i = 0; i < MYSQL_CACHE_MAX; i++) {
         const struct mysql_statement *at = session->cache[i];
 
-        if (at != NULL && at->hash == sql->hash && at->origin == sql->origin &&
-            text_equal(at->text, sql->text))
+        if (at != NULL && mysql_cache_matches(at, sql, params, nparams))
             return i;
     }
     return -1;
 }
 
 struct mysql_statement *mysql_cache_find(struct db_session *session,
-                                         const struct db_sql *sql)
+                                         const struct db_sql *sql,
+                                         const struct db_value *params,
+                                         size_t nparams)
 {
-    int i = find(session, sql);
+    int i = find(session, sql, params, nparams);
     struct mysql_statement *found;
 
     mysql_rows_settle(session); /* whoever takes a statement runs it */
@@ -117,6 +140,8 @@ static enum status prepare(struct db_session *session, const struct db_sql *sql,
         return diag_set(diag, STATUS_UNAVAILABLE, "out of memory");
     (void)mysql_stmt_attr_set(made->handle, STMT_ATTR_UPDATE_MAX_LENGTH, &no);
     mysql_scan_marks(sql->text, &plain, &made->marks);
+    if (session->server->keeps_types && made->marks.nparams > 0)
+        made->types = mem_alloc(made->marks.nparams * sizeof(*made->types));
     session->round_trips++;
     if (!prepare_text(session, made->handle, &plain))
         status = prepare_error(session, made->handle, sql->text, diag);
@@ -134,10 +159,12 @@ static enum status prepare(struct db_session *session, const struct db_sql *sql,
 
 enum status mysql_cache_take(struct db_session *session,
                              const struct db_sql *sql,
+                             const struct db_value *params, size_t nparams,
                              struct mysql_statement **statement,
                              struct diag *diag)
 {
-    struct mysql_statement *found = mysql_cache_find(session, sql);
+    struct mysql_statement *found = mysql_cache_find(session, sql, params,
+                                                     nparams);
     enum status status;
 
     *statement = found;
@@ -163,7 +190,8 @@ enum status mysql_cache_take(struct db_session *session,
         statement_free(found);
         return status;
     }
-    if (find(session, sql) < 0) /* else its twin is in use and stays */
+    if (find(session, sql, params, nparams) <
+        0) /* else its twin is in use and stays */
         add(session, found);
     *statement = found;
     return STATUS_OK;

@@ -132,6 +132,15 @@ static void make_cells(struct mysql_statement *statement,
         make_cell(&statement->cells[i], &shape->fields[i]);
 }
 
+void mysql_cell_set_integer(struct mysql_statement *statement, int64_t value)
+{
+    char name[] = "value";
+    MYSQL_FIELD field = {.name = name, .type = MYSQL_TYPE_LONGLONG};
+
+    make_cells(statement, &(MYSQL_RES){.field_count = 1, .fields = &field});
+    statement->cells[0].value.integer = value;
+}
+
 enum status mysql_cell_bind_result(struct db_session *session,
                                    struct mysql_statement *statement,
                                    struct diag *diag)

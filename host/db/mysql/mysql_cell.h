@@ -42,6 +42,8 @@ bool mysql_cell_is_text(const struct mysql_cell *cell);
 enum status mysql_cell_bind_result(struct db_session *session,
                                    struct mysql_statement *statement,
                                    struct diag *diag) MUST_CHECK;
+/** Replaces the cells with one that holds this value. */
+void mysql_cell_set_integer(struct mysql_statement *statement, int64_t value);
 /** Describes a cell to the library; bound again, it takes effect. */
 void mysql_cell_bind(struct mysql_cell *cell, MYSQL_BIND *bind);
 /** Gives a text more room; what is in the buffer stays. */

@@ -11,13 +11,16 @@
 /* What a server may be set up to do otherwise. READ COMMITTED: a poller must
  * see what was committed since its last look. The mode: nothing is cut or
  * made up, "name" quotes a name, a backslash is a letter, || joins text, and
- * an UPDATE sees the old values, as on every other database. */
+ * on MariaDB an UPDATE sees the old values. */
 #define SQL_MODE                                                               \
     "STRICT_ALL_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,"                          \
     "ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION,ANSI_QUOTES,"           \
-    "NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT,SIMULTANEOUS_ASSIGNMENT"
+    "NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT"
 
-#define OLDEST_VERSION 100600u /* JSON_TABLE; RETURNING came before */
+/* The server's own limit for a SELECT needs no second connection. */
+#define WATCH_GRACE_US 50000
+/* Below the shortest wait_timeout, and above the default poll interval. */
+#define PING_AFTER_US 750000
 
 /* --- reaching the server -------------------------------------------------- */
 
@@ -159,19 +162,36 @@ static enum status reach(struct db_session *session, struct diag *diag)
     return connected ? STATUS_OK : unreachable(session, diag);
 }
 
+MYSQL *mysql_connect_plain(const struct mysql_url *url)
+{
+    struct db_session session = {.url = *url};
+    struct diag unseen;
+
+    if (reach(&session, &unseen) == STATUS_OK)
+        return session.handle;
+    mysql_close(session.handle);
+    return NULL;
+}
+
 /* --- the session ---------------------------------------------------------- */
 
 static enum status check_server(struct db_session *session, struct diag *diag)
 {
     const char *version = mysql_get_server_info(session->handle);
+    const struct mysql_server *server = mysql_server_of(version);
 
-    if (strstr(version, "MariaDB") != NULL &&
-        mysql_get_server_version(session->handle) >= OLDEST_VERSION)
-        return STATUS_OK;
-    return diag_set(diag, STATUS_PERMANENT,
-                    "the server is %.64s and MariaDB 10.6 or later is needed: "
-                    "the host's statements use JSON_TABLE and RETURNING",
-                    version);
+    if (mysql_get_server_version(session->handle) < server->oldest)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the server is %.64s; use MariaDB 10.6 or later, or "
+                        "MySQL 8.4 or later",
+                        version);
+    if (session->server != NULL && session->server != server)
+        return diag_set(diag, STATUS_PERMANENT,
+                        "the server is now %.64s, which has another SQL "
+                        "dialect; restart the host",
+                        version);
+    session->server = server;
+    return STATUS_OK;
 }
 
 /* Whole seconds, at least one: the server counts no finer. */
@@ -201,31 +221,42 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
     int64_t silence = silence_seconds(session);
     enum status status;
 
+    buffer_clear(text);
+    buffer_printf(text, "SET NAMES utf8mb4 COLLATE %s",
+                  session->server->collation);
     status = mysql_statement_run_two(
-        session, "SET NAMES utf8mb4 COLLATE utf8mb4_nopad_bin",
+        session, text->data,
         "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED", diag);
     if (status != STATUS_OK)
         return status;
     buffer_clear(text);
     buffer_printf(text,
                   "SET SESSION autocommit = 0, time_zone = '+00:00',"
-                  " sql_mode = '" SQL_MODE "',"
                   " innodb_lock_wait_timeout = %" PRId64 ","
                   " lock_wait_timeout = %" PRId64 ","
-                  " max_statement_time = %d,"
-                  " idle_transaction_timeout = %" PRId64 ","
-                  " idle_write_transaction_timeout = %" PRId64 ","
-                  " idle_readonly_transaction_timeout = %" PRId64 ","
                   " foreign_key_checks = 1, unique_checks = 1,"
                   " completion_type = NO_CHAIN, sql_auto_is_null = 0,"
                   " lc_messages = 'en_US'," /* some messages are parsed */
                   " sql_safe_updates = 0, sql_big_selects = 1,"
                   " sql_select_limit = 18446744073709551615,"
                   " group_concat_max_len = 1048576,"
-                  " max_recursive_iterations = 4294967295,"
                   " default_storage_engine = InnoDB",
-                  lock_seconds(session), lock_seconds(session),
-                  MYSQL_STATEMENT_SECONDS, silence, silence, silence);
+                  lock_seconds(session), lock_seconds(session));
+    if (session->server->has_timeouts)
+        buffer_printf(text,
+                      ", sql_mode = '" SQL_MODE ",SIMULTANEOUS_ASSIGNMENT',"
+                      " max_recursive_iterations = 4294967295,"
+                      " max_statement_time = %d,"
+                      " idle_transaction_timeout = %" PRId64 ","
+                      " idle_write_transaction_timeout = %" PRId64 ","
+                      " idle_readonly_transaction_timeout = %" PRId64,
+                      MYSQL_STATEMENT_SECONDS, silence, silence, silence);
+    else
+        buffer_printf(text,
+                      ", sql_mode = '" SQL_MODE "',"
+                      " cte_max_recursion_depth = 4294967295,"
+                      " max_execution_time = %d, wait_timeout = %" PRId64,
+                      MYSQL_STATEMENT_SECONDS * 1000, silence);
     return mysql_statement_run_two(session, text->data,
                                    session->read_only
                                        ? "SET SESSION TRANSACTION READ ONLY"
@@ -245,19 +276,22 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
     static const char query[] =
         "SELECT @@max_allowed_packet,"
         " @@global.read_only NOT IN ('0', 'OFF') OR @@innodb_read_only,"
-        " @@autocommit = 0 AND @@tx_isolation = 'READ-COMMITTED'"
+        " @@autocommit = 0 AND @@%s = 'READ-COMMITTED'"
         " AND @@time_zone = '+00:00'"
         " AND @@character_set_client = 'utf8mb4'"
-        " AND @@collation_connection = 'utf8mb4_nopad_bin'"
-        " AND @@sql_mode LIKE '%STRICT_ALL_TABLES%'"
-        " AND @@sql_mode LIKE '%ANSI_QUOTES%'"
-        " AND @@sql_mode LIKE '%NO_BACKSLASH_ESCAPES%'";
+        " AND @@collation_connection = '%s'"
+        " AND @@sql_mode LIKE '%%STRICT_ALL_TABLES%%'"
+        " AND @@sql_mode LIKE '%%ANSI_QUOTES%%'"
+        " AND @@sql_mode LIKE '%%NO_BACKSLASH_ESCAPES%%'";
     MYSQL_RES *result;
     MYSQL_ROW row;
     bool good, replica = false;
 
+    buffer_clear(&session->text);
+    buffer_printf(&session->text, query, session->server->isolation,
+                  session->server->collation);
     session->round_trips++;
-    if (mysql_query(session->handle, query) != 0 ||
+    if (mysql_query(session->handle, session->text.data) != 0 ||
         (result = mysql_store_result(session->handle)) == NULL)
         return mysql_fault_handle(session, diag);
     row = mysql_fetch_row(result);
@@ -282,6 +316,21 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
                     "shares connections cannot be used");
 }
 
+static enum status start_watch(struct db_session *session, struct diag *diag)
+{
+    char lock[64], text[96];
+    enum status status;
+
+    session->active_at = clock_monotonic();
+    (void)snprintf(lock, sizeof(lock), "moontide-session:%lx:%" PRIx64,
+                   mysql_thread_id(session->handle), (uint64_t)clock_now(NULL));
+    (void)snprintf(text, sizeof(text), "DO GET_LOCK('%s', 0)", lock);
+    status = mysql_statement_run(session, text, diag);
+    if (status != STATUS_OK)
+        return status;
+    return mysql_watch_open(&session->url, lock, &session->watch, diag);
+}
+
 enum status mysql_connect_open(struct db_session *session, struct diag *diag)
 {
     enum status status;
@@ -299,6 +348,8 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
         status = run_settings(session, diag);
     if (status == STATUS_OK)
         status = check_settings(session, diag);
+    if (status == STATUS_OK && !session->server->has_timeouts)
+        status = start_watch(session, diag);
     session->touched = false;
     if (status != STATUS_OK)
         mysql_connect_close(session);
@@ -307,12 +358,32 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
 
 void mysql_connect_close(struct db_session *session)
 {
+    mysql_watch_close(session->watch);
+    session->watch = NULL;
     mysql_rows_end_all(session);
     mysql_cache_clear(session);
     if (session->handle != NULL)
         mysql_close(session->handle);
     session->handle = NULL;
     session->broken = true;
+}
+
+/* MySQL's wait_timeout also applies between transactions. Switching it on and
+ * off would add two statements to each transaction. */
+void mysql_connect_revive(struct db_session *session)
+{
+    struct diag unseen;
+
+    if (session->broken || session->server->has_timeouts ||
+        session->in_transaction || session->touched || session->open != NULL ||
+        clock_monotonic() - session->active_at < PING_AFTER_US)
+        return;
+    session->active_at = clock_monotonic();
+    session->round_trips++;
+    if (mysql_ping(session->handle) == 0)
+        return;
+    mysql_connect_close(session);
+    session->broken = mysql_connect_open(session, &unseen) != STATUS_OK;
 }
 
 /* --- the time limit of scripts -------------------------------------------- */
@@ -323,6 +394,21 @@ void mysql_connect_close(struct db_session *session)
 static bool limit_fits(int64_t limit, int64_t left)
 {
     return limit >= left && limit <= left + left / 4 + 10000;
+}
+
+static int64_t limit_or_default(int64_t limit)
+{
+    return limit != 0 ? limit : MYSQL_STATEMENT_SECONDS * CLOCK_SECOND;
+}
+
+void mysql_connect_watch(struct db_session *session)
+{
+    if (session->watch == NULL)
+        return;
+    session->active_at = clock_monotonic();
+    mysql_watch_arm(session->watch, session->active_at +
+                                        limit_or_default(session->time_limit) +
+                                        WATCH_GRACE_US);
 }
 
 enum status mysql_connect_limit(struct db_session *session,
@@ -344,10 +430,15 @@ enum status mysql_connect_limit(struct db_session *session,
     }
     if (limit == session->time_limit)
         return STATUS_OK;
-    (void)snprintf(text, sizeof(text),
-                   "SET SESSION max_statement_time = %" PRId64 ".%06" PRId64,
-                   limit == 0 ? MYSQL_STATEMENT_SECONDS : limit / CLOCK_SECOND,
-                   limit % CLOCK_SECOND);
+    if (session->server->has_timeouts)
+        (void)snprintf(
+            text, sizeof(text),
+            "SET SESSION max_statement_time = %" PRId64 ".%06" PRId64,
+            limit_or_default(limit) / CLOCK_SECOND, limit % CLOCK_SECOND);
+    else
+        (void)snprintf(text, sizeof(text),
+                       "SET SESSION max_execution_time = %" PRId64,
+                       (limit_or_default(limit) + 999) / 1000);
     status = mysql_statement_run(session, text, diag);
     if (status == STATUS_OK)
         session->time_limit = limit;

@@ -123,6 +123,8 @@ static void name_constraint(const char *message, struct diag *diag)
 
     for (const char *at = message; (at = strstr(at, before)) != NULL; at++)
         name = at + strlen(before);
+    if (name != NULL && strchr(name, '.') != NULL) /* MySQL: 'table.name' */
+        name = strchr(name, '.') + 1;
     if (name != NULL)
         text_clean((struct text){name, strcspn(name, "'")}, diag->constraint,
                    sizeof(diag->constraint));
@@ -164,6 +166,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
     char copy[MYSQL_ERRMSG_SIZE]; /* a ROLLBACK empties the connection's */
 
     text_clean(text_of(message), copy, sizeof(copy));
+    if (code == ER_QUERY_INTERRUPTED && mysql_watch_fired(session->watch))
+        code = ERROR_QUERY_TIMEOUT;
     switch (class_of(code)) {
     case CLASS_UNIQUE:
         return unique(copy, diag);

@@ -133,6 +133,23 @@ static bool is_sign(const struct mysql_token *token, char sign)
     return token->kind == MYSQL_TOKEN_SIGN && token->text.data[0] == sign;
 }
 
+/* MySQL allows WITH before UPDATE and DELETE. The statement's keyword then
+ * follows the closing parenthesis of the last definition. */
+static struct mysql_token main_keyword(struct mysql_scan *scan)
+{
+    struct mysql_token token = mysql_scan_next(scan);
+    bool closed;
+
+    if (!mysql_scan_is(&token, "WITH"))
+        return token;
+    do {
+        closed = is_sign(&token, ')');
+        token = mysql_scan_next(scan);
+    } while (token.kind != MYSQL_TOKEN_END &&
+             !(closed && is_one_of(&token, writes)));
+    return token;
+}
+
 /*
  * The table of an INSERT or REPLACE, behind its schema; what it is filled from
  * may be any. An UPDATE and a DELETE may name several tables and change them
@@ -142,18 +159,23 @@ static enum status check_targets(struct mysql_scan scan,
                                  const struct catalog_name *hosts,
                                  struct diag *diag)
 {
-    static const char *const ends[] = {"SET", "WHERE", "RETURNING", NULL};
-    struct mysql_token token = mysql_scan_next(&scan);
+    static const char *const ends[] = {"SET", "WHERE", NULL};
+    struct mysql_token token = main_keyword(&scan);
     bool one = mysql_scan_is(&token, "INSERT") ||
                mysql_scan_is(&token, "REPLACE");
+    bool qualified = false;
+    int depth = 0;
 
     if (!is_one_of(&token, writes))
         return STATUS_OK;
     while ((token = mysql_scan_next(&scan)).kind != MYSQL_TOKEN_END &&
-           !is_one_of(&token, ends)) {
+           (depth > 0 || qualified || !is_one_of(&token, ends))) {
         struct mysql_scan ahead = scan;
         struct mysql_token next = mysql_scan_next(&ahead);
 
+        /* Neither a subquery's WHERE nor a column t.set ends the list. */
+        depth += is_sign(&token, '(') - is_sign(&token, ')');
+        qualified = is_sign(&token, '.');
         if (token.kind != MYSQL_TOKEN_WORD && token.kind != MYSQL_TOKEN_NAME)
             continue;
         if (is_sign(&next, '.') || (one && is_modifier(&token)))

@@ -240,6 +240,8 @@ enum status mysql_param_bind(struct db_session *session,
 
         if (status != STATUS_OK)
             return status;
+        if (statement->types != NULL && params[number].type != DB_NULL)
+            statement->types[number] = params[number].type;
         size += binds[i].buffer_length + ROW_OVERHEAD;
     }
     if (size > session->packet_max)
@@ -282,6 +284,33 @@ static enum db_type common_type(const struct column *column)
         common = type;
     }
     return common == DB_NULL ? DB_TEXT : common;
+}
+
+struct db_value *mysql_param_unify(struct arena *arena,
+                                   const struct db_value *values, size_t nrows,
+                                   size_t ncolumns)
+{
+    struct db_value *copy = arena_alloc(arena,
+                                        nrows * ncolumns * sizeof(*copy));
+
+    memcpy(copy, values, nrows * ncolumns * sizeof(*copy));
+    for (size_t i = 0; i < ncolumns; i++) {
+        const struct column column = {
+            .values = values + i, .nrows = nrows, .stride = ncolumns};
+
+        if (common_type(&column) != DB_TEXT)
+            continue;
+        for (size_t k = 0; k < nrows; k++) {
+            struct db_value *value = &copy[k * ncolumns + i];
+
+            if (value->type == DB_INT64 || value->type == DB_BOOL ||
+                (value->type == DB_DOUBLE && isfinite(value->as.number)))
+                *value = db_text_value(write_number(arena, value));
+            else if (value->type == DB_DECIMAL)
+                value->type = DB_TEXT;
+        }
+    }
+    return copy;
 }
 
 static void mark_nulls(const struct column *column, MYSQL_BIND *bind)

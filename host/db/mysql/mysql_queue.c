@@ -89,7 +89,8 @@ static void explain_upsert(const struct db_queued *item, unsigned code,
 {
     if (item->bulk && (item->what == DB_UPSERT || item->what == DB_MERGE) &&
         code == ER_DATA_OUT_OF_RANGE && diag != NULL &&
-        strstr(diag->message, "~0 +") != NULL)
+        (strstr(diag->message, "~0 +") != NULL ||
+         strstr(diag->message, "~(0)") != NULL))
         (void)diag_set(
             diag, diag->status,
             "an upsert conflicts with another row of table %s that has the "
@@ -132,7 +133,8 @@ static bool gives_up(const struct run *run)
 {
     if (run->status == STATUS_OK)
         return false;
-    return run->status == STATUS_FAILED ||
+    /* Without the watch, MySQL would run the rest with no time limit. */
+    return (run->status == STATUS_FAILED && run->session->watch == NULL) ||
            clock_monotonic() - run->failed_at >=
                run->session->busy_timeout + CLOCK_SECOND;
 }
@@ -152,6 +154,8 @@ static void drain(struct run *run)
     while (answered < run->nsent && !session->broken) {
         session->unanswered = run->nsent - answered - 1;
         take_answer(run, &run->sent[answered++]);
+        if (run->status == STATUS_OK)
+            mysql_connect_watch(session);
         if (answered < run->nsent && gives_up(run))
             session->broken = true;
     }
@@ -163,6 +167,7 @@ static void drain(struct run *run)
         if (!again)
             mysql_cache_give(session, run->sent[i].statement);
     }
+    mysql_watch_disarm(session->watch);
     run->nsent = 0;
     session->unanswered = 0;
 }
@@ -172,24 +177,25 @@ static void drain(struct run *run)
 /* A statement that is under way already, one from the cache, or a new one, for
  * which nothing may be unanswered. */
 static enum status take(struct run *run, const struct db_sql *sql,
+                        const struct db_value *params, size_t nparams,
                         struct mysql_statement **statement)
 {
     for (size_t i = run->nsent; i > 0; i--) {
         struct mysql_statement *at = run->sent[i - 1].statement;
 
-        if (at->hash == sql->hash && at->origin == sql->origin &&
-            text_equal(at->text, sql->text)) {
+        if (mysql_cache_matches(at, sql, params, nparams)) {
             *statement = at;
             return STATUS_OK;
         }
     }
-    *statement = mysql_cache_find(run->session, sql);
+    *statement = mysql_cache_find(run->session, sql, params, nparams);
     if (*statement != NULL)
         return STATUS_OK;
     drain(run);
     if (run->status != STATUS_OK)
         return run->status;
-    return mysql_cache_take(run->session, sql, statement, run->diag);
+    return mysql_cache_take(run->session, sql, params, nparams, statement,
+                            run->diag);
 }
 
 /* Given back unless it is under way. */
@@ -210,6 +216,8 @@ static enum status send(struct run *run, const struct sent *sent)
     enum status status = STATUS_OK;
 
     session->touched = true;
+    if (run->nsent == 0)
+        mysql_connect_watch(session);
     (void)mysql_options(session->handle, MARIADB_OPT_SKIP_READ_RESPONSE, &on);
     if (mysql_stmt_execute(stmt) != 0)
         status = mysql_fault_statement(session, stmt, run->diag);
@@ -265,7 +273,8 @@ static enum status run_statement(struct run *run, size_t index)
 {
     const struct db_queued *item = &run->queue[index];
     struct sent sent = {.item = index, .expect = item->expect};
-    enum status status = take(run, &item->sql, &sent.statement);
+    enum status status = take(run, &item->sql, item->values, item->count,
+                              &sent.statement);
 
     if (status != STATUS_OK)
         return status;
@@ -290,7 +299,7 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
     uint64_t most = run->session->packet_max < PART_BYTES
                         ? run->session->packet_max
                         : PART_BYTES;
-    uint64_t bytes = 0;
+    uint64_t bytes = 64; /* the header of the packet */
 
     *count = 0;
     while (first + *count < item->count && *count < limit) {
@@ -307,19 +316,47 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
         bytes += size;
         ++*count;
     }
+    if (!run->session->server->binds_arrays)
+        *count = mysql_bulk_fit(
+            item, item->values + first * item->table->ncolumns, *count);
     return STATUS_OK;
 }
 
 /* Without array binding, whose reply lacks the number of matched rows. */
 static enum status send_row(struct run *run, struct sent *sent,
+                            const struct db_sql *sql,
                             const struct db_value *row, const size_t *order)
 {
-    size_t count = sent->statement->marks.nparams;
+    size_t count = run->queue[sent->item].table->ncolumns;
     struct db_value values[ORDER_MAX];
+    enum status status;
 
     for (size_t i = 0; i < count; i++)
         values[i] = row[order[i]];
-    return send_with(run, sent, values, count);
+    status = take(run, sql, values, count, &sent->statement);
+    return status == STATUS_OK ? send_with(run, sent, values, count) : status;
+}
+
+/* Without array binding, the statement's text lists the rows. */
+static enum status send_listed(struct run *run, struct sent *sent,
+                               const struct db_value *rows, size_t nrows)
+{
+    const struct db_queued *item = &run->queue[sent->item];
+    size_t width = item->table->ncolumns;
+    struct arena arena = ARENA_EMPTY;
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    enum status status;
+
+    rows = mysql_param_unify(&arena, rows, nrows, width);
+    mysql_bulk_rows_text(item, rows, nrows, &text);
+    sql = db_sql_make(buffer_text(&text), item->table->origin);
+    status = take(run, &sql, rows, nrows * width, &sent->statement);
+    if (status == STATUS_OK)
+        status = send_with(run, sent, rows, nrows * width);
+    buffer_free(&text);
+    arena_free(&arena);
+    return status;
 }
 
 static enum status send_part(struct run *run, size_t index,
@@ -333,12 +370,16 @@ static enum status send_part(struct run *run, size_t index,
     struct sent sent = {.item = index,
                         .expect = exact ? (int64_t)count : DB_ANY_ROWS,
                         .row = count == 1 ? rows : NULL};
-    enum status status = take(run, sql, &sent.statement);
+    bool arrays = run->session->server->binds_arrays;
+    enum status status;
 
+    if (count == 1 && (item->what == DB_UPDATE || !arrays))
+        return send_row(run, &sent, sql, rows, order);
+    if (!arrays)
+        return send_listed(run, &sent, rows, count);
+    status = take(run, sql, NULL, 0, &sent.statement);
     if (status != STATUS_OK)
         return status;
-    if (item->what == DB_UPDATE && count == 1)
-        return send_row(run, &sent, rows, order);
     status = mysql_param_bind_rows(run->session, sent.statement, rows, count,
                                    ncolumns, order, run->diag);
     if (status != STATUS_OK) {
@@ -388,7 +429,7 @@ static enum status update_rows(struct run *run, size_t index,
             status = find_row(run, sql, params, width, &found[i]);
             continue;
         }
-        status = take(run, sql, &sent.statement);
+        status = take(run, sql, params, width, &sent.statement);
         if (status == STATUS_OK)
             status = send_with(run, &sent, params, width);
     }
@@ -405,11 +446,12 @@ static enum status send_rows(struct run *run, size_t index,
     struct db_queued item = run->queue[index];
     enum status status = STATUS_OK;
     struct db_session *session = run->session;
-    size_t limit = PART_ROWS;
+    bool arrays = session->server->binds_arrays;
+    size_t limit = arrays ? PART_ROWS : MYSQL_LISTED_MAX;
 
     /* The server reports matched rows only for single executions. The retry
      * after a miscount reveals whether this session depends on that report. */
-    if (item.what == DB_UPDATE &&
+    if (arrays && item.what == DB_UPDATE &&
         (session->counts_changed || session->recount == sql->hash)) {
         session->recount = 0;
         limit = 1;

@@ -24,23 +24,31 @@ static enum status run(struct db_session *session,
                        const struct db_value *params, size_t nparams,
                        struct diag *diag)
 {
-    unsigned array_size = 0;
     enum status status;
 
     status = mysql_param_bind(session, statement, params, nparams, diag);
+    if (status == STATUS_OK)
+        status = mysql_statement_start(session, statement->handle, diag);
     if (status != STATUS_OK)
         return status;
-    (void)mysql_stmt_attr_set(statement->handle, STMT_ATTR_ARRAY_SIZE,
-                              &array_size);
-    session->round_trips++;
-    session->touched = true;
-    if (mysql_stmt_execute(statement->handle) != 0)
-        return mysql_fault_statement(session, statement->handle, diag);
     if (mysql_stmt_field_count(statement->handle) == 0) {
         mysql_cell_free_all(statement); /* a statement that only writes */
         return STATUS_OK;
     }
     return mysql_cell_bind_result(session, statement, diag);
+}
+
+static void save(struct mysql_rows *rows);
+
+/* A host's write returns LAST_INSERT_ID(value) as a row, like RETURNING. */
+static void return_insert_id(struct mysql_rows *rows)
+{
+    int64_t id = (int64_t)mysql_stmt_insert_id(rows->statement->handle);
+
+    if (id == 0)
+        return;
+    mysql_cell_set_integer(rows->statement, id);
+    save(rows);
 }
 
 enum status mysql_rows_query(struct db_session *session,
@@ -54,7 +62,8 @@ enum status mysql_rows_query(struct db_session *session,
 
     status = mysql_connect_limit(session, sql->origin, diag);
     if (status == STATUS_OK)
-        status = mysql_cache_take(session, sql, &statement, diag);
+        status = mysql_cache_take(session, sql, params, nparams, &statement,
+                                  diag);
     if (status != STATUS_OK)
         return status;
     status = run(session, statement, params, nparams, diag);
@@ -71,6 +80,8 @@ enum status mysql_rows_query(struct db_session *session,
     session->open = result;
     if (statement->ncells > 0)
         session->streaming = result;
+    else if (sql->origin == DB_HOST)
+        return_insert_id(result);
     *rows = &result->base;
     return STATUS_OK;
 }

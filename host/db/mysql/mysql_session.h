@@ -15,7 +15,8 @@
  * mysql_lookup.c     rows of many keys
  * mysql_shape.c      tables of a shape
  * mysql_scratch.c    databases for tests
- * mysql_scan.c, mysql_guard.c, mysql_url.c   have headers of their own
+ * mysql_scan.c, mysql_guard.c, mysql_url.c, mysql_server.c and mysql_watch.c
+ * have headers of their own
  *
  * The session is never in autocommit mode. Statements of a transaction go out
  * many at a time, and some errors end the transaction; what then still comes
@@ -29,7 +30,9 @@
 #include "base/buffer.h"
 #include "db/driver.h"
 #include "db/mysql/mysql_scan.h"
+#include "db/mysql/mysql_server.h"
 #include "db/mysql/mysql_url.h"
+#include "db/mysql/mysql_watch.h"
 
 #include <mysql.h>
 
@@ -37,7 +40,8 @@
 #error "this driver needs MariaDB Connector/C (libmariadb)"
 #endif
 
-#define MYSQL_CACHE_MAX 128 /* prepared statements kept per session */
+#define MYSQL_CACHE_MAX  128 /* prepared statements kept per session */
+#define MYSQL_LISTED_MAX 256 /* rows per statement without array binding */
 
 /* Seconds. A connection whose other end is gone is noticed after the answer
  * of the longest statement is overdue, and the server gives the locks of a
@@ -58,7 +62,8 @@ struct mysql_statement {
     bool in_use;
     uint64_t used; /* time of last use, counted in statements */
     struct mysql_marks marks;
-    bool gives_rows;          /* the answer is more than a number of rows */
+    enum db_type *types; /* bound so far; NULL unless the server keeps them */
+    bool gives_rows;     /* the answer is more than a number of rows */
     struct mysql_cell *cells; /* one per column of the result */
     MYSQL_BIND *binds;
     size_t ncells;
@@ -79,6 +84,9 @@ struct mysql_rows {
 
 struct db_session {
     MYSQL *handle; /* NULL after a failed reconnect */
+    const struct mysql_server *server;
+    struct mysql_watch *watch; /* NULL if the server has timeouts */
+    int64_t active_at; /* clock_monotonic of the last watched statement */
     struct mysql_url url;
     bool read_only;
     int64_t busy_timeout;
@@ -113,6 +121,14 @@ struct db_session {
 enum status mysql_connect_open(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 void mysql_connect_close(struct db_session *session);
+/** A connection without the session's settings, or NULL. The caller closes it.
+ */
+MYSQL *mysql_connect_plain(const struct mysql_url *url);
+/** Outside a transaction, replaces a connection that the server closed because
+ * it was idle. A failure leaves the session broken. */
+void mysql_connect_revive(struct db_session *session);
+/** Arms the watch with the current time limit. */
+void mysql_connect_watch(struct db_session *session);
 /** For statements of a script the server's time limit is set to what is left
  * of the deadline, for the host's own to the usual one. */
 enum status mysql_connect_limit(struct db_session *session,
@@ -135,13 +151,20 @@ enum status mysql_fault_size(const struct db_session *session, const char *what,
 
 /* --- mysql_cache.c -------------------------------------------------------- */
 
+/** Whether the statement has this text and can run with these values. */
+bool mysql_cache_matches(const struct mysql_statement *statement,
+                         const struct db_sql *sql,
+                         const struct db_value *params, size_t nparams);
 /** A statement that is prepared already and free, or NULL; taken when it is
  * found. */
 struct mysql_statement *mysql_cache_find(struct db_session *session,
-                                         const struct db_sql *sql);
+                                         const struct db_sql *sql,
+                                         const struct db_value *params,
+                                         size_t nparams);
 /** Finds or prepares. Every statement taken is given back exactly once. */
 enum status mysql_cache_take(struct db_session *session,
                              const struct db_sql *sql,
+                             const struct db_value *params, size_t nparams,
                              struct mysql_statement **statement,
                              struct diag *diag) MUST_CHECK;
 void mysql_cache_give(struct db_session *session,
@@ -161,6 +184,11 @@ enum status mysql_param_bind(struct db_session *session,
                              struct diag *diag) MUST_CHECK;
 /** Bytes that a value takes in a packet, roughly and never too few. */
 uint64_t mysql_param_size(const struct db_value *value);
+/** Copies rows into `arena`. Columns of mixed types get one type, so that few
+ * statements are prepared. */
+struct db_value *mysql_param_unify(struct arena *arena,
+                                   const struct db_value *values, size_t nrows,
+                                   size_t ncolumns);
 /** Binds `nrows` rows of `ncolumns` values for one bulk execution; `order`
  * tells the column of each mark. */
 enum status mysql_param_bind_rows(struct db_session *session,
@@ -178,6 +206,9 @@ enum status mysql_statement_run(struct db_session *session, const char *text,
 enum status mysql_statement_run_two(struct db_session *session,
                                     const char *first, const char *second,
                                     struct diag *diag) MUST_CHECK;
+/** Executes a bound statement within the time limit. */
+enum status mysql_statement_start(struct db_session *session, MYSQL_STMT *stmt,
+                                  struct diag *diag) MUST_CHECK;
 /** Runs a taken statement with the bound values; without `affected` the
  * result, if it has one, waits for the caller. */
 enum status mysql_statement_execute(struct db_session *session,
@@ -229,6 +260,14 @@ struct uuid mysql_value_uuid(struct db_rows *rows, size_t column);
 enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
                             const struct db_table *table, size_t *order,
                             size_t *norder, struct diag *diag) MUST_CHECK;
+/** Without array binding: how many of these rows the next statement takes. */
+size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
+                      size_t nrows);
+/** Appends that statement, with one mark per value. mysql_bulk_text must have
+ * accepted the table. */
+void mysql_bulk_rows_text(const struct db_queued *item,
+                          const struct db_value *rows, size_t nrows,
+                          struct buffer *out);
 
 /* --- mysql_queue.c -------------------------------------------------------- */
 
@@ -253,8 +292,10 @@ enum status mysql_shape_describe(struct db_session *session, const char *name,
                                  struct arena *arena, struct db_shape *shape,
                                  bool *exists, struct diag *diag) MUST_CHECK;
 void mysql_shape_name(const char *name, struct buffer *out);
-void mysql_shape_print(const struct db_shape *shape, struct buffer *out);
-const char *mysql_shape_fits(const struct db_shape_column *wanted,
+void mysql_shape_print(const struct db_session *session,
+                       const struct db_shape *shape, struct buffer *out);
+const char *mysql_shape_fits(const struct db_session *session,
+                             const struct db_shape_column *wanted,
                              const struct db_shape_column *actual);
 
 /* --- mysql_scratch.c ------------------------------------------------------ */

@@ -13,21 +13,22 @@
 #define PREFIX_CHARS   191 /* of a long text in a plain index */
 #define INDEXES_MAX    63  /* of a table, besides its primary key */
 
-#define EXACT "CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin"
+#define EXACT "CHARACTER SET utf8mb4 COLLATE %s"
 
 /* --- from a shape to DDL --------------------------------------------------
  * Names in backquotes, which every mode takes: a person may run it, too. */
 
-static void print_type(const struct db_shape_column *column, struct buffer *out)
+static void print_type(const struct mysql_server *server,
+                       const struct db_shape_column *column, struct buffer *out)
 {
     switch (column->kind) {
     case DB_KIND_KEY:
     case DB_KIND_TEXT:
-        buffer_append_string(out, "VARCHAR(255) " EXACT);
+        buffer_printf(out, "VARCHAR(255) " EXACT, server->collation);
         break;
     case DB_KIND_DOCUMENT:
     case DB_KIND_OTHER:
-        buffer_append_string(out, "LONGTEXT " EXACT);
+        buffer_printf(out, "LONGTEXT " EXACT, server->collation);
         break;
     case DB_KIND_INTEGER:
         buffer_append_string(out, "BIGINT");
@@ -78,13 +79,17 @@ static struct db_shape_column stored_column(const struct db_shape *shape,
     return column;
 }
 
-static void print_index(const struct db_shape *shape,
+static void print_index(const struct mysql_server *server,
+                        const struct db_shape *shape,
                         const struct db_shape_column *column,
                         struct buffer *out)
 {
-    buffer_printf(out, ",\n    %sINDEX `idx_%s_%s` (`%s`",
-                  column->unique ? "UNIQUE " : "", shape->name, column->name,
-                  column->name);
+    buffer_printf(out, ",\n    %sINDEX `idx_%s_%s` (",
+                  column->unique ? "UNIQUE " : "", shape->name, column->name);
+    if (is_long(column) && column->unique && !server->hashes_unique)
+        buffer_printf(out, "(UNHEX(SHA2(`%s`, 256)))", column->name);
+    else
+        buffer_printf(out, "`%s`", column->name);
     if (is_long(column) && !column->unique)
         buffer_printf(out, "(%d)", PREFIX_CHARS);
     buffer_append_char(out, ')');
@@ -97,7 +102,8 @@ void mysql_shape_name(const char *name, struct buffer *out)
     buffer_printf(out, "`%s`", name);
 }
 
-void mysql_shape_print(const struct db_shape *shape, struct buffer *out)
+void mysql_shape_print(const struct db_session *session,
+                       const struct db_shape *shape, struct buffer *out)
 {
     size_t indexes = 0;
 
@@ -106,7 +112,7 @@ void mysql_shape_print(const struct db_shape *shape, struct buffer *out)
         const struct db_shape_column column = stored_column(shape, i);
 
         buffer_printf(out, "%s    `%s` ", i > 0 ? ",\n" : "", column.name);
-        print_type(&column, out);
+        print_type(session->server, &column, out);
         if (column.not_null || column.primary)
             buffer_append_string(out, " NOT NULL");
         indexes += column.unique && !column.primary;
@@ -118,9 +124,9 @@ void mysql_shape_print(const struct db_shape *shape, struct buffer *out)
 
         if (!column.primary &&
             (column.unique || (column.indexed && indexes++ < INDEXES_MAX)))
-            print_index(shape, &column, out);
+            print_index(session->server, shape, &column, out);
     }
-    buffer_append_string(out, "\n) DEFAULT " EXACT ";\n");
+    buffer_printf(out, "\n) DEFAULT " EXACT ";\n", session->server->collation);
 }
 
 static enum status check(const struct db_shape *shape, struct diag *diag)
@@ -164,6 +170,12 @@ static bool ends_with(const char *text, const char *end)
     return len >= end_len && strcmp(text + len - end_len, end) == 0;
 }
 
+static bool counts_spaces(const char *collation)
+{
+    return ends_with(collation, "nopad_bin") ||
+           ends_with(collation, "0900_bin");
+}
+
 /* Of a column with text: exact when no two different texts are equal. */
 static enum db_kind text_kind(int64_t chars, const char *collation)
 {
@@ -171,7 +183,7 @@ static enum db_kind text_kind(int64_t chars, const char *collation)
         return DB_KIND_OTHER;
     if (chars > TEXT_CHARS)
         return DB_KIND_DOCUMENT;
-    return ends_with(collation, "nopad_bin") ? DB_KIND_KEY : DB_KIND_TEXT;
+    return counts_spaces(collation) ? DB_KIND_KEY : DB_KIND_TEXT;
 }
 
 static bool is_uuid(const char *type, const char *collation)
@@ -276,13 +288,18 @@ static void take_column(struct db_rows *rows, struct arena *arena,
 
 /* A unique index of a prefix is refused by the server or covers the whole
  * value. */
-#define INDEXES                                                                \
-    "SELECT min(column_name), max(non_unique) = 0 AND max(sub_part) IS NULL"   \
+#define INDEXES(column)                                                        \
+    "SELECT min(" column "), max(non_unique) = 0 AND max(sub_part) IS NULL"    \
     " FROM information_schema.statistics"                                      \
     " WHERE table_schema = DATABASE() AND table_name = ?1"                     \
     " AND (@@lower_case_table_names > 0 OR BINARY table_name = ?1)"            \
     " AND index_name <> 'PRIMARY'"                                             \
     " GROUP BY index_name HAVING count(*) = 1"
+
+/* Also finds the column in the expression of print_index. */
+#define HASHED_COLUMN                                                          \
+    "COALESCE(column_name, IF(expression LIKE 'unhex(sha2(`%`,256))',"         \
+    " SUBSTRING_INDEX(SUBSTR(expression, 13), '`', 1), ''))"
 
 enum status mysql_shape_describe(struct db_session *session, const char *name,
                                  struct arena *arena, struct db_shape *shape,
@@ -300,7 +317,11 @@ enum status mysql_shape_describe(struct db_session *session, const char *name,
     *shape = (struct db_shape){.name = arena_string(arena, text_of(name))};
     status = driver_shape_columns(&table, COLUMNS, take_column, diag);
     if (status == STATUS_OK && table.count > 0)
-        status = driver_shape_indexes(&table, INDEXES, diag);
+        status = driver_shape_indexes(&table,
+                                      session->server->hashes_unique
+                                          ? INDEXES("column_name")
+                                          : INDEXES(HASHED_COLUMN),
+                                      diag);
     if (status != STATUS_OK || table.count == 0)
         return status;
     shape->columns = table.columns;
@@ -335,7 +356,7 @@ static bool fits(const struct db_shape_column *wanted,
     case DB_KIND_TEXT:
         return is_text(actual);
     case DB_KIND_KEY: /* trailing spaces count, too */
-        return is_text(actual) && strstr(actual->declared, "nopad_bin") != NULL;
+        return is_text(actual) && counts_spaces(actual->declared);
     case DB_KIND_DOCUMENT:
         return strncasecmp(actual->declared, "longtext", 8) == 0;
     case DB_KIND_DATE:
@@ -346,12 +367,13 @@ static bool fits(const struct db_shape_column *wanted,
     }
 }
 
-const char *mysql_shape_fits(const struct db_shape_column *wanted,
+const char *mysql_shape_fits(const struct db_session *session,
+                             const struct db_shape_column *wanted,
                              const struct db_shape_column *actual)
 {
-    static const char *const types[] = {
-        [DB_KIND_KEY] = "VARCHAR(255) COLLATE utf8mb4_nopad_bin",
-        [DB_KIND_TEXT] = "VARCHAR(255) COLLATE utf8mb4_nopad_bin",
+    const char *const types[] = {
+        [DB_KIND_KEY] = session->server->key_type,
+        [DB_KIND_TEXT] = session->server->key_type,
         [DB_KIND_DOCUMENT] = "LONGTEXT",
         [DB_KIND_INTEGER] = "BIGINT",
         [DB_KIND_DOUBLE] = "DOUBLE",

@@ -1,5 +1,6 @@
 #include "db/mysql/mysql_session.h"
 
+#include <mysqld_error.h>
 #include <stdlib.h>
 
 enum status mysql_statement_run(struct db_session *session, const char *text,
@@ -74,20 +75,31 @@ int64_t mysql_statement_matched(struct db_session *session)
     return matched > affected ? matched : affected;
 }
 
+enum status mysql_statement_start(struct db_session *session, MYSQL_STMT *stmt,
+                                  struct diag *diag)
+{
+    unsigned array_size = 0;
+    int failed;
+
+    (void)mysql_stmt_attr_set(stmt, STMT_ATTR_ARRAY_SIZE, &array_size);
+    session->round_trips++;
+    session->touched = true;
+    mysql_connect_watch(session);
+    failed = mysql_stmt_execute(stmt);
+    mysql_watch_disarm(session->watch);
+    return failed != 0 ? mysql_fault_statement(session, stmt, diag) : STATUS_OK;
+}
+
 static enum status execute(struct db_session *session,
                            struct mysql_statement *statement, int64_t *affected,
                            struct diag *diag)
 {
     MYSQL_STMT *stmt = statement->handle;
-    unsigned array_size = 0;
     int64_t rows = 0;
-    enum status status;
+    enum status status = mysql_statement_start(session, stmt, diag);
 
-    (void)mysql_stmt_attr_set(stmt, STMT_ATTR_ARRAY_SIZE, &array_size);
-    session->round_trips++;
-    session->touched = true;
-    if (mysql_stmt_execute(stmt) != 0)
-        return mysql_fault_statement(session, stmt, diag);
+    if (status != STATUS_OK)
+        return status;
     if (mysql_stmt_field_count(stmt) == 0) {
         *affected = mysql_statement_matched(session);
         return STATUS_OK;
@@ -112,7 +124,8 @@ enum status mysql_statement_execute(struct db_session *session,
     *affected = 0;
     status = mysql_connect_limit(session, sql->origin, diag);
     if (status == STATUS_OK)
-        status = mysql_cache_take(session, sql, &statement, diag);
+        status = mysql_cache_take(session, sql, params, nparams, &statement,
+                                  diag);
     if (status != STATUS_OK)
         return status;
     status = mysql_param_bind(session, statement, params, nparams, diag);
@@ -203,6 +216,28 @@ static const char *collation_place(struct text sql)
     return place;
 }
 
+/* Blanks the IF NOT EXISTS of a CREATE INDEX or CREATE VIEW. Returns the error
+ * to ignore in its place, or 0. */
+static unsigned remove_if_not_exists(struct buffer *sql)
+{
+    struct mysql_scan scan = {sql->data, sql->data + sql->len};
+    char *start;
+    bool view;
+
+    if (!accept_token(&scan, "CREATE"))
+        return 0;
+    (void)accept_token(&scan, "UNIQUE");
+    view = accept_token(&scan, "VIEW");
+    if (!view && !accept_token(&scan, "INDEX"))
+        return 0;
+    start = sql->data + (scan.at - sql->data);
+    if (!accept_token(&scan, "IF") || !accept_token(&scan, "NOT") ||
+        !accept_token(&scan, "EXISTS"))
+        return 0;
+    memset(start, ' ', (size_t)(scan.at - start));
+    return view ? ER_TABLE_EXISTS_ERROR : ER_DUP_KEYNAME;
+}
+
 static enum status run_one(struct db_session *session, struct text sql,
                            enum db_origin origin, struct diag *diag)
 {
@@ -210,6 +245,7 @@ static enum status run_one(struct db_session *session, struct text sql,
                                      diag);
     const char *place = origin != DB_HOST ? collation_place(sql) : NULL;
     size_t head = place != NULL ? (size_t)(place - sql.data) : sql.len;
+    unsigned ignored = 0;
     MYSQL_RES *result;
 
     if (status != STATUS_OK)
@@ -218,14 +254,19 @@ static enum status run_one(struct db_session *session, struct text sql,
     buffer_clear(&session->text);
     buffer_append(&session->text, sql.data, head);
     if (place != NULL)
-        buffer_append_string(&session->text, " DEFAULT CHARACTER SET utf8mb4"
-                                             " COLLATE utf8mb4_nopad_bin ");
+        buffer_printf(&session->text,
+                      " DEFAULT CHARACTER SET utf8mb4 COLLATE %s ",
+                      session->server->collation);
     buffer_append(&session->text, sql.data + head, sql.len - head);
+    if (!session->server->repeats_ddl)
+        ignored = remove_if_not_exists(&session->text);
     session->round_trips++;
     session->touched = true;
     if (mysql_real_query(session->handle, session->text.data,
                          session->text.len) != 0)
-        return mysql_fault_handle(session, diag);
+        return ignored != 0 && mysql_errno(session->handle) == ignored
+                   ? STATUS_OK
+                   : mysql_fault_handle(session, diag);
     result = mysql_store_result(session->handle);
     if (result != NULL)
         mysql_free_result(result);

@@ -526,8 +526,10 @@ enum status postgres_shape_describe(struct db_session *session,
                                     struct db_shape *shape, bool *exists,
                                     struct diag *diag) MUST_CHECK;
 void postgres_shape_name(const char *name, struct buffer *out);
-void postgres_shape_print(const struct db_shape *shape, struct buffer *out);
-const char *postgres_shape_fits(const struct db_shape_column *wanted,
+void postgres_shape_print(const struct db_session *session,
+                          const struct db_shape *shape, struct buffer *out);
+const char *postgres_shape_fits(const struct db_session *session,
+                                const struct db_shape_column *wanted,
                                 const struct db_shape_column *actual);
 
 /* --- postgres_scratch.c -------------------------------------------------- */

@@ -86,10 +86,12 @@ void postgres_shape_name(const char *name, struct buffer *out)
     print_name(out, name);
 }
 
-void postgres_shape_print(const struct db_shape *shape, struct buffer *out)
+void postgres_shape_print(const struct db_session *session,
+                          const struct db_shape *shape, struct buffer *out)
 {
     bool in_place = false;
 
+    (void)session;
     buffer_append_string(out, "CREATE TABLE IF NOT EXISTS ");
     print_name(out, shape->name);
     buffer_append_string(out, " (\n");
@@ -291,8 +293,10 @@ static bool fits(const struct db_shape_column *wanted,
     }
 }
 
-const char *postgres_shape_fits(const struct db_shape_column *wanted,
+const char *postgres_shape_fits(const struct db_session *session,
+                                const struct db_shape_column *wanted,
                                 const struct db_shape_column *actual)
 {
+    (void)session;
     return fits(wanted, actual) ? NULL : type_of(wanted->kind);
 }

@@ -92,8 +92,10 @@ void sqlite_shape_name(const char *name, struct buffer *out)
     buffer_printf(out, "\"%s\"", name);
 }
 
-void sqlite_shape_print(const struct db_shape *shape, struct buffer *out)
+void sqlite_shape_print(const struct db_session *session,
+                        const struct db_shape *shape, struct buffer *out)
 {
+    (void)session;
     buffer_printf(out, "CREATE TABLE \"%s\" (\n", shape->name);
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
@@ -359,11 +361,13 @@ static bool is_kept(enum db_kind kind)
 /* A column whose kind is known must be of that kind: the same bytes mean
  * something else in another. One that somebody made by hand is judged by how
  * it stores. */
-const char *sqlite_shape_fits(const struct db_shape_column *wanted,
+const char *sqlite_shape_fits(const struct db_session *session,
+                              const struct db_shape_column *wanted,
                               const struct db_shape_column *actual)
 {
     bool fits;
 
+    (void)session;
     if (wanted->kind == DB_KIND_DECIMAL &&
         wanted->precision > DECIMAL_DIGITS_MAX)
         return should_be(wanted);

@@ -28,4 +28,4 @@ SELECT STRAIGHT_JOIN k.partition_no, k.position, k.replay_through,
    AND t.switched_off_at IS NULL
  WHERE c.id = ?1
  ORDER BY k.partition_no
-  LOCK IN SHARE MODE
+  @for_share_of(c, o, k, t)

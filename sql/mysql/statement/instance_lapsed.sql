@@ -11,4 +11,4 @@ SELECT STRAIGHT_JOIN i.instance_id
  WHERE i.expires_at <= UTC_TIMESTAMP(6)
     OR TIMESTAMPDIFF(MICROSECOND, i.last_heartbeat, i.expires_at)
        < TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(6), i.last_heartbeat)
-   FOR UPDATE SKIP LOCKED
+   @skip_locked_of(i)

@@ -30,4 +30,4 @@ SELECT STRAIGHT_JOIN t.place - 1
    AND NOT EXISTS (SELECT 1 FROM ${partition_instances_table} AS i
                     WHERE i.instance_id = o.instance_id
                       AND i.expires_at > UTC_TIMESTAMP(6))
-   FOR UPDATE SKIP LOCKED
+   @skip_locked_of(o)

@@ -6,6 +6,6 @@ INSERT INTO ${read_model_capture_positions_table} (topic, val)
 SELECT * FROM (
     SELECT ?1 AS topic, coalesce(max(topic_position), 0) AS val
       FROM ${read_model_capture_records_table}
-     WHERE topic = ?1) AS stored
+     WHERE topic = ?1) AS highest
     ON DUPLICATE KEY UPDATE
        val = greatest(${read_model_capture_positions_table}.val, VALUES(val))

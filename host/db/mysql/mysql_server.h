@@ -1,0 +1,27 @@
+/*
+ * MySQL server -- the differences between MariaDB and Oracle MySQL that concern
+ * the driver. Those in the host's statements are in sql/mysql8.
+ */
+#ifndef HOST_DB_MYSQL_MYSQL_SERVER_H
+#define HOST_DB_MYSQL_MYSQL_SERVER_H
+
+#include "db/driver.h"
+
+struct mysql_server {
+    struct db_dialect dialect;
+    unsigned long oldest;    /* as mysql_get_server_version counts */
+    const char *collation;   /* compares bytes, including trailing spaces */
+    const char *key_type;    /* for error messages */
+    const char *isolation;   /* the name of the session variable */
+    const char *schema_lock; /* an expression for the name of the lock */
+    bool binds_arrays;
+    bool keeps_types;   /* parameters keep the types of an earlier execution */
+    bool has_timeouts;  /* for writes and for idle transactions */
+    bool hashes_unique; /* accepts a unique index on LONGTEXT */
+    bool repeats_ddl;   /* has IF NOT EXISTS for indexes and views */
+};
+
+/** The kind of server that reports this version; a constant. */
+const struct mysql_server *mysql_server_of(const char *version);
+
+#endif
