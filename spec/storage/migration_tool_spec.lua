@@ -15,6 +15,7 @@ local OWN = [[schema = { prefix = "acme_", aggregates = { ["shop.order"] = { eve
 local KINDS = {
   "^CREATE TABLE IF NOT EXISTS ", "^CREATE INDEX IF NOT EXISTS ", "^CREATE SEQUENCE IF NOT EXISTS ",
   "^INSERT INTO ", "^CREATE OR REPLACE FUNCTION .*AS %$append%$.*%$append%$", "^CREATE OR REPLACE PROCEDURE .*END $",
+  "^CREATE PROCEDURE IF NOT EXISTS .*END $",
 }
 
 -- The changesets: a list of { id, attributes, lines }.
