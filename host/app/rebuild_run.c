@@ -1,7 +1,9 @@
 #include "app/rebuild_run.h"
 
 #include "app/declared_table.h"
+#include "base/memory.h"
 #include "consumer/apply/rebuild_key.h"
+#include "consumer/apply/sources.h"
 #include "consumer/apply/start.h"
 #include "sql_statements.h"
 
@@ -134,7 +136,7 @@ enum status rebuild_run(struct application *app,
 {
     const struct consumer_env env = declared_consumer_env(app);
     const struct declaration *declaration;
-    struct declared_consumer declared;
+    struct declared_consumer *declared;
     int64_t end = clock_monotonic() + TRY_FOR_US;
     bool made = false; /* a table that was not there */
     enum status status = declared_consumer_find(app, order->consumer,
@@ -144,10 +146,20 @@ enum status rebuild_run(struct application *app,
         status = check(declaration, order, diag);
     if (status != STATUS_OK)
         return status;
-    declared_consumer_init(&declared, app, &env, declaration);
-    status = start_open(&declared.consumer, diag);
+    declared = mem_alloc(declaration->nsources * sizeof(*declared));
+    for (size_t i = 0; i < declaration->nsources; i++) {
+        declared_consumer_init(&declared[i], app, &env,
+                               declaration_source(declaration, i));
+        if (i > 0)
+            sources_link(&declared->consumer, &declared[i].consumer);
+    }
     while (status == STATUS_OK) {
-        status = run_once(app, &declared, order, report, diag);
+        if (order->key == NULL && !order->cancel)
+            status = sources_subscribe(&declared->consumer, diag);
+        if (status == STATUS_OK)
+            status = start_open(&declared->consumer, diag);
+        if (status == STATUS_OK)
+            status = run_once(app, declared, order, report, diag);
         if (!made && declared_table_made(app, declaration, &status, diag)) {
             made = true;
             continue;
@@ -156,7 +168,9 @@ enum status rebuild_run(struct application *app,
             break;
         status = STATUS_OK;
     }
-    declared_consumer_free(&declared);
+    for (size_t i = 0; i < declaration->nsources; i++)
+        declared_consumer_free(&declared[i]);
+    mem_free(declared);
     return status;
 }
 
@@ -187,6 +201,7 @@ enum status rebuild_progress_read(struct application *app, const char *consumer,
     const struct declaration *declaration;
     struct declared_consumer declared;
     const struct consumer *c = &declared.consumer;
+    struct sources_replay replay;
     enum status status = declared_consumer_find(app, consumer, &declaration,
                                                 diag);
 
@@ -195,17 +210,14 @@ enum status rebuild_progress_read(struct application *app, const char *consumer,
         return status;
     declared_consumer_init(&declared, app, &env, declaration);
     status = start_open(&declared.consumer, diag);
+    if (status == STATUS_OK)
+        status = sources_read_replay(c, &replay, diag);
     if (status == STATUS_OK) {
-        int64_t lowest = INT64_MAX;
-
-        for (int p = 0; p < c->stored.partitions; p++)
-            if (c->stored.position[p] < lowest)
-                lowest = c->stored.position[p];
         *progress = (struct rebuild_progress){
-            .replaying = c->replay_through != CHECKPOINT_NONE,
+            .replaying = replay.through != CHECKPOINT_NONE,
             .state = c->row.state,
-            .done = lowest > 0 ? lowest : 0,
-            .through = c->replay_through,
+            .done = replay.done,
+            .through = replay.through,
             .since_us = c->row.state_since,
         };
         if (progress->replaying || progress->state == CONSUMER_REBUILDING)

@@ -141,6 +141,7 @@ static void write_declaration(struct buffer *out,
     write_place(out, &first, declaration->name, declaration->file,
                 declaration->line);
     json_member_string(out, &first, "source", declaration->source);
+    declaration_write_sources(declaration, out);
     write_policy(out, &first, &declaration->policy);
     if (declaration_is_projection(declaration))
         write_change(out, &first, declaration);
@@ -372,7 +373,10 @@ static void print_declaration(struct buffer *out,
     buffer_printf(out, "  %s %s (%s:%d)\n",
                   declaration_kind_word(declaration->kind), declaration->name,
                   declaration->file, declaration->line);
-    buffer_printf(out, "    source %s\n", declaration->source);
+    buffer_printf(out, "    source %s", declaration->source);
+    for (size_t i = 1; i < declaration->nsources; i++)
+        buffer_printf(out, ", %s", declaration->sources[i]);
+    buffer_append_char(out, '\n');
     print_texts(out, "aggregates", declaration->aggregates,
                 declaration->naggregates);
     print_texts(out, "types", declaration->types, declaration->ntypes);

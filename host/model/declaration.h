@@ -84,7 +84,10 @@ struct declaration {
     const char *name; /* "account-summary": the consumer's name */
     const char *file; /* handlers/accounts.lua, relative to the app */
     int line;
-    const char *source; /* topic: "event-store" */
+    const char *source;         /* topic: "event-store" */
+    const char *const *sources; /* as declared, NULL-terminated */
+    size_t nsources;
+    const struct declaration *per_source; /* see declaration_source */
     int64_t revision;
     /* wanted messages: types that have a handler; aggregate types or none */
     const struct text *types;
@@ -135,6 +138,18 @@ struct declaration {
     struct fingerprint fingerprint;
     size_t index; /* place in the script's list: names it in handler calls */
 };
+
+/** The declaration as it applies to sources[index], which becomes `source`. */
+static inline const struct declaration *
+declaration_source(const struct declaration *declaration, size_t index)
+{
+    return declaration->nsources > 1 ? &declaration->per_source[index]
+                                     : declaration;
+}
+
+/** Appends the JSON member "sources" if there are several. */
+void declaration_write_sources(const struct declaration *declaration,
+                               struct buffer *out);
 
 /** The handler of this type takes every type that has none of its own. */
 #define DECLARATION_ANY_TYPE TEXT_LITERAL("*")

@@ -364,6 +364,12 @@ enum status materialize(struct application *app,
         return diag_set(diag, STATUS_USAGE,
                         "'%s' keeps no read models: there is none to compute",
                         request->declaration->name);
+    if (request->declaration->nsources > 1)
+        return diag_set(diag, STATUS_REFUSED,
+                        "'%s' has several sources, so its messages have no "
+                        "single order to compute it in; `moontide rebuild "
+                        "--key` recomputes the stored read model",
+                        request->declaration->name);
     status = read_stored(&m, diag);
     if (status == STATUS_OK)
         status = fold(&m, diag);

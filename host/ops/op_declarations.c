@@ -46,6 +46,7 @@ static void write_consumer(struct op_call *call, const struct declaration *d)
     open_declaration(out, declaration_kind_word(d->kind), d->name, d->file,
                      d->line);
     json_member_string(out, &first, "source", d->source);
+    declaration_write_sources(d, out);
     if (d->publisher != NULL)
         json_member_string(out, &first, "publisher", d->publisher->name);
     write_texts(out, "types", d->types, d->ntypes);

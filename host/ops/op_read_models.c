@@ -226,11 +226,20 @@ enum status op_read_ready(const struct op_call *call,
     *ready = false;
     if (status != STATUS_OK)
         return status;
-    if (read->wait_topic.data != NULL &&
-        !text_equal(read->wait_topic, text_of(d->source)))
+    if (read->wait > 0 && read->wait_topic.data == NULL && d->nsources > 1)
+        return diag_set(diag, STATUS_USAGE,
+                        "projection '%s' has several sources; name the topic "
+                        "to wait for, as in %s:%" PRId64,
+                        d->name, d->source, read->wait);
+    while (
+        progress != NULL && read->wait_topic.data != NULL &&
+        !text_equal(read->wait_topic, text_of(progress->declaration->source)))
+        progress = progress->next;
+    if (progress == NULL)
         return diag_set(diag, STATUS_USAGE,
                         "projection '%s' reads %s, not " TEXT_FORMAT, d->name,
-                        d->source, TEXT_ARGS(read->wait_topic));
+                        d->nsources > 1 ? "other topics" : d->source,
+                        TEXT_ARGS(read->wait_topic));
     status = read_progress_check(progress, read->request.key, read->wait, ready,
                                  diag);
     if (status != STATUS_OK || *ready ||

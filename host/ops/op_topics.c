@@ -72,6 +72,17 @@ static void take_match(void *arg, const struct read_model_topic_row *row)
     search->found |= text_equal(row->projection, text_of(search->name));
 }
 
+static bool reads_projection(const struct declaration *d, const char *name)
+{
+    for (size_t i = 0; i < d->nsources; i++) {
+        const char *read = read_model_topic_projection(d->sources[i]);
+
+        if (read != NULL && strcmp(read, name) == 0)
+            return true;
+    }
+    return false;
+}
+
 /* What the scripts would switch on again with the next start. */
 static enum status check_scripts(const struct op_call *call, const char *name,
                                  bool *declared, struct diag *diag)
@@ -83,11 +94,8 @@ static enum status check_scripts(const struct op_call *call, const char *name,
     *declared = false;
     for (size_t i = 0; i < count; i++) {
         const struct declaration *d = &all[i];
-        const char *read = d->source == NULL
-                               ? NULL
-                               : read_model_topic_projection(d->source);
 
-        if (read != NULL && strcmp(read, name) == 0)
+        if (reads_projection(d, name))
             return diag_set(
                 diag, STATUS_REFUSED,
                 "%s '%.200s' reads the topic " TOPIC_READ_MODEL

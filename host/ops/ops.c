@@ -71,13 +71,13 @@ static void add_declarations(struct op_call *call, const struct script *script)
     size_t size = (count + 1) * sizeof(void *);
     const char **names = arena_alloc_zero(&call->arena, size);
     const char **types = arena_alloc_zero(&call->arena, size);
-    const char **sources = arena_alloc_zero(&call->arena, size);
+    const char *const **sources = arena_alloc_zero(&call->arena, size);
     const struct fingerprint **prints = arena_alloc_zero(&call->arena, size);
 
     for (size_t i = 0; i < count; i++) {
         names[i] = list[i].name;
         types[i] = declaration_consumer_type(&list[i]);
-        sources[i] = list[i].source;
+        sources[i] = list[i].sources;
         if (declaration_is_projection(&list[i]))
             prints[i] = &list[i].fingerprint;
     }

@@ -30,7 +30,7 @@ static enum status take_partition(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-enum status read_progress_load(struct read_progress *progress,
+static enum status load_source(struct read_progress *progress,
                                struct application *app,
                                const struct declaration *declaration,
                                struct arena *arena, struct diag *diag)
@@ -52,6 +52,22 @@ enum status read_progress_load(struct read_progress *progress,
         progress->partitions[p] = (struct read_partition){.pending = INT64_MAX};
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_READ_PROGRESS),
                         params, 3, take_partition, progress, diag);
+}
+
+enum status read_progress_load(struct read_progress *progress,
+                               struct application *app,
+                               const struct declaration *declaration,
+                               struct arena *arena, struct diag *diag)
+{
+    for (size_t i = 0;; i++) {
+        enum status status = load_source(
+            progress, app, declaration_source(declaration, i), arena, diag);
+
+        if (status != STATUS_OK || i + 1 >= declaration->nsources)
+            return status;
+        progress->next = arena_alloc(arena, sizeof(*progress));
+        progress = progress->next;
+    }
 }
 
 int64_t read_progress_of(const struct read_progress *progress, struct text key)

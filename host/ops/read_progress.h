@@ -24,7 +24,8 @@ struct read_progress {
     struct read_partition *partitions;
     char consumer_id[UUID_TEXT_LEN + 1];
     bool halted, undelivered;
-    int64_t mark; /* -1: not read yet */
+    int64_t mark;               /* -1: not read yet */
+    struct read_progress *next; /* of the next source, or NULL */
 };
 
 /** Load it before reading the read models. */

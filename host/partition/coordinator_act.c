@@ -153,7 +153,7 @@ static void acted(struct coordinator *k, const bool *locked)
             continue;
         }
         leases_set(leases, change->partition, change->generation + 1);
-        leases->taken_over[change->partition] = change->lapsed;
+        leases_set_taken_over(leases, change->partition, change->lapsed);
     }
     if (k->awaits)
         coordinator_look_again(k, INT64_MAX / 2);

@@ -36,12 +36,20 @@ void leases_free(struct leases *leases)
 
 void leases_set(struct leases *leases, int partition, int64_t generation)
 {
-    if (leases->generation[partition] == generation)
-        return;
-    leases->generation[partition] = generation;
-    leases->taken_over[partition] = false;
-    leases->changed = true;
-    list_anew(leases);
+    for (; leases != NULL; leases = leases->mirror) {
+        if (leases->generation[partition] == generation)
+            continue;
+        leases->generation[partition] = generation;
+        leases->taken_over[partition] = false;
+        leases->changed = true;
+        list_anew(leases);
+    }
+}
+
+void leases_set_taken_over(struct leases *leases, int partition, bool lapsed)
+{
+    for (; leases != NULL; leases = leases->mirror)
+        leases->taken_over[partition] = lapsed;
 }
 
 void leases_drop_all(struct leases *leases)

@@ -20,7 +20,8 @@ struct leases {
     int64_t *mine;        /* the partitions that are held, rising */
     int64_t *generations; /* of them */
     size_t count;
-    bool changed; /* since whoever applies has looked */
+    bool changed;          /* since whoever applies has looked */
+    struct leases *mirror; /* receives every change, or NULL */
 };
 
 void leases_init(struct leases *leases, int partitions);
@@ -39,6 +40,7 @@ static inline bool leases_hold_all(const struct leases *leases)
 
 /** Sets or, with LEASE_NONE, drops a lease. */
 void leases_set(struct leases *leases, int partition, int64_t generation);
+void leases_set_taken_over(struct leases *leases, int partition, bool lapsed);
 void leases_drop_all(struct leases *leases);
 
 #endif

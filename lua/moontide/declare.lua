@@ -17,6 +17,7 @@ assert(name)
 local listener = require "moontide.declare_listener"
 local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
+local sources = require "moontide.declare_sources"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
 
@@ -112,41 +113,6 @@ local function take_handlers(d, on, steps)
   return take.by_type(d, "on", on, "a handler")
 end
 
-local SOURCES = { "event-store", "event-capture" }
-local READ_MODEL = "read-model:"
-local READ_MODEL_TYPES = { "read-model.Changed", "read-model.Deleted" }
-
-local function check_source(d, source)
-  if source == nil then
-    return "event-store"
-  elseif contains(SOURCES, source) then
-    return source
-  elseif type(source) == "string" and source:sub(1, #READ_MODEL) == READ_MODEL then
-    return source -- what it names is looked at when all declarations are there
-  elseif type(source) == "table" then
-    fail(d, "source is a list, and lists are not available in this version; name one topic")
-  end
-  local near = type(source) == "string" and native.nearest(source, SOURCES)
-  fail(d, 'source is %s%s; it must be a topic: "event-store" (the default), "event-capture" or "%s" and a '
-    .. "projection's name", describe(source), near and (' (did you mean "%s"?)'):format(near) or "", READ_MODEL)
-end
-
---- The projection whose read models a declaration reads, by its name.
-local function projection_of(d)
-  return d.source and d.source:sub(1, #READ_MODEL) == READ_MODEL and d.source:sub(#READ_MODEL + 1) or nil
-end
-
-local function check_read_model_types(d)
-  if not projection_of(d) then return end
-  for _, word in ipairs(d.types) do
-    if word ~= "*" and not contains(READ_MODEL_TYPES, word) then
-      local near = native.nearest(word, READ_MODEL_TYPES)
-      fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s" and "%s"', d.source, describe(word),
-        near and (' (did you mean "%s"?)'):format(near) or "", READ_MODEL_TYPES[1], READ_MODEL_TYPES[2])
-    end
-  end
-end
-
 local function check_topic(d, topic)
   if topic ~= nil and type(topic) ~= "boolean" then
     fail(d, "topic is %s; it must be true (write read models to a topic even without a declared reader) or omitted",
@@ -161,47 +127,6 @@ local function check_changes(d, word)
       describe(word))
   end
   return word == "every"
-end
-
---- What a consumer reads of others: a projection with read models, and in no circle.
-local function check_read_model_source(d, consumers)
-  local by_name, names = {}, {}
-  for _, other in ipairs(consumers) do
-    by_name[other.name] = other
-    if other.kind == "projection" then
-      names[#names + 1] = other.name
-    end
-  end
-  local wanted = projection_of(d)
-  if not wanted then return end
-  local found = by_name[wanted]
-  if found and found.kind ~= "projection" then
-    fail(d, 'source is "%s", and the %s "%s" (%s:%d) keeps no read models', d.source, found.kind, found.name,
-      found.file, found.line)
-  elseif not found then
-    local near = native.nearest(wanted, names)
-    fail(d, 'source is "%s", and no projection is called "%s"%s', d.source, wanted,
-      near and ('; did you mean "%s%s"?'):format(READ_MODEL, near) or "")
-  end
-  local chain, seen, at = { d.name }, {}, found
-  while at and not seen[at] do
-    seen[at] = true
-    chain[#chain + 1] = at.name
-    if at == d then
-      fail(d, "reads its own read models%s: a change would loop forever",
-        #chain > 2 and ", indirectly: " .. table.concat(chain, " reads ") or "")
-    end
-    local next_name = projection_of(at)
-    at = next_name and by_name[next_name]
-  end
-end
-
---- Captured events belong to no aggregate.
-local function take_aggregates(d, aggregates)
-  if aggregates ~= nil and d.source ~= "event-store" then
-    fail(d, 'aggregates: the topic "%s" has none; omit it', d.source)
-  end
-  return take.list(d, "aggregates", aggregates)
 end
 
 local function check_missing_history(d, word)
@@ -323,8 +248,7 @@ end
 
 local function build_consumer(d, spec)
   check_keys(d, spec)
-  d.source = check_source(d, spec.source)
-  d.aggregates = take_aggregates(d, spec.aggregates)
+  sources.build(d, spec)
   d.revision = spec.revision == nil and 1 or take.range(d, "revision", spec.revision, 1, take.NUMBER_MAX, true)
   d.on_change = check_on_change(d, spec.on_change)
   d.passes_gaps = check_missing_history(d, spec.on_missing_history)
@@ -340,7 +264,7 @@ local function build_consumer(d, spec)
   else
     d.handlers, d.types = take_handlers(d, spec.on, d.kind == "saga" and spec.steps or nil)
   end
-  check_read_model_types(d)
+  sources.check_types(d)
   d.retry = take.retry(d, spec.retry)
   d.on_error = take_on_error(d, spec.on_error)
   if d.kind == "projection" then
@@ -555,9 +479,7 @@ function declare.finish()
     aggregates[#aggregates + 1] = d
   end
   listener.check_all(ordered)
-  for _, d in ipairs(consumers) do
-    check_read_model_source(d, consumers)
-  end
+  sources.check_all(consumers)
   table.sort(event_types, by_name)
   table.sort(publishers, by_name)
   check_publishers(publishers)

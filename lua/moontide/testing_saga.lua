@@ -26,7 +26,9 @@ Saga.__index = Saga
 local function id_of(self, event)
   local kit = self.kit
   local flat = kit.flatten(event, event.aggregate_type or "", event.aggregate_id or event.key or "")
-  local keys = kit.keys_of(self.declaration, kit.event_of(self.declaration, flat, 1))
+  local message = kit.event_of(self.declaration, flat, 1)
+  message.topic = event.topic or message.topic
+  local keys = kit.keys_of(self.declaration, message)
   if #keys ~= 1 then
     error(("the id of saga '%s' returned %d ids for %s; this event must be for one saga"):format(
       self.declaration.name, #keys, event.type), 4)
@@ -68,7 +70,10 @@ end
 
 --- Gives the event to the topic that the saga reads.
 local function feed(self, event)
-  local source = self.declaration.source
+  local source = event.topic or self.declaration.source
+  if not require("moontide.declare_take").contains(self.declaration.sources, source) then
+    error(("saga '%s' does not read %s"):format(self.declaration.name, tostring(source)), 4)
+  end
   if source == "event-capture" then
     self.host:emit(event.type, event.payload, { key = event.key or self.id, id = event.id,
       metadata = event.metadata, revision = event.revision, occurred_at = event.occurred_at })
@@ -117,7 +122,9 @@ function Saga:start(event, work)
   return self:give(event, work)
 end
 
-local REPLY_WORDS = { "to", "metadata", "aggregate_type", "aggregate_id", "key", "id", "revision", "occurred_at" }
+local REPLY_WORDS = {
+  "to", "metadata", "aggregate_type", "aggregate_id", "key", "id", "revision", "occurred_at", "topic",
+}
 
 -- The newest message that the saga has sent, of the type if one is wanted.
 local function newest(self, message_type)

@@ -16,7 +16,8 @@ export function record({ topics, consumers }) {
     topic: new Map(topics.map((t) => [t.name, t.end])),
     // A consumer without lag has read its whole topic, although idle checkpoints are saved late.
     consumer: new Map(consumers.map((c) =>
-      [c.name, c.lag?.messages === 0 && c.state === "RUNNING" && topics.find((t) => t.name === c.source)?.mark || c.position])),
+      [c.name, !c.sources && c.lag?.messages === 0 && c.state === "RUNNING"
+        && topics.find((t) => t.name === c.source)?.mark || c.position])),
     lag: new Map(consumers.flatMap((c) => c.lag ? [[c.name, c.lag.messages]] : [])),
   });
   while (samples[0].at < at - KEEP_MS) samples.shift();

@@ -59,7 +59,8 @@ async function detail(name, declared, sample) {
   const { consumers: found, problems, notes } = await get("consumers/{consumer}", { consumer: name, sample });
   const c = found.find(({ source }) => source === declared?.source) ?? found[0];
   return [
-    heading([name, badge(c.state)], [words(c.type), " of ", link(c.source, "events", { topic: c.source })],
+    heading([name, badge(c.state)], [words(c.type), " of ", ...(c.sources?.map((s) => s.name) ?? [c.source])
+      .flatMap((topic, i) => [i ? ", " : "", link(topic, "events", { topic })])],
       controls(c, !!declared?.kind.endsWith("projection"))),
     problems.map((text) => notice("bad", finding(text))), notes.map((text) => notice("info", finding(text))),
     c.replay && panel("Rebuild", h("div", { class: "padded" }, progress(c)),

@@ -3,6 +3,7 @@ declare namespace Api {
   type Args = Record<string, string | number | boolean | string[] | undefined>;
   interface Consumer {
     name: string; type: string; source: string; state: string; halt_reason?: string; state_since?: string;
+    sources?: { name: string }[];
     position: number; rebuild_due: boolean;
     lag: { messages: number; seconds: number } | null;
     replay: { position: number; through: number; percent: number } | null;
@@ -36,7 +37,7 @@ declare namespace Api {
   }
   interface Declaration {
     kind: string; name: string; file: string; line: number;
-    source?: string; target?: string; publisher?: string; transport?: string;
+    sources?: string[]; source?: string; target?: string; publisher?: string; transport?: string;
     types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
   }
   interface Event {

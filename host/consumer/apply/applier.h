@@ -46,7 +46,7 @@ struct applier_stale {
     int64_t epoch; /* of the rebuild */
     size_t limit;  /* so many at once */
     /* a consumer's id: only those for which it has undelivered messages in the
-     * topic `source`. NULL: all. */
+     * topic `source`, or in any if that is NULL. NULL: all. */
     const char *held_by;
     const char *source;
 };

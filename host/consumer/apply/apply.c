@@ -142,14 +142,16 @@ static void end_early(struct consumer *c, const struct page_end *end,
     *through = c->units[c->nunits - 1].message->position;
 }
 
-/* Only a page that is applied as a whole uses cached states. */
+/* Only a page that is applied as a whole uses cached states. Another source
+ * would outdate them. */
 static void offer_cache(struct consumer *c, const struct poll *poll,
                         const struct apply_search *search)
 {
     const struct applier_ops *ops = c->applier.ops;
 
-    if (ops->use_cache != NULL && c->env->cached_bytes != NULL &&
-        c->nunits > 0 && !search->careful && search->refused == NULL)
+    if (ops->use_cache != NULL && c->nsources == 1 &&
+        c->env->cached_bytes != NULL && c->nunits > 0 && !search->careful &&
+        search->refused == NULL)
         ops->use_cache(c->applier.self, c->env->cached_bytes,
                        poll->after <= 0 &&
                            poll->npartitions == c->leases.count);

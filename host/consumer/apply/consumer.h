@@ -111,6 +111,12 @@ struct consumer {
     struct consumer_name name;
     struct topic *topic;
     const char *source; /* its name */
+    /* Of a declaration with several sources: see consumer/apply/sources.h. */
+    const char *const *sources;
+    size_t nsources;
+    struct consumer *first; /* NULL in the first one */
+    struct consumer *next;
+    const struct high_water_mark *mark; /* the host's, of `topic` */
     struct failure_policy policy;
     struct event_filter filter; /* types and aggregates it wants */
     bool own_key;               /* reads all partitions, keys its own way */

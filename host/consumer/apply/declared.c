@@ -181,6 +181,7 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK)
         status = check_fits(c, diag);
     if (status == STATUS_OK) {
+        row.epoch = c->row.epoch; /* changes only with the checkpoints */
         c->row = row;
         status = declared_check(c, false, &outcome, diag);
     }

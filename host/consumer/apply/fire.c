@@ -67,9 +67,11 @@ void fire_note(struct consumer *c)
 {
     int64_t due_at;
 
-    if (!fire_can(c))
+    if (c->applier.ops->earliest == NULL)
         return;
     due_at = c->applier.ops->earliest(c->applier.self);
+    if (c->first != NULL)
+        c = c->first;
     if (due_at < c->fire.next_at)
         c->fire.not_before = 0;
     fire_told(c, due_at);
@@ -88,16 +90,12 @@ int64_t fire_left(const struct consumer *c)
     return left > pause ? left : pause;
 }
 
-bool fire_may(struct consumer *c, const struct high_water_mark *mark,
-              bool *waits)
+static bool has_caught_up(struct consumer *c,
+                          const struct high_water_mark *mark, bool *waits)
 {
     struct consumer_fire *f = &c->fire;
-    int64_t now;
+    int64_t now = clock_monotonic();
 
-    *waits = false;
-    if (fire_left(c) > 0)
-        return false;
-    now = clock_monotonic();
     if (f->through == CHECKPOINT_NONE) {
         f->through = mark->end > mark->mark ? mark->end : mark->mark;
         f->noticed_at = now;
@@ -108,6 +106,25 @@ bool fire_may(struct consumer *c, const struct high_water_mark *mark,
     *waits = f->through > mark->mark;
     /* of a topic that is empty nothing was read */
     return !*waits && (f->through == 0 || !consumer_is_behind(c, f->through));
+}
+
+bool fire_may(struct consumer *c, const struct high_water_mark *mark,
+              bool *waits)
+{
+    bool noticed = c->fire.through != CHECKPOINT_NONE;
+    bool may, other_waits;
+
+    *waits = false;
+    if (fire_left(c) > 0)
+        return false;
+    may = has_caught_up(c, mark, waits);
+    for (struct consumer *s = c->next; s != NULL; s = s->next) {
+        if (!noticed)
+            s->fire.through = CHECKPOINT_NONE;
+        may &= has_caught_up(s, s->mark, &other_waits) && s->held_known;
+        *waits |= other_waits;
+    }
+    return may;
 }
 
 /* --- what becomes of one -------------------------------------------------- */
@@ -193,8 +210,20 @@ static bool is_counted(const struct consumer *c, const struct deadline *row)
  * deadline is the time-out of may be there. */
 static bool is_blocked(const struct consumer *c, const struct deadline *row)
 {
-    return row->partition >= 0 && row->partition < c->held.partitions &&
-           c->held.blocked[row->partition];
+    for (; c != NULL; c = c->next)
+        if (row->partition >= 0 && row->partition < c->held.partitions &&
+            c->held.blocked[row->partition])
+            return true;
+    return false;
+}
+
+static bool is_held_in_other_source(const struct consumer *c,
+                                    const struct deadline *row)
+{
+    for (c = c->next; c != NULL; c = c->next)
+        if (undelivered_keys_held(&c->held, row->saga_id) != KEY_FREE)
+            return true;
+    return false;
 }
 
 /* The attempt that spent the budget was counted before it was made, and its
@@ -269,6 +298,12 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
             waits(c, batch, i,
                   "waiting for a message whose saga is unknown: that message, "
                   "or a later one in its partition, may belong to this saga");
+            continue;
+        }
+        if (is_held_in_other_source(c, row)) {
+            waits(c, batch, i,
+                  "waiting for a failed message of its saga to be retried or "
+                  "deleted");
             continue;
         }
         if (!batch->counted && is_spent(c, row)) {

@@ -13,10 +13,10 @@
 
 #include "consumer/apply/consumer.h"
 
-/** Whether it fires deadlines at all. */
+/** Whether it fires deadlines at all. Of several sources, the first does. */
 static inline bool fire_can(const struct consumer *consumer)
 {
-    return consumer->applier.ops->earliest != NULL;
+    return consumer->applier.ops->earliest != NULL && consumer->first == NULL;
 }
 
 /** Looks with the next step: after a start, new leases, or a lost connection.

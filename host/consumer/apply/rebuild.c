@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "consumer/apply/apply.h"
+#include "consumer/apply/sources.h"
 #include "consumer/apply/standing.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
@@ -21,7 +22,13 @@ static enum status lock_rows(struct consumer *c, struct checkpoints *stored,
                              struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
+    enum status status = c->nsources > 1
+                             ? checkpoint_lock_all(env->db, env->catalog,
+                                                   c->row.id, diag)
+                             : STATUS_OK;
 
+    if (status != STATUS_OK)
+        return status;
     return checkpoint_lock(env->db, env->catalog, c->row.id, c->source, stored,
                            lock, diag);
 }
@@ -38,7 +45,6 @@ static void fill_result(struct rebuild_result *result,
 }
 
 typedef enum status (*locked_fn)(struct consumer *c,
-                                 const struct checkpoints *stored,
                                  const struct checkpoint_lock *lock,
                                  struct rebuild_result *result,
                                  struct diag *diag);
@@ -48,6 +54,7 @@ static enum status locked(struct consumer *c, locked_fn fn,
                           struct rebuild_result *result, struct diag *diag)
 {
     struct checkpoint_lock lock = {.epoch = 0};
+    struct sources_replay replay;
     struct checkpoints stored;
     enum status status = db_begin(c->env->db, diag);
 
@@ -55,9 +62,12 @@ static enum status locked(struct consumer *c, locked_fn fn,
         return status;
     checkpoints_init(&stored, c->stored.partitions);
     status = lock_rows(c, &stored, &lock, diag);
+    if (status == STATUS_OK)
+        status = sources_read_replay(c, &replay, diag);
     if (status == STATUS_OK) {
+        lock.replay_through = replay.through;
         fill_result(result, &lock);
-        status = fn(c, &stored, &lock, result, diag);
+        status = fn(c, &lock, result, diag);
     }
     if (status == STATUS_OK && result->changed)
         status = db_commit(c->env->db, NULL, diag);
@@ -89,11 +99,9 @@ static enum status move(struct consumer *c, const struct checkpoint_lock *lock,
     return result->changed ? set_state(c, t->state, diag) : STATUS_OK;
 }
 
-static enum status ask(struct consumer *c, const struct checkpoints *stored,
-                       const struct checkpoint_lock *lock,
+static enum status ask(struct consumer *c, const struct checkpoint_lock *lock,
                        struct rebuild_result *result, struct diag *diag)
 {
-    (void)stored;
     /* a repeat must not throw away what a long replay has done */
     if (lock->replay_through != CHECKPOINT_NONE &&
         (lock->state == CONSUMER_RUNNING || lock->state == CONSUMER_PAUSED)) {
@@ -108,11 +116,9 @@ static enum status ask(struct consumer *c, const struct checkpoints *stored,
 }
 
 static enum status ask_again(struct consumer *c,
-                             const struct checkpoints *stored,
                              const struct checkpoint_lock *lock,
                              struct rebuild_result *result, struct diag *diag)
 {
-    (void)stored;
     return move(c, lock, OPERATOR_REBUILD, result, diag);
 }
 
@@ -135,11 +141,10 @@ static enum status move_back(struct consumer *c,
     return undelivered_revive(c->env->db, c->env->catalog, c->row.id, diag);
 }
 
-static enum status cancel(struct consumer *c, const struct checkpoints *stored,
+static enum status cancel(struct consumer *c,
                           const struct checkpoint_lock *lock,
                           struct rebuild_result *result, struct diag *diag)
 {
-    (void)stored;
     if (lock->state == CONSUMER_REBUILDING ||
         lock->replay_through == CHECKPOINT_NONE)
         return move_back(c, lock, result, diag);
@@ -161,7 +166,7 @@ enum status rebuild_cancel(struct consumer *c, struct rebuild_result *result,
 /* As far as any partition was read, or a replay under way has to go. A topic
  * that the consumer has not begun to read is replayed as far as it goes: there
  * may be read models of another topic, or of a former life. */
-static enum status end_of_replay(const struct consumer *c,
+static enum status end_of_replay(const struct consumer *c, const char *source,
                                  const struct checkpoints *stored,
                                  const struct checkpoint_lock *lock,
                                  int64_t *end, struct diag *diag)
@@ -176,10 +181,38 @@ static enum status end_of_replay(const struct consumer *c,
             *end = stored->position[p];
     if (*end != CHECKPOINT_NONE)
         return STATUS_OK;
-    status = high_water_mark_read(env->db, env->catalog, c->source, &mark,
-                                  diag);
+    status = high_water_mark_read(env->db, env->catalog, source, &mark, diag);
     if (status == STATUS_OK && mark.end > 0) /* the mark comes to it */
         *end = mark.end;
+    return status;
+}
+
+/* *total is the sum of the positions to replay, or NONE. */
+static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
+                                     int64_t *total, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct checkpoints stored;
+    enum status status = STATUS_OK;
+
+    *total = CHECKPOINT_NONE;
+    checkpoints_init(&stored, c->stored.partitions);
+    for (size_t i = 0; status == STATUS_OK && i < c->nsources; i++) {
+        const char *source = c->sources[i];
+        struct checkpoint_lock lock = {.epoch = 0};
+        int64_t end = CHECKPOINT_NONE;
+
+        status = checkpoint_lock(env->db, env->catalog, c->row.id, source,
+                                 &stored, &lock, diag);
+        if (status == STATUS_OK)
+            status = end_of_replay(c, source, &stored, &lock, &end, diag);
+        if (status == STATUS_OK)
+            status = checkpoint_reset(env->db, env->catalog, c->row.id, source,
+                                      epoch, end, diag);
+        if (end != CHECKPOINT_NONE)
+            *total = end + (*total > 0 ? *total : 0);
+    }
+    checkpoints_free(&stored);
     return status;
 }
 
@@ -261,7 +294,6 @@ static enum status next_epoch(struct consumer *c, int64_t known, int64_t *epoch,
 }
 
 static enum status reset_all(struct consumer *c,
-                             const struct checkpoints *stored,
                              const struct checkpoint_lock *lock,
                              struct rebuild_result *result, struct diag *diag)
 {
@@ -270,7 +302,7 @@ static enum status reset_all(struct consumer *c,
     enum status status = next_epoch(c, lock->epoch, &epoch, diag);
 
     if (status == STATUS_OK)
-        status = end_of_replay(c, stored, lock, &end, diag);
+        status = reset_checkpoints(c, epoch, &end, diag);
     if (status != STATUS_OK)
         return status;
     result->changed = true;
@@ -287,9 +319,6 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK && end == CHECKPOINT_NONE)
         status = drop_all(c, epoch, diag);
     if (status == STATUS_OK)
-        status = checkpoint_reset(env->db, env->catalog, c->row.id, c->source,
-                                  epoch, end, diag);
-    if (status == STATUS_OK)
         status = registry_rebuilt(env->db, env->catalog, &c->row, epoch,
                                   clock_now(env->clock), diag);
     if (status == STATUS_OK && c->declared != NULL)
@@ -298,13 +327,12 @@ static enum status reset_all(struct consumer *c,
     return status;
 }
 
-static enum status reset(struct consumer *c, const struct checkpoints *stored,
-                         const struct checkpoint_lock *lock,
+static enum status reset(struct consumer *c, const struct checkpoint_lock *lock,
                          struct rebuild_result *result, struct diag *diag)
 {
     if (lock->state != CONSUMER_REBUILDING)
         return STATUS_OK;
-    return reset_all(c, stored, lock, result, diag);
+    return reset_all(c, lock, result, diag);
 }
 
 bool rebuild_is_changed(const struct consumer *c)
@@ -322,11 +350,9 @@ static bool is_held(const struct checkpoint_lock *lock)
            lock->halt_reason == HALT_DECLARATION_CHANGED;
 }
 
-static enum status hold(struct consumer *c, const struct checkpoints *stored,
-                        const struct checkpoint_lock *lock,
+static enum status hold(struct consumer *c, const struct checkpoint_lock *lock,
                         struct rebuild_result *result, struct diag *diag)
 {
-    (void)stored;
     if (is_held(lock))
         return STATUS_OK;
     result->changed = true;
@@ -342,18 +368,16 @@ enum status rebuild_hold(struct consumer *c, struct rebuild_result *result,
 }
 
 static enum status reset_held(struct consumer *c,
-                              const struct checkpoints *stored,
                               const struct checkpoint_lock *lock,
                               struct rebuild_result *result, struct diag *diag)
 {
     if (!is_held(lock))
         return STATUS_OK;
-    return reset_all(c, stored, lock, result, diag);
+    return reset_all(c, lock, result, diag);
 }
 
 /* Whoever was first has reset it already. */
 static enum status reset_changed(struct consumer *c,
-                                 const struct checkpoints *stored,
                                  const struct checkpoint_lock *lock,
                                  struct rebuild_result *result,
                                  struct diag *diag)
@@ -364,7 +388,7 @@ static enum status reset_changed(struct consumer *c,
 
     if (status != STATUS_OK || !rebuild_is_changed(c))
         return status;
-    return reset_all(c, stored, lock, result, diag);
+    return reset_all(c, lock, result, diag);
 }
 
 static enum status run_reset(struct consumer *c, locked_fn fn,
@@ -409,19 +433,20 @@ bool rebuild_is_read(const struct consumer *c)
     return true;
 }
 
-/* The same of every partition, as stored; else somebody reads on, or has ended
- * the replay, or has begun another. */
-static bool all_have_read(const struct consumer *c,
-                          const struct checkpoints *stored,
-                          const struct checkpoint_lock *lock)
+/* The same of every source and partition, as stored; else somebody reads on, or
+ * has ended the replay, or has begun another. */
+static enum status all_have_read(const struct consumer *c,
+                                 const struct checkpoint_lock *lock,
+                                 struct sources_replay *replay, bool *read,
+                                 struct diag *diag)
 {
-    if (lock->state != CONSUMER_RUNNING || lock->epoch != c->row.epoch ||
-        lock->replay_through != c->replay_through)
-        return false;
-    for (int p = 0; p < stored->partitions; p++)
-        if (stored->position[p] < c->replay_through)
-            return false;
-    return true;
+    enum status status = sources_read_replay(c, replay, diag);
+
+    *read = status == STATUS_OK && lock->state == CONSUMER_RUNNING &&
+            lock->epoch == c->row.epoch &&
+            lock->replay_through == c->replay_through &&
+            replay->done == replay->through;
+    return status;
 }
 
 static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
@@ -439,7 +464,7 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
      * old one holds that message already. */
     if (c->incomplete) {
         stale.held_by = c->row.id;
-        stale.source = c->source;
+        stale.source = c->nsources > 1 ? NULL : c->source;
     }
     return c->applier.ops->sweep(c->applier.self, c->env->db, &stale, &c->swept,
                                  more, diag);
@@ -453,20 +478,22 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
     struct checkpoints stored;
+    struct sources_replay replay;
     enum status status;
 
     *read = *more = false;
     checkpoints_init(&stored, c->stored.partitions);
     status = lock_rows(c, &stored, &lock, diag);
-    *read = status == STATUS_OK && all_have_read(c, &stored, &lock);
+    if (status == STATUS_OK)
+        status = all_have_read(c, &lock, &replay, read, diag);
     checkpoints_free(&stored);
     if (!*read)
         return status;
-    c->incomplete = lock.incomplete; /* another process may have met the gap */
+    c->incomplete = replay.incomplete; /* others may have met a gap */
     status = sweep(c, more, diag);
-    if (status == STATUS_OK && !*more)
+    for (size_t i = 0; status == STATUS_OK && !*more && i < c->nsources; i++)
         status = checkpoint_replayed(env->db, env->catalog, c->row.id,
-                                     c->source, diag);
+                                     c->sources[i], diag);
     return status;
 }
 
@@ -477,9 +504,10 @@ static enum status await_others(struct consumer *c, bool *read,
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
     struct checkpoints stored;
+    struct sources_replay replay;
     enum status status;
 
-    *read = leases_hold_all(&c->leases);
+    *read = c->nsources == 1 && leases_hold_all(&c->leases);
     if (*read || consumer_time(env) < c->finish_at)
         return STATUS_OK;
     checkpoints_init(&stored, c->stored.partitions);
@@ -487,8 +515,9 @@ static enum status await_others(struct consumer *c, bool *read,
     if (status == STATUS_OK)
         status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
                                  &stored, &lock, diag);
+    if (status == STATUS_OK)
+        status = all_have_read(c, &lock, &replay, read, diag);
     db_rollback(env->db);
-    *read = status == STATUS_OK && all_have_read(c, &stored, &lock);
     checkpoints_free(&stored);
     if (status != STATUS_OK || *read)
         return status;
@@ -537,7 +566,9 @@ enum status rebuild_finish(struct consumer *c, bool *worked, struct diag *diag)
     status = finish_step(c, &more, diag);
     if (status != STATUS_OK || more)
         return status;
-    c->replay_through = CHECKPOINT_NONE;
+    for (struct consumer *s = c->first != NULL ? c->first : c; s != NULL;
+         s = s->next)
+        s->replay_through = CHECKPOINT_NONE;
     buffer_clear(&c->swept);
     log_write(env->log, LOG_INFO,
               &(struct log_about){.consumer = c->name.name, .topic = c->source},

@@ -203,17 +203,19 @@ static enum status refuse_gap(const struct consumer *c, struct text key,
         c->name.name);
 }
 
-static enum status key_within(struct consumer *c,
-                              const struct checkpoint_lock *lock,
-                              struct text key, int64_t *applied,
-                              struct failure *failure, struct diag *diag)
+static enum status prepare_source(struct consumer *c, struct text key,
+                                  struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     const struct db_value params[] = {db_string(c->row.id),
                                       db_string(c->source), db_text_value(key)};
-    enum status status;
+    struct checkpoint_lock lock = {.epoch = 0};
+    enum status status = checkpoint_lock(env->db, env->catalog, c->row.id,
+                                         c->source, &c->stored, &lock, diag);
 
-    if (lock->replay_through != CHECKPOINT_NONE)
+    if (status != STATUS_OK)
+        return status;
+    if (lock.replay_through != CHECKPOINT_NONE)
         return diag_set(
             diag, STATUS_REFUSED,
             "%s '%s' is already being rebuilt, including all its keys",
@@ -229,19 +231,34 @@ static enum status key_within(struct consumer *c,
         status = db_queue(env->db,
                           catalog_sql(env->catalog, SQL_UNDELIVERED_CLEAR_KEY),
                           params, 3, DB_ANY_ROWS, -1, diag);
+    return status;
+}
+
+static enum status key_within(struct consumer *c, struct text key,
+                              int64_t *applied, struct failure *failure,
+                              struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    enum status status = checkpoint_lock_all(env->db, env->catalog, c->row.id,
+                                             diag);
+
+    for (struct consumer *s = c; status == STATUS_OK && s != NULL;
+         s = s->next) {
+        s->row = c->row;
+        status = prepare_source(s, key, diag);
+    }
     if (status == STATUS_OK)
         status = c->applier.ops->remove(c->applier.self, env->db, key, diag);
     if (status == STATUS_OK)
         status = db_flush(env->db, NULL, diag);
-    if (status == STATUS_OK)
-        status = key_pages(c, key, applied, failure, diag);
+    for (struct consumer *s = c; status == STATUS_OK && s != NULL; s = s->next)
+        status = key_pages(s, key, applied, failure, diag);
     return status;
 }
 
 enum status rebuild_key(struct consumer *c, struct text key, int64_t *applied,
                         struct failure *failure, struct diag *diag)
 {
-    struct checkpoint_lock lock = {.epoch = 0};
     enum status status;
 
     *applied = 0;
@@ -252,10 +269,7 @@ enum status rebuild_key(struct consumer *c, struct text key, int64_t *applied,
     status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
-    status = checkpoint_lock(c->env->db, c->env->catalog, c->row.id, c->source,
-                             &c->stored, &lock, diag);
-    if (status == STATUS_OK)
-        status = key_within(c, &lock, key, applied, failure, diag);
+    status = key_within(c, key, applied, failure, diag);
     if (status == STATUS_OK)
         status = db_commit(c->env->db, NULL, diag);
     if (status != STATUS_OK)

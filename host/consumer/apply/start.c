@@ -38,19 +38,26 @@ static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
                       params, 3, NULL, diag);
 }
 
-/* Sets *end to the topic's last position if this is a saga's first start. */
+/* Sets *end to the topic's last position if a saga is new to the topic. */
 static enum status find_saga_history(struct consumer *c, int64_t *end,
                                      struct diag *diag)
 {
     const struct consumer_env *env = c->env;
+    struct checkpoint_lock lock;
     struct consumer_row row;
     enum status status;
 
     if (strcmp(c->name.type, CONSUMER_TYPE_SAGA) != 0)
         return STATUS_OK;
     status = registry_read(env->db, env->catalog, &c->name, &row, diag);
-    if (status != STATUS_OK || row.exists)
+    if (status != STATUS_OK)
         return status;
+    if (row.exists) {
+        status = checkpoint_read(env->db, env->catalog, row.id, c->source,
+                                 &c->stored, &lock, diag);
+        if (status != STATUS_REFUSED) /* REFUSED: no checkpoints */
+            return status;
+    }
     return high_water_mark_look(env->db, env->catalog, c->source, end, diag);
 }
 

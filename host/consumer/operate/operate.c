@@ -402,6 +402,13 @@ static enum status find_unread(struct operation *op, const char *source,
     return status;
 }
 
+static bool is_listed(const char *const *names, const char *name)
+{
+    while (*names != NULL && strcmp(*names, name) != 0)
+        names++;
+    return *names != NULL;
+}
+
 /* Whether the next start of a host would subscribe it again: to a topic that
  * it has read before, and that is declared no more, it would not. */
 static bool is_read(const struct operation *op, const char *source)
@@ -412,8 +419,7 @@ static bool is_read(const struct operation *op, const char *source)
         return operation_is_declared(op);
     for (size_t i = 0; env->declared[i] != NULL; i++)
         if (strcmp(env->declared[i], op->name) == 0)
-            return env->sources[i] == NULL ||
-                   strcmp(env->sources[i], source) == 0;
+            return is_listed(env->sources[i], source);
     return true;
 }
 

@@ -36,7 +36,7 @@ struct operate_env {
     /** The type of each, in the same order. */
     const char *const *types;
     /** The topic that each of them reads. */
-    const char *const *sources;
+    const char *const *const *sources; /* NULL-terminated lists */
     /** What each of them declares; NULL: nothing that is compared. */
     const struct fingerprint *const *fingerprints;
 };

@@ -214,3 +214,20 @@ enum status checkpoint_advance(struct db *db, const struct catalog *catalog,
     return db_queue(db, catalog_sql(catalog, SQL_CHECKPOINT_ADVANCE), params, 4,
                     (int64_t)count, -1, diag);
 }
+
+static enum status skip_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)arg;
+    (void)row;
+    (void)diag;
+    return STATUS_OK;
+}
+
+enum status checkpoint_lock_all(struct db *db, const struct catalog *catalog,
+                                const char *consumer_id, struct diag *diag)
+{
+    const struct db_value id = db_string(consumer_id);
+
+    return db_rows_each(db, catalog_sql(catalog, SQL_OPERATE_LOCK), &id, 1,
+                        skip_row, NULL, diag);
+}

@@ -93,4 +93,9 @@ enum status checkpoint_advance(struct db *db, const struct catalog *catalog,
                                const int64_t *partitions, size_t count,
                                int64_t position, struct diag *diag) MUST_CHECK;
 
+/** Locks the consumer's row and its checkpoints of every source. */
+enum status checkpoint_lock_all(struct db *db, const struct catalog *catalog,
+                                const char *consumer_id,
+                                struct diag *diag) MUST_CHECK;
+
 #endif

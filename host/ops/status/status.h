@@ -54,10 +54,22 @@ struct status_owner {
     size_t npartitions;
 };
 
+/** A consumer's progress in one topic. The consumer has the sums. */
+struct status_source {
+    const char *name;
+    int64_t *positions; /* by partition */
+    size_t npositions;
+    int64_t position; /* the lowest */
+    int64_t replay_through;
+    int64_t lag;
+};
+
 struct status_consumer {
     const char *type;
     const char *name;
     const char *source;
+    struct status_source *sources; /* in the order of the declaration */
+    size_t nsources;
     bool declared;           /* by the scripts that were loaded */
     bool registered;         /* has a row */
     const char *state;       /* RUNNING, PAUSED, HALTED, REBUILDING, NEW */

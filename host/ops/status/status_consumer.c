@@ -12,9 +12,7 @@
 
 /* What is known of a consumer only while it is read. */
 struct found {
-    const char *source; /* of its checkpoints */
-    int64_t *positions; /* by partition */
-    size_t npositions;
+
     char newest[UUID_TEXT_LEN + 1]; /* id of its last failure's row, or "" */
     bool newest_halted;
 };
@@ -60,11 +58,33 @@ static bool wanted(const struct status_reading *reading, const char *name)
            strcmp(reading->request->consumer, name) == 0;
 }
 
+static struct status_source *add_source(struct status_consumer *consumer,
+                                        struct text name, struct arena *arena)
+{
+    consumer->sources = arena_grow(arena, consumer->sources, consumer->nsources,
+                                   sizeof(*consumer->sources));
+    consumer->sources[consumer->nsources] = (struct status_source){
+        .name = arena_string(arena, name), .lag = STATUS_UNKNOWN};
+    consumer->source = consumer->sources[0].name;
+    return &consumer->sources[consumer->nsources++];
+}
+
+/* NULL for a topic that a declared consumer no longer reads. */
+static struct status_source *source_of(struct status_consumer *consumer,
+                                       struct text name, struct arena *arena)
+{
+    for (size_t i = 0; i < consumer->nsources; i++)
+        if (text_equal(text_of(consumer->sources[i].name), name))
+            return &consumer->sources[i];
+    return consumer->declared ? NULL : add_source(consumer, name, arena);
+}
+
 static struct status_consumer *add_consumer(struct status_reading *reading,
                                             const char *type, const char *name)
 {
     struct status_report *report = reading->report;
     struct status_consumer *consumer;
+    const struct declaration *d;
 
     report->consumers = arena_grow(&report->arena, report->consumers,
                                    report->nconsumers,
@@ -81,6 +101,10 @@ static struct status_consumer *add_consumer(struct status_reading *reading,
         .left_us = STATUS_UNKNOWN,
         .rebuildable = true,
     };
+    d = status_consumer_declaration(reading->request, consumer);
+    consumer->declared = d != NULL;
+    for (size_t i = 0; d != NULL && i < d->nsources; i++)
+        add_source(consumer, text_of(d->sources[i]), &report->arena);
     return consumer;
 }
 
@@ -178,6 +202,7 @@ static enum status take_progress(void *arg, struct db_rows *row,
     struct found *found;
     struct status_consumer *consumer = consumer_of(lookup, row, 0, &found);
     int64_t position = db_is_null(row, 3) ? 0 : db_get_int64(row, 3);
+    struct status_source *source;
 
     (void)diag;
     if (consumer == NULL)
@@ -185,19 +210,18 @@ static enum status take_progress(void *arg, struct db_rows *row,
     if (!db_is_null(row, 5) &&
         db_get_int64(row, 5) > consumer->incomplete_through)
         consumer->incomplete_through = db_get_int64(row, 5);
-    if (found->source == NULL)
-        found->source = arena_string(lookup->arena, db_get_text(row, 1));
+    source = source_of(consumer, db_get_text(row, 1), lookup->arena);
     /* the rows of a source are numbered from 0 without a hole */
-    if (!text_equal(text_of(found->source), db_get_text(row, 1)) ||
-        db_get_int64(row, 2) != (int64_t)found->npositions)
+    if (source == NULL || db_get_int64(row, 2) != (int64_t)source->npositions)
         return STATUS_OK;
-    if (!db_is_null(row, 4) && db_get_int64(row, 4) > consumer->replay_through)
-        consumer->replay_through = db_get_int64(row, 4);
-    found->positions = arena_grow(lookup->arena, found->positions,
-                                  found->npositions, sizeof(*found->positions));
-    found->positions[found->npositions++] = position;
-    if (found->npositions == 1 || position < consumer->position)
-        consumer->position = position;
+    if (!db_is_null(row, 4) && db_get_int64(row, 4) > source->replay_through)
+        source->replay_through = db_get_int64(row, 4);
+    source->positions = arena_grow(lookup->arena, source->positions,
+                                   source->npositions,
+                                   sizeof(*source->positions));
+    source->positions[source->npositions++] = position;
+    if (source->npositions == 1 || position < source->position)
+        source->position = position;
     return STATUS_OK;
 }
 
@@ -435,22 +459,24 @@ static enum status read_stored(struct lookup *lookup, struct diag *diag)
 
 static enum status read_lag(const struct status_reading *reading,
                             struct status_lag_counts *counts,
-                            struct status_consumer *consumer,
-                            const struct found *found, struct diag *diag)
+                            struct status_consumer *consumer, size_t index,
+                            struct diag *diag)
 {
+    struct status_source *source = &consumer->sources[index];
     const struct declaration *declaration = status_consumer_declaration(
         reading->request, consumer);
     const struct status_topic *topic;
     struct status_lag lag;
     enum status status;
 
-    if (found->source != NULL)
-        consumer->source = found->source;
+    consumer->position += source->position;
+    consumer->replay_through += source->replay_through;
     if (declaration == NULL)
         return STATUS_OK;
-    consumer->declared = true;
-    consumer->source = declaration->source;
-    consumer->lag = 0;
+    declaration = declaration_source(declaration, index);
+    source->lag = 0;
+    if (index == 0)
+        consumer->lag = 0;
     topic = status_topic_find(
         reading->report,
         high_water_mark_of(reading->app->db, declaration->source));
@@ -459,15 +485,17 @@ static enum status read_lag(const struct status_reading *reading,
     lag = (struct status_lag){
         .counts = counts,
         .declaration = declaration,
-        .positions = found->positions,
-        .count = found->npositions,
-        .lowest = consumer->position,
+        .positions = source->positions,
+        .count = source->npositions,
+        .lowest = source->position,
         .upto = topic->end,
         .now_us = reading->now_us,
     };
     status = status_lag_read(reading->app, &lag, diag);
-    consumer->lag = lag.messages;
-    consumer->lag_us = lag.age_us;
+    source->lag = lag.messages;
+    consumer->lag += lag.messages;
+    if (lag.age_us > consumer->lag_us)
+        consumer->lag_us = lag.age_us;
     return status;
 }
 
@@ -493,8 +521,9 @@ enum status status_consumers_read(struct status_reading *reading,
     if (status == STATUS_OK && registered > 0)
         status = read_stored(&lookup, diag);
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++)
-        status = read_lag(reading, &counts, &report->consumers[i],
-                          &lookup.found[i], diag);
+        for (size_t s = 0;
+             status == STATUS_OK && s < report->consumers[i].nsources; s++)
+            status = read_lag(reading, &counts, &report->consumers[i], s, diag);
     map_free(&lookup.met);
     map_free(&lookup.by_id);
     return status;

@@ -127,6 +127,23 @@ static void write_oldest(struct buffer *out, bool *first,
     buffer_append_char(out, '}');
 }
 
+static void write_sources(struct buffer *out,
+                          const struct status_consumer *consumer)
+{
+    for (size_t i = 0; i < consumer->nsources; i++) {
+        const struct status_source *source = &consumer->sources[i];
+        bool first = true;
+
+        buffer_append_string(out, i == 0 ? ",\"sources\":[{" : ",{");
+        json_member_string(out, &first, "name", source->name);
+        json_member_int64(out, &first, "position", source->position);
+        json_member_int64_if(out, &first, "lag", source->lag != STATUS_UNKNOWN,
+                             source->lag);
+        buffer_append_char(out, '}');
+    }
+    buffer_append_char(out, ']');
+}
+
 static void write_replay(struct buffer *out, bool *first,
                          const struct status_consumer *consumer)
 {
@@ -182,6 +199,8 @@ static void write_consumer(struct buffer *out,
     json_member_string(out, &first, "type", consumer->type);
     json_member_string(out, &first, "name", consumer->name);
     json_member_string(out, &first, "source", consumer->source);
+    if (consumer->nsources > 1)
+        write_sources(out, consumer);
     json_member_string(out, &first, "state", consumer->state);
     if (consumer->halt_reason[0] != '\0')
         json_member_string(out, &first, "halt_reason", consumer->halt_reason);

@@ -312,8 +312,11 @@ static bool is_behind_a_mark(const struct status_report *report,
                              const struct status_consumer *consumer)
 {
     for (size_t i = 0; i < report->ntopics; i++)
-        if (strcmp(report->topics[i].name, consumer->source) == 0)
-            return report->topics[i].blocked != NULL;
+        for (size_t s = 0; s < consumer->nsources; s++)
+            if (strcmp(report->topics[i].name, consumer->sources[s].name) ==
+                    0 &&
+                report->topics[i].blocked != NULL)
+                return true;
     return false;
 }
 

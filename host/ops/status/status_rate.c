@@ -24,17 +24,24 @@ static enum status count_passed(const struct status_reading *reading,
                                 const struct status_consumer *now,
                                 int64_t *passed, struct diag *diag)
 {
-    struct status_lag lag = {
-        .declaration = status_consumer_declaration(reading->request, now),
-        .lowest = then->position,
-        .upto = now->position,
-        .now_us = reading->now_us,
-    };
+    const struct declaration *d = status_consumer_declaration(reading->request,
+                                                              now);
+    size_t count = d != NULL && now->nsources == then->nsources ? now->nsources
+                                                                : 0;
     enum status status = STATUS_OK;
 
-    if (lag.declaration != NULL && lag.upto > lag.lowest)
-        status = status_lag_read(reading->app, &lag, diag);
-    *passed = lag.messages;
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        struct status_lag lag = {
+            .declaration = declaration_source(d, i),
+            .lowest = then->sources[i].position,
+            .upto = now->sources[i].position,
+            .now_us = reading->now_us,
+        };
+
+        if (lag.upto > lag.lowest)
+            status = status_lag_read(reading->app, &lag, diag);
+        *passed += lag.messages;
+    }
     return status;
 }
 

@@ -5,6 +5,7 @@
 #include "base/buffer.h"
 #include "base/memory.h"
 #include "consumer/apply/rebuild.h"
+#include "consumer/apply/sources.h"
 #include "consumer/apply/standing.h"
 #include "consumer/apply/start.h"
 #include "outbox/route.h"
@@ -128,6 +129,8 @@ static enum status start_worker(struct host *host, struct worker *worker,
     if (status != STATUS_OK || !ready)
         return status;
     if (anew)
+        status = sources_subscribe(&declared->consumer, diag);
+    if (status == STATUS_OK && anew)
         status = start_open(&declared->consumer, diag);
     if (status == STATUS_OK && anew)
         status = rebuild_changed(host->app, declared, &report, diag);
@@ -190,8 +193,6 @@ enum status host_open(struct application *app,
                       struct host **host_out, struct diag *diag)
 {
     struct host *host = mem_alloc(sizeof(*host));
-    const struct declaration *declarations = script_declarations(
-        app->script, &host->nworkers);
     enum status status = STATUS_OK;
 
     host->app = app;
@@ -217,13 +218,9 @@ enum status host_open(struct application *app,
     host->pace = pace_make(app->settings->poll_min_us,
                            app->settings->poll_max_us);
     host_topics_init(host);
-    host->workers = mem_alloc(host->nworkers * sizeof(*host->workers) + 1);
-    for (size_t i = 0; i < host->nworkers; i++) {
-        declared_consumer_init(&host->workers[i].declared, app, &host->env,
-                               &declarations[i]);
+    host->workers = host_make_workers(host, app->script, &host->nworkers);
+    for (size_t i = 0; i < host->nworkers; i++)
         host->workers[i].declared.consumer.keeps_halt = host->options.replaces;
-        host->workers[i].topic = host_topic_of(host, declarations[i].source);
-    }
     for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++)
         status = start_in_order(host, &host->workers[i], diag);
     if (status == STATUS_OK)
@@ -489,7 +486,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
             own = consumer_reload(&worker->declared.consumer, &worker->trouble);
             worker->reload = own != STATUS_OK;
         }
-        if (own == STATUS_OK)
+        if (own == STATUS_OK && host_sources_allow(host, worker, &any))
             own = step_worker(host, worker, &worked, &worker->trouble);
         any |= worked;
         if (own == STATUS_OK && worked) {

@@ -9,6 +9,7 @@
 void host_lease_consumers(struct host *host)
 {
     struct host_lease *lease = &host->lease;
+    size_t count = host_link_sources(host);
 
     mem_free(lease->consumers);
     lease->consumers = mem_alloc(
@@ -17,8 +18,14 @@ void host_lease_consumers(struct host *host)
         1);
     for (size_t i = 0; i < host->nworkers; i++) {
         struct declared_consumer *declared = &host->workers[i].declared;
+        struct coordinator_consumer
+            *own = &lease->consumers[host->workers[i].lease];
 
-        lease->consumers[i] = (struct coordinator_consumer){
+        if (declared->consumer.first != NULL) {
+            own->away |= host->workers[i].stuck;
+            continue;
+        }
+        *own = (struct coordinator_consumer){
             .type = declared->consumer.name.type,
             .name = declared->consumer.name.name,
             .together = declared->declaration->single_owner,
@@ -27,9 +34,8 @@ void host_lease_consumers(struct host *host)
         };
     }
     lease->coordinator.consumers = lease->consumers;
-    lease->coordinator.count = host->nworkers +
-                               host_outbox_leases(host, lease->consumers +
-                                                            host->nworkers);
+    lease->coordinator.count = count + host_outbox_leases(
+                                           host, lease->consumers + count);
     lease->coordinator.count += host_inbox_leases(
         host, lease->consumers + lease->coordinator.count);
     lease->coordinator.outdated = true;
@@ -76,7 +82,7 @@ static enum status save_changing(struct host *host, struct diag *diag)
     for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
         struct worker *worker = &host->workers[i];
 
-        if (!host->lease.consumers[i].changing)
+        if (!host->lease.consumers[worker->lease].changing)
             continue;
         status = standing_save(&worker->declared.consumer, &worker->trouble);
         status = host_bear(host, worker, status, diag);
@@ -101,7 +107,8 @@ static void note_busy_routes(struct host *host)
 {
     for (size_t i = 0; i < host->nworkers; i++) {
         const struct route *route = host->workers[i].declared.route;
-        struct coordinator_consumer *consumer = &host->lease.consumers[i];
+        struct coordinator_consumer
+            *consumer = &host->lease.consumers[host->workers[i].lease];
 
         consumer->busy = route != NULL && route_is_sending(route);
         if (consumer->deferred && !consumer->busy)

@@ -37,6 +37,7 @@ struct host_topic {
 struct worker {
     struct declared_consumer declared;
     struct host_topic *topic; /* its source */
+    size_t lease;             /* index in host_lease.consumers */
     bool started;             /* its consumer is registered and read */
     bool unswitched;          /* its own topic is to be switched on still */
     bool added;               /* by a reload: the version before had it not */
@@ -108,6 +109,17 @@ enum status host_bear(struct host *host, struct worker *worker,
  * need to begin is there again. */
 enum status host_end_standstills(struct host *host,
                                  struct diag *diag) MUST_CHECK;
+
+/** One worker for each source of each declaration. The first source of
+ * declaration i has index i. The caller owns them. */
+struct worker *host_make_workers(struct host *host, const struct script *script,
+                                 size_t *count);
+/** Links the workers of each consumer and sets their `lease`. Returns the
+ * number of consumers. Call it whenever the workers have changed or moved. */
+size_t host_link_sources(struct host *host);
+/** Whether the other sources of its consumer let the worker take a step. Sets
+ * *again if the next round will resolve the wait. */
+bool host_sources_allow(struct host *host, struct worker *worker, bool *again);
 
 /** Registers the consumer of one that did not start yet. */
 enum status host_start_late(struct host *host, struct worker *worker,

@@ -12,7 +12,7 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->nworkers; i++) {
         const struct consumer *c = &host->workers[i].declared.consumer;
 
-        if (c->row.state != CONSUMER_HALTED)
+        if (c->row.state != CONSUMER_HALTED || c->first != NULL)
             continue;
         if (first == NULL)
             first = c;

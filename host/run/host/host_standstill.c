@@ -7,8 +7,10 @@
 
 static void stay_away(struct host *host, const struct worker *worker, bool away)
 {
-    coordinator_stay_away(&host->lease.coordinator,
-                          (size_t)(worker - host->workers), away);
+    for (size_t i = 0; i < host->nworkers; i++)
+        away |= host->workers[i].lease == worker->lease &&
+                host->workers[i].stuck;
+    coordinator_stay_away(&host->lease.coordinator, worker->lease, away);
 }
 
 void host_stand_still(struct host *host, struct worker *worker)

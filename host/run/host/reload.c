@@ -122,7 +122,10 @@ static const struct worker *worker_of(const struct host *host,
     for (size_t i = 0; i < host->nworkers; i++) {
         const struct worker *worker = &host->workers[i];
 
-        if (strcmp(worker->declared.declaration->name, declaration->name) == 0)
+        if (strcmp(worker->declared.declaration->name, declaration->name) ==
+                0 &&
+            strcmp(worker->declared.declaration->source, declaration->source) ==
+                0)
             return worker;
     }
     return NULL;
@@ -157,17 +160,15 @@ static void take_over(struct host *host, struct script *script, bool accept)
     struct application *app = host->app;
     struct script *old = app->script;
     size_t count;
-    const struct declaration *list = script_declarations(script, &count);
-    struct worker *workers = mem_alloc(count * sizeof(*workers) + 1);
+    struct worker *workers;
 
     app->script = script;
     host_fill_forget(host);
     script_watch(script, host->options.slot);
+    workers = host_make_workers(host, script, &count);
     for (size_t i = 0; i < count; i++) {
-        declared_consumer_init(&workers[i].declared, app, &host->env, &list[i]);
-        workers[i].topic = host_topic_of(host, list[i].source);
         workers[i].declared.consumer.takes_over = accept;
-        follow(&workers[i], worker_of(host, &list[i]));
+        follow(&workers[i], worker_of(host, workers[i].declared.declaration));
     }
     host_free_workers(host);
     host->workers = workers;

@@ -405,11 +405,38 @@ static void take_listener(const struct declare_build *b)
         types->listeners = b->declaration;
 }
 
+static void take_sources(const struct declare_build *b)
+{
+    struct declaration *d = b->declaration;
+    const struct text *list = declare_texts(b, "sources", &d->nsources);
+    const char **names = arena_alloc_zero(b->set->arena,
+                                          (d->nsources + 1) * sizeof(*names));
+
+    for (size_t i = 0; i < d->nsources; i++)
+        names[i] = list[i].data;
+    d->sources = names;
+}
+
+/* The declaration must be complete. */
+static void copy_per_source(struct declaration *d, struct arena *arena)
+{
+    struct declaration *copies = arena_alloc(arena, d->nsources * sizeof(*d));
+
+    d->per_source = copies;
+    for (size_t i = 0; i < d->nsources; i++) {
+        copies[i] = *d;
+        copies[i].source = d->sources[i];
+        if (strcmp(d->sources[i], "event-store") != 0)
+            copies[i].naggregates = 0;
+    }
+}
+
 static void take_declaration(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];
 
     take_common(b, index);
+    take_sources(b);
     d->revision = declare_integer(b, b->at, "revision");
     d->aggregates = declare_texts(b, "aggregates", &d->naggregates);
     d->passes_gaps = declare_boolean(b, b->at, "passes_gaps");
@@ -436,6 +463,8 @@ static void take_declaration(struct declare_build *b, size_t index)
         take_listener(b);
     if (declaration_is_projection(d))
         take_fingerprint(b, normalize_tables(b));
+    if (d->nsources > 1)
+        copy_per_source(d, b->set->arena);
 }
 
 /* A database may not tell upper from lower case in a table's name. */

@@ -36,12 +36,25 @@ static void add_sorted(struct digest *digest, const struct text *texts,
     mem_free(sorted);
 }
 
+static void add_sources(struct digest *digest, const struct declaration *d)
+{
+    struct text *names = mem_alloc(d->nsources * sizeof(*names));
+
+    for (size_t i = 0; i < d->nsources; i++)
+        names[i] = text_of(d->sources[i]);
+    add_sorted(digest, names, d->nsources);
+    mem_free(names);
+}
+
 static void compute_sources(struct declaration *declaration)
 {
     struct digest digest;
 
     digest_begin(&digest);
-    digest_text(&digest, text_of(declaration->source));
+    if (declaration->nsources > 1)
+        add_sources(&digest, declaration);
+    else
+        digest_text(&digest, text_of(declaration->source));
     add_sorted(&digest, declaration->aggregates, declaration->naggregates);
     add_sorted(&digest, declaration->stored, declaration->nstored);
     end_part(&digest, declaration, FINGERPRINT_SOURCES);

@@ -201,7 +201,7 @@ function Ctx:reply(type, payload, options) end
 ---@class moontide.ProjectionSpec
 ---@field retry? moontide.Retry
 ---@field on_error? moontide.OnError
----@field source? moontide.Source
+---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[] aggregate types; default: all
 ---@field revision? integer raise it to request a rebuild
 ---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
@@ -218,7 +218,7 @@ function Ctx:reply(type, payload, options) end
 ---@class moontide.SqlProjectionSpec
 ---@field retry? moontide.Retry
 ---@field on_error? moontide.OnError
----@field source? moontide.Source
+---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[]
 ---@field revision? integer raise it to request a rebuild
 ---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
@@ -248,7 +248,7 @@ function moontide.sql_projection(name) end
 ---@field renamed_from? string | string[] deferred: former names whose jobs it takes over
 ---@field tables? string | table<string, string> an SQL file that creates its tables
 ---@field start? "now" | "beginning" skip or process the messages that exist at its first start
----@field source? moontide.Source
+---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[]
 ---@field key? fun(event: moontide.Event): moontide.Key, ... the ordering key
 ---@field retry? moontide.Retry
@@ -351,7 +351,7 @@ function Saga:complete() end
 ---@field initial? fun(id: string): table
 ---@field unknown? "ignore" | "dead_letter" | "error" the policy for events without a saga
 ---@field start? "now" | "beginning"
----@field source? moontide.Source
+---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[]
 ---@field retry? moontide.Retry
 ---@field on_error? moontide.OnError

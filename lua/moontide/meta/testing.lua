@@ -322,6 +322,7 @@ function Host:close() end
 
 ---@class moontide.testing.ReplyOptions
 ---@field to? string type of the message to reply to; default: the newest message
+---@field topic? string one of the saga's sources; default: the first
 ---@field metadata? table
 ---@field aggregate_type? string
 ---@field aggregate_id? string

@@ -183,9 +183,8 @@ static void every_wrong_member_is_named(void **state)
                    "mean \"event-capture\"?); it must be a topic: "
                    "\"event-store\" (the default), \"event-capture\" or "
                    "\"read-model:\" and a projection's name");
-    expect_refused(ON ", source = { 'event-store' }",
-                   "projection \"p\": source is a list, and lists are not "
-                   "available in this version; name one topic");
+    expect_refused(ON ", source = { 'event-store', 'event-store' }",
+                   "projection \"p\": source lists \"event-store\" twice");
     expect_refused(
         "source = 'read-model:p', on = { ['read-model.Chnaged'] = "
         "function() end }",

@@ -1,0 +1,113 @@
+--- Checks the topics that a consumer reads. Its declaration gets `sources`, `source` (the first one) and `aggregates`.
+local _, native = ...
+if type(native) ~= "table" then
+  native = require "moontide.core"
+end
+local take = require "moontide.declare_take"
+
+local fail, describe, contains = take.fail, take.describe, take.contains
+
+local TOPICS = { "event-store", "event-capture" }
+local READ_MODEL = "read-model:"
+local READ_MODEL_TYPES = { "read-model.Changed", "read-model.Deleted" }
+
+local sources = {}
+
+---@param source any
+---@return string? name the projection of a read model topic
+local function projection_of(source)
+  return type(source) == "string" and source:match "^read%-model:(.*)" or nil
+end
+
+---@param word any
+---@param words string[]
+---@return string
+local function hint(word, words)
+  local near = type(word) == "string" and native.nearest(word, words)
+  return near and (' (did you mean "%s"?)'):format(near) or ""
+end
+
+---@param d table the declaration to fill
+---@param spec table
+function sources.build(d, spec)
+  local given = spec.source == nil and "event-store" or spec.source
+  local list = type(given) == "table" and given or { given }
+  d.sources = {}
+  for index, source in ipairs(list) do
+    if not contains(TOPICS, source) and not projection_of(source) then
+      fail(d, 'source is %s%s; it must be a topic: "event-store" (the default), "event-capture" or "%s" and a '
+        .. "projection's name", describe(source), hint(source, TOPICS), READ_MODEL)
+    elseif contains(d.sources, source) then
+      fail(d, 'source lists "%s" twice', source)
+    end
+    d.sources[index] = source
+  end
+  if #d.sources == 0 or #d.sources ~= #take.sorted_keys(list) then
+    fail(d, "source must be a topic or a plain list of at least one topic")
+  elseif #d.sources > 1 and d.kind == "route" then
+    fail(d, "a route has one source; declare a route for each topic")
+  end
+  d.source = d.sources[1]
+  if spec.aggregates ~= nil and not contains(d.sources, "event-store") then
+    fail(d, 'aggregates: the topic "%s" has none; omit it', d.source)
+  end
+  d.aggregates = take.list(d, "aggregates", spec.aggregates)
+end
+
+--- Read model topics have only two message types.
+---@param d table
+function sources.check_types(d)
+  for _, source in ipairs(d.sources) do
+    if not projection_of(source) then return end
+  end
+  for _, word in ipairs(d.types) do
+    if word ~= "*" and not contains(READ_MODEL_TYPES, word) then
+      fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s" and "%s"', d.source, describe(word),
+        hint(word, READ_MODEL_TYPES), READ_MODEL_TYPES[1], READ_MODEL_TYPES[2])
+    end
+  end
+end
+
+---@param d table
+---@param by_name table<string, table>
+local function check_cycles(d, by_name)
+  local queue, paths = { d }, { [d] = d.name }
+  for _, reader in ipairs(queue) do
+    for _, source in ipairs(reader.sources) do
+      local read = by_name[projection_of(source)]
+      if read == d then
+        fail(d, "reads its own read models%s: a change would loop forever",
+          reader == d and "" or (", indirectly: %s reads %s"):format(paths[reader], d.name))
+      elseif read and not paths[read] then
+        queue[#queue + 1], paths[read] = read, paths[reader] .. " reads " .. read.name
+      end
+    end
+  end
+end
+
+--- A read model topic must belong to a projection and must not feed itself.
+---@param consumers table[]
+function sources.check_all(consumers)
+  local by_name, projections = {}, {}
+  for _, d in ipairs(consumers) do
+    by_name[d.name] = d
+    if d.kind == "projection" then projections[#projections + 1] = d.name end
+  end
+  for _, d in ipairs(consumers) do
+    for _, source in ipairs(d.sources) do
+      local wanted = projection_of(source)
+      local found = by_name[wanted]
+      if found and found.kind ~= "projection" then
+        fail(d, 'source is "%s", and the %s "%s" (%s:%d) keeps no read models', source, found.kind, found.name,
+          found.file, found.line)
+      elseif wanted and not found then
+        local near = native.nearest(wanted, projections)
+        fail(d, 'source is "%s", and no projection is called "%s"%s', source, wanted,
+          near and ('; did you mean "%s%s"?'):format(READ_MODEL, near) or "")
+      end
+    end
+    check_cycles(d, by_name)
+  end
+end
+
+return sources
