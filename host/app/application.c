@@ -6,6 +6,7 @@
 #include "app/typed_events.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
+#include "model/saga/saga_table.h"
 #include "outcall/http_client.h"
 #include "schema/routines.h"
 #include "schema/schema.h"
@@ -134,6 +135,9 @@ static enum status open_database(struct application *app, unsigned needs,
         return status;
     status = catalog_open(db_dialect(app->db), settings->names.fill,
                           &app->catalog, diag);
+    if (status == STATUS_OK)
+        status = saga_table_catalogs(app->catalog, db_dialect(app->db),
+                                     &settings->names, diag);
     if (status != STATUS_OK)
         return status;
     status = creates ? schema_prepare(app->db, &schema, diag)

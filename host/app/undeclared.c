@@ -22,8 +22,11 @@ enum status undeclared_sagas(struct application *app, const char *type,
     *count = 0;
     if (strcmp(type, CONSUMER_TYPE_SAGA) != 0)
         return STATUS_OK;
-    return db_rows_each(app->db, catalog_sql(app->catalog, SQL_SAGAS_COUNT),
-                        params, 3, take_count, count, diag);
+    return db_rows_each(
+        app->db,
+        catalog_sql(catalog_variant(app->catalog, text_of(name)),
+                    SQL_SAGAS_COUNT),
+        params, 3, take_count, count, diag);
 }
 
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,

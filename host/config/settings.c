@@ -20,6 +20,7 @@
 #define WHERE_DEFAULT    "default"
 #define TABLES_KEY       "schema.tables."
 #define AGGREGATES_KEY   "schema.aggregates."
+#define SAGAS_KEY        "schema.sagas."
 
 /* A configured table name; they are applied together, after the prefix. */
 struct table_name {
@@ -42,6 +43,7 @@ struct load {
     char *names_where; /* for messages about names: where they came from */
     struct table_names tables;
     struct table_names aggregates;
+    struct table_names sagas;
 };
 
 /* --- names --------------------------------------------------------------- */
@@ -94,6 +96,9 @@ static enum status take_name(struct load *load, const struct table_entry *entry,
     if (strncmp(entry->key, TABLES_KEY, strlen(TABLES_KEY)) == 0) {
         name = entry->key + strlen(TABLES_KEY);
         target = &table_name_get(&load->tables, name, strlen(name))->value;
+    } else if (strncmp(entry->key, SAGAS_KEY, strlen(SAGAS_KEY)) == 0) {
+        name = entry->key + strlen(SAGAS_KEY);
+        target = &table_name_get(&load->sagas, name, strlen(name))->value;
     } else {
         name = entry->key + strlen(AGGREGATES_KEY);
         if (ends_with(name, ".events"))
@@ -139,6 +144,9 @@ static enum status apply_names(struct load *load, struct diag *diag)
             status = names_aggregate(names, own->key, own->value,
                                      own->snapshots, diag);
     }
+    for (size_t i = 0; status == STATUS_OK && i < load->sagas.count; i++)
+        status = names_saga(names, load->sagas.items[i].key,
+                            load->sagas.items[i].value, diag);
     if (status == STATUS_OK)
         status = names_check(names, diag);
     if (status != STATUS_OK && load->names_where != NULL)
@@ -217,6 +225,7 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
     if (strcmp(entry->key, "app") == 0 && load->settings->inputs.config == NULL)
         return take_app(load, entry);
     if (strncmp(entry->key, TABLES_KEY, strlen(TABLES_KEY)) == 0 ||
+        strncmp(entry->key, SAGAS_KEY, strlen(SAGAS_KEY)) == 0 ||
         strncmp(entry->key, AGGREGATES_KEY, strlen(AGGREGATES_KEY)) == 0) {
         names_come_from(load);
         if (entry->kind == TABLE_LIST && entry->nitems == 0)
@@ -448,6 +457,7 @@ static enum status load_end(struct load *load, enum status status,
     mem_free(load->names_where);
     table_names_free(&load->tables);
     table_names_free(&load->aggregates);
+    table_names_free(&load->sagas);
     return status;
 }
 

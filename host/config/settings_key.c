@@ -473,9 +473,9 @@ const struct settings_key settings_keys[] = {
 };
 
 /* Tables whose keys are free. */
-static const char *const open_tables[] = {"admin.tokens",  "app",
-                                          "brokers",       "secrets",
-                                          "schema.tables", "schema.aggregates"};
+static const char *const open_tables[] = {
+    "admin.tokens",      "app",         "brokers", "secrets", "schema.tables",
+    "schema.aggregates", "schema.sagas"};
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))
 
@@ -526,7 +526,8 @@ static enum status key_unknown(const char *where, const char *name,
     for (const struct settings_key *key = settings_keys; key->name != NULL;
          key++)
         buffer_printf(&list, "%s, ", key->name);
-    buffer_append_string(&list, "schema.tables, schema.aggregates");
+    buffer_append_string(&list,
+                         "schema.tables, schema.aggregates, schema.sagas");
     diag_set(diag, STATUS_CONFIG, "%s: unknown key '%.200s'; the keys are %s",
              where, name, list.data);
     buffer_free(&list);

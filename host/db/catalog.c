@@ -11,6 +11,8 @@
 struct catalog {
     struct db_sql *statements; /* SQL_COUNT of them */
     char **texts;              /* what they point to */
+    const char *key;           /* of a variant */
+    struct catalog *next;
 };
 
 static const struct sql_dialect *dialect_of(const char *name)
@@ -246,13 +248,38 @@ enum status catalog_open(const char *dialect, const struct catalog_name *names,
 
 void catalog_close(struct catalog *catalog)
 {
-    if (catalog == NULL)
-        return;
-    for (size_t i = 0; i < SQL_COUNT; i++)
-        mem_free(catalog->texts[i]);
-    mem_free(catalog->texts);
-    mem_free(catalog->statements);
-    mem_free(catalog);
+    while (catalog != NULL) {
+        struct catalog *next = catalog->next;
+
+        for (size_t i = 0; i < SQL_COUNT; i++)
+            mem_free(catalog->texts[i]);
+        mem_free(catalog->texts);
+        mem_free(catalog->statements);
+        mem_free(catalog);
+        catalog = next;
+    }
+}
+
+void catalog_add_variant(struct catalog *catalog, const char *key,
+                         struct catalog *variant)
+{
+    variant->key = key;
+    variant->next = catalog->next;
+    catalog->next = variant;
+}
+
+const struct catalog *catalog_variant(const struct catalog *catalog,
+                                      struct text key)
+{
+    for (const struct catalog *at = catalog->next; at != NULL; at = at->next)
+        if (text_equal(text_of(at->key), key))
+            return at;
+    return catalog;
+}
+
+const struct catalog *catalog_next(const struct catalog *catalog)
+{
+    return catalog->next;
 }
 
 const struct db_sql *catalog_sql(const struct catalog *catalog,

@@ -34,6 +34,16 @@ enum status catalog_open(const char *dialect, const struct catalog_name *names,
                          struct diag *diag) MUST_CHECK;
 void catalog_close(struct catalog *catalog);
 
+/** Adds a catalog with other table names, and takes ownership of it. `key` is
+ * borrowed. */
+void catalog_add_variant(struct catalog *catalog, const char *key,
+                         struct catalog *variant);
+/** The variant with this key, or else the catalog itself. */
+const struct catalog *catalog_variant(const struct catalog *catalog,
+                                      struct text key);
+/** Iterates from a catalog over its variants; NULL after the last. */
+const struct catalog *catalog_next(const struct catalog *catalog);
+
 /** Never NULL. Lives as long as the catalog. */
 const struct db_sql *catalog_sql(const struct catalog *catalog,
                                  enum sql_statement statement);

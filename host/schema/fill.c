@@ -2,8 +2,9 @@
 
 #include <stdio.h>
 
-/* Tables that an aggregate type may have of its own. */
-static const enum table_id OWN[] = {TABLE_EVENT_STORE, TABLE_SNAPSHOTS};
+/* Tables that an aggregate or saga type may have of its own. */
+static const enum table_id OWN[] = {TABLE_EVENT_STORE, TABLE_SNAPSHOTS,
+                                    TABLE_SAGA_INSTANCES};
 
 static bool contains(struct text text, const char *part)
 {

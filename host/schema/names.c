@@ -360,14 +360,41 @@ enum status names_aggregate(struct names *names, const char *aggregate_type,
     return STATUS_OK;
 }
 
+enum status names_saga(struct names *names, const char *saga_type,
+                       const char *table, struct diag *diag)
+{
+    struct saga_table *own;
+
+    if (check_table("table", table, diag) != STATUS_OK)
+        return diag_wrap(diag, "schema.sagas[\"%s\"]", saga_type);
+    names->sagas = mem_grow(names->sagas, names->nsagas + 1, sizeof(*own));
+    own = &names->sagas[names->nsagas++];
+    own->saga_type = mem_copy_text(saga_type, strlen(saga_type));
+    memcpy(own->name, table, strlen(table) + 1);
+    return STATUS_OK;
+}
+
+const char *names_saga_table(const struct names *names, const char *saga_type)
+{
+    for (size_t i = 0; i < names->nsagas; i++)
+        if (strcmp(names->sagas[i].saga_type, saga_type) == 0)
+            return names->sagas[i].name;
+    return names->table[TABLE_SAGA_INSTANCES];
+}
+
 const char *names_placeholder(enum table_id id)
 {
     return TABLES[id].placeholder;
 }
 
-size_t names_tables(const struct names *names)
+static size_t first_saga(const struct names *names)
 {
     return TABLE_COUNT + 2 * names->naggregates;
+}
+
+size_t names_tables(const struct names *names)
+{
+    return first_saga(names) + names->nsagas;
 }
 
 const char *names_table(const struct names *names, size_t index,
@@ -378,6 +405,10 @@ const char *names_table(const struct names *names, size_t index,
     if (index < TABLE_COUNT) {
         *like = (enum table_id)index;
         return names->table[index];
+    }
+    if (index >= first_saga(names)) {
+        *like = TABLE_SAGA_INSTANCES;
+        return names->sagas[index - first_saga(names)].name;
     }
     own = &names->aggregates[(index - TABLE_COUNT) / 2];
     if ((index - TABLE_COUNT) % 2 == 0) {
@@ -390,6 +421,8 @@ const char *names_table(const struct names *names, size_t index,
 
 const char *names_owner(const struct names *names, size_t index)
 {
+    if (index >= first_saga(names))
+        return names->sagas[index - first_saga(names)].saga_type;
     return index < TABLE_COUNT
                ? NULL
                : names->aggregates[(index - TABLE_COUNT) / 2].aggregate_type;
@@ -405,6 +438,8 @@ static void describe(const struct names *names, size_t index, char *out,
     (void)names_table(names, index, &like);
     if (owner == NULL)
         snprintf(out, size, "%s", TABLES[index].name);
+    else if (like == TABLE_SAGA_INSTANCES)
+        snprintf(out, size, "the table of saga \"%.100s\"", owner);
     else
         snprintf(out, size, "the %s of aggregate type \"%.100s\"",
                  like == TABLE_EVENT_STORE ? "events" : "snapshots", owner);
@@ -442,4 +477,9 @@ void names_free(struct names *names)
     mem_free(names->aggregates);
     names->aggregates = NULL;
     names->naggregates = 0;
+    for (size_t i = 0; i < names->nsagas; i++)
+        mem_free(names->sagas[i].saga_type);
+    mem_free(names->sagas);
+    names->sagas = NULL;
+    names->nsagas = 0;
 }

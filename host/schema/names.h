@@ -96,12 +96,20 @@ struct aggregate_tables {
     char snapshots[TABLE_NAME_MAX + 1];
 };
 
+/** The instance table of one saga type (schema.sagas). */
+struct saga_table {
+    char *saga_type;
+    char name[TABLE_NAME_MAX + 1];
+};
+
 /** The configured names. Owned by the settings; immutable afterwards. */
 struct names { /* never moved or copied: `fill` points into `table` */
     char table[TABLE_COUNT][TABLE_NAME_MAX + 1];
     char prefix[TABLE_NAME_MAX + 1];
     struct aggregate_tables *aggregates;
     size_t naggregates;
+    struct saga_table *sagas;
+    size_t nsagas;
     /* the same as placeholder values for the catalog, NULL-terminated */
     struct catalog_name fill[TABLE_COUNT + 1];
 };
@@ -126,6 +134,13 @@ enum status names_aggregate(struct names *names, const char *aggregate_type,
                             const char *events, const char *snapshots,
                             struct diag *diag) MUST_CHECK;
 
+/** Gives a saga type its own instance table (no prefix is added). */
+enum status names_saga(struct names *names, const char *saga_type,
+                       const char *table, struct diag *diag) MUST_CHECK;
+
+/** The saga type's own instance table, or the shared one. */
+const char *names_saga_table(const struct names *names, const char *saga_type);
+
 /** CONFIG unless all names are distinct (two tables of one name). */
 enum status names_check(const struct names *names,
                         struct diag *diag) MUST_CHECK;
@@ -137,7 +152,7 @@ void names_free(struct names *names);
  * TABLE_COUNT of them in the order of enum table_id. names_table gives the
  * name and which table of TABLE_MAP it is shaped like; NULL for a snapshot
  * table that an aggregate type does not have of its own. names_owner gives the
- * aggregate type of an own table, NULL for a shared one.
+ * aggregate or saga type of an own table, NULL for a shared one.
  */
 size_t names_tables(const struct names *names);
 const char *names_table(const struct names *names, size_t index,

@@ -6,6 +6,7 @@
 #include "model/saga/saga_declared.h"
 #include "model/saga/saga_flow.h"
 #include "model/saga/saga_request.h"
+#include "model/saga/saga_table.h"
 
 struct saga {
     struct saga_batch batch;
@@ -23,7 +24,12 @@ static const struct declaration *declaration_of(const struct saga *s)
 static enum status saga_fits(void *self, struct db *db, struct diag *diag)
 {
     const struct saga *s = self;
+    enum status status = saga_table_check(db, s->batch.options.catalog,
+                                          s->batch.options.names,
+                                          declaration_of(s)->name, diag);
 
+    if (status != STATUS_OK)
+        return status;
     return saga_declared_check(db, s->batch.options.catalog, declaration_of(s),
                                diag);
 }

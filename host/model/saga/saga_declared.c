@@ -63,8 +63,11 @@ enum status saga_declared_look(struct db *db, const struct catalog *catalog,
                                       db_texts(names, declaration->nsteps),
                                       db_texts(undone, count)};
 
-    status = db_rows_each(db, catalog_sql(catalog, SQL_SAGA_STEPS_UNDECLARED),
-                          params, 3, take_row, missing, diag);
+    status = db_rows_each(
+        db,
+        catalog_sql(catalog_variant(catalog, text_of(declaration->name)),
+                    SQL_SAGA_STEPS_UNDECLARED),
+        params, 3, take_row, missing, diag);
     arena_free(&arena);
     return status;
 }

@@ -57,13 +57,13 @@ static enum status delete_steps(struct db *db, const struct catalog *catalog,
                       &instances, 1, NULL, diag);
 }
 
-static enum status delete_instances(struct db *db, const struct names *names,
+static enum status delete_instances(struct db *db, const char *name,
                                     const struct saga_deleted *rows,
                                     size_t count, struct arena *arena,
                                     struct diag *diag)
 {
     const struct db_table table = {
-        .name = names->table[TABLE_SAGA_INSTANCES],
+        .name = name,
         .columns = REMOVE,
         .ncolumns = COLUMNS,
         .origin = DB_HOST,
@@ -81,9 +81,9 @@ static enum status delete_instances(struct db *db, const struct names *names,
 }
 
 enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
-                             const struct names *names,
-                             const struct saga_deleted *rows, size_t count,
-                             struct arena *arena, struct diag *diag)
+                             const char *table, const struct saga_deleted *rows,
+                             size_t count, struct arena *arena,
+                             struct diag *diag)
 {
     enum status status = delete_deadlines(db, catalog, rows, count, arena,
                                           diag);
@@ -91,7 +91,7 @@ enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
     if (status == STATUS_OK)
         status = delete_steps(db, catalog, rows, count, arena, diag);
     if (status == STATUS_OK)
-        status = delete_instances(db, names, rows, count, arena, diag);
+        status = delete_instances(db, table, rows, count, arena, diag);
     return status;
 }
 
@@ -150,8 +150,10 @@ static enum status find(const struct operate_env *env,
     struct saga_steps steps = {.arena = arena};
     const struct saga_step_row *awaited;
     enum status status = db_rows_each(
-        env->db, catalog_sql(env->catalog, SQL_SAGA_INSTANCE_LOCK), params, 2,
-        take_row, found, diag);
+        env->db,
+        catalog_sql(catalog_variant(env->catalog, subject->saga_type),
+                    SQL_SAGA_INSTANCE_LOCK),
+        params, 2, take_row, found, diag);
 
     if (status == STATUS_OK && !found->stored)
         status = diag_set(
@@ -194,8 +196,9 @@ static enum status delete_one(const struct operate_env *env,
         status = operate_deadlines_count(env, &filter, &deletion->deadlines,
                                          diag);
     if (status == STATUS_OK)
-        status = saga_delete_rows(env->db, env->catalog, names, &found.row, 1,
-                                  arena, diag);
+        status = saga_delete_rows(env->db, env->catalog,
+                                  names_saga_table(names, found.row.saga_type),
+                                  &found.row, 1, arena, diag);
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
 }
 

@@ -22,9 +22,9 @@ struct saga_deleted {
 /** Deletes the rows, one at least, which are locked, in the caller's
  * transaction. CONFLICT when one of them is not as it was read. */
 enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
-                             const struct names *names,
-                             const struct saga_deleted *rows, size_t count,
-                             struct arena *arena, struct diag *diag) MUST_CHECK;
+                             const char *table, const struct saga_deleted *rows,
+                             size_t count, struct arena *arena,
+                             struct diag *diag) MUST_CHECK;
 
 /** What the deletion of one took away. */
 struct saga_deletion {

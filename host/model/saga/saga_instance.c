@@ -28,7 +28,7 @@ void saga_instances_init(struct saga_instances *instances,
                          const char *saga_type, const struct names *names,
                          const struct catalog *catalog)
 {
-    const char *name = names->table[TABLE_SAGA_INSTANCES];
+    const char *name = names_saga_table(names, saga_type);
 
     *instances = (struct saga_instances){
         .saga_type = text_of(saga_type),
@@ -44,7 +44,8 @@ void saga_instances_init(struct saga_instances *instances,
                      .columns = COMPLETE,
                      .ncolumns = COMPLETE_COLUMNS,
                      .origin = DB_HOST},
-        .load = catalog_sql(catalog, SQL_SAGA_INSTANCES_LOAD),
+        .load = catalog_sql(catalog_variant(catalog, text_of(saga_type)),
+                            SQL_SAGA_INSTANCES_LOAD),
     };
 }
 

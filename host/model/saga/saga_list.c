@@ -2,6 +2,8 @@
 
 #include "sql_statements.h"
 
+#include <stdlib.h>
+
 struct reading {
     struct arena *arena;
     struct saga_list *list;
@@ -30,6 +32,16 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+static int by_type_and_id(const void *a, const void *b)
+{
+    const struct saga_listed *one = a, *other = b;
+    int order = strcmp(one->type.data, other->type.data);
+
+    return order != 0 ? order
+                      : strcmp(one->instance.saga_id.data,
+                               other->instance.saga_id.data);
+}
+
 enum status saga_list_read(struct db *db, const struct catalog *catalog,
                            const struct saga_filter *filter, size_t limit,
                            struct arena *arena, struct saga_list *list,
@@ -44,15 +56,25 @@ enum status saga_list_read(struct db *db, const struct catalog *catalog,
     };
     struct reading reading = {arena, list};
     bool found;
-    enum status status;
+    enum status status = STATUS_OK;
 
     *list = (struct saga_list){.count = 0};
-    status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT), params,
-                            3, &list->total, &found, diag);
-    if (status != STATUS_OK)
-        return status;
-    return db_rows_each(db, catalog_sql(catalog, SQL_SAGAS_LIST), params, 4,
-                        take_row, &reading, diag);
+    for (; status == STATUS_OK && catalog != NULL;
+         catalog = catalog_next(catalog)) {
+        int64_t total = 0;
+
+        status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT),
+                                params, 3, &total, &found, diag);
+        list->total += total;
+        if (status == STATUS_OK)
+            status = db_rows_each(db, catalog_sql(catalog, SQL_SAGAS_LIST),
+                                  params, 4, take_row, &reading, diag);
+    }
+    if (list->count > 1)
+        qsort(list->items, list->count, sizeof(*list->items), by_type_and_id);
+    if (list->count > limit)
+        list->count = limit;
+    return status;
 }
 
 int64_t saga_begun_at(const struct uuid *id)

@@ -76,8 +76,10 @@ static enum status write_chain(const struct operate_env *env,
     struct db_rows *rows;
     bool found = false, first = true;
     enum status status = db_query(
-        env->db, catalog_sql(env->catalog, SQL_SAGA_STEPS_CORRELATION), params,
-        2, &rows, diag);
+        env->db,
+        catalog_sql(catalog_variant(env->catalog, subject->saga_type),
+                    SQL_SAGA_STEPS_CORRELATION),
+        params, 2, &rows, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -102,9 +104,11 @@ static enum status make_deadline(const struct operate_env *env,
 
     params[7] = db_text_value(buffer_text(&metadata));
     if (status == STATUS_OK)
-        status = db_execute(env->db,
-                            catalog_sql(env->catalog, SQL_SAGA_STEP_ORDER_ANEW),
-                            params, 8, made, diag);
+        status = db_execute(
+            env->db,
+            catalog_sql(catalog_variant(env->catalog, subject->saga_type),
+                        SQL_SAGA_STEP_ORDER_ANEW),
+            params, 8, made, diag);
     buffer_free(&metadata);
     return status;
 }

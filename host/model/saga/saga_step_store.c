@@ -194,8 +194,10 @@ enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
     const struct db_value params[] = {db_text_value(saga_type),
                                       db_text_value(saga_id)};
 
-    return db_rows_each(db, catalog_sql(catalog, SQL_SAGA_STEPS_READ), params,
-                        2, take_row, &load, diag);
+    return db_rows_each(
+        db,
+        catalog_sql(catalog_variant(catalog, saga_type), SQL_SAGA_STEPS_READ),
+        params, 2, take_row, &load, diag);
 }
 
 /* --- writing -------------------------------------------------------------- */

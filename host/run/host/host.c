@@ -8,6 +8,7 @@
 #include "consumer/apply/sources.h"
 #include "consumer/apply/standing.h"
 #include "consumer/apply/start.h"
+#include "model/saga/saga_table.h"
 #include "outbox/route.h"
 #include "outcall/caller.h"
 #include "run/host/host_parts.h"
@@ -114,6 +115,24 @@ static enum status switch_own(struct host *host, struct worker *worker,
     return status;
 }
 
+static enum status move_saga(struct application *app, struct consumer *c,
+                             struct diag *diag)
+{
+    const struct names *names = &app->settings->names;
+    int64_t moved;
+    enum status status = saga_table_move(app->db, app->catalog, names,
+                                         c->name.name, &moved, diag);
+
+    if (status != STATUS_OK || moved < 0)
+        return status;
+    if (moved > 0)
+        log_write(&app->log, LOG_INFO,
+                  &(struct log_about){.consumer = c->name.name},
+                  "moved %lld instances to table %s", (long long)moved,
+                  names_saga_table(names, c->name.name));
+    return consumer_reload(c, diag);
+}
+
 /* A table that on_change lets be made anew comes first: nothing else can. */
 static enum status start_worker(struct host *host, struct worker *worker,
                                 struct diag *diag)
@@ -142,6 +161,8 @@ static enum status start_worker(struct host *host, struct worker *worker,
                   "is being rebuilt because of on_change: its table had a "
                   "different shape and was recreated");
     status = start_consumer(&declared->consumer, diag);
+    if (status == STATUS_OK && declared->saga != NULL)
+        status = move_saga(host->app, &declared->consumer, diag);
     if (status == STATUS_OK)
         status = host_keep_source(host, declared->declaration, &ready, diag);
     if (status != STATUS_OK || !ready)

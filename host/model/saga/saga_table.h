@@ -1,0 +1,29 @@
+/*
+ * Saga table -- keeps a saga's instances in the table that schema.sagas names.
+ *
+ * A saga has no fingerprint, so that column of its consumer's row records the
+ * table in use; NULL is the shared one. A move raises the consumer's epoch,
+ * which makes other hosts compare the record with their configuration.
+ */
+#ifndef HOST_MODEL_SAGA_SAGA_TABLE_H
+#define HOST_MODEL_SAGA_SAGA_TABLE_H
+
+#include "schema/names.h"
+
+/** Adds a variant, keyed by saga type, for each saga with its own table. */
+enum status saga_table_catalogs(struct catalog *catalog, const char *dialect,
+                                const struct names *names,
+                                struct diag *diag) MUST_CHECK;
+
+/** REFUSED if the instances are not in the configured table. */
+enum status saga_table_check(struct db *db, const struct catalog *catalog,
+                             const struct names *names, const char *saga_type,
+                             struct diag *diag) MUST_CHECK;
+
+/** Moves the instances of a registered saga to the configured table, in one
+ * transaction of its own. *moved is -1 if that table is already in use. */
+enum status saga_table_move(struct db *db, const struct catalog *catalog,
+                            const struct names *names, const char *saga_type,
+                            int64_t *moved, struct diag *diag) MUST_CHECK;
+
+#endif

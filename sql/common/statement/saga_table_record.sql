@@ -1,0 +1,5 @@
+-- Records the table of a saga's instances. The new epoch fences other hosts.
+-- ?1 consumer id  ?2 table, or NULL for the shared one
+UPDATE ${consumers_table}
+   SET declaration_fingerprint = ?2::text, epoch = coalesce(epoch, 0) + 1
+ WHERE id = ?1::text::uuid
