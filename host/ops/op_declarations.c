@@ -62,13 +62,20 @@ static void write_consumer(struct op_call *call, const struct declaration *d)
         const struct saga_step_rule *step = &d->steps[i];
 
         open_item(out, arena_string(&call->arena, step->name));
-        json_member_text(out, &first, "publisher", step->forward.to);
+        if (step->forward.aggregate.data != NULL)
+            json_member_text(out, &first, "aggregate", step->forward.aggregate);
+        else
+            json_member_text(out, &first, "publisher", step->forward.to);
         json_member_text(out, &first, "command", step->forward.command);
         json_member_bool(out, &first, "pivot", step->pivot);
         if (step->compensated) {
             json_member_text(out, &first, "compensation", step->back.command);
-            json_member_text(out, &first, "compensation_publisher",
-                             step->back.to);
+            if (step->back.aggregate.data != NULL)
+                json_member_text(out, &first, "compensation_aggregate",
+                                 step->back.aggregate);
+            else
+                json_member_text(out, &first, "compensation_publisher",
+                                 step->back.to);
         }
         buffer_append_char(out, '}');
     }

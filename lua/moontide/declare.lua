@@ -18,6 +18,7 @@ local listener = require "moontide.declare_listener"
 local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local sources = require "moontide.declare_sources"
+local saga_steps = require "moontide.declare_steps"
 local take = require "moontide.declare_take"
 local types = require "moontide.types"
 
@@ -479,6 +480,7 @@ function declare.finish()
     aggregates[#aggregates + 1] = d
   end
   listener.check_all(ordered)
+  saga_steps.check_all(ordered)
   sources.check_all(consumers)
   table.sort(event_types, by_name)
   table.sort(publishers, by_name)

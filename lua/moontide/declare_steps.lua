@@ -7,8 +7,13 @@ local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
 
-local STEP = { "name", "to", "command", "message", "succeeds", "fails", "timeout", "compensate", "pivot", "retriable" }
-local COMPENSATION = { "to", "command", "message", "succeeds", "timeout" }
+local STEP = {
+  "name", "to", "command", "message", "succeeds", "fails", "timeout", "compensate", "pivot", "retriable",
+  "aggregate", "id",
+}
+local COMPENSATION = { "to", "command", "message", "succeeds", "timeout", "aggregate", "id" }
+
+local LOCAL_RETRY = 1000000 -- microseconds before a rejected local command runs again, at least
 
 local steps = {}
 
@@ -65,7 +70,48 @@ local function take_message(d, where, spec)
   return message or plain_message(d)
 end
 
+--- A command for an aggregate of this application. Its stored message includes the id, which a retry needs.
+---@param d table
+---@param where string
+---@param spec table
+---@param forward table the step's command, if this is its compensation; otherwise empty
+---@return table
+local function take_local(d, where, spec, forward)
+  for _, key in ipairs { "to", "succeeds", "fails", "timeout" } do
+    if spec[key] ~= nil then
+      fail(d, "%s: %s does not apply to an aggregate, which accepts or rejects the command immediately", where, key)
+    end
+  end
+  if spec.id ~= nil and type(spec.id) ~= "function" then
+    fail(d, "%s: id is %s; it must be a function(saga) that returns the aggregate's id", where, take.show(spec.id))
+  end
+  local id_of = spec.id or forward.id or function(instance) return instance.id end
+  local args_of = take_message(d, where, spec)
+  return {
+    aggregate = take_text(d, where, "aggregate", spec.aggregate == nil and forward.aggregate or spec.aggregate),
+    command = take_text(d, where, "command", spec.command, "a command of the aggregate"),
+    id = id_of,
+    succeeds = {},
+    timeout = LOCAL_RETRY,
+    message = function(instance, event, ctx)
+      local args = args_of(instance, event, ctx)
+      local id = id_of(instance)
+      if type(args) ~= "table" then
+        fail(d, "%s: message returned %s; it must return the command's arguments as a table", where, describe(args))
+      elseif type(id) ~= "string" then
+        fail(d, "%s: id returned %s; it must return the aggregate's id as a string", where, describe(id))
+      end
+      return { id = id, args = args }
+    end,
+  }
+end
+
 local function take_forward(d, where, spec)
+  if spec.aggregate ~= nil then
+    return take_local(d, where, spec, {})
+  elseif spec.id ~= nil then
+    fail(d, "%s: id requires aggregate", where)
+  end
   local forward = {
     to = take_text(d, where, "to", spec.to, "the publisher that its command goes to"),
     command = take_text(d, where, "command", spec.command, "the type of the message that it sends"),
@@ -94,6 +140,13 @@ local function take_back(d, where, spec, forward)
       where, take.show(compensate))
   end
   take.only(d, compensate, COMPENSATION, where .. ": ")
+  if compensate.aggregate ~= nil or forward.aggregate and compensate.to == nil then
+    return take_local(d, where, compensate, forward)
+  elseif compensate.id ~= nil then
+    fail(d, "%s: id requires aggregate", where)
+  elseif forward.aggregate and compensate.timeout == nil then
+    fail(d, '%s awaits a reply but has no timeout, as in timeout = "10m"', where)
+  end
   local back = {
     to = compensate.to == nil and forward.to or take_text(d, where, "to", compensate.to),
     command = take_text(d, where, "command", compensate.command, "the type of the message that undoes the step"),
@@ -120,7 +173,7 @@ local function is_compensated(d, where, spec, step)
     return false
   elseif spec.compensate == nil then
     fail(d, "%s has no compensate: specify how to undo it, or false if nothing needs undoing", where)
-  elseif spec.compensate and #step.forward.succeeds == 0 then
+  elseif spec.compensate and #step.forward.succeeds == 0 and not step.forward.aggregate then
     fail(d, "%s has compensate but no succeeds: a success reply is needed because the command may arrive after its "
       .. "compensation",
       where)
@@ -199,7 +252,9 @@ local function note_publishers(d, list)
   d.publishes = d.publishes or {}
   for _, step in ipairs(list) do
     for _, message in ipairs { step.forward, step.back } do
-      d.publishes[#d.publishes + 1] = { to = message.to, what = ('step "%s"'):format(step.name) }
+      if message.to then
+        d.publishes[#d.publishes + 1] = { to = message.to, what = ('step "%s"'):format(step.name) }
+      end
     end
   end
 end
@@ -241,6 +296,29 @@ function steps.build(d, spec)
     wanted[event_type] = true
   end
   d.types = take.sorted_keys(wanted)
+end
+
+--- Local steps must name declared aggregates and their commands.
+---@param declarations table[]
+function steps.check_all(declarations)
+  local aggregates = {}
+  for _, d in ipairs(declarations) do
+    if d.kind == "aggregate" then aggregates[d.name] = d end
+  end
+  for _, d in ipairs(declarations) do
+    for _, step in ipairs(d.steps or {}) do
+      for _, message in ipairs { step.forward, step.back } do
+        local found = aggregates[message.aggregate]
+        if message.aggregate and not found then
+          fail(d, 'step "%s": no aggregate is called "%s"%s', step.name, message.aggregate,
+            next(aggregates) and take.hint(message.aggregate, take.sorted_keys(aggregates)) or "")
+        elseif found and not take.contains(found.commands, message.command) then
+          fail(d, 'step "%s": aggregate "%s" has no command "%s"%s', step.name, found.name, message.command,
+            take.hint(message.command, found.commands))
+        end
+      end
+    end
+  end
 end
 
 return steps

@@ -65,7 +65,7 @@ local function scenarios_of(steps)
   for i, step in ipairs(steps) do of_command(add, i, step) end
   local failure = last_failure(steps)
   for i, step in ipairs(steps) do
-    if failure and step.back and i < failure.step then
+    if failure and step.back and not step.back.aggregate and i < failure.step then
       for _, what in ipairs(BACK) do
         add(("the compensation of %s %s"):format(describe(step, ""):sub(1, -2), what[2]), failure, "cancelled",
           { step = i, back = true, fault = what[1] })
@@ -253,8 +253,33 @@ function Walk:release(at_end)
   return any
 end
 
+--- Local commands run on the real aggregates, so their effects are taken from the history.
+function Walk:note_local()
+  local steps, history = self.declaration.steps, nil
+  local function note(i, back)
+    local sent = steps[i][back and "back" or "forward"]
+    if not (sent and sent.aggregate) then return end
+    history = history or self.saga:history()
+    for _, row in ipairs(history) do
+      if row.step == steps[i].name then
+        local id = back and row.compensation_id or row.command_id
+        local done = row.state == "COMPENSATED" or not back and row.state ~= "FAILED" and row.state ~= "OVERDUE"
+        self.declines = self.declines or not back and row.state == "FAILED"
+        if done and not self.seen[id] then
+          self.seen[id] = {}
+          self.effects[#self.effects + 1] = { step = i, back = back, round = tonumber(row.round), id = id }
+          self:note("%s accepts %s", sent.aggregate, sent.command)
+        end
+      end
+    end
+  end
+  for i = 1, #steps do note(i, false) end
+  for i = #steps, 1, -1 do note(i, true) end
+end
+
 --- One thing that can happen; false: nothing can any more.
 function Walk:turn()
+  self:note_local()
   local pending = self.saga:relay()
   if #pending > 0 then
     for _, message in ipairs(pending) do self:deliver(message) end

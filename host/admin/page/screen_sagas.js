@@ -53,7 +53,8 @@ function timeline({ type, id, steps }, rules) {
   function item(step) {
     const rule = rules.find(({ name }) => name === step.step);
     return h("li", { class: tone(step.state), "data-key": `${step.step} ${step.round}` },
-      buttons(h("strong", {}, step.step), badge(step.state), rule && muted(`to ${rule.publisher}`, rule.pivot && " · pivot"),
+      buttons(h("strong", {}, step.step), badge(step.state),
+        rule && muted(`to ${rule.publisher ?? rule.aggregate}`, rule.pivot && " · pivot"),
         step.round > 1 && muted(`round ${step.round}`)),
       spansOf(step, rule).map(bar), errorText(step.failure_reason),
       AWAITING.includes(step.state) && buttons(action("Resend", "sagas/{type}/{id}/retry", { type, id }),

@@ -33,7 +33,7 @@ declare namespace Api {
   }
   interface StepRule {
     name: string; publisher: string; command: string; pivot: boolean;
-    compensation?: string; compensation_publisher?: string;
+    compensation?: string; compensation_publisher?: string; aggregate?: string;
   }
   interface Declaration {
     kind: string; name: string; file: string; line: number;

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "model/saga/saga_local.h"
 
 /* An alarm, to be told when the batch ends. */
 struct saga_alert {
@@ -20,6 +21,7 @@ struct flow {
     bool of_deadline;
     struct saga_steps *steps;
     struct saga_steps_turn turn;
+    size_t sent; /* of turn.sends */
 };
 
 static struct saga_slot *slot_of(const struct flow *f)
@@ -106,6 +108,7 @@ static void keep_alerts(struct flow *f)
         };
         slot_of(f)->alerts = alert;
     }
+    f->turn.nalerts = 0;
 }
 
 static void tell(const struct saga_batch *b, const struct saga_slot *slot,
@@ -140,6 +143,13 @@ static void tell(const struct saga_batch *b, const struct saga_slot *slot,
                   back ? "compensation" : "command", TEXT_ARGS(step),
                   TEXT_ARGS(saga),
                   back ? alert->row.compensation_sends : alert->row.sends);
+        break;
+    case SAGA_STEPS_REJECTED:
+        log_write(b->options.log, LOG_WARN, &about,
+                  "the compensation of step '%.*s' of saga '%.*s' was rejected "
+                  "(%.*s) and will be retried",
+                  TEXT_ARGS(step), TEXT_ARGS(saga),
+                  TEXT_ARGS(alert->row.reason));
         break;
     case SAGA_STEPS_BEYOND:
         log_write(b->options.log, LOG_ERROR, &about,
@@ -242,6 +252,32 @@ static enum status publish(struct flow *f, const struct saga_steps_send *send,
     return STATUS_FAILED;
 }
 
+/* A local command is the last of its turn, and its outcome may begin another.
+ */
+static enum status run_local(struct flow *f, const struct saga_steps_send *send,
+                             struct text request, struct failure *failure,
+                             struct diag *diag)
+{
+    struct arena *arena = &f->batch->arena;
+    const struct outgoing_saga saga = {declaration_of(f)->name,
+                                       slot_of(f)->row.saga_id};
+    struct text metadata = add_metadata(
+        arena, outgoing_chain(f->call->message, &saga, arena),
+        &f->steps->rows[send->row], send->compensation);
+    struct text rejection;
+    enum status status = saga_local_run(
+        f->batch, saga_steps_message(f->steps, send), request, f->call->message,
+        metadata, &rejection, failure, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (!send->again) /* a successful retry makes its alerts obsolete */
+        keep_alerts(f);
+    if (saga_steps_decided(f->steps, rejection, &f->turn))
+        f->sent = 0;
+    return STATUS_OK;
+}
+
 static enum status send(struct flow *f, const struct saga_steps_send *send,
                         struct failure *failure, struct diag *diag)
 {
@@ -251,15 +287,18 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
         .step = row->step,
         .compensation = send->compensation,
     };
-    enum status status;
+    enum status status = STATUS_OK;
 
     if (send->again)
-        return publish(f, send, row->message, failure, diag);
-    status = call_script(f, &saga, failure, diag);
+        saga.message = row->message;
+    else
+        status = call_script(f, &saga, failure, diag);
     if (status != STATUS_OK)
         return status;
     if (row->deadline_at != 0) /* it may have to be sent again */
         row->message = saga.message;
+    if (saga_steps_message(f->steps, send)->aggregate.data != NULL)
+        return run_local(f, send, saga.message, failure, diag);
     return publish(f, send, saga.message, failure, diag);
 }
 
@@ -349,8 +388,8 @@ static enum status carry_out(struct flow *f, struct failure *failure,
 
     slot_of(f)->dirty = true;
     slot_of(f)->steps = f->steps;
-    for (size_t i = 0; status == STATUS_OK && i < f->turn.nsends; i++)
-        status = send(f, &f->turn.sends[i], failure, diag);
+    while (status == STATUS_OK && f->sent < f->turn.nsends)
+        status = send(f, &f->turn.sends[f->sent++], failure, diag);
     if (status == STATUS_OK)
         status = move_deadline(f, diag);
     if (status != STATUS_OK)

@@ -182,7 +182,7 @@ static bool begin_step(struct saga_steps *steps, struct saga_steps_turn *turn,
     struct saga_step_row *row = add_row(steps, &made);
 
     add_send(steps, turn, row, false);
-    if (rule->forward.nsucceeds > 0) {
+    if (rule->forward.nsucceeds > 0 || rule->forward.aggregate.data != NULL) {
         await(steps, turn, row, &rule->forward, 0);
         return true;
     }
@@ -393,6 +393,27 @@ void saga_steps_reply(struct saga_steps *steps,
         decline(steps, turn, row, reply->type);
     else
         undone(steps, turn, row);
+}
+
+bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
+                        struct saga_steps_turn *turn)
+{
+    struct saga_step_row *row = saga_steps_awaited(steps);
+    bool retriable = rule_of(steps, row)->retriable;
+
+    if (rejection.data == NULL) {
+        saga_steps_confirm(steps, row->name, turn);
+        return true;
+    }
+    if (awaits_confirmation(row)) {
+        row->reason = arena_copy(steps->arena, rejection);
+        add_alert(steps, turn, row, SAGA_STEPS_REJECTED);
+        return false;
+    }
+    if (!retriable)
+        *turn = (struct saga_steps_turn){.taken = false};
+    decline(steps, turn, row, rejection);
+    return !retriable;
 }
 
 /* --- start, silence, operators -------------------------------------------- */

@@ -17,8 +17,9 @@
 
 /** A command that is sent, and what answers it. */
 struct saga_step_message {
-    struct text to;      /* publisher */
-    struct text command; /* type of the message */
+    struct text to;        /* publisher */
+    struct text aggregate; /* in place of `to`: the command runs locally */
+    struct text command;   /* type of the message */
     const struct text *succeeds;
     size_t nsucceeds; /* 0: it is done once it is staged */
     int64_t timeout_us;
@@ -100,6 +101,7 @@ enum saga_steps_alarm {
     SAGA_STEPS_DECLINED, /* a step behind the pivot: to be resent */
     SAGA_STEPS_STUCK,    /* resent as often as the policy says */
     SAGA_STEPS_BEYOND,   /* the pivot has succeeded after all was undone */
+    SAGA_STEPS_REJECTED, /* a local compensation: to be retried */
 };
 
 struct saga_steps_alert {
@@ -141,6 +143,12 @@ void saga_steps_start(struct saga_steps *steps, struct saga_steps_turn *turn);
 void saga_steps_reply(struct saga_steps *steps,
                       const struct saga_steps_reply *reply,
                       struct saga_steps_turn *turn);
+
+/** Takes the decision of a local aggregate on the turn's last command;
+ * `rejection` is TEXT_NONE if it was accepted. Returns true if `turn` is now
+ * the next turn, and false if the command awaits a retry. */
+bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
+                        struct saga_steps_turn *turn);
 
 /** What is awaited has not come in time. */
 void saga_steps_overdue(struct saga_steps *steps, struct saga_steps_turn *turn);

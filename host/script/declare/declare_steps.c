@@ -21,6 +21,7 @@ static int take_message(const struct declare_build *b,
     int function = declare_function(&m, "message");
 
     message->to = declare_text(&m, "to");
+    message->aggregate = declare_text(&m, "aggregate");
     message->command = declare_text(&m, "command");
     message->succeeds = declare_texts(&m, "succeeds", &message->nsucceeds);
     message->timeout_us = declare_integer(&m, m.at, "timeout");

@@ -324,14 +324,18 @@ function Saga:complete() end
 
 ---@class moontide.Compensation
 ---@field command string type of the message that undoes the step
----@field succeeds string | string[] the reply types that confirm it
+---@field succeeds? string | string[] the reply types that confirm it; required with a publisher
+---@field aggregate? string a local aggregate, in place of `to`
+---@field id? fun(saga: moontide.Saga): string the aggregate's id
 ---@field to? string publisher; default: the step's
 ---@field timeout? number | string default: the step's timeout
 ---@field message? moontide.StepMessage
 
 ---@class moontide.Step
 ---@field name string
----@field to string publisher
+---@field to? string publisher
+---@field aggregate? string a local aggregate, in place of `to`
+---@field id? fun(saga: moontide.Saga): string the aggregate's id
 ---@field command string type of the message
 ---@field message? moontide.StepMessage returns the payload
 ---@field succeeds? string | string[] success reply types; if omitted, the step is done once staged
