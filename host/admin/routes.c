@@ -82,7 +82,8 @@ void admin_routes_build(struct admin_routes *routes)
             .task.lane = ADMIN_LANE_OPERATE,
         };
 
-        add(routes, &route);
+        if ((op->needs & OP_LOCAL) == 0)
+            add(routes, &route);
     }
 }
 

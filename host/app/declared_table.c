@@ -42,6 +42,21 @@ enum status declared_table_prepare(struct application *app,
     return status;
 }
 
+enum status declared_table_scratch(struct db *db, const struct names *names,
+                                   const struct declaration *declaration,
+                                   struct diag *diag)
+{
+    const struct query_table table = table_of(declaration);
+    struct query_field *fields = (struct query_field *)table.fields;
+    enum status status;
+
+    for (size_t i = 0; i < table.nfields; i++)
+        fields[i].unindexed = !fields[i].unique;
+    status = query_table_prepare(db, names, &table, true, diag);
+    mem_free(fields);
+    return status;
+}
+
 /* With what is wrong with it in `diag`, unless it fits. */
 static enum status look(struct application *app,
                         const struct declaration *declaration,

@@ -51,4 +51,10 @@ bool declared_table_made(struct application *app,
                          const struct declaration *declaration,
                          enum status *status, struct diag *diag);
 
+/** Creates the query table in another database, with only its unique indexes.
+ */
+enum status declared_table_scratch(struct db *db, const struct names *names,
+                                   const struct declaration *declaration,
+                                   struct diag *diag) MUST_CHECK;
+
 #endif

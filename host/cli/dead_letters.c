@@ -1,10 +1,19 @@
 #include "cli/dead_letters_print.h"
 #include "cli/operator.h"
+#include "ops/op_letter_export.h"
+
+static void print_export(struct cli *cli, const struct letter_export *result)
+{
+    fwrite(result->spec.data, 1, result->spec.len, cli->out);
+    operator_print_notes(cli->err, &result->notes);
+}
 
 static void print_result(struct cli *cli, const struct op_call *call)
 {
     if (operator_is(cli, "list"))
         dead_letters_print_list(cli, call->data, clock_now(call->env.clock));
+    else if (operator_is(cli, "export"))
+        print_export(cli, call->data);
     else if (operator_is(cli, "show"))
         dead_letters_print_whole(cli, call->data);
     else

@@ -108,9 +108,10 @@ void help_print(const struct cli *cli, const struct cli_verb *verb, FILE *out)
     print_heading(cli, out, "Global options");
     print_options(out, cli_global_options);
     print_heading(cli, out, "Exit codes");
-    fputs("  0 success, 1 failed, 3 refused, 64 usage error, 69 database "
-          "unreachable,\n"
-          "  75 try again later, 78 configuration or script error\n",
+    fputs("  0 success, 1 failed, 2 differences (diff), 3 refused, 64 usage "
+          "error,\n"
+          "  69 database unreachable, 75 try again later, 78 configuration or "
+          "script error\n",
           out);
     if (verb == NULL)
         fputs("\n"

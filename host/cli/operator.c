@@ -186,6 +186,8 @@ static enum status run(struct cli *cli, struct op_call *call,
     progress_start(&shown, cli, "messages");
     status = op_run(call, &context, diag);
     progress_end(&shown);
+    if (status == STATUS_OK && call->differs)
+        cli->exit_code = 2;
     if (status == STATUS_OK && cli->json) {
         buffer_append_char(&call->json, '\n');
         fwrite(call->json.data, 1, call->json.len, cli->out);
@@ -230,4 +232,10 @@ void operator_print(struct cli *cli, const struct operate_result *result,
     fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&line);
     buffer_free(&out);
+}
+
+void operator_print_notes(FILE *out, const struct op_notes *notes)
+{
+    for (size_t i = 0; i < notes->count; i++)
+        output_field(out, (int)sizeof("note:"), "note:", notes->items[i]);
 }

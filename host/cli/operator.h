@@ -44,4 +44,6 @@ void operator_count(struct buffer *out, int64_t count, const char *thing);
 void operator_print(struct cli *cli, const struct operate_result *result,
                     const char *sentence);
 
+void operator_print_notes(FILE *out, const struct op_notes *notes);
+
 #endif

@@ -127,8 +127,8 @@ static const char *const sagas_words[] = {"list",    "show",   "retry",
 static const char *const deadlines_words[] = {"list",  "show",   "fire",
                                               "retry", "delete", NULL};
 
-static const char *const dead_letters_words[] = {"list", "show", "retry",
-                                                 "delete", NULL};
+static const char *const dead_letters_words[] = {"list",   "show",   "retry",
+                                                 "delete", "export", NULL};
 
 static const char *const inbox_words[] = {"list", "show", "retry", "delete",
                                           NULL};
@@ -254,6 +254,18 @@ const struct cli_verb cli_verbs[] = {
      .max_args = 1,
      .ops = "consumers.resume",
      .run = cli_resume},
+    {.name = "diff",
+     .arguments = "PROJECTION",
+     .doc = "show how the scripts on disk would change a projection",
+     .details = "Replays the history into scratch tables, up to the "
+                "projection's checkpoints, and compares the result with the "
+                "stored rows. It changes nothing and can run beside a host. "
+                "The exit status is 2 if rows differ or handlers fail.",
+     .options = no_options,
+     .min_args = 1,
+     .max_args = 1,
+     .ops = "projections.diff",
+     .run = cli_diff},
     {.name = "rebuild",
      .arguments = "CONSUMER",
      .doc = "rebuild a projection by replaying its events",
@@ -269,12 +281,13 @@ const struct cli_verb cli_verbs[] = {
      .ops = "consumers.rebuild",
      .run = cli_rebuild},
     {.name = "dead-letters",
-     .arguments = "[list|show|retry|delete] [ID]",
-     .doc = "inspect, retry or delete failed messages",
+     .arguments = "[list|show|retry|delete|export] [ID]",
+     .doc = "inspect, retry, delete or export failed messages",
      .details = "ID is a position, message id or row id. Messages that only "
                 "wait for a failed message are selected only by ID or "
                 "--status. `retry` resets the attempts, and `delete` skips "
-                "messages permanently. Both need ID, a filter or --all.",
+                "messages permanently. Both need ID, a filter or --all. "
+                "`export ID` prints a spec that reproduces the failure.",
      .options = no_options,
      .max_args = 2,
      .words = dead_letters_words,

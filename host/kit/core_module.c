@@ -7,6 +7,7 @@
 #include "kit/core_inbox.h"
 #include "kit/core_operate.h"
 #include "kit/core_read.h"
+#include "kit/core_reproduce.h"
 #include "kit/test_host.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
@@ -496,6 +497,7 @@ int luaopen_moontide_core(lua_State *L)
         lua_newtable(L);
         luaL_register(L, NULL, host_methods);
         core_read_register(L);
+        core_reproduce_register(L);
         core_operate_register(L);
         core_inbox_register(L);
         core_command_register(L);

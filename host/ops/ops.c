@@ -4,10 +4,12 @@
 #include "ops/op_dead_letters.h"
 #include "ops/op_deadlines.h"
 #include "ops/op_declarations.h"
+#include "ops/op_diff.h"
 #include "ops/op_event_search.h"
 #include "ops/op_events.h"
 #include "ops/op_inbox.h"
 #include "ops/op_jobs.h"
+#include "ops/op_letter_export.h"
 #include "ops/op_letter_groups.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
@@ -24,8 +26,10 @@ static const struct op *const subjects[] = {
     op_dead_letters,
     op_deadlines,
     op_declarations,
+    op_diff,
     op_event_search,
     op_events,
+    op_letter_export,
     op_letter_groups,
     op_jobs,
     op_outbox,
@@ -106,6 +110,19 @@ enum status op_run(struct op_call *call, const struct op_context *context,
         add_declarations(call, app->script);
     buffer_clear(&call->json);
     return call->op->run(call, diag);
+}
+
+const struct declaration *op_declaration(const struct op_call *call,
+                                         const char *name)
+{
+    size_t count = 0;
+    const struct declaration *list = script_declarations(
+        call->context.app->script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, name) == 0)
+            return &list[i];
+    return NULL;
 }
 
 void *op_data(struct op_call *call, size_t size)

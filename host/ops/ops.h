@@ -48,6 +48,7 @@ enum op_need {
     OP_DECLARATIONS = 1 << 1, /* uses the scripts if they load */
     OP_SCRIPTS = 1 << 2,      /* fails if the scripts do not load */
     OP_STOPPABLE = 1 << 3,    /* checks the stop flag between transactions */
+    OP_LOCAL = 1 << 4,        /* has no HTTP route */
 };
 
 struct op_call;
@@ -92,6 +93,7 @@ struct op_call {
     struct buffer json; /* without a line end */
     const void *data;   /* its type is stated in the subject's header */
     bool missing;       /* it failed because its subject does not exist */
+    bool differs;       /* it found differences: exit status 2 */
 };
 
 extern const struct op_param op_no_params[];
@@ -122,6 +124,21 @@ bool op_flag(const struct op_call *call, const char *name);
 int64_t op_integer(const struct op_call *call, const char *name);
 /** Allocates call->data, zeroed. */
 void *op_data(struct op_call *call, size_t size);
+
+/** For OP_SCRIPTS. NULL if no script declares this consumer. */
+const struct declaration *op_declaration(const struct op_call *call,
+                                         const char *name);
+
+/** Sentences that qualify a result. */
+struct op_notes {
+    struct arena *arena;
+    struct text *items;
+    size_t count;
+};
+
+void op_note(struct op_notes *notes, const char *format, ...) PRINTF_LIKE(2, 3);
+/** Appends a comma and the JSON member `notes`. */
+void op_notes_write(const struct op_notes *notes, struct buffer *out);
 
 #define OP_OPTION_SIZE 32
 /** The parameter's option name without leading dashes. */

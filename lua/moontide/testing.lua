@@ -468,6 +468,13 @@ function Host:deliver(name, message)
   return result.outcome, result.reason
 end
 
+--- Applies an exported dead letter to its state, and raises its failure.
+---@param letter table
+function Host:reproduce(letter)
+  local failure = at_spec(require "moontide.testing_reproduce", self, letter)
+  if failure then raise(failure) end
+end
+
 --- call(name[, args]): runs an operation, such as "deadlines.fire", and returns
 -- its JSON result as a table.
 function Host:call(name, args)

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "db/listener_kind.h"
+#include "db/url.h"
 
 #include <stdio.h>
 
@@ -89,6 +90,10 @@ static enum status connect_file(const struct db_options *options,
     made = mem_alloc(sizeof(*made));
     made->path = plain_path(path);
     made->memory = strcmp(path, MEMORY_PATH) == 0;
+    if (strcmp(options->url, DB_URL_TEMPORARY) == 0) {
+        made->path[0] = '\0';
+        made->memory = true;
+    }
     made->read_only = options->read_only;
     made->host_tables = options->host_tables;
     made->busy_timeout = options->busy_timeout;

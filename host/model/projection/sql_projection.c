@@ -206,3 +206,8 @@ struct applier sql_projection_applier(struct sql_projection *p)
 {
     return (struct applier){.ops = &sql_projection_ops, .self = p};
 }
+
+struct handler_sql *sql_projection_sql(struct sql_projection *p)
+{
+    return p->unit.sql;
+}

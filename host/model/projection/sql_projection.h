@@ -19,5 +19,6 @@ struct sql_projection *sql_projection_new(const struct declaration *declaration,
                                           struct effects *effects);
 void sql_projection_free(struct sql_projection *projection);
 struct applier sql_projection_applier(struct sql_projection *projection);
+struct handler_sql *sql_projection_sql(struct sql_projection *projection);
 
 #endif

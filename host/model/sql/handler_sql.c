@@ -23,6 +23,8 @@ struct entry {
 struct handler_sql {
     struct db *db;
     bool may_write;
+    handler_guard_fn guard;
+    void *guard_arg;
     struct arena arena; /* entries' bytes, of the batch */
     struct entry *entries;
     size_t count, capacity;
@@ -152,6 +154,20 @@ static struct db_value keep_value(struct arena *arena,
     return kept;
 }
 
+void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
+                       void *arg)
+{
+    sql->guard = guard;
+    sql->guard_arg = arg;
+}
+
+static bool is_refused(const struct handler_sql *sql,
+                       const struct db_sql *statement, struct diag *diag)
+{
+    return sql->guard != NULL &&
+           sql->guard(sql->guard_arg, statement->text, diag) != STATUS_OK;
+}
+
 static enum status refuse_write(struct diag *diag)
 {
     return diag_set(diag, STATUS_INVALID,
@@ -168,6 +184,8 @@ enum status handler_sql_execute(struct handler_sql *sql,
 
     if (!sql->may_write)
         return refuse_write(diag);
+    if (is_refused(sql, statement, diag))
+        return STATUS_INVALID;
     entry = entry_add(sql, arena_string(&sql->arena, text_of(where)));
     entry->sql = statement;
     entry->nparams = nparams;
@@ -298,6 +316,8 @@ enum status handler_sql_update(struct handler_sql *sql,
 
     if (!sql->may_write)
         return refuse_write(diag);
+    if (is_refused(sql, statement, diag))
+        return STATUS_INVALID;
     status = send_before(sql, diag);
     if (status != STATUS_OK)
         return status;
@@ -348,6 +368,8 @@ enum status handler_sql_query(struct handler_sql *sql,
 
     if (status != STATUS_OK)
         return status;
+    if (is_refused(sql, statement, diag))
+        return STATUS_INVALID;
     reading.large = true; /* limits.memory counts only rows that reach Lua */
     sql->call_wrote |= sql->may_write && changes_state(statement->text);
     if (sql->may_write)

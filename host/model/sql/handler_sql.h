@@ -95,4 +95,10 @@ enum status handler_sql_send(struct handler_sql *sql,
 /** "script:line" of what was sent under a tag, or "". */
 const char *handler_sql_where(const struct handler_sql *sql, int64_t tag);
 
+/** From now on, `guard` can refuse the text of a statement with INVALID. */
+typedef enum status (*handler_guard_fn)(void *arg, struct text statement,
+                                        struct diag *diag);
+void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,
+                       void *arg);
+
 #endif

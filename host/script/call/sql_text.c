@@ -168,6 +168,41 @@ bool sql_text_next_table(struct text *rest, struct text *table)
     return false;
 }
 
+/* The name before (step -1) or after (step 1) the dot at `at`. */
+static struct text name_beside(struct text sql, size_t at, int step)
+{
+    size_t len = 0;
+    char quote = '\0';
+
+    do
+        at += (size_t)step;
+    while (at < sql.len && (unsigned char)sql.data[at] <= ' ');
+    if (at < sql.len && (sql.data[at] == '"' || sql.data[at] == '`')) {
+        quote = sql.data[at];
+        at += (size_t)step;
+    }
+    for (; at < sql.len &&
+           (quote != '\0' ? sql.data[at] != quote : is_word(sql.data[at]));
+         at += (size_t)step)
+        len++;
+    return (struct text){sql.data + (step > 0 ? at - len : at + 1), len};
+}
+
+bool sql_text_next_pair(struct text *rest, struct text *left,
+                        struct text *right)
+{
+    const char *dot = memchr(rest->data, '.', rest->len);
+    size_t at;
+
+    if (dot == NULL)
+        return false;
+    at = (size_t)(dot - rest->data);
+    *left = name_beside(*rest, at, -1);
+    *right = name_beside(*rest, at, 1);
+    *rest = (struct text){dot + 1, rest->len - at - 1};
+    return true;
+}
+
 static void forget(struct sql_texts *texts)
 {
     for (size_t i = 0; i < texts->count; i++)

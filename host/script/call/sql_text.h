@@ -34,6 +34,11 @@ bool sql_text_names(struct text sql, const char *table);
  * is written. Not temporary ones, and none that is named with its schema. */
 bool sql_text_next_table(struct text *rest, struct text *table);
 
+/** Takes the next qualified name, `left.right`, off the front. It also searches
+ * strings and comments, because a string can be the body of a function. */
+bool sql_text_next_pair(struct text *rest, struct text *left,
+                        struct text *right);
+
 /** Scripts that paste values into SQL make ever new texts: between batches
  * they are forgotten once there are many. */
 void sql_text_trim(struct sql_texts *texts);

@@ -183,6 +183,10 @@ function Host:relay(options) end
 ---@return string? reason why it was refused
 function Host:deliver(inbox, message) end
 
+--- Restores the state in a result of `moontide dead-letters export`, applies its message, and raises its failure.
+---@param letter table
+function Host:reproduce(letter) end
+
 --- The messages that `relay` and routes have sent so far, in order.
 ---@param publisher? string
 ---@return moontide.SentMessage[]

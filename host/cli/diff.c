@@ -1,0 +1,103 @@
+#include "cli/operator.h"
+#include "cli/output.h"
+#include "ops/op_diff.h"
+
+#include <inttypes.h>
+
+#define VALUE_CHARS 200
+
+static void append_value(struct buffer *out, struct text json)
+{
+    size_t len = text_utf8_prefix_chars(json, VALUE_CHARS);
+
+    output_safe(out, json.data != NULL ? (struct text){json.data, len}
+                                       : TEXT_LITERAL("(absent)"));
+    if (len < json.len)
+        buffer_append_string(out, "... (see --json)");
+}
+
+static void append_line(struct buffer *out, const struct diff_line *line,
+                        bool starts_row)
+{
+    bool changed = strcmp(line->change, "changed") == 0;
+    bool added = line->stored.data == NULL;
+
+    if (starts_row) {
+        buffer_append_string(out, changed ? "~ " : added ? "+ " : "- ");
+        output_safe(out, line->key);
+        buffer_append_char(out, '\n');
+    }
+    buffer_append_string(out, "    ");
+    if (changed) {
+        output_safe(out, line->path);
+        buffer_append_string(out, ": ");
+        append_value(out, line->stored);
+        buffer_append_string(out, " -> ");
+    }
+    append_value(out, changed || added ? line->computed : line->stored);
+    buffer_append_char(out, '\n');
+}
+
+static void append_table(struct buffer *out, const struct diff_table *t)
+{
+    static const char *const words[] = {" changed, ", " added, ", " removed, ",
+                                        " unchanged\n"};
+    const int64_t counts[] = {t->changed, t->added, t->removed, t->unchanged};
+    int64_t unlisted = t->changed + t->added + t->removed - t->listed;
+
+    for (size_t i = 0; i < t->nlines; i++)
+        append_line(out, &t->lines[i],
+                    i == 0 ||
+                        !text_equal(t->lines[i].key, t->lines[i - 1].key));
+    if (t->listed > 0 && unlisted > 0) {
+        operator_count(out, unlisted, "more row");
+        buffer_append_string(out, " not listed; see --limit\n");
+    }
+    buffer_printf(out, "%s%s: ", t->nlines > 0 ? "\n" : "", t->shape.name);
+    for (size_t i = 0; i < 4; i++) {
+        output_grouped(out, counts[i]);
+        buffer_append_string(out, words[i]);
+    }
+    for (size_t i = 0; i < t->nfields; i++) {
+        buffer_append_string(out, "    ");
+        output_safe(out, t->fields[i].path);
+        buffer_append_string(out, " differs in ");
+        operator_count(out, t->fields[i].count, "row");
+        buffer_append_char(out, '\n');
+    }
+}
+
+static void print_report(struct cli *cli, const struct op_call *call)
+{
+    const struct diff_report *d = call->data;
+    struct buffer out = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < d->ntables; i++)
+        append_table(&out, &d->tables[i]);
+    operator_count(&out, d->replay.replayed, "message");
+    buffer_append_string(&out, " replayed, ");
+    operator_count(&out, d->failed, "failure");
+    buffer_append_char(&out, '\n');
+    for (size_t i = 0; i < d->nfailures; i++) {
+        const struct diff_failure *f = &d->failures[i];
+
+        buffer_append_string(&out, "    ");
+        operator_count(&out, f->count, "failure");
+        buffer_printf(&out, ", first at position %" PRId64 " of %s, key ",
+                      f->position, f->topic);
+        output_safe(&out, f->key.data != NULL ? f->key : TEXT_LITERAL("?"));
+        buffer_append_string(&out, ": ");
+        output_safe(&out, text_of(f->reason));
+        buffer_append_char(&out, '\n');
+    }
+    fwrite(out.data, 1, out.len, cli->out);
+    buffer_free(&out);
+    operator_print_notes(cli->out, &d->notes);
+}
+
+enum status cli_diff(struct cli *cli, struct diag *diag)
+{
+    static const char *const positional[] = {"projection", NULL};
+
+    return operator_run(cli, positional, print_report, diag);
+}

@@ -1,0 +1,33 @@
+/*
+ * Table rows -- reads and inserts whole rows of a table whose columns are known
+ * only at run time. Statuses as db_query.
+ */
+#ifndef HOST_DB_TABLE_ROWS_H
+#define HOST_DB_TABLE_ROWS_H
+
+#include "db/db.h"
+#include "db/shape.h"
+
+/** One value per column of the shape, valid during the call. Timestamps and
+ * UUIDs are text. The function must not use the connection. */
+typedef enum status (*table_rows_fn)(void *arg, const struct db_value *row,
+                                     struct diag *diag);
+
+/** Streams the rows for which the text `column` equals `value`, or all rows if
+ * `column` is NULL. */
+enum status table_rows_each(struct db *db, const struct db_shape *shape,
+                            const char *column, struct text value,
+                            table_rows_fn fn, void *arg,
+                            struct diag *diag) MUST_CHECK;
+
+/** Inserts such a row, which may come from another dialect. */
+enum status table_rows_insert(struct db *db, const struct db_shape *shape,
+                              const struct db_value *row,
+                              struct diag *diag) MUST_CHECK;
+
+/** Appends a CREATE TABLE with the types and primary key of a described table.
+ */
+void table_rows_print_create(const struct db *db, const struct db_shape *shape,
+                             struct buffer *out);
+
+#endif

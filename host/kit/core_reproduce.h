@@ -1,0 +1,12 @@
+/*
+ * Core reproduce -- the host methods that restore and apply an exported letter.
+ */
+#ifndef HOST_KIT_CORE_REPRODUCE_H
+#define HOST_KIT_CORE_REPRODUCE_H
+
+#include <lua.h>
+
+/** Adds the methods to the table at the top. */
+void core_reproduce_register(lua_State *L);
+
+#endif

@@ -1,0 +1,53 @@
+/*
+ * Replay -- feeds a scratch projection exactly the messages that the live
+ * projection had applied at one moment.
+ */
+#ifndef HOST_OPS_REPLAY_H
+#define HOST_OPS_REPLAY_H
+
+#include "consumer/store/checkpoint.h"
+#include "consumer/store/letter.h"
+#include "ops/ops.h"
+#include "ops/scratch_projection.h"
+
+struct replay_source {
+    const char *topic;
+    struct checkpoints checkpoints; /* the topic's end, if it is new */
+    int64_t lowest, highest, end;
+    int64_t deleted_through; /* messages up to here may be missing; or 0 */
+    bool is_new, compacts, holds;
+};
+
+struct replay {
+    /* set by the caller */
+    struct op_call *call; /* its arena holds the sources */
+    const struct declaration *declaration;
+    struct text key;             /* only this key; may be TEXT_NONE */
+    bool with_held;              /* also apply undelivered messages */
+    const struct letter *before; /* only earlier messages; may be NULL */
+    void (*failed)(void *arg, const char *topic, const struct unit *unit,
+                   const char *reason);
+    void *arg;
+    /* set by replay_begin */
+    struct consumer_row row;
+    bool rebuilding;
+    struct replay_source *sources;
+    size_t nsources;
+    /* counted by replay_run, once per message and key */
+    int64_t replayed, held, later;
+};
+
+/** Begins a read transaction, in which the caller can read the matching tables,
+ * and reads the progress. db_rollback is owed in any case. */
+enum status replay_begin(struct replay *replay, struct diag *diag) MUST_CHECK;
+
+/** May replace that transaction by a newer one. STOPPED on a signal. */
+enum status replay_run(struct replay *replay,
+                       struct scratch_projection *scratch,
+                       struct diag *diag) MUST_CHECK;
+
+/** STOPPED if a signal has arrived. */
+enum status replay_check_stop(const struct op_call *call,
+                              struct diag *diag) MUST_CHECK;
+
+#endif

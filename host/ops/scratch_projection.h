@@ -1,0 +1,34 @@
+/*
+ * Scratch projection -- a projection that writes private, initially empty
+ * tables. They are in a temporary file, or, for a SQL projection on a server,
+ * in a scratch schema or database there.
+ */
+#ifndef HOST_OPS_SCRATCH_PROJECTION_H
+#define HOST_OPS_SCRATCH_PROJECTION_H
+
+#include "app/application.h"
+#include "consumer/apply/applier.h"
+
+struct scratch_projection;
+
+/** scratch_projection_close is owed in any case. REFUSED: the projection cannot
+ * be isolated from the live tables. */
+enum status scratch_projection_open(struct application *app,
+                                    const struct declaration *declaration,
+                                    struct scratch_projection **scratch,
+                                    struct diag *diag) MUST_CHECK;
+void scratch_projection_close(struct scratch_projection *scratch);
+
+struct db *scratch_projection_db(const struct scratch_projection *scratch);
+
+/** The live tables that handlers needed a copy of, as "a, b"; or NULL. */
+const char *scratch_projection_copied(const struct scratch_projection *scratch);
+
+/** Sets the reason of each unit that failed, or NULL. The application's
+ * connection must be in a read transaction. */
+enum status scratch_projection_apply(struct scratch_projection *scratch,
+                                     const struct unit *units, size_t count,
+                                     struct arena *arena, const char **reasons,
+                                     struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,167 @@
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+
+dialect.each(function(database)
+  local app, script
+
+  before_each(function()
+    app = application.new { database = database,
+      config = "partitions = 2, on_error = 'dead_letter_key', app = { api_token = 'configured-value' }" }
+  end)
+  after_each(function() app:close() end)
+
+  local function write(bug)
+    app:write("handlers/it.lua", ("local m, BUG = require 'moontide', %s\n%s"):format(bug, script))
+  end
+
+  -- Each event is "ID TYPE PAYLOAD".
+  local function run(...)
+    local events = {}
+    for index, text in ipairs { ... } do
+      local id, name, payload = text:match "^(%S+) (%S+) ?(.*)$"
+      events[index] = { aggregate_type = "t", aggregate_id = id, type = name, payload = payload:match ".+" or "{}" }
+    end
+    write(true)
+    app:append(events)
+    app:moontide("run", "--until-idle")
+  end
+
+  local function test(url)
+    return app:shell(("DATABASE_URL='%s' \"$MOONTIDE\" test letter_spec.lua"):format(url))
+  end
+
+  -- The spec must fail with the stored reason, and pass without the bug.
+  local function reproduces(options)
+    options = options or {}
+    local letter = app:json("dead-letters").messages[1]
+    local spec = app:ok("dead-letters", "export", letter.id, unpack(options))
+    app:write("letter_spec.lua", (spec:gsub("%-%- Assert the expected result here.", options.check or "")))
+    for _, url in ipairs { app.db.url, not options.native and database.name ~= "sqlite" and "" or nil } do
+      write(true)
+      local failed = test(url)
+      assert.matches(options.reason or letter.reason, failed.out .. failed.err, 1, true)
+      assert.equal(1, failed.code)
+      write(false)
+      local fixed = test(url)
+      assert.matches("1 success / 0 failures / 0 errors", fixed.out .. fixed.err, 1, true)
+    end
+    return spec
+  end
+
+  local COUNTER = [[return m.projection "it" { %s on = {
+    Add = function(s) s.n = (s.n or 0) + 1 end,
+    Bad = function(s, e, ctx)
+      if BUG then error(table.concat({ s.n, e.id, e.position, e.sequence, e.occurred_at, math.random(1e6) }, " ")) end
+    end } }]]
+
+  describe("dead-letters export", function()
+    it("reproduces the failure of a projection with its state", function()
+      script = COUNTER:format "fields = { n = m.types.integer() },"
+      run("other Add", "a Add", "a Add", "a Bad", "a Add")
+      assert.not_matches("other", reproduces { check = "assert.same({ a = { n = 2 } }, host:read 'it')" })
+      assert.equal(2, app:count "it")
+      assert.matches("has not failed", app:fails(3, "dead-letters", "export", "5"))
+      assert.matches("no undelivered", app:fails(1, "dead-letters", "export", "1"))
+      assert.matches("position or id", app:fails(64, "dead-letters", "export"))
+    end)
+
+    it("recomputes a state that later messages have changed", function()
+      script = COUNTER:format "on_error = 'dead_letter',"
+      run("a Add", "a Bad", "a Add", "a Add")
+      reproduces { check = "assert.equal(1, host:read('it', 'a').n)" }
+    end)
+
+    it("reproduces the failure of a key function", function()
+      script = COUNTER:format "key = function() assert(not BUG, 'no key') return 'k' end,"
+      run "a Add"
+      reproduces { check = "assert.equal(1, host:read('it', 'k').n)" }
+    end)
+
+    it("includes the holder of a unique value", function()
+      script = [[return m.projection "it" { fields = { desk = m.types.text { unique = true } },
+        on = { Sat = function(s, e) s.desk = BUG and e.payload.desk or e.key end } }]]
+      run('a Sat {"desk":"D1"}', 'b Sat {"desk":"D1"}')
+      reproduces { native = true }
+    end)
+
+    it("includes the related rows of a SQL projection, and a named table", function()
+      local serial = database.name == "sqlite" and "INTEGER" or "SERIAL"
+      app:write("t.sql", ([[CREATE TABLE IF NOT EXISTS seen (id %s PRIMARY KEY, name VARCHAR(20) UNIQUE,
+        big BIGINT, day DATE, price DECIMAL(6, 2), open BOOLEAN, raw BLOB);]]):format(serial))
+      script = [[return m.sql_projection "it" { tables = "t.sql", on = { Saw = function(e, ctx)
+        assert(ctx:query("SELECT v FROM outside")[1].v == 7)
+        ctx:execute("INSERT INTO seen (name, big, day, price, open, raw) VALUES (?, ?, '2025-01-02', 1.5, TRUE, ?)",
+          BUG and e.key or "new", 9007199254740993LL, m.bytes "\0\255")
+      end } }]]
+      app.db:value "CREATE TABLE outside (v INTEGER)"
+      app.db:value "INSERT INTO outside VALUES (7)"
+      run("a Saw", "other Saw", "a Saw")
+      local spec = reproduces { "--rows", "1", "--table", "outside", native = true }
+      assert.matches("9007199254740993LL", spec)
+      assert.not_matches("other", spec)
+    end)
+
+    it("includes the read models and streams that a listener uses", function()
+      script = [[return {
+        m.projection "names" { on = { Named = function(s, e) s.name = e.payload.name end } },
+        m.aggregate "t" { apply = { Named = function(s) s.named = true end, Go = function() end },
+          commands = { poke = function(s) return m.reject(tostring(s.named)) end } },
+        m.listener "it" { start = "beginning", on = { Go = function(e, ctx)
+          local _, why = ctx:dispatch("t", e.payload.who, "poke", {})
+          assert(not BUG, ctx:read("names", e.payload.who).name .. why .. ctx.delivery_id)
+          ctx:emit("Done", {})
+        end } } }]]
+      run 'u Named {"name":"Ada"}'
+      run 'a Go {"who":"u"}'
+      assert.matches("Adatrue", reproduces { check = "assert.emitted(host, 'Done')" })
+    end)
+
+    local SAGA = [[return m.saga "it" { %s start = "beginning", id = function(e) return e.key end, starts = { "Go" },
+      deadlines = { late = function() end },
+      on = { Go = function(saga) saga.state.n = 41 saga:deadline("late", "1h") end,
+        Bad = function(saga) assert(not BUG, "n is " .. saga.state.n) end } }]]
+
+    it("includes the state and deadlines of a saga", function()
+      script = SAGA:format ""
+      run("a Go", "a Bad")
+      reproduces { check = "assert.equal('late', host:call('deadlines.list').deadlines[1].name)" }
+    end)
+
+    it("includes the steps of an orchestrated saga", function()
+      script = [[return { m.publisher "out" { to = function() end },
+        m.saga "it" { start = "beginning", id = function(e) return e.key end, starts = { "Go" }, steps = {
+          { name = "one", to = "out", command = "One", succeeds = "Done", timeout = "1h", pivot = true },
+          { name = "two", to = "out", command = "Two", retriable = true,
+            message = function() assert(not BUG, "no address") return {} end } } } }]]
+      run("a Go", "a Done")
+      reproduces { check = "assert.published(host, 'out', 'Two')" }
+    end)
+
+    it("reproduces the failure of a route's map", function()
+      script = [[return { m.publisher "out" { to = function() end },
+        m.route "it" { to = "out", start = "beginning", map = function(e) assert(not BUG, e.key) return e end } }]]
+      run "a Go"
+      reproduces()
+    end)
+
+    it("keeps payload text as data", function()
+      local text = "]]]==]'\"\\ .. os.exit(7) --\n\r\0\27[2J\194\1551 é %s"
+      script = ([[return m.projection "it" { on = { Go = function(_, e)
+        assert(e.payload.text == %q and e.payload.big == 9007199254740993LL, "changed")
+        assert(not BUG, "intact\nos.exit(7)") end } }]]):format(text)
+      run(("');os.exit(7)-- Go {\"big\":9007199254740993,\"text\":%s}"):format(application.json.encode(text)))
+      assert.not_matches("[\27\r\155]", reproduces { reason = "intact" })
+    end)
+
+    it("masks secrets in the message, the state and the reason", function()
+      script = [[return m.projection "it" { on = { Go = function(s, e)
+        assert(not (BUG and s.copy), "refused " .. e.payload.Password)
+        s.copy = m.config.api_token end } }]]
+      run('a Go {"Password":""}', 'a Go {"again":"correct horse","Password":"correct horse","x-api-key":"pin"}')
+      local spec = reproduces { reason = "refused ***" }
+      for _, secret in ipairs { "horse", "configured-value", '"pin"', app.db.url } do
+        assert.not_matches(secret, spec, 1, true)
+      end
+    end)
+  end)
+end)
