@@ -6,6 +6,7 @@
 #include "script/call/handler_parts.h"
 #include "script/call/returned.h"
 #include "script/value/json_codec.h"
+#include "script/value/value.h"
 #include "script/vm/lua_call.h"
 
 #include <limits.h>
@@ -35,13 +36,12 @@ static struct text json_field(lua_State *L, struct handler_code *code,
 
 static int revision_field(lua_State *L, int table)
 {
-    double revision;
+    int revision = 1;
 
     lua_getfield(L, table, "revision");
-    revision = lua_isnil(L, -1) ? 1 : lua_tonumber(L, -1);
-    if (revision >= 1 && revision <= INT_MAX && revision == (int)revision)
-        return (int)revision;
-    return luaL_error(L, "map: revision must be a whole number from 1");
+    if (lua_isnil(L, -1) || value_revision(L, -1, &revision))
+        return revision;
+    return luaL_error(L, "map: revision must be a whole number from 0");
 }
 
 int publish_call_map(lua_State *L, struct handler_job *job)
