@@ -78,7 +78,7 @@ static enum status check_letter(struct op_call *call,
     if (found->total > 1)
         return diag_set(diag, STATUS_USAGE,
                         "%" PRId64 " messages match; add --consumer or --key, "
-                                   "or use the row id from `dead-letters show`",
+                        "or use the row id from `dead-letters show`",
                         found->total);
     if (l->reason == NULL)
         return diag_set(diag, STATUS_REFUSED,

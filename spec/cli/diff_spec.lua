@@ -30,6 +30,7 @@ CREATE TABLE IF NOT EXISTS seen (n BIGINT);]]
 
 dialect.each(function(database)
   local app
+  local slow = database.name == "sqlite" and "" or " #slow"
 
   before_each(function() app = application.new { database = database, config = "partitions = 4, batch = 50" } end)
   after_each(function() app:close() end)
@@ -83,7 +84,7 @@ dialect.each(function(database)
       assert.same(before, app.db:query "SELECT * FROM totals ORDER BY 1")
     end)
 
-    it("previews a projection that has never run, and refuses one that is being rebuilt", function()
+    it("previews a projection that has never run, and refuses one that is being rebuilt" .. slow, function()
       keyed()
       pay "a=1 b=2"
       assert.same({ 0, 2, 0, 0 }, counts(diff(2)))
@@ -93,7 +94,7 @@ dialect.each(function(database)
       assert.matches("no script declares", app:fails(64, "diff", "nothing"))
     end)
 
-    it("stops each partition at its own checkpoint", function()
+    it("stops each partition at its own checkpoint" .. slow, function()
       keyed()
       apply "a=1 b=1"
       apply "a=2"
@@ -104,7 +105,7 @@ dialect.each(function(database)
       assert.same({ 3, 2 }, { report.messages, rows.unchanged })
     end)
 
-    it("finds no difference beside a host that is writing", function()
+    it("finds no difference beside a host that is writing" .. slow, function()
       keyed()
       apply "a=1"
       local host = app:start "run"
@@ -140,15 +141,15 @@ dialect.each(function(database)
       assert.same({ 0, 0, 6, 2 }, counts(rows))
     end)
 
-    it("accepts the failures of a projection that skips them", function()
+    it("accepts the failures of a projection that skips them" .. slow, function()
       keyed("assert(n ~= 2)", "on_error = 'skip',")
       apply "a=1 a=2 a=3"
       assert.equal(1, select(2, diff(0)).failed)
     end)
 
-    it("refuses deleted history without --partial", function()
+    it("refuses deleted history without --partial" .. slow, function()
       keyed("", "source = 'event-capture',")
-      app:configure "partitions = 4, retention = { max_rows = 1 }"
+      app:configure "partitions = 4, capture = { max_rows = 1 }"
       app:write("in.json", ('{"type":"Paid","key":"%s","payload":{"n":1}}\n'):rep(3):format("a", "b", "b"))
       app:ok("emit", "in.json")
       app:ok("run", "--until-idle")
@@ -156,7 +157,7 @@ dialect.each(function(database)
       assert.same({ 1, 0, 0, 1 }, counts(diff(2, "--partial")))
     end)
 
-    it("refuses a source whose compaction is ahead of the projection", function()
+    it("refuses a source whose compaction is ahead of the projection" .. slow, function()
       app:configure "partitions = 4, compaction = { schedule = '1s' }"
       keyed()
       app:write("handlers/copy.lua", [[return require("moontide").projection "copy" { source = "read-model:totals",
@@ -188,7 +189,7 @@ dialect.each(function(database)
       assert.equal(5, tonumber(app.db:value "SELECT sum(total) FROM sums"))
     end)
 
-    it("shows a new column and a refused statement", function()
+    it("shows a new column and a refused statement" .. slow, function()
       sql("", "vat INTEGER DEFAULT 7,")
       assert.same({ { path = "vat", count = 2 } }, diff(2).fields)
       diff(0, "--ignore", "vat")
