@@ -306,7 +306,7 @@ function steps.check_all(declarations)
     if d.kind == "aggregate" then aggregates[d.name] = d end
   end
   for _, d in ipairs(declarations) do
-    for _, step in ipairs(d.steps or {}) do
+    for _, step in ipairs(d.kind == "saga" and d.steps or {}) do
       for _, message in ipairs { step.forward, step.back } do
         local found = aggregates[message.aggregate]
         if message.aggregate and not found then
