@@ -193,6 +193,20 @@ dialect.each(function(database)
       end)
     end
 
+    for _, key in ipairs { "INTEGER", "VARCHAR(5)" } do
+      for _, rule in ipairs { "", " UNIQUE" } do
+        it(("is invisible for many descending keys of %s with v INTEGER%s"):format(key, rule), function()
+          local name, calls = create(("k %s PRIMARY KEY, v INTEGER%s"):format(key, rule)), {}
+          -- In the second pass, each row takes the value that the previous call freed.
+          for pass = 0, 1 do
+            for k = 220, 101, -1 do calls[#calls + 1] = { name, { k = k }, { v = k + pass } } end
+          end
+          local rows, failed = compare({ calls }, "SELECT * FROM " .. name .. " ORDER BY k")
+          assert.same({ 120, 102, 0 }, { #rows, rows[1].v, failed })
+        end)
+      end
+    end
+
     it("writes each parent before its child", function()
       local parent = create "k INTEGER PRIMARY KEY"
       local child = create(("k INTEGER PRIMARY KEY, FOREIGN KEY (k) REFERENCES %s (k)"):format(parent))

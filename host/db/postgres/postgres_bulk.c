@@ -174,7 +174,7 @@ static void append_conflict(const struct bulk *bulk)
 /* The rows as a common table, each with its number. */
 static void append_numbered(const struct bulk *bulk)
 {
-    buffer_append_string(bulk->out, "WITH v AS (SELECT ");
+    buffer_append_string(bulk->out, "WITH v AS NOT MATERIALIZED (SELECT ");
     for (size_t i = 0; i < bulk->table->ncolumns; i++) {
         append_value(bulk, i);
         buffer_printf(bulk->out, " AS c%zu, ", i + 1);

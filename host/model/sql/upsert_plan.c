@@ -4,6 +4,7 @@
 #include "db/driver_bulk.h"
 #include "model/sql/upsert_value.h"
 
+#include <stdlib.h>
 #include <strings.h>
 
 #define NONE SIZE_MAX
@@ -11,6 +12,8 @@
 /* These limits keep planning linear in the number of calls. */
 #define ROWS_SEARCHED       8
 #define STATEMENTS_SEARCHED 64
+
+#define ROWS_SORTED 100 /* fewer rows rarely share an index page */
 
 struct target {
     struct target *next;
@@ -396,6 +399,29 @@ static void copy_row(struct upsert_plan *plan, const struct row *row)
     }
 }
 
+static int by_first_key(const void *left, const void *right)
+{
+    const struct db_value *a = left, *b = right;
+
+    if (a->type == DB_TEXT)
+        return text_compare(a->as.text, b->as.text);
+    return (a->as.integer > b->as.integer) - (a->as.integer < b->as.integer);
+}
+
+/* Rows in key order reuse the index pages that the database just visited. Only
+ * a sequential statement can contain a key twice. */
+static void sort_rows(const struct statement *statement)
+{
+    const struct form *form = statement->form;
+    const struct traits *traits = form->target->traits;
+    enum db_type type = statement->columns[0].type;
+
+    if (statement->count >= ROWS_SORTED && traits->reach == TRAITS_ROW &&
+        !traits->sequential && (type == DB_TEXT || type == DB_INT64))
+        qsort(statement->values, statement->count,
+              form->shape->ncolumns * sizeof(*statement->values), by_first_key);
+}
+
 enum status upsert_plan_queue(struct upsert_plan *plan, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -406,6 +432,7 @@ enum status upsert_plan_queue(struct upsert_plan *plan, struct diag *diag)
         const struct statement *statement = &plan->statements[i];
         struct db_table *table = arena_alloc(plan->arena, sizeof(*table));
 
+        sort_rows(statement);
         *table = *statement->form->shape;
         table->columns = statement->columns;
         status = db_queue_bulk(
