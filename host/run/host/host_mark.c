@@ -2,15 +2,8 @@
 #include "consumer/apply/fire.h"
 #include "run/host/host_parts.h"
 
-/* How old a mark may be while there is enough to apply below it: for some
- * consumer, and for each. Others wait for it, and it waits for what is in
- * flight. */
-#define MARK_PAUSE_US      (CLOCK_SECOND / 50)
-#define MARK_PAUSE_LONG_US (CLOCK_SECOND / 2)
-
-/* The mark of a topic that no consumer here reads is moved so often: other
- * programs look at it. */
-#define UNREAD_PAUSE_US (CLOCK_SECOND / 2)
+/* How old a mark may be while some consumers have a backlog and others wait. */
+#define MARK_PAUSE_US (CLOCK_SECOND / 50)
 
 static struct host_topic *add_topic(struct host *host, const char *name)
 {
@@ -90,11 +83,13 @@ void host_tell_blocked_now(struct host *host)
 }
 
 /* While somebody still has a page below the known mark, a newer one is worth a
- * round trip only now and then. */
+ * round trip only now and then. A mark that only other programs wait for moves
+ * with the refresh, because each separate query stalls the batch pipeline. */
 static bool mark_can_wait(const struct host *host,
                           const struct host_topic *topic)
 {
     int64_t age = clock_monotonic() - topic->marked_at;
+    bool fresh = topic->marked_at >= host->refreshed_at;
     bool some = false, each = true, read = false;
 
     if (clock_monotonic() < host->look_at)
@@ -111,9 +106,8 @@ static bool mark_can_wait(const struct host *host,
         each &= behind || c->row.state != CONSUMER_RUNNING;
     }
     if (!read && topic != host->topics[0])
-        return topic->marked_at != 0 && age < UNREAD_PAUSE_US;
-    return host->worked && some &&
-           age < (each ? MARK_PAUSE_LONG_US : MARK_PAUSE_US);
+        return topic->marked_at != 0 && fresh;
+    return host->worked && some && (each ? fresh : age < MARK_PAUSE_US);
 }
 
 enum status host_advance_marks(struct host *host, struct diag *diag)

@@ -11,24 +11,24 @@
 -- ?9 whether messages are undelivered  ?10 whether it has a topic that is on
 UPDATE ${consumer_checkpoints_table} AS k
    SET position = ?7::bigint
-  FROM ${consumers_table} AS c
- CROSS JOIN unnest(?3::bigint[], ?4::bigint[])
-            AS mine (partition_no, generation)
-  JOIN ${partition_ownership_table} AS o
-    ON o.consumer_type = c.consumer_type AND o.consumer_name = c.consumer_name
-   AND o.partition_no = mine.partition_no
-   AND o.generation = mine.generation
-   AND o.instance_id = ?5::text
  WHERE k.consumer_id = ?1::text::uuid AND k.source_name = ?2::text
-   AND k.partition_no = mine.partition_no
+   AND k.partition_no = ANY (?3::bigint[])
    AND coalesce(k.position, 0) = ?6::bigint
-   AND c.id = k.consumer_id
-   AND c.state IS NULL
-   AND coalesce(c.epoch, 0) = ?8::bigint
-   AND EXISTS (SELECT 1 FROM ${read_model_topics_table} AS t
-                WHERE t.topic = c.consumer_name
-                  AND c.consumer_type = 'projection'
-                  AND t.switched_off_at IS NULL) = ?10::boolean
+   AND (SELECT c.state IS NULL
+               AND coalesce(c.epoch, 0) = ?8::bigint
+               AND cardinality(?3::bigint[]) = (
+                   SELECT count(*) FROM ${partition_ownership_table} AS o
+                    WHERE o.consumer_type = c.consumer_type
+                      AND o.consumer_name = c.consumer_name
+                      AND o.instance_id = ?5::text
+                      AND o.generation = (?4::bigint[])[
+                          array_position(?3::bigint[], o.partition_no::bigint)])
+               AND EXISTS (SELECT 1 FROM ${read_model_topics_table} AS t
+                            WHERE t.topic = c.consumer_name
+                              AND c.consumer_type = 'projection'
+                              AND t.switched_off_at IS NULL) = ?10::boolean
+          FROM ${consumers_table} AS c
+         WHERE c.id = ?1::text::uuid)
    AND EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table}
                 WHERE consumer_id = ?1::text::uuid
                   AND source_name = ?2::text
