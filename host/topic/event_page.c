@@ -477,6 +477,16 @@ void event_page_forget(struct event_page *page)
     page->announced.limit = page->fetched.limit = 0;
 }
 
+void event_page_trim(struct event_page *page)
+{
+    if (page->fetched.limit > 0)
+        return;
+    arena_free(&page->arena);
+    mem_free(page->messages);
+    page->messages = NULL;
+    page->count = page->capacity = 0;
+}
+
 void event_page_free(struct event_page *page)
 {
     arena_free(&page->arena);

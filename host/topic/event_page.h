@@ -67,6 +67,8 @@ void event_page_fetch(struct topic *topic, struct db *db,
 void event_page_add(struct event_page *page, const struct message *message);
 /** Forgets what was announced or fetched. */
 void event_page_forget(struct event_page *page);
+/** Frees the messages, unless they were fetched for the next read. */
+void event_page_trim(struct event_page *page);
 void event_page_free(struct event_page *page);
 
 /** Messages (after, upto] that match, for the lag in `status`; counts at most

@@ -126,6 +126,9 @@ struct applier_ops {
     /** "script:line" of a queued statement by its tag, or "". */
     const char *(*where)(void *self, int64_t tag);
     void (*end)(void *self);
+    /** After end: frees the memory that the next batch would reuse. The units
+     * and their messages are freed too. NULL here: all of it is kept. */
+    void (*trim)(void *self);
 };
 
 /** Whether a refused statement is the doing of some unit, and not of the

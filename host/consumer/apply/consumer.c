@@ -215,6 +215,21 @@ static enum status fire_turn(struct consumer *c,
     return status;
 }
 
+/* A worker's consumers take turns, so they need the memory of only one batch.
+ */
+static void trim(struct consumer *c)
+{
+    if (c->applier.ops->trim == NULL || c->env->pages == NULL ||
+        !c->env->pages->enabled)
+        return;
+    c->applier.ops->trim(c->applier.self);
+    event_page_trim(&c->page);
+    arena_free(&c->arena);
+    mem_free(c->units);
+    c->units = NULL;
+    c->nunits = c->units_capacity = c->nentries = c->nskipping = 0;
+}
+
 static enum status step(struct consumer *c, const struct high_water_mark *mark,
                         bool *worked, struct diag *diag)
 {
@@ -312,6 +327,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     /* before anything else wants the connection */
     if (status == STATUS_OK && flight_is_of(c))
         poll_fetch(c, &poll);
+    trim(c);
     return status;
 }
 

@@ -8,6 +8,7 @@
 #include "model/sql/handler_sql.h"
 
 #include <assert.h>
+#include <stdlib.h>
 
 struct projection {
     const struct declaration *declaration;
@@ -366,6 +367,25 @@ static enum status free_unique_values(struct projection *p, struct db *db,
                                    p->replay_epoch, diag);
 }
 
+static int by_key(const void *left, const void *right)
+{
+    const struct read_model_row *a = left, *b = right;
+
+    return text_compare(a->key, b->key);
+}
+
+/* Rows in key order reuse the index pages that the database just visited. A
+ * unique value that moves between rows needs the order of the events. */
+static void sort_rows(const struct projection *p,
+                      struct read_model_row *rows[3], const size_t counts[3])
+{
+    for (size_t i = 0; i < p->declaration->nfields; i++)
+        if (p->declaration->fields[i].unique)
+            return;
+    for (size_t what = 0; what < 3; what++)
+        qsort(rows[what], counts[what], sizeof(**rows), by_key);
+}
+
 static enum status projection_finish(void *self, struct db *db,
                                      struct failure *failure, struct diag *diag)
 {
@@ -396,6 +416,7 @@ static enum status projection_finish(void *self, struct db *db,
         for (size_t i = 0; i < counts[what]; i++)
             state_cache_put(&p->slots.cache, &rows[what][i],
                             p->declaration->nfields);
+    sort_rows(p, rows, counts);
     status = projection_slots_verify(&p->slots, &p->table, db, &p->arena, diag);
     if (status == STATUS_OK)
         status = free_unique_values(p, db, rows, counts, diag);
@@ -517,6 +538,14 @@ static void projection_end(void *self)
     p->handler.ops->batch_end(p->handler.code);
 }
 
+static void projection_trim(void *self)
+{
+    struct projection *p = self;
+
+    projection_slots_trim(&p->slots);
+    arena_free(&p->arena);
+}
+
 static const struct applier_ops projection_ops = {
     .keys = projection_keys,
     .topic = projection_set_topic,
@@ -531,6 +560,7 @@ static const struct applier_ops projection_ops = {
     .on_error = projection_on_error,
     .where = projection_where,
     .end = projection_end,
+    .trim = projection_trim,
 };
 
 struct projection *projection_new(const struct projection_options *options)

@@ -17,10 +17,17 @@ void projection_slots_begin(struct projection_slots *slots)
     map_clear(&slots->keys);
 }
 
-void projection_slots_free(struct projection_slots *slots)
+void projection_slots_trim(struct projection_slots *slots)
 {
     map_free(&slots->keys);
     mem_free(slots->slots);
+    slots->slots = NULL;
+    slots->count = slots->capacity = 0;
+}
+
+void projection_slots_free(struct projection_slots *slots)
+{
+    projection_slots_trim(slots);
     made_anew_free(&slots->made);
     state_cache_clear(&slots->cache);
     mem_free(slots->asked);

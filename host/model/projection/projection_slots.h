@@ -80,5 +80,7 @@ projection_slot_is_written(const struct projection_slot *slot)
 }
 
 void projection_slots_free(struct projection_slots *slots);
+/** Frees the slots of the latest batch and keeps the caches. */
+void projection_slots_trim(struct projection_slots *slots);
 
 #endif

@@ -169,6 +169,13 @@ static void sql_projection_end(void *self)
     p->handler.ops->batch_end(p->handler.code);
 }
 
+static void sql_projection_trim(void *self)
+{
+    struct sql_projection *p = self;
+
+    handler_sql_trim(p->unit.sql);
+}
+
 static const struct applier_ops sql_projection_ops = {
     .owns = sql_projection_owns,
     .keys = sql_projection_keys,
@@ -179,6 +186,7 @@ static const struct applier_ops sql_projection_ops = {
     .on_error = sql_projection_on_error,
     .where = sql_projection_where,
     .end = sql_projection_end,
+    .trim = sql_projection_trim,
 };
 
 struct sql_projection *sql_projection_new(const struct declaration *declaration,

@@ -66,6 +66,12 @@ void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
     sql->tries = 0;
 }
 
+void handler_sql_trim(struct handler_sql *sql)
+{
+    arena_free(&sql->arena);
+    handler_sql_batch_begin(sql, sql->may_write);
+}
+
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
                             struct buffer *out)
 {

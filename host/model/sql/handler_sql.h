@@ -73,6 +73,8 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
 struct handler_sql *handler_sql_new(struct db *db);
 void handler_sql_free(struct handler_sql *sql);
 void handler_sql_batch_begin(struct handler_sql *sql, bool may_write);
+/** Frees the values of a batch whose transaction was sent or rolled back. */
+void handler_sql_trim(struct handler_sql *sql);
 /** Starts a call; what it queues can be undone until the next call. */
 void handler_sql_call_begin(struct handler_sql *sql);
 /** Takes back what the call queued. False when it had already written in the
