@@ -143,6 +143,15 @@ if(cli IN_LIST MOONTIDE_LAYERS)
   install(FILES ${GENERATED}/completion.fish RENAME moontide.fish
     DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
+  set(MANUAL_PAGE ${CMAKE_SOURCE_DIR}/scripts/package.d/manual_page.py)
+  add_custom_command(
+    OUTPUT ${GENERATED}/moontide.1
+    COMMAND ${PYTHON} ${MANUAL_PAGE} $<TARGET_FILE:moontide> ${GENERATED}/moontide.1
+    DEPENDS moontide ${MANUAL_PAGE}
+    VERBATIM)
+  add_custom_target(manual_page ALL DEPENDS ${GENERATED}/moontide.1)
+  install(FILES ${GENERATED}/moontide.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+
   # The same core as a Lua module, for busted under a plain luajit.
   add_library(moontide_core MODULE host/kit/core_module.c)
   target_link_libraries(moontide_core PRIVATE ${BELOW})
@@ -151,7 +160,7 @@ if(cli IN_LIST MOONTIDE_LAYERS)
 
   # Everything that is installed, without the tests.
   add_custom_target(product)
-  add_dependencies(product moontide moontide_core completions)
+  add_dependencies(product moontide moontide_core completions manual_page)
 endif()
 
 if(MOONTIDE_TESTS)
@@ -194,10 +203,8 @@ install(DIRECTORY lua/moontide/meta/
 install(DIRECTORY sql/ DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/sql
   FILES_MATCHING PATTERN "*.sql" PATTERN "dialect.txt")
 install(DIRECTORY examples/ DESTINATION ${CMAKE_INSTALL_DATADIR}/moontide/examples
-  PATTERN "*.db*" EXCLUDE PATTERN "*.ndjson" EXCLUDE)
-configure_file(scripts/systemd/moontide@.service.in
-  ${CMAKE_BINARY_DIR}/systemd/moontide@.service @ONLY)
-install(FILES ${CMAKE_BINARY_DIR}/systemd/moontide@.service
-  DESTINATION lib/systemd/system)
+  PATTERN "*.db*" EXCLUDE PATTERN "*.ndjson" EXCLUDE PATTERN "__pycache__" EXCLUDE)
+configure_file(scripts/systemd/install.cmake.in ${GENERATED}/install_unit.cmake @ONLY)
+install(SCRIPT ${GENERATED}/install_unit.cmake)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES README.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} OPTIONAL)

@@ -9,10 +9,11 @@
 
 /* Relative to the file that holds this code. */
 static const char *const FOLDERS[] = {
-    "lib/moontide/connectors",      /* the program in a build tree */
-    MOONTIDE_MODULES_FROM_BIN,      /* the installed program */
-    "connectors",                   /* moontide.core in a build tree */
-    "../../../moontide/connectors", /* the installed moontide.core */
+    "lib/moontide/connectors",            /* the program in a build tree */
+    MOONTIDE_MODULES_FROM_BIN,            /* the installed program */
+    "connectors",                         /* moontide.core in a build tree */
+    "../../../moontide/connectors",       /* the installed moontide.core */
+    "../lib/lua/5.1/moontide/connectors", /* the program in a LuaRocks tree */
 };
 
 static bool find(const char *name, struct buffer *path)
@@ -51,9 +52,10 @@ const void *module_load(const char *name, const char *package,
     if (!find(name, &path))
         diag_set(diag, STATUS_CONFIG,
                  "the %s connector is not installed: there is no %s/%s.so "
-                 "relative to the program; build Moontide with the development "
-                 "files of %s (scripts/setup build)",
-                 name, MOONTIDE_MODULES_FROM_BIN, name, package);
+                 "relative to the program; install the package moontide-%s, or "
+                 "build Moontide with the development files of %s "
+                 "(scripts/setup build)",
+                 name, MOONTIDE_MODULES_FROM_BIN, name, name, package);
     else if ((handle = dlopen(path.data, RTLD_NOW | RTLD_LOCAL)) == NULL)
         diag_set(diag, STATUS_CONFIG,
                  "cannot load the %s connector: %s; install the package %s",

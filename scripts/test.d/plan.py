@@ -124,6 +124,7 @@ def jobs(slow: bool) -> Iterator[Job]:
             subject = f"{case} {dialect}"
             yield Job("faults", subject, partial(faults, case, dialect),
                       quick=subject in QUICK_FAULTS)
+    yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
     yield Job("pooler", "", steps.pooler, quick=False)
     yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"), quick=False)
     yield Job("bench", "", steps.bench, quick=False)
