@@ -112,6 +112,24 @@ dialect.each(function(database)
         end
       end)
 
+      it("mixes with publishers in compensations, with replies from a second source", function()
+        rig:script((SCRIPT:gsub("steps = %b{}", [[source = { "event-store", "event-capture" }, steps = {
+          { name = "a", aggregate = "spec.thing", command = "take",
+            compensate = { to = "out", command = "Undo", succeeds = "Undone", timeout = "1h" } },
+          { name = "b", to = "out", command = "Pay", succeeds = "Paid", timeout = "1h",
+            compensate = { aggregate = "spec.thing", command = "free" } } }]])))
+        rig.app:write("spec/trip_spec.lua", [[it("mixes", function()
+          local testing, trip = require "moontide.testing", require("handlers.spec")[1]
+          local start = require("moontide").event("Booked", {})
+          local saga = testing.saga(trip):start(start):advance "1h"
+          saga:reply("Undone", {}, { topic = "event-capture" })
+          assert.same({ 1, 1 }, { #saga.host:emitted "Undone", #saga:emitted "Cancelled" })
+          saga:close()
+          testing.walk_failures(trip, { start = start })
+        end)]])
+        rig.app:ok "test"
+      end)
+
       it("takes part in walk_failures", function()
         rig.app:write("spec/trip_spec.lua", [[it("walks", function()
           assert(#require("moontide.testing").walk_failures(require("handlers.spec")[1],
