@@ -111,12 +111,14 @@ dialect.servers(function(database)
     local events = {}
     for i = 1, 1000 do events[i] = { aggregate_type = "t", aggregate_id = i % 2 == 0 and "a" or "b" .. i } end
     app:append(events)
-    app.db:execute(call "0") -- MySQL also counts the first read of its data dictionary
     local reads = "SELECT sum(variable_value) FROM " .. database.session_status
       .. " WHERE variable_name LIKE 'HANDLER_READ%';"
     for _, sql in ipairs { call "1", with_id "1", with_id "1" } do
-      local before, after = app.db:value(reads .. sql .. reads):match "^(%d+)\n.*\n(%d+)$"
-      assert.is_true(after - before < 100, after - before)
+      -- On MySQL, the first call of a session also reads the data dictionary.
+      local start, before, after = app.db:value(call "0" .. reads .. reads .. sql .. reads)
+        :match "^[^\n]*\n(%d+)\n(%d+)\n.*\n(%d+)$"
+      local read = after - before - (before - start) -- reading the counters counts too
+      assert.is_true(read < 100, read)
     end
   end)
 

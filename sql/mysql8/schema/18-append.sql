@@ -37,7 +37,7 @@ BEGIN
     DECLARE hash BIGINT UNSIGNED DEFAULT 2166136261;
     DECLARE partition_count, given_year INT;
     DECLARE counter, mark, last_sequence, its_sequence, its_position BIGINT;
-    DECLARE raw, shape, brackets, part, starts, seen, field LONGBLOB;
+    DECLARE raw, shape, probe, brackets, part, starts, seen, field LONGBLOB;
     DECLARE valid, bad_field BOOLEAN DEFAULT TRUE;
     DECLARE its_type, its_revision, its_payload, its_metadata, given_id,
         given_time, zone, item LONGTEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_bin;
@@ -63,6 +63,8 @@ BEGIN
     -- blanked. CHAR(92) is a backslash in every sql_mode.
     SET raw = CAST(events AS BINARY);
     SET part = REPLACE(REPLACE(raw, CHAR(92, 92), '__'), CHAR(92, 34), '__');
+    -- Escaping many backslashes is slow, so byte 127 stands in for them.
+    SET part = REPLACE(REPLACE(part, CHAR(127), '_'), CHAR(92), CHAR(127));
     -- Splitting at the quotes puts the strings into the even rows. Spaces become
     -- tabs meanwhile, so that no row looks like the separator of the aggregate.
     SET item = JSON_QUOTE(CONVERT(part USING utf8mb4));
@@ -70,7 +72,8 @@ BEGIN
                                    CHAR(92, 34 USING ascii), '","'), '"]');
     SELECT CAST(JSON_ARRAYAGG(IF(j.n % 2, REPLACE(j.v, ' ', CHAR(9 USING ascii)),
                                  REPEAT('_', LENGTH(j.v)))) AS BINARY),
-           MIN(j.n % 2 OR JSON_VALID(CONCAT('"', j.v, '"')))
+           MIN(j.n % 2 OR JSON_VALID(CONCAT('"',
+               REPLACE(j.v, CHAR(127 USING ascii), CHAR(92 USING ascii)), '"')))
       INTO shape, valid
       FROM JSON_TABLE(item, '$[*]' COLUMNS (
                n FOR ORDINALITY,
@@ -78,14 +81,21 @@ BEGIN
     SET shape = REPLACE(SUBSTR(shape, 3, LENGTH(shape) - 4), '", "', '"');
     SET shape = REPLACE(REPLACE(REPLACE(shape,
         CHAR(92, 110), ' '), CHAR(92, 114), ' '), CHAR(92, 116), ' ');
-    SET brackets = REPLACE(REPLACE(shape, '{', '['), '}', ']');
 
+    -- JSON_VALID refuses numbers beyond a double, so it gets shortened ones.
+    SET probe = REPLACE(REPLACE(REPLACE(REPLACE(shape, 2, 1), 3, 1), 4, 1), 5, 1);
+    SET probe = REPLACE(REPLACE(REPLACE(REPLACE(probe, 6, 1), 7, 1), 8, 1), 9, 1);
+    WHILE LENGTH(probe) <> stop DO
+        SET stop = LENGTH(probe);
+        SET probe = REPLACE(REPLACE(REPLACE(probe, '000', '00'), 10, 1), 11, 1);
+    END WHILE;
     BEGIN
         -- JSON_VALID stops at 100 levels. Deeper text is checked in layers of 64.
         -- The array and the event add two levels to a payload's 512.
         DECLARE EXIT HANDLER FOR 3157
         BEGIN
             SET starts = '', place = 0, valid = TRUE;
+            SET brackets = REPLACE(REPLACE(probe, '{', '['), '}', ']');
             layers: WHILE valid AND depth <= 514 DO
                 SET stop = LOCATE(']', brackets, place + 1);
                 SET place = LOCATE('[', brackets, place + 1);
@@ -94,14 +104,14 @@ BEGIN
                     SET depth = depth + 1;
                 ELSEIF stop = 0 OR depth = 0 THEN
                     SET valid = depth = 0 AND stop = 0
-                                AND JSON_VALID(CONVERT(shape USING utf8mb4));
+                                AND JSON_VALID(CONVERT(probe USING utf8mb4));
                     LEAVE layers;
                 ELSE
                     IF depth % 64 = 0 THEN
                         SET place = LEFT(starts, 10);
-                        SET part = SUBSTR(shape, place, stop - place + 1);
+                        SET part = SUBSTR(probe, place, stop - place + 1);
                         SET valid = JSON_VALID(CONVERT(part USING utf8mb4));
-                        SET shape = INSERT(shape, place, LENGTH(part),
+                        SET probe = INSERT(probe, place, LENGTH(part),
                                            RPAD('[]', LENGTH(part), ' '));
                     END IF;
                     SET starts = SUBSTR(starts, 11), place = stop;
@@ -110,7 +120,7 @@ BEGIN
             END WHILE;
         END;
         IF valid THEN
-            SET valid = JSON_VALID(CONVERT(shape USING utf8mb4));
+            SET valid = JSON_VALID(CONVERT(probe USING utf8mb4));
         END IF;
     END;
 
@@ -187,6 +197,7 @@ BEGIN
     SAVEPOINT moontide_append;
     SET has_savepoint = TRUE;
 
+    SET brackets = REPLACE(REPLACE(shape, '{', '['), '}', ']');
     -- `place` is at the bracket or comma before the next event or field.
     SET place = LOCATE('[', brackets);
     SET place = IF(LEFT(LTRIM(SUBSTR(brackets, place + 1)), 1) = ']', 0, place);
@@ -257,7 +268,8 @@ BEGIN
                 SUBSTR(given_time, 9, 2) + 0 BETWEEN 1 AND DAY(LAST_DAY(its_time)),
                 its_time + INTERVAL SUBSTR(given_time, 9, 2) - 1 DAY
                 - INTERVAL zone DIV 100 * 60 + zone % 100 MINUTE, NULL);
-            SET given_year = given_year DIV 400 * 400 + YEAR(its_time) - 2000;
+            SET given_year = given_year DIV 400 * 400 - 2000
+                             + CAST(YEAR(its_time) AS SIGNED);
             SET its_time = IF(given_year BETWEEN 0 AND 9999,
                 CONCAT(LPAD(given_year, 4, '0'), SUBSTR(its_time, 5)), NULL);
         END IF;
