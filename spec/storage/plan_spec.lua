@@ -168,6 +168,7 @@ dialect.each(function(database)
         { "event_page_aggregate", { after, upto, "500", none, none, none, "'key-7'", "7" }, window, END },
         { "event_page_aggregate", { "30000", upto, "500", none, none, none, "'large'", "3" }, 1500, END },
         { "event_stream", { "'order'", "'large'", "36000", "500" }, 1500 },
+        { "append_streams", { "'order'", list("large", "key-7") }, 50 },
         { "capture_page", { "30000", upto, "500", none, none, none }, 1500, END },
         { "capture_page", { after, upto, "500", some, none, held }, window, END },
         { "capture_page_key", { after, upto, "500", none, none, none, "'key-7'", "7" }, 500, END },

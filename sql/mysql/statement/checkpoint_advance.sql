@@ -4,7 +4,5 @@
 UPDATE ${consumer_checkpoints_table}
    SET position = ?4
  WHERE consumer_id = ?1 AND source_name = ?2
-   AND partition_no IN
-       (SELECT p.n
-          FROM JSON_TABLE(?3, '$[*]' COLUMNS (n INT PATH '$')) AS p)
+   AND @in_list(partition_no, ?3, int)
    AND (position IS NULL OR position < ?4)

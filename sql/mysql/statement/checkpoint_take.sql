@@ -8,10 +8,7 @@ SELECT STRAIGHT_JOIN k.partition_no, k.position, k.replay_through,
        k.incomplete_through, c.state, c.halt_reason, c.epoch,
        EXISTS (SELECT 1 FROM ${consumer_undelivered_messages_table} u
                 WHERE u.consumer_id = ?1 AND u.source_name = ?2
-                  AND u.partition_no IN (
-                      SELECT q.number
-                        FROM JSON_TABLE(?3, '$[*]' COLUMNS (
-                                 number INT PATH '$')) AS q)),
+                  AND @in_list(u.partition_no, ?3, int)),
        EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table}
                 WHERE consumer_id = ?1 AND source_name = ?2),
        o.instance_id, o.generation, t.topic IS NOT NULL

@@ -3,14 +3,8 @@
 -- it instead, and wait for the rows of other hosts.
 -- ?1 saga type  ?2 saga ids  ?3 names
 DELETE d
-  FROM JSON_TABLE(?2, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           id @text_column
-               PATH '$')) AS s
-  STRAIGHT_JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           id @text_column
-               PATH '$')) AS n
+  FROM @numbered(?2, id, text) AS s
+  STRAIGHT_JOIN @numbered(?3, id, text) AS n
     ON n.place = s.place
   STRAIGHT_JOIN ${saga_deadlines_table} AS d
        FORCE INDEX (uq_${saga_deadlines_table})

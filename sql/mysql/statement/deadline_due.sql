@@ -6,8 +6,6 @@ SELECT STRAIGHT_JOIN d.id, d.instance_id, d.saga_id, d.name, d.partition_no,
   FROM ${saga_deadlines_table} AS d
        FORCE INDEX (idx_${saga_deadlines_table}_next)
  WHERE d.saga_type = ?1 AND d.next_retry_at <= ?2
-   AND d.partition_no IN (
-        SELECT held.number
-          FROM JSON_TABLE(?3, '$[*]' COLUMNS (number INT PATH '$')) AS held)
+   AND @in_list(d.partition_no, ?3, int)
  ORDER BY d.next_retry_at, d.id
  LIMIT ?4

@@ -4,12 +4,7 @@ DELETE FROM ${partition_members_table}
  WHERE instance_id = ?1
    AND NOT EXISTS (
       SELECT 1
-          FROM JSON_TABLE(?2, '$[*]' COLUMNS (
-                   place FOR ORDINALITY,
-                   word VARCHAR(32) CHARACTER SET utf8mb4
-                       COLLATE @key_collation PATH '$')) AS t
-          JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
-                   place FOR ORDINALITY,
-                   word @text_column PATH '$')) AS c
+          FROM @numbered(?2, word, word) AS t
+          JOIN @numbered(?3, word, text) AS c
             ON c.place = t.place
          WHERE t.word = consumer_type AND c.word = consumer_name)

@@ -3,13 +3,9 @@
 -- acknowledge it.
 -- ?1 routes  ?2 their event ids, one by one  ?3 now
 UPDATE ${outbox_table} AS o
-  JOIN JSON_TABLE(?2, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           id @uuid_column PATH '$')) AS these
+  JOIN @numbered(?2, id, uuid) AS these
     ON these.id = o.event_id
-  JOIN JSON_TABLE(?1, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           route @text_column PATH '$')) AS routes
+  JOIN @numbered(?1, route, text) AS routes
     ON routes.place = these.place AND routes.route = o.outbox_route
    SET o.status = 'pending', o.attempts = 0, o.available_at = ?3,
        o.published_at = NULL, o.processing_at = NULL, o.last_error = NULL,

@@ -5,14 +5,8 @@ WITH RECURSIVE numbers (n) AS (
     SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ?3
 )
 SELECT t.word, c.word, numbers.n
-  FROM JSON_TABLE(?1, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE @key_collation
-               PATH '$')) AS t
-  JOIN JSON_TABLE(?2, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           word @text_column
-               PATH '$')) AS c
+  FROM @numbered(?1, word, word) AS t
+  JOIN @numbered(?2, word, text) AS c
     ON c.place = t.place
  CROSS JOIN numbers
  ORDER BY t.word, c.word, numbers.n

@@ -5,22 +5,12 @@
 -- ?5 generations
 -- Gives: place of the lease in the arrays (from 0).
 SELECT STRAIGHT_JOIN t.place - 1
-  FROM JSON_TABLE(?2, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           word VARCHAR(32) CHARACTER SET utf8mb4 COLLATE @key_collation
-               PATH '$')) AS t
-  JOIN JSON_TABLE(?3, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           word @text_column
-               PATH '$')) AS c
+  FROM @numbered(?2, word, word) AS t
+  JOIN @numbered(?3, word, text) AS c
     ON c.place = t.place
-  JOIN JSON_TABLE(?4, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           number INT PATH '$')) AS p
+  JOIN @numbered(?4, number, int) AS p
     ON p.place = t.place
-  JOIN JSON_TABLE(?5, '$[*]' COLUMNS (
-           place FOR ORDINALITY,
-           number BIGINT PATH '$')) AS g
+  JOIN @numbered(?5, number, bigint) AS g
     ON g.place = t.place
   JOIN ${partition_ownership_table} AS o
     ON o.consumer_type = t.word AND o.consumer_name = c.word

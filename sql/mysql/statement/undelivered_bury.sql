@@ -8,11 +8,7 @@ UPDATE (
              FROM ${consumer_undelivered_messages_table} AS w
             WHERE w.consumer_id = ?1 AND w.source_name = ?2
               AND w.status = 'WAITING'
-              AND w.resolved_key IN (
-                   SELECT listed.id
-                     FROM JSON_TABLE(?3, '$[*]' COLUMNS (
-                              id @text_column PATH '$'))
-                          AS listed)
+              AND @in_list(w.resolved_key, ?3, text)
        ) AS dead
   STRAIGHT_JOIN ${consumer_undelivered_messages_table} AS u ON u.id = dead.id
    SET u.status = 'DEAD_LETTER_KEY'

@@ -19,9 +19,7 @@ SELECT u.id, u.message_position, u.partition_no, u.resolved_key,
     ON k.consumer_id = u.consumer_id AND k.source_name = u.source_name
    AND k.partition_no = u.partition_no AND k.position >= u.message_position
  WHERE u.consumer_id = ?1 AND u.source_name = ?2
-   AND u.partition_no IN (
-        SELECT held.number
-          FROM JSON_TABLE(?5, '$[*]' COLUMNS (number INT PATH '$')) AS held)
+   AND @in_list(u.partition_no, ?5, int)
    AND u.status <> 'DEAD_LETTER'
    AND (u.resolved_key, CASE WHEN u.unresolved THEN u.partition_no ELSE -1 END)
        NOT IN (

@@ -10,6 +10,4 @@ SELECT MIN(u.next_retry_at)
    AND k.partition_no = u.partition_no AND k.position >= u.message_position
  WHERE u.consumer_id = ?1 AND u.source_name = ?2
    AND u.status = 'FAILED' AND u.failure_reason IS NOT NULL
-   AND u.partition_no IN (
-        SELECT held.number
-          FROM JSON_TABLE(?3, '$[*]' COLUMNS (number INT PATH '$')) AS held)
+   AND @in_list(u.partition_no, ?3, int)
