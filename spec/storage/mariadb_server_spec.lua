@@ -67,6 +67,14 @@ dialect.only("mysql", function(database)
       end)
     end
 
+    it("accepts the first login with a password, and needs only privileges on the database", function()
+      server:execute [[CREATE USER plain@'127.0.0.1' IDENTIFIED BY 'pw'; GRANT ALL ON moontide.* TO plain@'127.0.0.1']]
+      app:fails(69, "schema", "upgrade", "--database", (server.url:gsub("moontide@", "plain:wrong@")))
+      app:ok("schema", "upgrade", "--database", (server.url:gsub("moontide@", "plain:pw@")))
+      app.db:execute [[CALL moontide_append('t', 'a', 'any', '[{"type": "e", "payload": 1}]')]]
+      assert.equal(1, app:count())
+    end)
+
     it("is refused by name if it reports an old version", function()
       local err = app:moontide("schema", "upgrade", "--database", (pooler "5.5.5-10.5.29-MariaDB")).err
       assert.matches("10%.5%.29.*10%.6", err)

@@ -43,28 +43,44 @@ static int log_in_over_tls(MYSQL_PLUGIN_VIO *vio, MYSQL *handle)
     return vio->write_packet(vio, NULL, 0) == 0 ? CR_OK : CR_ERROR;
 }
 
+/* If TLS was requested but not offered, the library's caching_sha2_password
+ * would send the password in clear text, which the server also rejects. */
+static int log_in_either_way(MYSQL_PLUGIN_VIO *vio, MYSQL *handle)
+{
+    if (vio->write_packet(vio, NULL, 0) != 0)
+        return CR_ERROR;
+    if (mysql_get_ssl_cipher(handle) == NULL)
+        handle->options.use_ssl = 0;
+    return CR_OK;
+}
+
 /* The library falls back to plain text unless it verifies the host name. An
  * authentication plugin is its only hook before the login is sent. */
-static void refuse_plain_login(MYSQL *handle)
+static void guard_login(MYSQL *handle, bool required)
 {
     /* Debian's <mysql/client_plugin.h> includes a header that is missing. */
     enum { AUTHENTICATION = 2, INTERFACE_VERSION = 0x0100 };
     static const struct {
         struct st_mysql_client_plugin header;
         int (*authenticate)(MYSQL_PLUGIN_VIO *vio, MYSQL *handle);
-    } plugin = {
-        {.type = AUTHENTICATION,
-         .interface_version = INTERFACE_VERSION,
-         .name = "moontide_tls"},
-        log_in_over_tls,
+    } plugins[] = {
+        {{.type = AUTHENTICATION,
+          .interface_version = INTERFACE_VERSION,
+          .name = "moontide_any"},
+         log_in_either_way},
+        {{.type = AUTHENTICATION,
+          .interface_version = INTERFACE_VERSION,
+          .name = "moontide_tls"},
+         log_in_over_tls},
     };
     MYSQL *scratch = mysql_init(NULL); /* takes the "already loaded" error */
 
     if (scratch != NULL)
         (void)mysql_client_register_plugin(
-            scratch, (struct st_mysql_client_plugin *)&plugin);
+            scratch, (struct st_mysql_client_plugin *)&plugins[required]);
     mysql_close(scratch);
-    (void)mysql_options(handle, MYSQL_DEFAULT_AUTH, plugin.header.name);
+    (void)mysql_options(handle, MYSQL_DEFAULT_AUTH,
+                        plugins[required].header.name);
 }
 
 static void set_tls(MYSQL *handle, const struct mysql_url *url)
@@ -77,7 +93,7 @@ static void set_tls(MYSQL *handle, const struct mysql_url *url)
     (void)mysql_options(handle, MYSQL_OPT_SSL_ENFORCE, &enforce);
     (void)mysql_options(handle, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verify);
     if (requires_tls(url) && !verify)
-        refuse_plain_login(handle);
+        guard_login(handle, true);
 }
 
 static void set_options(MYSQL *handle, const struct mysql_url *url, bool tls)
@@ -117,7 +133,7 @@ static enum status unreachable(struct db_session *session, struct diag *diag)
 }
 
 /* False: the reason is in the handle, if there is one. */
-static bool connect_once(struct db_session *session, bool tls)
+static bool connect_once(struct db_session *session, bool tls, bool guarded)
 {
     const struct mysql_url *url = &session->url;
 
@@ -125,6 +141,8 @@ static bool connect_once(struct db_session *session, bool tls)
     if (session->handle == NULL)
         return false;
     set_options(session->handle, url, tls);
+    if (guarded)
+        guard_login(session->handle, false);
     return mysql_real_connect(session->handle, url->host, url->user,
                               url->password, url->database, url->port,
                               url->socket, CLIENT_FOUND_ROWS) != NULL;
@@ -144,13 +162,21 @@ static enum status reach(struct db_session *session, struct diag *diag)
     bool preferred = url->tls == MYSQL_TLS_PREFERRED;
     /* nobody listens in on a socket */
     bool tls = preferred ? url->host != NULL : url->tls != MYSQL_TLS_DISABLED;
-    bool connected = connect_once(session, tls);
+    bool guarded = tls && preferred && url->password != NULL;
+    bool connected = connect_once(session, tls, guarded);
 
+    /* A proxy for MariaDB may refuse the guard's unknown plugin. */
+    if (!connected && guarded && session->handle != NULL &&
+        (session->handle->server_capabilities & CLIENT_MYSQL) == 0 &&
+        session->handle->server_capabilities != 0) {
+        mysql_close(session->handle);
+        connected = connect_once(session, true, false);
+    }
     if (!connected && session->handle != NULL && tls && preferred &&
         url->ssl_ca == NULL &&
         mysql_errno(session->handle) == CR_SSL_CONNECTION_ERROR) {
         mysql_close(session->handle);
-        connected = connect_once(session, false);
+        connected = connect_once(session, false, false);
     }
     if (session->handle == NULL)
         return diag_set(diag, STATUS_UNAVAILABLE, "out of memory");
