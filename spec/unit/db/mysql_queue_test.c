@@ -30,14 +30,15 @@ static void a_batch_is_a_few_round_trips(void **state)
     static const struct db_column columns[] = {{"a", DB_INT64, DB_KEY}};
     static const struct db_table table = {"t", columns, 1, DB_HOST};
     struct db_value rows[2000];
+    size_t warm = on_oracle(f) ? 2000 : 1; /* MySQL prepares each size */
     int64_t before;
 
     for (int i = 0; i < 2000; i++)
         rows[i] = db_integer(i);
     begin_with_table(f);
     queue_one(f, INSERT, 9001, 1, 1); /* prepared before it is counted */
-    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, 1, 1, &f->diag));
-    ok(f, db_queue_bulk(f->db, DB_DELETE, &table, rows, 1, 1, &f->diag));
+    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, warm, 1, &f->diag));
+    ok(f, db_queue_bulk(f->db, DB_DELETE, &table, rows, warm, 1, &f->diag));
     ok(f, db_flush(f->db, NULL, &f->diag));
     before = db_round_trips(f->db);
     ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, 2000, 1, &f->diag));
@@ -45,7 +46,7 @@ static void a_batch_is_a_few_round_trips(void **state)
     for (int i = 0; i < 50; i++)
         queue_one(f, INSERT, i, 1, 1);
     commit(f);
-    assert_int_equal(db_round_trips(f->db) - before, 2);
+    assert_int_equal(db_round_trips(f->db) - before, on_oracle(f) ? 3 : 2);
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 51);
 }
 
@@ -83,7 +84,9 @@ static void rows_that_were_only_read_do_not_count(void **state)
     begin_with_table(f);
     queue_one(f, INSERT, 1, 1, 1);
     queue_one(f, "SELECT ?1", 5, 0, 2);
-    queue_one(f, "INSERT INTO t VALUES (?1) RETURNING a", 2, 1, 3);
+    queue_one(f,
+              on_oracle(f) ? INSERT : "INSERT INTO t VALUES (?1) RETURNING a",
+              2, 1, 3);
     queue_one(f, "INSERT INTO t SELECT 3 FROM t WHERE ?1 = 0", 5, 0, 4);
     commit(f);
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 2);
@@ -158,10 +161,14 @@ static const struct db_table accounts = {"account", account_columns, 3,
 
 static void make_accounts(struct fixture *f)
 {
-    raw_run(f, "CREATE TABLE account (id VARCHAR(20) NOT NULL PRIMARY KEY,"
-               " name VARCHAR(20), cents BIGINT, UNIQUE KEY one_name (name))"
-               " ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4"
-               " COLLATE utf8mb4_nopad_bin");
+    raw_run(f,
+            WITH_EXACT(
+                f,
+                "CREATE TABLE account (id VARCHAR(20) NOT NULL PRIMARY KEY,"
+                " name VARCHAR(20), cents BIGINT, UNIQUE KEY one_name (name))"
+                " ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4"
+                " COLLATE ",
+                ""));
     raw_run(f,
             "INSERT INTO account VALUES ('a', 'ann', 5), ('b', 'bob', NULL)");
 }
@@ -304,19 +311,86 @@ static void a_column_of_several_types_keeps_every_value(void **state)
                                                {"b", DB_TEXT, DB_SET}};
     static const struct db_table table = {"t", columns, 2, DB_HOST};
     struct db_value rows[] = {
-        db_integer(1),     db_integer(INT64_MAX), db_integer(2),
-        db_string("text"), db_integer(3),         db_number(0.1),
+        db_integer(1), db_integer(INT64_MAX), db_integer(2), db_string("text"),
+        db_integer(3), db_number(0.1),        db_integer(4), db_null(),
     };
 
     raw_run(f, "CREATE TABLE t (a INT PRIMARY KEY, b VARCHAR(40))"
                " ENGINE = InnoDB");
     begin(f);
-    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, 3, 1, &f->diag));
+    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, 4, 1, &f->diag));
     commit(f);
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t WHERE (a, b) IN"
                                    " ((1, '9223372036854775807'), (2, 'text'),"
                                    " (3, '0.10000000000000001'))"),
                      3);
+}
+
+static void a_bulk_update_keeps_values_of_every_type_and_size(void **state)
+{
+    enum { NROWS = 25, WIDTH = 6 };
+    struct fixture *f = begin_test(state);
+    static const struct db_column columns[WIDTH] = {
+        {"a", DB_INT64, DB_KEY},   {"b", DB_TEXT, DB_SET},
+        {"c", DB_BYTES, DB_SET},   {"d", DB_DOUBLE, DB_SET},
+        {"e", DB_DECIMAL, DB_SET}, {"g", DB_TIMESTAMP, DB_SET}};
+    static const struct db_table table = {"t", columns, WIDTH, DB_HOST};
+    static char filler[100000];
+    struct db_value rows[NROWS][WIDTH];
+
+    memset(filler, ' ', sizeof(filler));
+    need_sequence(f, 0, 24);
+    raw_run(f, "CREATE TABLE t (a INT PRIMARY KEY, b LONGTEXT, c LONGBLOB,"
+               " d DOUBLE, e DECIMAL(30, 2), g DATETIME(6))");
+    raw_run(f, "INSERT INTO t (a) SELECT seq FROM seq_0_to_24");
+    for (int i = 0; i < NROWS; i++) {
+        rows[i][0] = db_integer(i);
+        rows[i][1] = db_text_value(
+            (struct text){filler, i == 18 ? sizeof(filler) : (size_t)i * 600});
+        rows[i][2] = db_text_value((struct text){"\377\0", 2});
+        rows[i][2].type = DB_BYTES;
+        rows[i][3] = i == 0 ? db_null() : db_number(0.1);
+        rows[i][4] = db_string("12345678901234567890123.45");
+        rows[i][4].type = DB_DECIMAL;
+        rows[i][5] = (struct db_value){.type = DB_TIMESTAMP, .as.integer = i};
+    }
+    begin(f);
+    ok(f, db_queue_bulk(f->db, DB_UPDATE, &table, (struct db_value *)rows,
+                        NROWS, 1, &f->diag));
+    commit(f);
+    assert_int_equal(raw_number(f,
+                                "SELECT count(*) FROM t WHERE c = x'ff00'"
+                                " AND LENGTH(b) = IF(a = 18, 100000, a * 600)"
+                                " AND d <=> IF(a = 0, NULL, 1e-1)"
+                                " AND e = 12345678901234567890123.45"
+                                " AND MICROSECOND(g) = a"),
+                     NROWS);
+}
+
+static void a_bulk_write_does_not_wait_for_other_rows(void **state)
+{
+    struct fixture *f = begin_test(state);
+    static const struct db_column columns[] = {{"id", DB_UUID, DB_KEY},
+                                               {"n", DB_INT64, DB_SET}};
+    static const struct db_table table = {"t", columns, 2, DB_HOST};
+    static const struct db_table keys = {"t", columns, 1, DB_HOST};
+    struct db_value rows[32], ids[16];
+
+    for (size_t i = 0; i < 16; i++) {
+        ids[i] = (struct db_value){.type = DB_UUID, .as.uuid = {{(uint8_t)i}}};
+        rows[2 * i] = ids[i];
+        rows[2 * i + 1] = db_integer(1);
+    }
+    raw_run(f, "CREATE TABLE t (id CHAR(36) CHARACTER SET ascii"
+               " COLLATE ascii_bin PRIMARY KEY, n INT)");
+    raw_run(f, "BEGIN");
+    raw_run(f, "INSERT INTO t VALUES ('locked', 0)");
+    begin(f);
+    ok(f, db_queue_bulk(f->db, DB_INSERT, &table, rows, 16, 1, &f->diag));
+    ok(f, db_queue_bulk(f->db, DB_UPDATE, &table, rows, 16, 1, &f->diag));
+    ok(f, db_queue_bulk(f->db, DB_DELETE, &keys, ids, 16, 1, &f->diag));
+    commit(f);
+    assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 1);
 }
 
 /* --- lookup --------------------------------------------------------------- */
@@ -350,9 +424,13 @@ static void a_lookup_tells_which_keys_have_a_row(void **state)
     struct text keys[KEYS];
     int64_t before;
 
-    raw_run(f, "CREATE TABLE t (n INT, k VARCHAR(20) NOT NULL PRIMARY KEY)"
-               " ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4"
-               " COLLATE utf8mb4_nopad_bin");
+    need_sequence(f, 0, 1999);
+    raw_run(f, WITH_EXACT(
+                   f,
+                   "CREATE TABLE t (n INT, k VARCHAR(20) NOT NULL PRIMARY KEY)"
+                   " ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4"
+                   " COLLATE ",
+                   ""));
     raw_run(f, "INSERT INTO t SELECT seq, concat('K', seq) FROM seq_0_to_1999"
                " WHERE seq % 2 = 0");
     raw_run(f, "INSERT INTO t VALUES (1000000, 'k1'), (1000000, 'K1 ')");
@@ -392,6 +470,8 @@ int main(void)
         with_server(an_update_whose_guard_differs_is_a_conflict),
         with_server(a_delete_obeys_key_and_guard),
         with_server(rows_of_many_sizes_and_nulls_arrive_whole),
+        with_server(a_bulk_update_keeps_values_of_every_type_and_size),
+        with_server(a_bulk_write_does_not_wait_for_other_rows),
         with_server(a_column_of_several_types_keeps_every_value),
         with_server(a_lookup_tells_which_keys_have_a_row),
     };

@@ -108,6 +108,7 @@ static void wait_until_locked_out(struct fixture *f, MYSQL *other)
 /* Leaves the host's transaction as the victim: it has changed less. */
 static void deadlock(struct fixture *f, struct other *other, pthread_t *thread)
 {
+    need_sequence(f, 1, 500);
     two_rows(f);
     raw_run(f, "CREATE TABLE log (n INT) ENGINE = InnoDB");
     other->raw = raw_connect(f, NULL, f->name);
@@ -388,15 +389,18 @@ static void what_is_too_long_is_refused_and_never_cut(void **state)
 /* --- lost connections ----------------------------------------------------- */
 
 #define SETTINGS                                                               \
-    "SELECT CONCAT_WS('|', @@autocommit, @@tx_isolation, @@sql_mode,"          \
+    "SELECT CONCAT_WS('|', @@autocommit, @@sql_mode,"                          \
     " @@time_zone, @@character_set_client, @@character_set_results,"           \
     " @@collation_connection, @@innodb_lock_wait_timeout,"                     \
-    " @@lock_wait_timeout, @@max_statement_time,"                              \
-    " @@idle_transaction_timeout, @@tx_read_only)"
+    " @@lock_wait_timeout,"
 
 static void settings_of(struct fixture *f, char *out, size_t size)
 {
-    struct db_sql sql = sql_of(SETTINGS);
+    struct db_sql sql = sql_of(
+        on_oracle(f) ? SETTINGS "@@transaction_isolation, @@max_execution_time,"
+                                " @@wait_timeout, @@transaction_read_only)"
+                     : SETTINGS "@@tx_isolation, @@max_statement_time,"
+                                " @@idle_transaction_timeout, @@tx_read_only)");
     struct db_rows *rows;
     struct text text;
     bool more;
@@ -425,7 +429,8 @@ a_killed_connection_is_lost_and_never_replaced_in_silence(void **state)
 
     two_rows(f);
     settings_of(f, before, sizeof(before));
-    if (strstr(before, "OFF|READ-COMMITTED|") == NULL)
+    if (strstr(before, on_oracle(f) ? "0|" : "OFF|") != before ||
+        strstr(before, "|READ-COMMITTED|") == NULL)
         fail_msg("%s", before);
     assert_non_null(strstr(before, "STRICT_ALL_TABLES"));
     begin(f);
@@ -534,6 +539,7 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     int64_t value;
     bool found;
 
+    need_sequence(f, 1, 1000000);
     begin(f);
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     assert_int_equal(
@@ -543,7 +549,47 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
     assert_true(clock_monotonic() - began < 10 * CLOCK_SECOND);
     db_rollback(f->db);
     /* the host's own statements have the usual limit again */
-    assert_int_equal(number(f, "SELECT @@max_statement_time = 60"), 1);
+    assert_int_equal(number(f, on_oracle(f)
+                                   ? "SELECT @@max_execution_time = 60000"
+                                   : "SELECT @@max_statement_time = 60"),
+                     1);
+}
+
+static void a_queue_past_its_deadline_releases_its_locks(void **state)
+{
+    struct fixture *f = begin_test(state);
+    struct db_sql sql = script_sql("UPDATE t SET a = a + SLEEP(600)");
+
+    raw_run(f, "CREATE TABLE t (a INT)");
+    raw_run(f, "INSERT INTO t VALUES (1)");
+    begin(f);
+    for (int i = 0; i < 5; i++)
+        ok(f, db_queue(f->db, &sql, NULL, 0, DB_ANY_ROWS, i, &f->diag));
+    db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
+    assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_FAILED);
+    db_rollback(f->db);
+    assert_int_equal(raw_number(f, "SELECT a FROM t FOR UPDATE"), 1);
+}
+
+static void silence_ends_a_transaction_but_not_an_idle_session(void **state)
+{
+    struct fixture *f = begin_test(state);
+    struct db_options options = {.url = f->url, .silence = CLOCK_SECOND};
+    struct db *idle, *silent;
+
+    raw_run(f, "CREATE TABLE t (a INT)");
+    ok(f, db_open(&options, &idle, &f->diag));
+    options.silence *= 2;
+    ok(f, db_open(&options, &silent, &f->diag));
+    ok(f, db_begin(silent, &f->diag));
+    ok(f, try_on(f, silent, "INSERT INTO t VALUES (1)"));
+    assert_int_equal(raw_number(f, "SELECT count(*) FROM t FOR UPDATE"), 0);
+    assert_int_equal(try_on(f, silent, "INSERT INTO t VALUES (2)"),
+                     STATUS_LOST);
+    ok(f, try_on(f, idle, "INSERT INTO t VALUES (4)"));
+    assert_int_equal(raw_number(f, "SELECT sum(a) FROM t"), 4);
+    db_close(silent);
+    db_close(idle);
 }
 
 static void the_clock_of_the_database_is_told_in_utc(void **state)
@@ -582,6 +628,8 @@ int main(void)
         with_server(a_read_only_connection_refuses_to_write),
         with_server(a_row_beyond_the_packet_is_refused_with_both_sizes),
         with_server(a_statement_past_its_deadline_is_interrupted),
+        with_server(a_queue_past_its_deadline_releases_its_locks),
+        with_server(silence_ends_a_transaction_but_not_an_idle_session),
         with_server(the_clock_of_the_database_is_told_in_utc),
     };
 

@@ -181,9 +181,12 @@ static void arrays_carry_any_text(void **state)
     struct db_value param = db_texts(items, count);
     struct db_rows *rows = query(
         f,
-        "SELECT v FROM JSON_TABLE(?1, '$[*]' COLUMNS (n FOR ORDINALITY,"
-        " v VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin"
-        " PATH '$')) AS j ORDER BY n",
+        WITH_EXACT(
+            f,
+            "SELECT v FROM JSON_TABLE(?1, '$[*]' COLUMNS (n FOR ORDINALITY,"
+            " v VARCHAR(255) CHARACTER SET utf8mb4 COLLATE ",
+            ""
+            " PATH '$')) AS j ORDER BY n"),
         &param, 1);
 
     for (size_t i = 0; i < count; i++) {
@@ -261,6 +264,7 @@ static void several_results_may_be_open(void **state)
     struct fixture *f = begin_test(state);
     struct db_rows *first, *second;
 
+    need_sequence(f, 1, 3);
     begin(f);
     first = query(f, "SELECT seq FROM seq_1_to_3", NULL, 0);
     second = query(f, "SELECT seq FROM seq_1_to_3", NULL, 0);
@@ -283,6 +287,7 @@ static void a_row_in_hand_stays_while_other_statements_run(void **state)
     struct db_rows *rows;
     struct text held;
 
+    need_sequence(f, 1, 5);
     begin(f);
     rows = query(f,
                  "SELECT seq, repeat(char(96 + seq), 100000 * seq) FROM"
@@ -311,6 +316,7 @@ static void a_result_that_is_left_early_disturbs_nothing(void **state)
     struct fixture *f = begin_test(state);
     struct db_rows *rows;
 
+    need_sequence(f, 1, 100000);
     begin(f);
     for (int i = 0; i < 3; i++) {
         rows = query(f, "SELECT seq FROM seq_1_to_100000", NULL, 0);
@@ -330,6 +336,7 @@ static void an_error_behind_the_first_rows_is_told_when_it_is_met(void **state)
     bool more = true;
     int count = 0;
 
+    need_sequence(f, 1, 5001);
     raw_run(f, "CREATE TABLE t (a INT) ENGINE = InnoDB");
     raw_run(f, "INSERT INTO t VALUES (1), (2)");
     for (int settled = 0; settled < 2; settled++) {
@@ -367,7 +374,10 @@ static void a_statement_that_only_writes_has_an_empty_result(void **state)
     assert_int_equal(db_columns(rows), 0);
     assert_false(next(f, rows));
     db_rows_close(rows);
-    rows = query(f, "INSERT INTO t VALUES (2) RETURNING a", NULL, 0);
+    rows = query(f,
+                 on_oracle(f) ? "INSERT INTO t VALUES (LAST_INSERT_ID(2))"
+                              : "INSERT INTO t VALUES (2) RETURNING a",
+                 NULL, 0);
     assert_true(next(f, rows));
     assert_int_equal(db_get_int64(rows, 0), 2);
     db_rows_close(rows);
@@ -380,12 +390,24 @@ static void a_result_ends_with_its_transaction(void **state)
     struct db_rows *rows;
     bool more;
 
+    need_sequence(f, 1, 3);
     begin(f);
     rows = query(f, "SELECT seq FROM seq_1_to_3", NULL, 0);
     assert_true(next(f, rows));
     commit(f);
     assert_int_equal(db_next(rows, &more, &f->diag), STATUS_PERMANENT);
     db_rows_close(rows);
+}
+
+static int64_t status_of(struct fixture *f, const char *show)
+{
+    struct db_rows *rows = query(f, show, NULL, 0);
+    int64_t value;
+
+    assert_true(next(f, rows));
+    value = strtoll(db_get_text(rows, 1).data, NULL, 10);
+    db_rows_close(rows);
+    return value;
 }
 
 static void many_statements_do_not_fill_the_server(void **state)
@@ -398,11 +420,9 @@ static void many_statements_do_not_fill_the_server(void **state)
         assert_int_equal(number(f, text), i);
     }
     assert_true(raw_number(f, "SELECT @@max_prepared_stmt_count") > 600);
-    assert_true(number(f, "SELECT CAST(sum(IF(variable_name ="
-                          " 'Com_stmt_close', -1, 1) * variable_value)"
-                          " AS SIGNED) FROM information_schema.session_status"
-                          " WHERE variable_name IN ('Com_stmt_prepare',"
-                          " 'Com_stmt_close')") <= 130);
+    assert_true(status_of(f, "SHOW STATUS LIKE 'Com_stmt_prepare'") -
+                    status_of(f, "SHOW STATUS LIKE 'Com_stmt_close'") <=
+                130);
 }
 
 static void statements_survive_a_change_of_the_schema(void **state)
@@ -486,21 +506,28 @@ static void a_column_that_cannot_hold_every_value_does_not_fit(void **state)
     struct db_shape found;
     bool exists;
 
-    raw_run(f, "CREATE TABLE w ("
+    raw_run(
+        f, WITH_EXACT(
+               f,
+               "CREATE TABLE w ("
                " key_of VARCHAR(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,"
                " text_of VARCHAR(100) CHARACTER SET utf8mb4"
-               "   COLLATE utf8mb4_nopad_bin,"
+               "   COLLATE ",
+               ","
                " document TEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,"
                " number_of INT, real_of FLOAT, money DECIMAL(19,2),"
                " flag CHAR(1), day VARCHAR(10), hour_of TIME,"
-               " instant DATETIME, uuid_of CHAR(35), bytes BLOB)");
+               " instant DATETIME, uuid_of CHAR(35), bytes BLOB)"));
     ok(f, db_describe_table(f->db, "w", &arena, &found, &exists, &f->diag));
     assert_int_equal(found.ncolumns, ALL_COLUMNS);
     for (size_t i = 0; i < ALL_COLUMNS; i++)
         assert_non_null(
             db_column_fits(f->db, &all_columns[i], &found.columns[i]));
-    raw_run(f, "CREATE TABLE c (key_of VARCHAR(300) CHARACTER SET utf8mb4"
-               " COLLATE utf8mb4_general_nopad_ci, money DECIMAL(24,4))");
+    raw_run(f, on_oracle(f)
+                   ? "CREATE TABLE c (key_of VARCHAR(300)"
+                     " COLLATE utf8mb4_0900_ai_ci, money DECIMAL(24,4))"
+                   : "CREATE TABLE c (key_of VARCHAR(300) CHARACTER SET utf8mb4"
+                     " COLLATE utf8mb4_general_nopad_ci, money DECIMAL(24,4))");
     ok(f, db_describe_table(f->db, "c", &arena, &found, &exists, &f->diag));
     assert_non_null(db_column_fits(f->db, &all_columns[0], &found.columns[0]));
     assert_non_null(db_column_fits(f->db, &all_columns[1], &found.columns[0]));

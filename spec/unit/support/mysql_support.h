@@ -67,6 +67,32 @@ static inline void raw_run(struct fixture *f, const char *text)
     raw_run_on(f->raw, text);
 }
 
+/* MARIADB_URL may also name Oracle's MySQL. */
+static inline bool on_oracle(const struct fixture *f)
+{
+    return strstr(mysql_get_server_info(f->raw), "MariaDB") == NULL;
+}
+
+/* The text with the server's exact collation between its two parts. */
+#define WITH_EXACT(f, head, tail)                                              \
+    (on_oracle(f) ? head "utf8mb4_0900_bin" tail                               \
+                  : head "utf8mb4_nopad_bin" tail)
+
+/* Provides the table seq_FIRST_to_LAST, which MariaDB has built in. */
+static inline void need_sequence(struct fixture *f, int first, int last)
+{
+    char text[320];
+
+    snprintf(text, sizeof(text),
+             "CREATE OR REPLACE VIEW seq_%d_to_%d AS"
+             " SELECT CAST(n AS SIGNED) - 1 + %d AS seq FROM JSON_TABLE("
+             "CONCAT('[0', REPEAT(',0', %d), ']'), '$[*]'"
+             " COLUMNS (n FOR ORDINALITY)) AS j",
+             first, last, first, last - first);
+    if (on_oracle(f))
+        raw_run(f, text);
+}
+
 /* Also the text of one value; "" for NULL or no row. */
 static inline void raw_text(struct fixture *f, const char *text, char *out,
                             size_t size)

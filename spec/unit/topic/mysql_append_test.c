@@ -31,8 +31,9 @@ static void open_store(struct fixture *f, struct store *s)
     ok(f, names_aggregate(&s->names, OWN_TYPE, OWN_TABLE, NULL, &f->diag));
     ok(f, schema_prepare(f->db, &options, &f->diag));
     ok(f, schema_verify(f->db, &options, &f->diag));
-    ok(f, catalog_open("mysql", s->names.fill, &s->catalog, &f->diag));
-    ok(f, event_store_open("mysql", &s->names, s->catalog, PARTITIONS,
+    ok(f,
+       catalog_open(db_dialect(f->db), s->names.fill, &s->catalog, &f->diag));
+    ok(f, event_store_open(db_dialect(f->db), &s->names, s->catalog, PARTITIONS,
                            &s->store, &f->diag));
 }
 
@@ -147,9 +148,13 @@ static void the_schema_is_made_once_and_found_complete(void **state)
     options.partitions = PARTITIONS + 1;
     assert_int_equal(schema_prepare(f->db, &options, &f->diag), STATUS_REFUSED);
     assert_int_equal(
-        raw_number(f, "SELECT count(*) FROM information_schema.columns WHERE"
-                      " table_schema = DATABASE() AND collation_name NOT IN"
-                      " ('utf8mb4_nopad_bin', 'ascii_bin')"),
+        raw_number(
+            f,
+            WITH_EXACT(f,
+                       "SELECT count(*) FROM information_schema.columns WHERE"
+                       " table_schema = DATABASE() AND collation_name NOT IN"
+                       " ('",
+                       "', 'ascii_bin')")),
         0);
     buffer_free(&report);
     close_store(&s);
@@ -161,10 +166,11 @@ static void every_statement_fits_the_tables(void **state)
     struct store s;
 
     open_store(f, &s);
+    raw_run(f, WITH_EXACT(f, "SET NAMES utf8mb4 COLLATE ", ""));
     raw_run(f, "SET sql_mode = 'ANSI_QUOTES,STRICT_ALL_TABLES'");
     for (int i = 0; i < SQL_COUNT; i++) {
         enum sql_statement statement = (enum sql_statement)i;
-        bool absent = catalog_raw("mysql", statement).data == NULL;
+        bool absent = catalog_raw(db_dialect(f->db), statement).data == NULL;
         struct text text = absent ? TEXT_LITERAL("SELECT 1")
                                   : catalog_sql(s.catalog, statement)->text;
         struct mysql_marks marks = {.numbers = NULL};
@@ -376,6 +382,12 @@ static void many_large_events_pass_in_one_call(void **state)
     close_store(&s);
 }
 
+static bool in_transaction(struct fixture *f)
+{
+    raw_run(f, "DO 0"); /* an error packet has no status flags */
+    return (f->raw->server_status & SERVER_STATUS_IN_TRANS) != 0;
+}
+
 static void a_call_outside_of_a_transaction_is_one(void **state)
 {
     struct fixture *f = begin_test(state);
@@ -388,9 +400,9 @@ static void a_call_outside_of_a_transaction_is_one(void **state)
     refuse(f, "a", "any",
            "[{\"type\":\"x\",\"payload\":1},{\"type\":\"bad\",\"payload\":1}]",
            "not this one");
-    assert_int_equal(raw_number(f, "SELECT @@in_transaction"), 0);
+    assert_int_equal(in_transaction(f), 0);
     accept(f, "a", "any", ONE);
-    assert_int_equal(raw_number(f, "SELECT @@in_transaction"), 0);
+    assert_int_equal(in_transaction(f), 0);
     close_store(&s);
 }
 
