@@ -20,6 +20,14 @@ struct attempt {
     size_t count;
 };
 
+static bool is_generated(lua_State *L, const char *column)
+{
+    for (int i = 4; lua_type(L, i) == LUA_TSTRING; i++)
+        if (strcmp(lua_tostring(L, i), column) == 0)
+            return true;
+    return false;
+}
+
 /* Inserts the row at index 3. Never raises. A column that the table has lost
  * since the export is left out. */
 static enum status insert_row(lua_State *L, struct db *db,
@@ -34,6 +42,8 @@ static enum status insert_row(lua_State *L, struct db *db,
     for (size_t i = 0; i < table->ncolumns; i++) {
         const struct db_shape_column *column = &table->columns[i];
 
+        if (is_generated(L, column->name))
+            continue;
         row[count] = db_null();
         for (lua_pushnil(L); lua_next(L, 3) != 0; lua_pop(L, 1))
             if (lua_type(L, -2) == LUA_TSTRING &&
@@ -48,7 +58,7 @@ static enum status insert_row(lua_State *L, struct db *db,
         db, &(struct db_shape){table->name, columns, count}, row, diag);
 }
 
-/* host:insert(table, row) */
+/* host:insert(table, row, generated columns...) */
 static int method_insert(lua_State *L)
 {
     struct db *db = core_module_host(L, 1)->app.db;
@@ -217,6 +227,11 @@ static int method_apply(lua_State *L)
         STATUS_OK)
         return luaL_error(L, "no script declares the consumer '%s'",
                           lua_tostring(L, 2));
+    for (size_t i = 0; i < d->nsources; i++)
+        if (strcmp(d->sources[i], topic) == 0) {
+            d = declaration_source(d, i);
+            break;
+        }
     if (strcmp(d->source, topic) != 0)
         return luaL_error(L, "'%s' no longer reads %s", d->name, topic);
     if (d->nstored > 0 && !declaration_reads(d, message.type))

@@ -254,9 +254,9 @@ static enum status add_state(struct selection *s, struct diag *diag)
 {
     const struct declaration *d = s->declaration;
     const struct names *names = &s->app->settings->names;
-    const char *sagas[] = {
-        names->table[TABLE_SAGA_DEADLINES], names->table[TABLE_SAGA_STEPS],
-        d->table != NULL ? d->table : names->table[TABLE_SAGA_INSTANCES]};
+    const char *sagas[] = {names->table[TABLE_SAGA_DEADLINES],
+                           names->table[TABLE_SAGA_STEPS],
+                           names_saga_table(names, d->name)};
     bool overtaken = strcmp(s->letter->status, "DEAD_LETTER") == 0;
     bool added = false;
     enum status status = STATUS_OK;

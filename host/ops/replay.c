@@ -15,6 +15,7 @@ struct pass {
     struct application *app;
     struct scratch_projection *scratch;
     const struct replay_source *source;
+    const struct declaration *declaration; /* for that source */
     struct event_page page;
     struct recorded undelivered; /* in the page's arena */
     const struct message *message;
@@ -30,17 +31,16 @@ enum status replay_check_stop(const struct op_call *call, struct diag *diag)
     return diag_set(diag, STATUS_STOPPED, "interrupted; nothing was changed");
 }
 
-static struct event_filter filter_of(const struct replay *r, const char *topic)
+static struct event_filter filter_of(const struct pass *p)
 {
-    const struct declaration *d = r->declaration;
-    bool store = strcmp(topic, TOPIC_EVENT_STORE) == 0;
+    const struct declaration *d = p->declaration;
 
     return (struct event_filter){
         .types = d->stored,
         .ntypes = declaration_filter_count(d),
         .aggregates = d->aggregates,
-        .naggregates = store ? d->naggregates : 0,
-        .key = d->own_key ? TEXT_NONE : r->key,
+        .naggregates = d->naggregates,
+        .key = d->own_key ? TEXT_NONE : p->replay->key,
     };
 }
 
@@ -107,11 +107,11 @@ enum status replay_begin(struct replay *r, struct diag *diag)
     const struct consumer_name name = {declaration_consumer_type(d), d->name};
     enum status status = STATUS_OK;
 
-    r->nsources = 1;
+    r->nsources = d->nsources;
     r->sources = arena_alloc_zero(&r->call->arena,
                                   r->nsources * sizeof(*r->sources));
     for (size_t i = 0; status == STATUS_OK && i < r->nsources; i++) {
-        r->sources[i].topic = d->source;
+        r->sources[i].topic = d->sources[i];
         status = high_water_mark_look(app->db, app->catalog,
                                       r->sources[i].topic, &r->sources[i].end,
                                       diag);
@@ -177,7 +177,7 @@ static void take_message(struct pass *p)
             take_key(p, p->message->key);
         return;
     }
-    if (handler_unit_keys(&handler, r->declaration, p->message, 1, take_key, p,
+    if (handler_unit_keys(&handler, p->declaration, p->message, 1, take_key, p,
                           &failure) == STATUS_OK)
         return;
     for (int i = 0; !held && i < p->source->checkpoints.partitions; i++)
@@ -209,7 +209,7 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
 {
     const struct op_context *context = &p->replay->call->context;
     const struct replay_source *s = p->source;
-    const struct event_filter filter = filter_of(p->replay, s->topic);
+    const struct event_filter filter = filter_of(p);
     const struct event_range range = {after, s->highest, BATCH_UNITS,
                                       PAGE_BYTES};
     enum status status = event_page_read(topics_find(&p->app->topics, s->topic),
@@ -251,6 +251,8 @@ enum status replay_run(struct replay *r, struct scratch_projection *scratch,
 
     for (size_t i = 0; i < r->nsources; i++) {
         p.source = &r->sources[i];
+        p.declaration = declaration_source(r->declaration, i);
+        scratch_projection_select(scratch, p.declaration);
         for (int64_t after = 0;
              status == STATUS_OK && after < p.source->highest;
              after = p.page.through) {

@@ -16,7 +16,7 @@
 
 struct scratch_projection {
     struct application *app;
-    const struct declaration *declaration;
+    struct declaration *declaration; /* a copy, for the current source */
     struct arena arena;
     struct buffer url; /* of the scratch schema on a server */
     struct db *db;
@@ -197,7 +197,8 @@ enum status scratch_projection_open(struct application *app,
 
     *scratch = s;
     s->app = app;
-    s->declaration = declaration;
+    s->declaration = arena_alloc(&s->arena, sizeof(*declaration));
+    *s->declaration = *declaration;
     if (declaration->kind == DECLARATION_PROJECTION)
         return open_keyed(s, diag);
     return unless_refused(s, open_sql(s, diag), diag);
@@ -223,6 +224,12 @@ void scratch_projection_close(struct scratch_projection *s)
     map_free(&s->outside);
     arena_free(&s->arena);
     mem_free(s);
+}
+
+void scratch_projection_select(struct scratch_projection *s,
+                               const struct declaration *source)
+{
+    *s->declaration = *source;
 }
 
 struct db *scratch_projection_db(const struct scratch_projection *s)

@@ -19,6 +19,10 @@ enum status scratch_projection_open(struct application *app,
                                     struct diag *diag) MUST_CHECK;
 void scratch_projection_close(struct scratch_projection *scratch);
 
+/** Later units come from this result of declaration_source. */
+void scratch_projection_select(struct scratch_projection *scratch,
+                               const struct declaration *source);
+
 struct db *scratch_projection_db(const struct scratch_projection *scratch);
 
 /** The live tables that handlers needed a copy of, as "a, b"; or NULL. */

@@ -147,6 +147,19 @@ dialect.each(function(database)
       assert.equal(1, select(2, diff(0)).failed)
     end)
 
+    it("replays each source to its own checkpoints, and a new source to its end" .. slow, function()
+      local code = "state[event.topic] = n"
+      keyed(code)
+      app:write("in.json", '{"type":"Paid","key":"a","payload":{"n":10}}')
+      app:ok("emit", "in.json")
+      apply "a=1 a=2"
+      keyed(code, "source = { 'event-store', 'event-capture' }, on_change = 'rebuild',")
+      assert.same({ { path = "sum", count = 1 }, { path = "event-capture", count = 1 } }, diff(2).fields)
+      app:ok("run", "--until-idle")
+      app:ok("emit", "in.json")
+      assert.equal(3, select(2, diff(0)).messages)
+    end)
+
     it("refuses deleted history without --partial" .. slow, function()
       keyed("", "source = 'event-capture',")
       app:configure "partitions = 4, capture = { max_rows = 1 }"

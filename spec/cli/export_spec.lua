@@ -85,9 +85,11 @@ dialect.each(function(database)
     end)
 
     it("includes the related rows of a SQL projection, and a named table", function()
-      local serial = database.name == "sqlite" and "INTEGER" or "SERIAL"
+      local serial = ({ sqlite = "INTEGER", postgres = "INT GENERATED ALWAYS AS IDENTITY" })[database.name] or "SERIAL"
+      local bytes = database.name == "postgres" and "BYTEA" or "BLOB"
       app:write("t.sql", ([[CREATE TABLE IF NOT EXISTS seen (id %s PRIMARY KEY, name VARCHAR(20) UNIQUE,
-        big BIGINT, day DATE, price DECIMAL(6, 2), open BOOLEAN, raw BLOB);]]):format(serial))
+        twice BIGINT GENERATED ALWAYS AS (big * 2) STORED,
+        big BIGINT, day DATE, price DECIMAL(6, 2), open BOOLEAN, raw %s);]]):format(serial, bytes))
       script = [[return m.sql_projection "it" { tables = "t.sql", on = { Saw = function(e, ctx)
         assert(ctx:query("SELECT v FROM outside")[1].v == 7)
         ctx:execute("INSERT INTO seen (name, big, day, price, open, raw) VALUES (?, ?, '2025-01-02', 1.5, TRUE, ?)",
@@ -116,15 +118,35 @@ dialect.each(function(database)
       assert.matches("Adatrue", reproduces { check = "assert.emitted(host, 'Done')" })
     end)
 
+    it("lets the spec mock the HTTP calls of a listener", function()
+      app:configure "http = { allow = { '127.0.0.1' } }"
+      script = [[return m.listener "it" { start = "beginning", on = { Go = function(_, ctx)
+        assert(not BUG) assert(ctx:http { url = "http://127.0.0.1/" }.body == "mocked") end } }]]
+      run "a Go"
+      local result = app:json("dead-letters", "export", "1")
+      assert.matches("mock_http", result.notes[1])
+      app:write("letter_spec.lua",
+        (result.spec:gsub("host:reproduce", "host:mock_http('http://', { body = 'mocked' }) %0")))
+      write(false)
+      assert.matches("1 success", test("").out)
+    end)
+
     local SAGA = [[return m.saga "it" { %s start = "beginning", id = function(e) return e.key end, starts = { "Go" },
       deadlines = { late = function() end },
       on = { Go = function(saga) saga.state.n = 41 saga:deadline("late", "1h") end,
-        Bad = function(saga) assert(not BUG, "n is " .. saga.state.n) end } }]]
+        Bad = function(saga, e) assert(not BUG, e.topic .. saga.state.n) end } }]]
 
     it("includes the state and deadlines of a saga", function()
       script = SAGA:format ""
       run("a Go", "a Bad")
       reproduces { check = "assert.equal('late', host:call('deadlines.list').deadlines[1].name)" }
+    end)
+
+    it("supports a saga with several sources and its own table", function()
+      app:configure "schema = { sagas = { it = 'it_sagas' } }"
+      script = SAGA:format "source = { 'event-capture', 'event-store' },"
+      run("a Go", "a Bad")
+      assert.matches("it_sagas", reproduces { reason = "event-store41" })
     end)
 
     it("includes the steps of an orchestrated saga", function()
