@@ -568,6 +568,8 @@ static void a_queue_past_its_deadline_releases_its_locks(void **state)
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     assert_int_equal(db_flush(f->db, NULL, &f->diag), STATUS_FAILED);
     db_rollback(f->db);
+    if (!on_oracle(f)) /* on MariaDB, the driver gives up the connection */
+        ok(f, db_reopen(f->db, &f->diag));
     assert_int_equal(raw_number(f, "SELECT a FROM t FOR UPDATE"), 1);
 }
 
