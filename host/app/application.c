@@ -3,6 +3,7 @@
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
 #include "app/publishing.h"
+#include "app/side_by_side.h"
 #include "app/typed_events.h"
 #include "consumer/store/deadline.h"
 #include "db/url.h"
@@ -180,6 +181,8 @@ static enum status prepare_query_table(struct application *app,
     enum status status = declared_table_on_change(app, declaration, &anew,
                                                   diag);
 
+    if (status == STATUS_OK && !anew)
+        status = side_by_side_read_defers(app, declaration, &anew, diag);
     if (status != STATUS_OK || anew)
         return status;
     return declared_table_prepare(app, declaration, diag);

@@ -57,6 +57,17 @@ enum status declared_table_scratch(struct db *db, const struct names *names,
     return status;
 }
 
+enum status declared_table_create(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct diag *diag)
+{
+    const struct query_table table = table_of(declaration);
+    enum status status = query_table_create(app->db, &table, diag);
+
+    mem_free((void *)table.fields);
+    return status;
+}
+
 /* With what is wrong with it in `diag`, unless it fits. */
 static enum status look(struct application *app,
                         const struct declaration *declaration,

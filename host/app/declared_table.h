@@ -15,6 +15,11 @@ enum status declared_table_prepare(struct application *app,
                                    const struct declaration *declaration,
                                    struct diag *diag) MUST_CHECK;
 
+/** Creates it, inside db_begin_schema. */
+enum status declared_table_create(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct diag *diag) MUST_CHECK;
+
 /** Whether a rebuild has to make it anew. CONFIG when that is no way. */
 enum status declared_table_unfit(struct application *app,
                                  const struct declaration *declaration,

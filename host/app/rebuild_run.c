@@ -1,6 +1,7 @@
 #include "app/rebuild_run.h"
 
 #include "app/declared_table.h"
+#include "app/side_by_side.h"
 #include "base/memory.h"
 #include "consumer/apply/rebuild_key.h"
 #include "consumer/apply/sources.h"
@@ -20,7 +21,7 @@ static enum status check(const struct declaration *declaration,
             diag, STATUS_REFUSED,
             "%s '%s' cannot be rebuilt: that would repeat its effects",
             declaration_kind_word(declaration->kind), declaration->name);
-    if (order->cancel)
+    if (order->cancel || order->side_by_side)
         return STATUS_OK;
     if (sql && order->key != NULL)
         return diag_set(diag, STATUS_REFUSED,
@@ -144,7 +145,9 @@ enum status rebuild_run(struct application *app,
 
     if (status == STATUS_OK)
         status = check(declaration, order, diag);
-    if (status != STATUS_OK)
+    if (status == STATUS_OK)
+        status = side_by_side_run(app, declaration, order, report, diag);
+    if (status != STATUS_OK || report->side_by_side)
         return status;
     declared = mem_alloc(declaration->nsources * sizeof(*declared));
     for (size_t i = 0; i < declaration->nsources; i++) {

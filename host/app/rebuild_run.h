@@ -14,12 +14,16 @@ struct rebuild_order {
     const char *key;      /* NULL: all keys */
     bool cancel;
     bool restart; /* also one that replays already */
+    bool side_by_side, rollback, finish;
+    int64_t keep_us; /* how long the previous table is kept */
 };
 
 struct rebuild_report {
     struct rebuild_result asked; /* what the question changed */
     struct rebuild_result reset; /* what the reset changed */
     int64_t applied;             /* messages of the one key */
+    bool side_by_side;           /* then only asked.changed and phase are set */
+    const char *phase;
 };
 
 /**
@@ -56,6 +60,7 @@ struct rebuild_progress {
     int64_t through;
     int64_t since_us; /* when its state changed last: the reset, mostly */
     int64_t hosts;    /* live instances that run it; only while it replays */
+    char id[UUID_TEXT_LEN + 1]; /* side by side: of the newest version */
 };
 
 /** Reads it. */

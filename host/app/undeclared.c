@@ -1,6 +1,7 @@
 #include "app/undeclared.h"
 
 #include "consumer/store/registry.h"
+#include "consumer/store/shadow.h"
 #include "sql_statements.h"
 
 #include <inttypes.h>
@@ -86,7 +87,7 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     const char *name = arena_string(&list->arena, db_get_text(row, 2));
 
     (void)diag;
-    if (is_declared(list->declared, name))
+    if (is_declared(list->declared, name) || shadow_name_stem(name) > 0)
         return STATUS_OK;
     list->items = arena_grow(&list->arena, list->items, list->count,
                              sizeof(*list->items));

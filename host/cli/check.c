@@ -104,7 +104,9 @@ static void write_change(struct buffer *out, bool *first,
 {
     json_member_int64(out, first, "revision", declaration->revision);
     json_member_string(out, first, "on_change",
-                       declaration->rebuild_on_change ? "rebuild" : "halt");
+                       declaration->rebuild_on_change ? "rebuild"
+                       : declaration->side_by_side    ? "side-by-side"
+                                                      : "halt");
     json_write_key(out, first, "fingerprint");
     write_fingerprint(out, &declaration->fingerprint);
 }
@@ -381,6 +383,8 @@ static void print_declaration(struct buffer *out,
                 declaration->naggregates);
     print_texts(out, "types", declaration->types, declaration->ntypes);
     print_policy(out, &declaration->policy, &settings->policy);
+    if (declaration->side_by_side)
+        buffer_append_string(out, "    rebuilt side by side when it changes\n");
     if (declaration->rebuild_on_change)
         buffer_append_string(out, "    rebuilt when it changes\n");
     if (declaration->kind == DECLARATION_SAGA)

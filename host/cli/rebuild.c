@@ -1,4 +1,5 @@
 #include "app/rebuild_run.h"
+#include "app/side_by_side.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/progress.h"
@@ -13,12 +14,31 @@
 /* After so long without a move it says so. */
 #define PATIENCE_US (5 * CLOCK_SECOND)
 
+static const char *side_by_side_sentence(const struct rebuild_order *order,
+                                         bool changed)
+{
+    if (order->cancel)
+        return "keeps its table; the side-by-side rebuild was cancelled";
+    if (order->finish)
+        return changed ? "no longer keeps its previous table"
+                       : "keeps no previous table: nothing changed";
+    if (!changed)
+        return "is already being rebuilt side by side: nothing changed";
+    return order->rollback ? "will return to its previous table, on a host "
+                             "that runs these scripts"
+                           : "will be rebuilt side by side, on a host that "
+                             "runs these scripts";
+}
+
 static void print_sentence(struct buffer *out,
                            const struct rebuild_order *order,
                            const struct rebuild_report *report)
 {
     buffer_printf(out, "projection '%s' ", order->consumer);
-    if (order->key != NULL && report->applied == 0)
+    if (report->side_by_side)
+        buffer_append_string(
+            out, side_by_side_sentence(order, report->asked.changed));
+    else if (order->key != NULL && report->applied == 0)
         buffer_printf(
             out, "has no messages with the key '%s', so there is no read model",
             order->key);
@@ -119,6 +139,27 @@ static void tell_no_move(struct cli *cli, struct waiting *waiting,
             consumer, now->done, (int)(PATIENCE_US / CLOCK_SECOND), consumer);
 }
 
+static enum status read_progress(struct cli *cli, struct application *app,
+                                 const char *consumer,
+                                 struct rebuild_progress *now,
+                                 struct diag *diag)
+{
+    const struct rebuild_progress before = *now;
+    enum status status;
+
+    if (!cli_given(cli, "side-by-side") && !cli_given(cli, "rollback"))
+        return rebuild_progress_read(app, consumer, now, diag);
+    status = side_by_side_progress(app, consumer, now, diag);
+    if (status != STATUS_OK)
+        *now = before;
+    else if (!now->replaying && before.id[0] != '\0' &&
+             strcmp(before.id, now->id) != 0)
+        return diag_set(diag, STATUS_FAILED,
+                        "the rebuild of projection '%s' was cancelled",
+                        consumer);
+    return status;
+}
+
 /* Looks until the replay is over. A signal ends the looking, not the replay. */
 static enum status wait_for_end(struct cli *cli, struct application *app,
                                 const char *consumer, struct diag *diag)
@@ -132,7 +173,7 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
 
     progress_start(&shown, cli, "positions");
     while (status == STATUS_OK && !*stop) {
-        status = rebuild_progress_read(app, consumer, &now, diag);
+        status = read_progress(cli, app, consumer, &now, diag);
         if (status == STATUS_CONFLICT)
             status = STATUS_OK;
         if (!now.replaying && now.state != CONSUMER_REBUILDING)

@@ -274,7 +274,8 @@ const struct cli_verb cli_verbs[] = {
          "place, up to the previous position, and delete read models that were "
          "not recreated. A sql_projection needs `reset`; its missing tables "
          "are created, and existing tables are not altered. --key rebuilds one "
-         "read model in one transaction and needs no host.",
+         "read model in one transaction and needs no host. --side-by-side "
+         "fills a second table and then switches to it.",
      .options = rebuild_options,
      .min_args = 1,
      .max_args = 1,

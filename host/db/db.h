@@ -76,6 +76,7 @@ enum db_can {
     DB_SENDS_ALL = 1 << 4, /* rows that nobody reads travel all the same */
     DB_SEES_EARLIER = 1 << 6, /* what a statement that waited for a lock tells
                                * of other rows was so before it waited */
+    DB_CAN_UNDO_DDL = 1 << 7,
 };
 
 /** Opens a connection. UNAVAILABLE when it cannot be reached, BUSY when it is a

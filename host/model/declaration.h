@@ -101,11 +101,13 @@ struct declaration {
     bool passes_gaps;       /* on_missing_history = "continue" */
     bool single_owner;      /* distribution = "single-owner" */
     bool rebuild_on_change; /* on_change = "rebuild" */
+    bool side_by_side;      /* on_change = "side-by-side" */
     bool own_key;           /* a key function: keys are not the message's own */
     /* of what the declaration does not say itself, the configuration's */
     struct failure_policy policy;
     /* keyed projections */
-    const char *table; /* query table */
+    const char *table;      /* query table */
+    const char *live_table; /* only in a shadow: the table it will replace */
     const struct declaration_field *fields;
     size_t nfields;
     bool topic;        /* topic = true: on without a reader, too */

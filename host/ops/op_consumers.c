@@ -1,5 +1,6 @@
 #include "ops/op_consumers.h"
 
+#include "app/side_by_side.h"
 #include "job/job_view.h"
 #include "ops/operate_json.h"
 #include "ops/status/status_json.h"
@@ -52,10 +53,23 @@ static const struct op_param rebuild_params[] = {
      .doc = "rebuild only this read model, immediately"},
     {.name = "cancel",
      .type = OP_FLAG,
-     .doc = "cancel a rebuild that has not reset the checkpoints yet"},
+     .doc = "cancel a rebuild that has not reset the checkpoints or switched "
+            "tables yet"},
     {.name = "restart",
      .type = OP_FLAG,
      .doc = "start again even if a replay is in progress"},
+    {.name = "side_by_side",
+     .type = OP_FLAG,
+     .doc = "fill a second table, then switch to it"},
+    {.name = "rollback",
+     .type = OP_FLAG,
+     .doc = "return to the table from before a side-by-side rebuild"},
+    {.name = "keep",
+     .type = OP_DURATION,
+     .argument = "AGE",
+     .fallback = SIDE_BY_SIDE_KEEP_US,
+     .doc = "keep the previous table for this time (default 24h)"},
+    {.name = "finish", .type = OP_FLAG, .doc = "drop the previous table now"},
     {.name = NULL},
 };
 
@@ -163,7 +177,11 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
         .force = op_flag(call, "force"),
     };
     struct operate_result *result = op_data(call, sizeof(*result));
+    enum status status = side_by_side_check_unsubscribe(
+        call->context.app, op_text(call, "consumer"), diag);
 
+    if (status != STATUS_OK)
+        return status;
     return finish(call,
                   operate_unsubscribe(&call->env, op_text(call, "consumer"),
                                       &how, result, diag));
@@ -178,6 +196,18 @@ static enum status check_rebuild(struct op_call *call, struct diag *diag)
     if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "restart") > 1)
         return diag_set(diag, STATUS_USAGE,
                         "--key, --cancel and --restart cannot be combined");
+    if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "rollback") +
+            op_flag(call, "finish") +
+            (op_flag(call, "side_by_side") || op_flag(call, "restart")) >
+        1)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "use only one of --key, --cancel, --rollback, --finish and "
+            "--side-by-side; --restart can accompany only --side-by-side");
+    if (op_text(call, "keep") != NULL && !op_flag(call, "side_by_side") &&
+        !op_flag(call, "rollback"))
+        return diag_set(diag, STATUS_USAGE,
+                        "--keep requires --side-by-side or --rollback");
     return STATUS_OK;
 }
 
@@ -191,6 +221,10 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
         .key = op_text(call, "key"),
         .cancel = op_flag(call, "cancel"),
         .restart = op_flag(call, "restart"),
+        .side_by_side = op_flag(call, "side_by_side"),
+        .rollback = op_flag(call, "rollback"),
+        .finish = op_flag(call, "finish"),
+        .keep_us = op_integer(call, "keep"),
     };
     status = rebuild_run(call->context.app, &result->order, &result->report,
                          diag);

@@ -52,6 +52,12 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
 
     buffer_append_char(out, '{');
     json_member_string(out, &first, "consumer", order->consumer);
+    if (report->side_by_side) {
+        json_member_bool(out, &first, "changed", report->asked.changed);
+        json_member_string(out, &first, "phase", report->phase);
+        buffer_append_char(out, '}');
+        return;
+    }
     if (order->key != NULL) {
         json_member_string(out, &first, "key", order->key);
         json_member_bool(out, &first, "changed", true);

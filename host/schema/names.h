@@ -69,7 +69,8 @@
     X(JOBS, "jobs_table", "MOONTIDE_JOBS", "messaging")                        \
     X(JOB_LISTENERS, "job_listeners_table", "MOONTIDE_JOB_LISTENERS",          \
       "messaging")                                                             \
-    X(TYPED_TYPES, "typed_types_table", "MOONTIDE_TYPED_TYPES", "messaging")
+    X(TYPED_TYPES, "typed_types_table", "MOONTIDE_TYPED_TYPES", "messaging")   \
+    X(REBUILDS, "rebuilds_table", "MOONTIDE_REBUILDS", "cqrs")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

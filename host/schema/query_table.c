@@ -240,6 +240,18 @@ static enum status create_table(struct db *db, const struct names *names,
     return status;
 }
 
+enum status query_table_create(struct db *db, const struct query_table *table,
+                               struct diag *diag)
+{
+    struct db_shape wanted = declared_shape(table);
+    enum status status = query_table_check(table, diag);
+
+    if (status == STATUS_OK)
+        status = db_create_table(db, &wanted, diag);
+    mem_free((void *)wanted.columns);
+    return status;
+}
+
 enum status query_table_prepare(struct db *db, const struct names *names,
                                 const struct query_table *table, bool create,
                                 struct diag *diag)

@@ -68,4 +68,8 @@ enum status query_table_prepare(struct db *db, const struct names *names,
                                 const struct query_table *table, bool create,
                                 struct diag *diag) MUST_CHECK;
 
+/** Creates the table, inside db_begin_schema. */
+enum status query_table_create(struct db *db, const struct query_table *table,
+                               struct diag *diag) MUST_CHECK;
+
 #endif

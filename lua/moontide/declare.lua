@@ -147,9 +147,11 @@ local function check_distribution(d, word)
 end
 
 local function check_on_change(d, on_change)
-  if on_change ~= nil and on_change ~= "rebuild" then
-    fail(d, 'on_change is %s; it must be "rebuild", or omitted to halt the projection when its declaration changes',
-      describe(on_change))
+  if on_change == "side-by-side" then
+    if d.kind ~= "projection" then fail(d, 'on_change = "side-by-side" needs a keyed projection; use "rebuild"') end
+  elseif on_change ~= nil and on_change ~= "rebuild" then
+    fail(d, 'on_change is %s; it must be "rebuild", or omitted to halt the projection when its declaration changes'
+      .. '; a keyed projection also accepts "side-by-side"', describe(on_change))
   end
   return on_change
 end

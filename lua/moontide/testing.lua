@@ -512,10 +512,11 @@ function Host:resume(consumer, options)
   return operate(self, "resume", consumer, options, { "past", "every_key", "accept" })
 end
 
---- rebuild(consumer[, { key, cancel, restart }]): resets its progress, or makes one read
+--- rebuild(consumer[, options]): resets its progress, or makes one read
 -- model anew; the next run replays.
 function Host:rebuild(consumer, options)
-  return operate(self, "rebuild", consumer, options, { "key", "cancel", "restart" })
+  return operate(self, "rebuild", consumer, options,
+    { "key", "cancel", "restart", "side_by_side", "rollback", "keep", "finish" })
 end
 
 --- unsubscribe(consumer[, { source, force }])

@@ -13,7 +13,8 @@ from lane import ROOT, Log
 from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
-FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs")
+FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
+               "shadow")
 QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")

@@ -176,6 +176,9 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = registry_read(env->db, env->catalog, &c->name, &row, diag);
+    if (status == STATUS_OK && row.epoch > 0 && strcmp(row.id, c->row.id) != 0)
+        status = diag_set(diag, STATUS_FENCED,
+                          "a side-by-side rebuild replaced this version");
     if (status == STATUS_OK)
         status = declared_overtaken(c, &row, diag);
     if (status == STATUS_OK)

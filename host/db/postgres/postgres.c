@@ -212,7 +212,8 @@ static const struct db_dialect *dialect_of(const struct db_session *session)
     static const struct db_dialect dialect = {
         .name = "postgres",
         .can = DB_CAN_SEQUENCE | DB_CAN_MANY_HOSTS | DB_CAN_NOTIFY |
-               DB_CAN_MERGE | DB_SENDS_ALL | DB_CAN_LEAVE | DB_SEES_EARLIER,
+               DB_CAN_MERGE | DB_SENDS_ALL | DB_CAN_LEAVE | DB_SEES_EARLIER |
+               DB_CAN_UNDO_DDL,
     };
 
     (void)session;

@@ -70,6 +70,11 @@ static struct db_sql lookup_sql(struct db_session *session,
     while (table->columns[key].role != DB_KEY)
         key++;
     build_lookup(&session->text, table, wants, key);
+    /* A prepared statement fails once if its result types have changed. */
+    buffer_append_string(&session->text, " /*");
+    for (size_t i = 0; i < table->ncolumns; i++)
+        buffer_printf(&session->text, " %u", wants[i]->type);
+    buffer_append_string(&session->text, " */");
     return db_sql_make(buffer_text(&session->text), DB_HOST);
 }
 

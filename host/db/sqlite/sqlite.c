@@ -347,7 +347,7 @@ static const struct db_dialect *dialect_of(const struct db_session *session)
 {
     static const struct db_dialect dialect = {
         .name = "sqlite",
-        .can = DB_CAN_MERGE,
+        .can = DB_CAN_MERGE | DB_CAN_UNDO_DDL,
     };
 
     (void)session;

@@ -283,6 +283,9 @@ static enum status write_epochs(const struct read_model_table *table,
 {
     struct db_value *values = arena_alloc(arena, count * 3 * sizeof(*values));
 
+    if (table->declaration->live_table != NULL)
+        return STATUS_OK; /* read_model_sync writes them after the switch */
+
     for (size_t i = 0; i < count; i++) {
         values[3 * i] = db_text_value(table->projection);
         values[3 * i + 1] = db_text_value(rows[i].key);

@@ -13,6 +13,7 @@
 #include "ops/status/status_rate.h"
 #include "ops/status/status_saga.h"
 #include "ops/status/status_scripts.h"
+#include "ops/status/status_shadow.h"
 #include "ops/status/status_table.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
@@ -135,6 +136,8 @@ enum status status_read(struct application *app,
         status = status_consumers_read(&reading, diag);
     if (status == STATUS_OK)
         status = status_owners_read(&reading, diag);
+    if (status == STATUS_OK)
+        status = status_shadow_read(app, request, report, diag);
     if (status == STATUS_OK)
         status = status_scripts_read(app, report, diag);
     if (status == STATUS_OK)

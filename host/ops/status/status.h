@@ -78,8 +78,10 @@ struct status_consumer {
     /* The declaration beside what is stored; EQUAL unless there is both. */
     struct fingerprint_change change;
     bool rebuild_on_change;
-    bool rebuildable;   /* false: an SQL projection without a reset */
-    const char *tables; /* file of an SQL projection's tables, or NULL */
+    bool awaits_switch;       /* a side-by-side rebuild covers the change */
+    const char *side_by_side; /* JSON, or NULL */
+    bool rebuildable;         /* false: an SQL projection without a reset */
+    const char *tables;       /* file of an SQL projection's tables, or NULL */
     struct status_owner *owners;
     size_t nowners;
     const char *table_problem; /* a sentence; NULL: none is known */

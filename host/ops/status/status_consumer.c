@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "consumer/store/message_copy.h"
 #include "consumer/store/registry.h"
+#include "consumer/store/shadow.h"
 #include "ops/status/status_lag.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
@@ -40,14 +41,20 @@ const struct declaration *
 status_consumer_declaration(const struct status_request *request,
                             const struct status_consumer *consumer)
 {
+    const struct text stem = {consumer->name, shadow_name_stem(consumer->name)};
+    const struct declaration *shadowed = NULL;
+
     for (size_t i = 0; i < request->ndeclarations; i++) {
         const struct declaration *declaration = &request->declarations[i];
 
         if (strcmp(declaration->name, consumer->name) == 0 &&
             strcmp(declaration_consumer_type(declaration), consumer->type) == 0)
             return declaration;
+        if (declaration->kind == DECLARATION_PROJECTION &&
+            text_equal(text_of(declaration->name), stem))
+            shadowed = declaration;
     }
-    return NULL;
+    return shadowed;
 }
 
 /* --- rows of consumers ---------------------------------------------------- */
@@ -116,7 +123,8 @@ static void compare(const struct status_reading *reading,
 
     if (declaration == NULL)
         return;
-    consumer->rebuild_on_change = declaration->rebuild_on_change;
+    consumer->rebuild_on_change = declaration->rebuild_on_change ||
+                                  declaration->side_by_side;
     consumer->rebuildable = declaration->kind == DECLARATION_PROJECTION ||
                             declaration->resettable;
     if (declaration->tables_file != NULL)

@@ -65,6 +65,7 @@ void status_declaration_halted(const struct status_consumer *consumer,
 static bool start_compares(const struct status_consumer *consumer)
 {
     return consumer->declared && consumer->registered &&
+           !consumer->awaits_switch &&
            (strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) ==
                 0 ||
             strcmp(consumer->halt_reason, halt_reason_word(HALT_APPLY_ERROR)) ==
@@ -99,6 +100,8 @@ void status_declaration_note(const struct status_consumer *consumer,
     bool older = verdict == FINGERPRINT_OLDER_CODE;
     bool due = verdict == FINGERPRINT_REBUILD_DUE;
 
+    if (consumer->awaits_switch)
+        return;
     if (consumer->rebuild_on_change && start_compares(consumer) &&
         (due || verdict == FINGERPRINT_CHANGED)) {
         buffer_printf(sentence,

@@ -220,6 +220,9 @@ static void write_consumer(struct buffer *out,
                       (double)consumer->lag_us / (double)CLOCK_SECOND);
     write_amount(out, &first, "rate", consumer->rate);
     write_replay(out, &first, consumer);
+    if (consumer->side_by_side != NULL)
+        json_member_raw(out, &first, "side_by_side",
+                        text_of(consumer->side_by_side));
     json_write_key(out, &first, "undelivered");
     buffer_append_char(out, '{');
     for (size_t i = 0; i < consumer->nundelivered; i++)

@@ -158,6 +158,7 @@ static const char *found_before(const struct status_request *request,
 static bool has_table(const struct status_consumer *consumer)
 {
     return consumer->declared && consumer->registered &&
+           !consumer->awaits_switch &&
            strcmp(consumer->state, consumer_state_word(CONSUMER_REBUILDING)) !=
                0;
 }

@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "app/rebuild_run.h"
+#include "app/side_by_side.h"
 #include "base/buffer.h"
 #include "base/memory.h"
 #include "consumer/apply/rebuild.h"
@@ -26,16 +27,20 @@
 
 /* --- open and close ------------------------------------------------------- */
 
+void host_free_worker(struct host *host, struct worker *worker)
+{
+    struct declared_consumer *declared = &worker->declared;
+
+    host->before.applied += declared->consumer.applied;
+    host->before.failed += declared->consumer.failed;
+    host->before.fired += declared->consumer.fired;
+    declared_consumer_free(declared);
+}
+
 void host_free_workers(struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct declared_consumer *declared = &host->workers[i].declared;
-
-        host->before.applied += declared->consumer.applied;
-        host->before.failed += declared->consumer.failed;
-        host->before.fired += declared->consumer.fired;
-        declared_consumer_free(declared);
-    }
+    for (size_t i = 0; i < host->nworkers; i++)
+        host_free_worker(host, &host->workers[i]);
     page_cache_clear(&host->pages);
     mem_free(host->workers);
     host->workers = NULL;
@@ -48,6 +53,7 @@ static void host_free(struct host *host)
     publishing_close(&host->outbox.publishing);
     host_bell_close(host);
     host_free_workers(host);
+    host_shadow_free(host);
     host_lease_free(host);
     compactor_free(&host->compactor);
     host_topics_free(host);
@@ -140,8 +146,12 @@ static enum status start_worker(struct host *host, struct worker *worker,
     struct declared_consumer *declared = &worker->declared;
     struct rebuild_report report;
     bool anew, ready = true;
-    enum status status = declared_table_on_change(
-        host->app, declared->declaration, &anew, diag);
+    enum status status;
+
+    if (!host_shadow_allows(worker))
+        return STATUS_OK;
+    status = declared_table_on_change(host->app, declared->declaration, &anew,
+                                      diag);
 
     if (status == STATUS_OK)
         status = host_switch_source(host, declared->declaration, &ready, diag);
@@ -160,7 +170,9 @@ static enum status start_worker(struct host *host, struct worker *worker,
                   &(struct log_about){.consumer = declared->declaration->name},
                   "is being rebuilt because of on_change: its table had a "
                   "different shape and was recreated");
-    status = start_consumer(&declared->consumer, diag);
+    status = host_shadow_may_switch(worker)
+                 ? start_open(&declared->consumer, diag)
+                 : start_consumer(&declared->consumer, diag);
     if (status == STATUS_OK && declared->saga != NULL)
         status = move_saga(host->app, &declared->consumer, diag);
     if (status == STATUS_OK)
@@ -242,6 +254,10 @@ enum status host_open(struct application *app,
     host->workers = host_make_workers(host, app->script, &host->nworkers);
     for (size_t i = 0; i < host->nworkers; i++)
         host->workers[i].declared.consumer.keeps_halt = host->options.replaces;
+    host_shadow_open(host, NULL);
+    status = side_by_side_on_change(app, app->script, diag);
+    if (status == STATUS_OK)
+        status = host_shadow_arrange(host, diag);
     for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++)
         status = start_in_order(host, &host->workers[i], diag);
     if (status == STATUS_OK)
@@ -507,7 +523,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
             own = consumer_reload(&worker->declared.consumer, &worker->trouble);
             worker->reload = own != STATUS_OK;
         }
-        if (own == STATUS_OK && host_sources_allow(host, worker, &any))
+        if (own == STATUS_OK && host_shadow_allows(worker) &&
+            host_sources_allow(host, worker, &any))
             own = step_worker(host, worker, &worked, &worker->trouble);
         any |= worked;
         if (own == STATUS_OK && worked) {
@@ -526,6 +543,9 @@ enum status host_step(struct host *host, struct host_progress *progress,
         enum status own = host_outbox_step(host, &any,
                                            status == STATUS_OK ? diag : &other);
 
+        if (own == STATUS_OK)
+            own = host_shadow_step(host, &any,
+                                   status == STATUS_OK ? diag : &other);
         if (own == STATUS_OK)
             own = host_inbox_step(host, &any,
                                   status == STATUS_OK ? diag : &other);

@@ -6,7 +6,11 @@
 static struct worker *worker_of(const struct host *host,
                                 const struct publishing_lane *lane)
 {
-    return &host->workers[lane->route->index];
+    struct worker *worker = host->workers;
+
+    while (strcmp(worker->declared.declaration->name, lane->route->name) != 0)
+        worker++;
+    return worker;
 }
 
 static void log_staging_only(const struct application *app)

@@ -15,6 +15,7 @@
 #include "run/host/host_jobs.h"
 #include "run/host/host_lease.h"
 #include "run/host/host_outbox.h"
+#include "run/host/host_shadow.h"
 #include "run/upkeep/burden_watch.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
@@ -36,13 +37,14 @@ struct host_topic {
 /* One declared consumer and the model that applies for it. */
 struct worker {
     struct declared_consumer declared;
-    struct host_topic *topic; /* its source */
-    size_t lease;             /* index in host_lease.consumers */
-    bool started;             /* its consumer is registered and read */
-    bool unswitched;          /* its own topic is to be switched on still */
-    bool added;               /* by a reload: the version before had it not */
-    struct diag trouble;      /* of its last step */
-    bool stuck;               /* and that does not pass by itself */
+    struct shadow_watch *watch; /* of a keyed projection */
+    struct host_topic *topic;   /* its source */
+    size_t lease;               /* index in host_lease.consumers */
+    bool started;               /* its consumer is registered and read */
+    bool unswitched;            /* its own topic is to be switched on still */
+    bool added;                 /* by a reload: the version before had it not */
+    struct diag trouble;        /* of its last step */
+    bool stuck;                 /* and that does not pass by itself */
     bool stuck_told;
     struct backoff still;   /* how long it stands still before it is tried */
     int64_t still_until;    /* monotonic */
@@ -73,6 +75,7 @@ struct host {
     struct host_lease lease;
     struct host_inbox inbox;
     struct host_jobs *jobs;
+    struct host_shadow *shadow;
     struct host_outbox outbox;
     int bell; /* an eventfd; -1 until a background thread needs it */
     struct worker *workers;
@@ -129,6 +132,7 @@ enum status host_start_late(struct host *host, struct worker *worker,
 void host_start_workers(struct host *host);
 /** Ends them; what they have counted stays with the host. */
 void host_free_workers(struct host *host);
+void host_free_worker(struct host *host, struct worker *worker);
 /** Reads again where each consumer stands: memory runs ahead of what a lost
  * connection has left. */
 enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;

@@ -1,4 +1,5 @@
 #include "base/arena.h"
+#include "base/hash.h"
 #include "consumer/apply/fire.h"
 #include "consumer/apply/retry_turn.h"
 #include "consumer/store/deadline.h"
@@ -59,6 +60,7 @@ struct states_seen {
     struct host *host;
     bool *changed; /* by worker */
     bool *found;
+    uint64_t hash; /* of all ids and epochs */
 };
 
 /* What one worker knows of its consumer's row, against the row. */
@@ -66,6 +68,7 @@ static void state_seen(void *arg, const struct consumer_row *row)
 {
     struct states_seen *seen = arg;
 
+    seen->hash += hash_fnv1a64(text_of(row->id)) * (uint64_t)(row->epoch + 1);
     for (size_t i = 0; i < seen->host->nworkers; i++) {
         const struct consumer_row *known = &seen->host->workers[i]
                                                 .declared.consumer.row;
@@ -154,6 +157,7 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
             continue;
         worker->reload = true;
     }
+    host_shadow_notice(host, seen.hash);
     arena_free(&arena);
     return status;
 }

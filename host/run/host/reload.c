@@ -1,5 +1,6 @@
 #include "run/host/reload.h"
 
+#include "app/side_by_side.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/apply/declared.h"
@@ -36,13 +37,19 @@ static enum status find_halting(struct application *app,
                                            list[i].name};
         struct fingerprint_change change;
         struct consumer_row row;
+        struct shadow shadow;
+        bool defers;
 
         status = registry_read(app->db, app->catalog, &name, &row, diag);
         if (status != STATUS_OK || !declaration_is_projection(&list[i]) ||
             !declared_halts(&row, &list[i].fingerprint,
                             list[i].rebuild_on_change, &change))
             continue;
-        if (halting->count++ == 0) {
+        shadow = shadow_step_of(app, list[i].name);
+        status = shadow_read(&shadow, diag);
+        defers = side_by_side_defers(&shadow, &list[i]);
+        shadow_free(&shadow);
+        if (!defers && halting->count++ == 0) {
             halting->first = &list[i];
             halting->change = change;
         }
@@ -174,7 +181,7 @@ static void take_over(struct host *host, struct script *script, bool accept)
     host->workers = workers;
     host->nworkers = count;
     host_lease_consumers(host);
-    script_close(old);
+    host_shadow_open(host, old);
 }
 
 enum status host_switch(struct host *host, struct script *script,
@@ -190,6 +197,8 @@ enum status host_switch(struct host *host, struct script *script,
         status = host_save(host, diag);
     if (status == STATUS_OK)
         status = application_tables(app, script, app->script, diag);
+    if (status == STATUS_OK)
+        status = side_by_side_on_change(app, script, diag);
     if (status != STATUS_OK)
         return status;
     /* what goes wrong from here on is no repeat of what went wrong before */
@@ -202,7 +211,8 @@ enum status host_switch(struct host *host, struct script *script,
     db_withdraw(app->db); /* it was asked for in the old one's words */
     traits_expire(app->db);
     take_over(host, script, terms->accept);
-    host_start_workers(host);
+    if (host_shadow_arrange(host, diag) == STATUS_OK)
+        host_start_workers(host);
     return STATUS_OK; /* the next step knows what they may apply */
 }
 

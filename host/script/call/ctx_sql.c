@@ -212,7 +212,8 @@ static void push_rows(struct handler_code *code, lua_State *L)
  * and how old depends on where the batch began. */
 static void refuse_own_table(const struct handler_code *code, lua_State *L)
 {
-    const char *table = code->call->declaration->table;
+    const struct declaration *d = code->call->declaration;
+    const char *table = d->live_table != NULL ? d->live_table : d->table;
     struct text text;
 
     text.data = lua_tolstring(L, 2, &text.len);

@@ -441,7 +441,10 @@ static void take_declaration(struct declare_build *b, size_t index)
     d->aggregates = declare_texts(b, "aggregates", &d->naggregates);
     d->passes_gaps = declare_boolean(b, b->at, "passes_gaps");
     d->single_owner = declare_boolean(b, b->at, "single_owner");
-    d->rebuild_on_change = declare_text(b, "on_change").data != NULL;
+    d->rebuild_on_change = text_equal(declare_text(b, "on_change"),
+                                      TEXT_LITERAL("rebuild"));
+    d->side_by_side = text_equal(declare_text(b, "on_change"),
+                                 TEXT_LITERAL("side-by-side"));
     b->code->key = declare_function(b, "key");
     b->code->reset = declare_function(b, "reset");
     d->own_key = b->code->key != LUA_NOREF;

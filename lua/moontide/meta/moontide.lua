@@ -204,7 +204,7 @@ function Ctx:reply(type, payload, options) end
 ---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[] aggregate types; default: all
 ---@field revision? integer raise it to request a rebuild
----@field on_change? "rebuild" rebuild instead of halting when the declaration changes
+---@field on_change? "rebuild"|"side-by-side" rebuild instead of halting when the declaration changes
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
 ---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
 ---@field key? fun(event: moontide.Event): moontide.Key, ... default: the message's key

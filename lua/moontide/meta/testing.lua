@@ -303,8 +303,17 @@ function Host:pause(consumer) end
 ---@return table
 function Host:resume(consumer, options) end
 
+---@class moontide.RebuildOptions
+---@field key? string
+---@field cancel? boolean
+---@field restart? boolean
+---@field side_by_side? boolean
+---@field rollback? boolean
+---@field keep? string how long the previous table is kept
+---@field finish? boolean
+
 ---@param consumer string
----@param options? { key?: string, cancel?: boolean, restart?: boolean }
+---@param options? moontide.RebuildOptions
 ---@return table
 function Host:rebuild(consumer, options) end
 

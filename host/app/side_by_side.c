@@ -1,0 +1,445 @@
+#include "app/side_by_side.h"
+
+#include "app/declared_table.h"
+#include "app/optional_tables.h"
+#include "base/hash.h"
+#include "schema/table_swap.h"
+#include "topic/read_model_switch.h"
+
+#define TRY_FOR_US        (10 * CLOCK_SECOND)
+#define CONSUMER_NAME_MAX 255
+
+struct request {
+    struct application *app;
+    const struct declaration *declaration;
+    const struct rebuild_order *order;
+    struct rebuild_report *report;
+    bool automatic;
+    struct shadow shadow;
+};
+
+static enum fingerprint_verdict verdict(const struct consumer_row *row,
+                                        const struct declaration *d)
+{
+    return fingerprint_compare(registry_fingerprint(row), &d->fingerprint)
+        .verdict;
+}
+
+bool side_by_side_is_previous(const struct shadow *s,
+                              const struct declaration *d)
+{
+    return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
+           (shadow_matches(s, &d->fingerprint) ||
+            (verdict(&s->row, d) == FINGERPRINT_OLDER_CODE &&
+             verdict(&s->live, d) == FINGERPRINT_CHANGED));
+}
+
+static bool asks_for_rebuild(const struct shadow *s,
+                             const struct declaration *d)
+{
+    return d->side_by_side && !side_by_side_is_previous(s, d) &&
+           (verdict(&s->live, d) == FINGERPRINT_CHANGED ||
+            verdict(&s->live, d) == FINGERPRINT_REBUILD_DUE);
+}
+
+static bool is_building(const struct shadow *s, const struct declaration *d)
+{
+    return s->phase == SHADOW_BUILDING && shadow_matches(s, &d->fingerprint);
+}
+
+bool side_by_side_defers(const struct shadow *s, const struct declaration *d)
+{
+    return s->live.exists && verdict(&s->live, d) != FINGERPRINT_EQUAL &&
+           (is_building(s, d) || asks_for_rebuild(s, d) ||
+            side_by_side_is_previous(s, d));
+}
+
+enum status side_by_side_read_defers(struct application *app,
+                                     const struct declaration *d, bool *defers,
+                                     struct diag *diag)
+{
+    struct shadow s = shadow_step_of(app, d->name);
+    enum status status = shadow_step_read(&s, diag);
+
+    *defers = s.phase == SHADOW_SWITCHING || side_by_side_defers(&s, d);
+    shadow_free(&s);
+    return status;
+}
+
+static enum status refuse(const struct request *r, const char *reason,
+                          struct diag *diag)
+{
+    return diag_set(
+        diag, STATUS_REFUSED, "%s '%s' cannot be %s: %s",
+        declaration_kind_word(r->declaration->kind), r->declaration->name,
+        r->order->rollback ? "rolled back" : "rebuilt side by side", reason);
+}
+
+/* A replay of part of the history would give a partly filled table. */
+static enum status check_source(struct request *r, const char *source,
+                                struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    const char *read = read_model_topic_projection(source);
+    struct read_model_switch topic = {.on = true, .filled = true};
+    struct high_water_mark mark;
+    enum status status = STATUS_OK;
+
+    if (read != NULL)
+        status = read_model_switch_read(s->db, s->catalog, read, &s->arena,
+                                        &topic, diag);
+    if (status == STATUS_OK && !(topic.on && topic.filled))
+        return refuse(r,
+                      "the read model topic that it reads is not filled; first "
+                      "run its source with topic = true",
+                      diag);
+    if (status == STATUS_OK)
+        status = high_water_mark_read(s->db, s->catalog, source, &mark, diag);
+    if (status == STATUS_OK && mark.start > 0)
+        return refuse(r,
+                      "messages were deleted from its topic, so the new table "
+                      "would be incomplete",
+                      diag);
+    return status;
+}
+
+static enum status subscribe(struct request *r, const char *source,
+                             int64_t epoch, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, s->name};
+    struct high_water_mark mark;
+    enum status status = high_water_mark_read(s->db, s->catalog, source, &mark,
+                                              diag);
+
+    if (status == STATUS_OK)
+        status = registry_subscribe(s->db, s->catalog, &name, source,
+                                    r->app->settings->partitions, &r->app->ids,
+                                    s->since_us, &s->row, diag);
+    if (status != STATUS_OK)
+        return status;
+    return checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,
+                            mark.end > 0 ? mark.end : CHECKPOINT_NONE, diag);
+}
+
+static enum status name_table(struct shadow *s, const struct declaration *d,
+                              struct diag *diag)
+{
+    size_t longest = 0;
+    char hashed[16];
+
+    for (size_t i = 0; i < d->nfields; i++)
+        if (strlen(d->fields[i].name) > longest)
+            longest = strlen(d->fields[i].name);
+    /* The names of its indexes must fit too. */
+    longest += strlen("idx___9999_") + strlen(d->table);
+    (void)snprintf(hashed, sizeof(hashed), "mt_%08x",
+                   hash_fnv1a32(text_of(d->table)));
+    return shadow_step_table_name(
+        s, longest <= TABLE_NAME_MAX ? d->table : hashed, &s->table, diag);
+}
+
+static enum status check_swap(struct shadow *s, struct diag *diag)
+{
+    struct table_swap swap = {s->db, s->catalog, s->live_table, s->table, NULL};
+    enum status status = shadow_step_table_name(s, NULL, &swap.retired, diag);
+
+    if (status == STATUS_OK)
+        status = table_swap_prepare(&swap, diag);
+    return status == STATUS_OK ? table_swap_try(&swap, diag) : status;
+}
+
+/* The record comes first and says DROPPING, so that a table left by a crash or
+ * a refusal is found again. */
+static enum status create_table(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    struct declaration copy = *r->declaration;
+    enum status status = shadow_step_drop(s, diag);
+
+    if (status == STATUS_OK)
+        status = name_table(s, &copy, diag);
+    s->phase = SHADOW_DROPPING;
+    s->live_table = copy.table;
+    s->since_us = clock_now(&r->app->clock);
+    copy.table = s->table;
+    if (status == STATUS_OK)
+        status = shadow_write(s, diag);
+    return status == STATUS_OK ? declared_table_create(r->app, &copy, diag)
+                               : status;
+}
+
+static enum status check_start(struct request *r, struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    const struct shadow *s = &r->shadow;
+    bool exists;
+    enum status status = table_swap_exists(s->db, d->table, &exists, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (!s->live.exists)
+        return refuse(r, "no host has run it yet", diag);
+    if (!exists)
+        return refuse(
+            r, "its table is missing or was renamed; rebuild it in place",
+            diag);
+    if ((s->row.exists && s->phase == SHADOW_NONE) ||
+        text_utf8_length(text_of(s->name)) > CONSUMER_NAME_MAX)
+        return refuse(
+            r, "its name followed by " SHADOW_SUFFIX " is in use or too long",
+            diag);
+    if (!r->order->rollback) {
+        for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+            status = check_source(r, d->sources[i], diag);
+        return status;
+    }
+    if (s->phase != SHADOW_KEPT || !s->row.exists || s->replay_through > 0)
+        return refuse(r,
+                      "no complete previous table is kept; use --cancel to "
+                      "stop a rebuild, or --side-by-side to replay the history",
+                      diag);
+    if (verdict(&s->row, d) == FINGERPRINT_CHANGED ||
+        (verdict(&s->live, d) == FINGERPRINT_EQUAL &&
+         !shadow_matches(s, &d->fingerprint)))
+        return refuse(r, "restore its previous scripts first", diag);
+    return STATUS_OK;
+}
+
+/* A rollback is a rebuild that starts from the kept table and checkpoints. */
+static enum status start(struct request *r, struct diag *diag)
+{
+    const struct declaration *d = r->declaration;
+    struct shadow *s = &r->shadow;
+    int64_t epoch = shadow_next_epoch(s);
+    enum status status;
+
+    if ((is_building(s, d) && !r->order->restart &&
+         (s->rollback || !r->order->rollback)) ||
+        (r->automatic && !asks_for_rebuild(s, d)))
+        return STATUS_OK;
+    status = check_start(r, diag);
+    if (status == STATUS_OK)
+        status = r->order->rollback ? shadow_lock(s, diag)
+                                    : create_table(r, diag);
+    if (status == STATUS_OK)
+        status = check_swap(s, diag);
+    s->since_us = clock_now(&r->app->clock);
+    for (size_t i = 0;
+         status == STATUS_OK && !r->order->rollback && i < d->nsources; i++)
+        status = subscribe(r, d->sources[i], epoch, diag);
+    if (status == STATUS_OK)
+        status = registry_rebuilt(s->db, s->catalog, &s->row, epoch,
+                                  s->since_us, diag);
+    if (status == STATUS_OK)
+        status = undelivered_revive(s->db, s->catalog, s->row.id, diag);
+    if (status == STATUS_OK)
+        status = registry_fingerprint_accept(s->db, s->catalog, &s->row,
+                                             &d->fingerprint, diag);
+    s->phase = SHADOW_BUILDING;
+    s->rollback = r->order->rollback;
+    s->keep_us = r->order->keep_us;
+    s->error = NULL;
+    r->report->asked.changed = true;
+    return status == STATUS_OK ? shadow_write(s, diag) : status;
+}
+
+static enum status end(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+
+    if (s->phase == SHADOW_KEPT && r->order->cancel)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' has already switched to its new "
+                        "table; use --rollback to return to the previous one",
+                        s->projection);
+    if (s->phase == SHADOW_BUILDING && r->order->finish)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' has not switched to its new table "
+                        "yet; wait, or use --cancel",
+                        s->projection);
+    r->report->asked.changed = s->phase != SHADOW_NONE;
+    return shadow_step_drop(s, diag);
+}
+
+static enum status clean_up(struct request *r, struct diag *diag)
+{
+    return r->shadow.phase == SHADOW_DROPPING
+               ? shadow_step_drop(&r->shadow, diag)
+               : STATUS_OK;
+}
+
+static enum status with_schema_lock(struct request *r,
+                                    enum status (*fn)(struct request *,
+                                                      struct diag *),
+                                    struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    enum status status = db_begin_schema(s->db, diag);
+
+    if (status == STATUS_OK)
+        status = shadow_read_record(s, diag);
+    if (status == STATUS_OK &&
+        (s->phase == SHADOW_SWITCHING || s->phase == SHADOW_SYNCING))
+        status = diag_set(diag, STATUS_CONFLICT,
+                          "projection '%s' is switching tables", s->projection);
+    if (status == STATUS_OK)
+        status = fn(r, diag);
+    if (status == STATUS_OK)
+        status = db_commit(s->db, NULL, diag);
+    db_rollback(s->db);
+    return status;
+}
+
+static enum status run_once(struct request *r, struct diag *diag)
+{
+    const struct rebuild_order *order = r->order;
+    struct shadow *s = &r->shadow;
+    bool starts = order->side_by_side || order->rollback;
+    bool unfit;
+    struct diag ignored;
+    enum status status = shadow_step_settle(r->app, s, diag);
+
+    *r->report = (struct rebuild_report){.side_by_side = starts ||
+                                                         order->finish};
+    if (status != STATUS_OK || (!starts && s->phase == SHADOW_NONE))
+        return status;
+    if (order->finish ||
+        (order->cancel && s->live.state != CONSUMER_REBUILDING)) {
+        r->report->side_by_side = true;
+        return with_schema_lock(r, end, diag);
+    }
+    if (!starts && s->phase == SHADOW_BUILDING && !order->cancel)
+        return diag_set(diag, STATUS_REFUSED,
+                        "projection '%s' is being rebuilt side by side; wait "
+                        "for the switch, or use --cancel first",
+                        s->projection);
+    if (!starts)
+        return STATUS_OK;
+    if (r->declaration->kind != DECLARATION_PROJECTION)
+        return refuse(
+            r, "its handlers name their own tables; rebuild it in place", diag);
+    if (!r->app->settings->schema_create)
+        return refuse(
+            r, "that creates and renames tables, and schema.create is off",
+            diag);
+    /* This refuses a table that is not a query table. */
+    status = declared_table_unfit(r->app, r->declaration, &unfit, diag);
+    if (status == STATUS_OK)
+        status = optional_tables_require(r->app, TABLE_BIT(TABLE_REBUILDS),
+                                         diag);
+    if (status != STATUS_OK)
+        return status;
+    status = with_schema_lock(r, start, diag);
+    if (status != STATUS_OK)
+        (void)with_schema_lock(r, clean_up, &ignored);
+    return status;
+}
+
+static enum status run(struct request *r, struct diag *diag)
+{
+    int64_t until = clock_monotonic() + TRY_FOR_US;
+    enum status status;
+
+    do
+        status = run_once(r, diag);
+    while (status == STATUS_CONFLICT && clock_monotonic() < until);
+    r->report->phase = shadow_phase_word(r->shadow.phase);
+    return status;
+}
+
+enum status side_by_side_run(struct application *app,
+                             const struct declaration *d,
+                             const struct rebuild_order *order,
+                             struct rebuild_report *report, struct diag *diag)
+{
+    struct request r = {app,    d,     order,
+                        report, false, shadow_step_of(app, d->name)};
+    enum status status = run(&r, diag);
+
+    shadow_free(&r.shadow);
+    return status;
+}
+
+enum status side_by_side_progress(struct application *app, const char *consumer,
+                                  struct rebuild_progress *progress,
+                                  struct diag *diag)
+{
+    struct shadow s = shadow_step_of(app, consumer);
+    enum status status = shadow_step_read(&s, diag);
+    bool building = s.phase == SHADOW_BUILDING;
+
+    *progress = (struct rebuild_progress){
+        .replaying = status != STATUS_OK ||
+                     (s.phase >= SHADOW_BUILDING && s.phase <= SHADOW_SYNCING),
+        .done = s.position,
+        .through = s.replay_through > 0 ? s.replay_through : s.position,
+        .hosts = building ? s.hosts : 1, /* any host can complete it */
+    };
+    if (status == STATUS_OK && building && s.row.state != CONSUMER_RUNNING)
+        status = diag_set(diag, STATUS_FAILED,
+                          "the new version of projection '%s' is %s; see "
+                          "`moontide status %s`",
+                          consumer, consumer_state_word(s.row.state), s.name);
+    (void)snprintf(progress->id, sizeof(progress->id), "%s",
+                   building ? s.row.id : s.live.id);
+    shadow_free(&s);
+    return status;
+}
+
+enum status side_by_side_check_unsubscribe(struct application *app,
+                                           const char *consumer,
+                                           struct diag *diag)
+{
+    const struct text stem = {consumer, shadow_name_stem(consumer)};
+    struct arena arena = ARENA_EMPTY;
+    struct shadow s = shadow_step_of(app, arena_string(&arena, stem));
+    enum status status = stem.len > 0 ? shadow_step_read(&s, diag) : STATUS_OK;
+
+    if (status == STATUS_OK && s.phase != SHADOW_NONE && s.live.exists)
+        status = diag_set(diag, STATUS_REFUSED,
+                          "'%s' belongs to a side-by-side rebuild; use "
+                          "`moontide rebuild %s` with --cancel or --finish",
+                          consumer, s.projection);
+    shadow_free(&s);
+    arena_free(&arena);
+    return status;
+}
+
+static enum status on_change(struct application *app,
+                             const struct declaration *d, struct diag *diag)
+{
+    const struct rebuild_order order = {.side_by_side = true,
+                                        .keep_us = SIDE_BY_SIDE_KEEP_US};
+    struct rebuild_report report = {.applied = 0};
+    struct request r = {app,     d,    &order,
+                        &report, true, shadow_step_of(app, d->name)};
+    enum status status = shadow_step_read(&r.shadow, diag);
+
+    /* An in-place rebuild relies on the epoch rows that the sync writes. */
+    if (status == STATUS_OK && d->rebuild_on_change &&
+        verdict(&r.shadow.live, d) != FINGERPRINT_EQUAL)
+        status = shadow_step_settle(app, &r.shadow, diag);
+    if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
+        !is_building(&r.shadow, d))
+        status = run(&r, diag);
+    if (status == STATUS_OK && report.asked.changed)
+        log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
+                  "is being rebuilt side by side because of on_change");
+    shadow_free(&r.shadow);
+    return status;
+}
+
+enum status side_by_side_on_change(struct application *app,
+                                   const struct script *script,
+                                   struct diag *diag)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
+        if (list[i].side_by_side || list[i].rebuild_on_change)
+            status = on_change(app, &list[i], diag);
+    return status;
+}

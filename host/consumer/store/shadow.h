@@ -1,0 +1,80 @@
+/*
+ * Shadow -- the stored state of a side-by-side rebuild: a row of
+ * MOONTIDE_REBUILDS and a second consumer, NAME@shadow. That consumer is the
+ * new version before the switch, and the previous version after it. Every
+ * function needs a transaction.
+ */
+#ifndef HOST_CONSUMER_STORE_SHADOW_H
+#define HOST_CONSUMER_STORE_SHADOW_H
+
+#include "consumer/store/registry.h"
+#include "schema/names.h"
+
+#define SHADOW_SUFFIX "@shadow"
+
+enum shadow_phase {
+    SHADOW_NONE,
+    SHADOW_BUILDING,
+    SHADOW_SWITCHING, /* the consumers are swapped; the tables may not be */
+    SHADOW_SYNCING,   /* the topic and the epochs follow the new table */
+    SHADOW_KEPT,      /* the previous table is available for a rollback */
+    SHADOW_DROPPING,
+};
+
+struct shadow {
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    const char *projection;
+    struct arena arena; /* the strings below, until the next read */
+    const char *name;   /* of the second consumer */
+    struct consumer_row live, row;
+
+    enum shadow_phase phase;
+    const char *live_table, *table;
+    const char *incoming; /* SWITCHING */
+    bool rollback;
+    int64_t keep_us, since_us;
+    const char *synced_through; /* NULL: no key yet */
+    const char *error;          /* of the last step, or NULL */
+
+    int64_t position;
+    int64_t replay_through; /* 0: the replay has ended */
+    int64_t behind;         /* positions, relative to the live version */
+    int64_t unapplied;      /* undelivered, but applied by the live version */
+    int64_t hosts;
+};
+
+const char *shadow_phase_word(enum shadow_phase phase);
+/** The length of NAME in NAME@shadow; 0 for any other consumer. */
+size_t shadow_name_stem(const char *consumer);
+
+/** Needs the first four fields. It reads the optional table only if the second
+ * consumer exists. */
+enum status shadow_read(struct shadow *shadow, struct diag *diag) MUST_CHECK;
+/** Always reads the optional table. */
+enum status shadow_read_record(struct shadow *shadow,
+                               struct diag *diag) MUST_CHECK;
+/** Excludes other steps and the batches of both consumers, then reads. */
+enum status shadow_lock(struct shadow *shadow, struct diag *diag) MUST_CHECK;
+void shadow_free(struct shadow *shadow);
+
+/** Whether the second consumer has exactly this declaration. */
+bool shadow_matches(const struct shadow *shadow,
+                    const struct fingerprint *declared);
+/** Whether only `behind` can still prevent the switch. */
+bool shadow_is_replayed(const struct shadow *shadow);
+/** An epoch above those of both consumers. */
+int64_t shadow_next_epoch(const struct shadow *shadow);
+
+enum status shadow_write(const struct shadow *shadow,
+                         struct diag *diag) MUST_CHECK;
+/** Swaps the names of the consumers, and with them all progress. A new epoch
+ * fences the hosts that run either of them. */
+enum status shadow_swap(const struct shadow *shadow, int64_t now_us,
+                        struct diag *diag) MUST_CHECK;
+/** Deletes the record and the second consumer. */
+enum status shadow_delete(const struct shadow *shadow,
+                          struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,19 @@
+/*
+ * Read-model sync -- brings a projection's topic and epoch rows into line with
+ * its table after the table was replaced. Rows are compared with the topic's
+ * latest messages, so the projection can run between batches.
+ */
+#ifndef HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
+#define HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
+
+#include "consumer/store/shadow.h"
+#include "topic/read_model_append.h"
+
+/** Handles the next keys under shadow_lock and advances shadow->synced_through
+ * in memory, to NULL after the last key. */
+enum status read_model_sync(struct shadow *shadow,
+                            const struct read_model_writer *writer,
+                            struct uuid_source *ids, int64_t now_us,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

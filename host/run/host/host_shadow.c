@@ -1,0 +1,443 @@
+#include "run/host/host_shadow.h"
+
+#include "app/side_by_side.h"
+#include "base/memory.h"
+#include "consumer/apply/standing.h"
+#include "db/traits.h"
+#include "run/host/host_parts.h"
+
+#define POLL_US     (CLOCK_SECOND / 4)
+#define POLL_END_US (CLOCK_SECOND / 50)
+#define RETRY_US    (2 * CLOCK_SECOND)
+
+/* The live version waits for a shadow within this many positions. Otherwise,
+ * constant writes could always keep one of its partitions ahead. */
+#define CLOSE_DISTANCE 20000
+
+/* One keyed projection. */
+struct shadow_watch {
+    const struct declaration *declared;
+    struct shadow stored;
+    bool known;     /* the workers agree with `stored` */
+    bool overtaken; /* it switched since these scripts were loaded */
+    bool waits;     /* the live version waits for the shadow */
+    int64_t poll_at, retry_at;
+    struct script *serving; /* runs the live version; NULL: none can */
+    char live_id[UUID_TEXT_LEN + 1];
+    const struct declaration *building; /* in `arena`, or NULL */
+    char building_id[UUID_TEXT_LEN + 1];
+    int64_t building_epoch;
+    struct arena arena;
+};
+
+struct host_shadow {
+    struct shadow_watch *watches;
+    size_t count;
+    struct script **replaced; /* oldest first */
+    size_t nreplaced;
+    uint64_t consumers;
+};
+
+static void free_watches(struct host_shadow *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        shadow_free(&all->watches[i].stored);
+        arena_free(&all->watches[i].arena);
+    }
+    mem_free(all->watches);
+    all->count = 0;
+}
+
+static void close_unused_scripts(struct host_shadow *all)
+{
+    size_t kept = 0;
+
+    for (size_t s = 0; s < all->nreplaced; s++) {
+        bool used = false;
+
+        for (size_t i = 0; i < all->count; i++)
+            used |= !all->watches[i].known ||
+                    all->watches[i].serving == all->replaced[s];
+        if (used)
+            all->replaced[kept++] = all->replaced[s];
+        else
+            script_close(all->replaced[s]);
+    }
+    all->nreplaced = kept;
+}
+
+void host_shadow_open(struct host *host, struct script *replaced)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(host->app->script,
+                                                         &count);
+    struct host_shadow *all = host->shadow;
+
+    if (all == NULL)
+        all = host->shadow = mem_alloc(sizeof(*all));
+    free_watches(all);
+    all->watches = mem_alloc(count * sizeof(*all->watches) + 1);
+    for (const struct declaration *d = list; d < list + count; d++) {
+        if (d->kind != DECLARATION_PROJECTION)
+            continue;
+        for (size_t i = 0; i < host->nworkers; i++)
+            if (host->workers[i].declared.declaration->index == d->index)
+                host->workers[i].watch = &all->watches[all->count];
+        all->watches[all->count++] = (struct shadow_watch){
+            .declared = d,
+            .stored = shadow_step_of(host->app, d->name),
+            .serving = host->app->script,
+        };
+    }
+    if (replaced == NULL)
+        return;
+    all->replaced = mem_grow(all->replaced, all->nreplaced + 1,
+                             sizeof(struct script *));
+    all->replaced[all->nreplaced++] = replaced;
+}
+
+void host_shadow_free(struct host *host)
+{
+    free_watches(host->shadow);
+    close_unused_scripts(host->shadow);
+    mem_free(host->shadow->replaced);
+    mem_free(host->shadow);
+}
+
+void host_shadow_notice(struct host *host, uint64_t consumers)
+{
+    struct host_shadow *all = host->shadow;
+
+    for (size_t i = 0; consumers != all->consumers && i < all->count; i++)
+        all->watches[i].poll_at = 0;
+    all->consumers = consumers;
+}
+
+static bool is_shadow(const struct worker *worker)
+{
+    return worker->declared.declaration->live_table != NULL;
+}
+
+static bool is_current(const struct worker *worker)
+{
+    const struct shadow *s = &worker->watch->stored;
+    const struct consumer_row *seen = is_shadow(worker) ? &s->row : &s->live;
+    const struct consumer_row *row = &worker->declared.consumer.row;
+
+    if (!worker->started || !seen->exists)
+        return true;
+    return row->epoch == seen->epoch &&
+           (!is_shadow(worker) || strcmp(row->id, seen->id) == 0);
+}
+
+/* A switch raises the epoch, which fences every batch. The worker continues
+ * only after a poll has shown what the new epoch means. */
+bool host_shadow_allows(const struct worker *worker)
+{
+    struct shadow_watch *w = worker->watch;
+
+    if (w == NULL)
+        return true;
+    w->known &= is_current(worker);
+    return w->known && w->stored.phase != SHADOW_SWITCHING &&
+           (is_shadow(worker) || !w->waits);
+}
+
+/* --- choosing the workers ------------------------------------------------- */
+
+static const struct declaration *declared_in(const struct script *script,
+                                             const struct shadow_watch *w)
+{
+    size_t count = 0;
+    const struct declaration *list = script != NULL
+                                         ? script_declarations(script, &count)
+                                         : NULL;
+
+    for (size_t i = 0; i < count; i++)
+        if (list[i].kind == DECLARATION_PROJECTION &&
+            strcmp(list[i].name, w->declared->name) == 0)
+            return &list[i];
+    return NULL;
+}
+
+static bool can_serve(const struct shadow_watch *w, const struct declaration *d)
+{
+    enum fingerprint_verdict verdict;
+
+    if (d == NULL)
+        return false;
+    verdict = fingerprint_compare(registry_fingerprint(&w->stored.live),
+                                  &d->fingerprint)
+                  .verdict;
+    if (w->overtaken)
+        return verdict == FINGERPRINT_EQUAL;
+    return verdict != FINGERPRINT_CHANGED &&
+           !(verdict == FINGERPRINT_REBUILD_DUE && d->rebuild_on_change);
+}
+
+bool host_shadow_may_switch(const struct worker *worker)
+{
+    const struct shadow_watch *w = worker->watch;
+
+    if (w == NULL || w->stored.phase != SHADOW_BUILDING)
+        return false;
+    return is_shadow(worker) ||
+           (w->stored.live.exists && w->stored.live.state != CONSUMER_HALTED &&
+            can_serve(w, worker->declared.declaration));
+}
+
+static struct script *choose_serving(struct host *host,
+                                     const struct shadow_watch *w)
+{
+    const struct host_shadow *all = host->shadow;
+    struct script *current = host->app->script;
+    bool fits = can_serve(w, w->declared);
+
+    if (!side_by_side_defers(&w->stored, w->declared) &&
+        (fits || (w->serving == current && !w->overtaken)))
+        return current;
+    for (size_t i = 0; i < all->nreplaced; i++)
+        if (can_serve(w, declared_in(all->replaced[i], w)))
+            return all->replaced[i];
+    return fits ? current : NULL;
+}
+
+static void remove_workers(struct host *host, const struct shadow_watch *w,
+                           bool shadows)
+{
+    size_t kept = 0;
+
+    db_withdraw(host->app->db);
+    page_cache_clear(&host->pages);
+    traits_expire(host->app->db);
+    for (size_t i = 0; i < host->nworkers; i++) {
+        struct worker *worker = &host->workers[i];
+
+        if (worker->watch == w && is_shadow(worker) == shadows)
+            host_free_worker(host, worker);
+        else
+            memmove(&host->workers[kept++], worker, sizeof(*worker));
+    }
+    host->nworkers = kept;
+    host_fill_forget(host);
+}
+
+static void add_workers(struct host *host, struct shadow_watch *w,
+                        struct script *script, const struct declaration *d)
+{
+    struct script *current = host->app->script;
+
+    host->workers = mem_grow(host->workers, host->nworkers + d->nsources,
+                             sizeof(*host->workers));
+    host->app->script = script; /* a consumer takes its handlers from there */
+    for (size_t i = 0; i < d->nsources; i++) {
+        struct worker *worker = &host->workers[host->nworkers++];
+
+        *worker = (struct worker){.watch = w,
+                                  .topic = host_topic_of(host, d->sources[i])};
+        declared_consumer_init(&worker->declared, host->app, &host->env,
+                               declaration_source(d, i));
+        worker->declared.consumer.keeps_halt = true;
+    }
+    host->app->script = current;
+}
+
+static bool arrange_live(struct host *host, struct shadow_watch *w)
+{
+    const struct consumer_row *live = &w->stored.live;
+    struct script *serving;
+    bool switched;
+
+    for (size_t i = 0; i < host->nworkers; i++) {
+        const struct worker *worker = &host->workers[i];
+
+        if (worker->watch == w && worker->started && !is_shadow(worker))
+            memcpy(w->live_id, worker->declared.consumer.row.id,
+                   sizeof(w->live_id));
+    }
+    switched = live->epoch > 0 && w->live_id[0] != '\0' &&
+               strcmp(w->live_id, live->id) != 0;
+
+    memcpy(w->live_id, live->id, sizeof(w->live_id));
+    w->overtaken |= switched;
+    serving = choose_serving(host, w);
+    if (serving == w->serving && !switched)
+        return false;
+    remove_workers(host, w, false);
+    w->serving = serving;
+    if (serving != NULL)
+        add_workers(host, w, serving, declared_in(serving, w));
+    else
+        log_write(&host->app->log, LOG_WARN,
+                  &(struct log_about){.consumer = w->declared->name},
+                  "this host does not update table %s, which belongs to "
+                  "another version of the projection; %s",
+                  w->declared->table,
+                  w->stored.phase == SHADOW_BUILDING
+                      ? "it takes over after the switch"
+                      : "reload the current scripts, or run `moontide rebuild` "
+                        "with --rollback");
+    return true;
+}
+
+static const struct declaration *shadow_declaration(struct shadow_watch *w)
+{
+    struct declaration *d = arena_alloc(&w->arena,
+                                        w->declared->nsources * sizeof(*d));
+
+    *d = *w->declared;
+    d->name = arena_string(&w->arena, text_of(w->stored.name));
+    d->live_table = d->table;
+    d->table = arena_string(&w->arena, text_of(w->stored.table));
+    d->topic = d->rebuild_on_change = false;
+    d->per_source = d;
+    for (size_t i = 1; i < d->nsources; i++) {
+        d[i] = *d;
+        d[i].source = d->sources[i];
+    }
+    return d;
+}
+
+static bool arrange_shadow(struct host *host, struct shadow_watch *w)
+{
+    const struct shadow *s = &w->stored;
+    bool wanted = s->phase == SHADOW_BUILDING &&
+                  shadow_matches(s, &w->declared->fingerprint);
+    bool same = w->building_epoch == s->row.epoch &&
+                strcmp(w->building_id, s->row.id) == 0;
+
+    if (w->building != NULL ? wanted && same : !wanted)
+        return false;
+    remove_workers(host, w, true);
+    arena_reset(&w->arena);
+    w->building = wanted ? shadow_declaration(w) : NULL;
+    w->building_epoch = s->row.epoch;
+    memcpy(w->building_id, s->row.id, sizeof(w->building_id));
+    if (wanted)
+        add_workers(host, w, host->app->script, w->building);
+    return true;
+}
+
+/* --- polling -------------------------------------------------------------- */
+
+static enum status refresh(struct host *host, struct shadow_watch *w,
+                           bool *worked, struct diag *diag)
+{
+    enum status status = shadow_step_read(&w->stored, diag);
+    bool changed;
+
+    w->known = status == STATUS_OK;
+    if (status != STATUS_OK)
+        return status;
+    changed = arrange_live(host, w);
+    changed |= arrange_shadow(host, w);
+    if (changed)
+        host_lease_consumers(host);
+    for (size_t i = 0; i < host->nworkers; i++)
+        if (host->workers[i].watch == w && !is_current(&host->workers[i]))
+            host->workers[i].reload = true;
+    *worked |= changed;
+    return STATUS_OK;
+}
+
+enum status host_shadow_arrange(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    bool changed = false;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->shadow->count; i++)
+        status = refresh(host, &host->shadow->watches[i], &changed, diag);
+    close_unused_scripts(host->shadow);
+    return status;
+}
+
+/* The switch compares stored checkpoints. */
+static enum status save_shadow(struct host *host, const struct shadow_watch *w,
+                               struct diag *diag)
+{
+    bool undone;
+    enum status status = flight_settle(&host->flight, &undone, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
+        struct worker *worker = &host->workers[i];
+
+        if (worker->watch == w && is_shadow(worker) && worker->started)
+            status = host_bear(
+                host, worker,
+                standing_save(&worker->declared.consumer, &worker->trouble),
+                diag);
+    }
+    return status;
+}
+
+static bool may_step(const struct host *host, const struct shadow_watch *w)
+{
+    return consumer_time(&host->env) >= w->retry_at &&
+           host->app->settings->schema_create;
+}
+
+static enum status take_step(struct host *host, struct shadow_watch *w,
+                             bool *worked, struct diag *diag)
+{
+    enum status status = shadow_step(host->app, &w->stored, diag);
+
+    w->known = false;
+    if (status == STATUS_LOST || status == STATUS_UNAVAILABLE)
+        return status;
+    if (status != STATUS_OK) {
+        w->retry_at = consumer_time(&host->env) + RETRY_US;
+        log_write(&host->app->log, LOG_WARN,
+                  &(struct log_about){.consumer = w->declared->name},
+                  "its side-by-side rebuild will retry a step: %s",
+                  diag->message);
+    }
+    *worked |= status == STATUS_OK;
+    return refresh(host, w, worked, diag);
+}
+
+static enum status poll_watch(struct host *host, struct shadow_watch *w,
+                              bool *worked, struct diag *diag)
+{
+    const struct shadow *s = &w->stored;
+    bool waited = w->waits;
+    enum status status = save_shadow(host, w, diag);
+
+    *worked |= !w->known;
+    if (status == STATUS_OK)
+        status = refresh(host, w, worked, diag);
+    if (status == STATUS_OK && may_step(host, w) &&
+        shadow_step_is_due(host->app, s))
+        status = take_step(host, w, worked, diag);
+    if (status != STATUS_OK)
+        return status;
+    w->waits = shadow_is_replayed(s) && s->behind <= CLOSE_DISTANCE &&
+               may_step(host, w);
+    *worked |= waited && !w->waits;
+    if (s->phase == SHADOW_NONE || s->phase == SHADOW_KEPT)
+        w->poll_at = INT64_MAX;
+    else
+        w->poll_at = clock_monotonic() + (w->waits || s->phase == SHADOW_SYNCING
+                                              ? POLL_END_US
+                                              : POLL_US);
+    return STATUS_OK;
+}
+
+enum status host_shadow_step(struct host *host, bool *worked, struct diag *diag)
+{
+    struct host_shadow *all = host->shadow;
+    bool idle = !*worked;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < all->count; i++) {
+        struct shadow_watch *w = &all->watches[i];
+        bool due = w->poll_at == INT64_MAX
+                       ? shadow_step_is_due(host->app, &w->stored) &&
+                             may_step(host, w)
+                       : idle || clock_monotonic() >= w->poll_at;
+
+        if (due || !w->known)
+            status = poll_watch(host, w, worked, diag);
+    }
+    close_unused_scripts(all);
+    return status;
+}

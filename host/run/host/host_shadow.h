@@ -1,0 +1,40 @@
+/*
+ * Host shadow -- a host's part in side-by-side rebuilds. It chooses the version
+ * of each keyed projection that this host runs, adds workers for shadows, and
+ * takes the steps of app/shadow_step.h.
+ */
+#ifndef HOST_RUN_HOST_HOST_SHADOW_H
+#define HOST_RUN_HOST_HOST_SHADOW_H
+
+#include "base/status.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct host;
+struct script;
+struct worker;
+
+/** Call it after creating the workers of new scripts. Takes ownership of the
+ * `replaced` scripts (or NULL), which may continue to update a live table. */
+void host_shadow_open(struct host *host, struct script *replaced);
+/** Call it after freeing the workers. */
+void host_shadow_free(struct host *host);
+
+/** Takes a hash of the ids and epochs of all consumers; a change causes a poll.
+ */
+void host_shadow_notice(struct host *host, uint64_t consumers);
+/** Whether the worker may start or apply now. */
+bool host_shadow_allows(const struct worker *worker);
+/** Whether a switch can replace the worker's consumer at any moment. Its start
+ * must then leave the consumer's row unchanged. */
+bool host_shadow_may_switch(const struct worker *worker);
+/** Adds, removes and moves workers to match the stored rebuilds. */
+enum status host_shadow_arrange(struct host *host,
+                                struct diag *diag) MUST_CHECK;
+/** May add, remove and move workers. *worked says whether the round had work,
+ * and is set if another round should follow. */
+enum status host_shadow_step(struct host *host, bool *worked,
+                             struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,123 @@
+#include "schema/table_swap.h"
+
+#include "db/shape.h"
+#include "sql_statements.h"
+
+struct lines {
+    struct arena arena;
+    const char **items;
+    size_t count;
+};
+
+static enum status take_line(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct lines *lines = arg;
+
+    (void)diag;
+    lines->items = arena_grow(&lines->arena, lines->items, lines->count,
+                              sizeof(*lines->items));
+    lines->items[lines->count++] = arena_string(&lines->arena,
+                                                db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+static enum status read_lines(const struct table_swap *swap,
+                              enum sql_statement statement, size_t nparams,
+                              struct lines *lines, struct diag *diag)
+{
+    const struct db_value params[] = {db_string(swap->live),
+                                      db_string(swap->incoming),
+                                      db_string(swap->retired)};
+
+    return db_rows_each(swap->db, catalog_sql(swap->catalog, statement), params,
+                        nparams, take_line, lines, diag);
+}
+
+static enum status run_lines(const struct table_swap *swap,
+                             enum sql_statement statement, size_t nparams,
+                             struct diag *diag)
+{
+    struct lines lines = {.count = 0};
+    enum status status = read_lines(swap, statement, nparams, &lines, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < lines.count; i++) {
+        const char *line = lines.items[i];
+
+        status = db_script(swap->db, text_of(line), DB_HOST, diag);
+        if (status != STATUS_PERMANENT && status != STATUS_UNIQUE)
+            continue;
+        diag->status = STATUS_REFUSED;
+        status = diag_wrap(diag,
+                           "table %s cannot be replaced, because `%.*s` fails",
+                           swap->live, (int)strcspn(line, "\n"), line);
+    }
+    arena_free(&lines.arena);
+    return status;
+}
+
+enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
+{
+    struct lines lost = {.count = 0};
+    enum status status = read_lines(swap, SQL_SWAP_OBSTACLES, 2, &lost, diag);
+
+    if (status == STATUS_OK && lost.count > 0) {
+        status = diag_set(diag, STATUS_REFUSED,
+                          "table %s cannot be replaced; rebuild it in place, "
+                          "or first drop",
+                          swap->live);
+        for (size_t i = 0; i < lost.count; i++)
+            diag_append(diag, "%s %s", i > 0 ? ";" : "", lost.items[i]);
+    }
+    arena_free(&lost.arena);
+    return status == STATUS_OK ? run_lines(swap, SQL_SWAP_PREPARE, 2, diag)
+                               : status;
+}
+
+enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
+{
+    const struct table_swap there_and_back = {
+        swap->db, swap->catalog, swap->incoming, swap->retired, swap->retired};
+    enum status status;
+
+    if ((db_abilities(swap->db) & DB_CAN_UNDO_DDL) == 0)
+        return run_lines(&there_and_back, SQL_SWAP_TABLES, 3, diag);
+    status = db_savepoint(swap->db, diag);
+    if (status == STATUS_OK)
+        status = table_swap_run(swap, diag);
+    return status == STATUS_OK ? db_rollback_to(swap->db, diag) : status;
+}
+
+enum status table_swap_run(const struct table_swap *swap, struct diag *diag)
+{
+    bool pending;
+    enum status status = table_swap_exists(swap->db, swap->incoming, &pending,
+                                           diag);
+
+    if (status != STATUS_OK || !pending)
+        return status;
+    return run_lines(swap, SQL_SWAP_TABLES, 3, diag);
+}
+
+enum status table_swap_exists(struct db *db, const char *table, bool *exists,
+                              struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    struct db_shape shape;
+    enum status status = db_describe_table(db, table, &arena, &shape, exists,
+                                           diag);
+
+    arena_free(&arena);
+    return status;
+}
+
+enum status table_swap_drop(struct db *db, const char *table, struct diag *diag)
+{
+    struct buffer sql = BUFFER_EMPTY;
+    enum status status;
+
+    buffer_append_string(&sql, "DROP TABLE IF EXISTS ");
+    db_print_name(db, table, &sql);
+    status = db_script(db, buffer_text(&sql), DB_HOST, diag);
+    buffer_free(&sql);
+    return status;
+}

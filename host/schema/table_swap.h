@@ -1,0 +1,36 @@
+/*
+ * Table swap -- replaces a query table with another table, keeping its views,
+ * grants and indexes. Each dialect generates the DDL from its catalog, in
+ * swap_*.sql. Call everything inside db_begin_schema.
+ */
+#ifndef HOST_SCHEMA_TABLE_SWAP_H
+#define HOST_SCHEMA_TABLE_SWAP_H
+
+#include "db/catalog.h"
+
+struct table_swap {
+    struct db *db;
+    const struct catalog *catalog;
+    const char *live;     /* the name that clients query */
+    const char *incoming; /* takes that name */
+    const char *retired;  /* the new name of the live table */
+};
+
+/** Copies indexes and grants. REFUSED names the objects that would be lost. */
+enum status table_swap_prepare(const struct table_swap *swap,
+                               struct diag *diag) MUST_CHECK;
+/** REFUSED if the swap would fail. Where DDL cannot be rolled back, it only
+ * tests the privilege to rename. */
+enum status table_swap_try(const struct table_swap *swap,
+                           struct diag *diag) MUST_CHECK;
+/** Does nothing if the tables were already swapped. */
+enum status table_swap_run(const struct table_swap *swap,
+                           struct diag *diag) MUST_CHECK;
+
+enum status table_swap_exists(struct db *db, const char *table, bool *exists,
+                              struct diag *diag) MUST_CHECK;
+/** Drops the table if it exists. */
+enum status table_swap_drop(struct db *db, const char *table,
+                            struct diag *diag) MUST_CHECK;
+
+#endif

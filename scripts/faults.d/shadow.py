@@ -1,0 +1,184 @@
+"""Side-by-side rebuilds and rollbacks on two hosts, under writes and kill -9, with a reader."""
+
+import collections
+import json
+import pathlib
+import random
+import signal
+import threading
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+from campaigns import Host, end_well, kill
+from databases import DEADLINE, comes_true, wait_until
+from processes import Tracked
+
+KEYS, HISTORY, CHUNK = 2500, 5000, 20
+SETTINGS = """return { workers = 1, batch = 250, stop_timeout = "90s", reload = { watch = false },
+  lease = { duration = "600ms", heartbeat = "100ms", rebalance = "100ms" },
+  poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
+"""
+# Each version has a column of its own and omits another key.
+SCRIPT = """local moontide = require "moontide"
+local t = moontide.types
+return {
+  moontide.projection "sums" { on_change = "side-by-side",
+    fields = { version = t.integer(), total = t.integer(), vVERSION = t.text { optional = true } },
+    initial = function() return { version = VERSION, total = 0 } end,
+    on = { Put = function(state, event)
+      assert(state.version == VERSION, "a row of another version")
+      if event.key == "kVERSION" then return moontide.delete end
+      state.total = state.total + event.payload.n
+    end } },
+  moontide.projection "mirror" { source = "read-model:sums",
+    fields = { version = t.integer(), total = t.integer() },
+    on = { ["read-model.Changed"] = function(_, event) return event.payload end,
+           ["read-model.Deleted"] = function() return moontide.delete end } },
+}
+"""
+SAMPLE = """SELECT count(*), min(version), max(version),
+    sum(CASE WHEN length(read_model_id) > 3 THEN total ELSE 0 END) FROM sums"""
+
+Rule = Callable[[str, bool, str], None]
+
+
+class Campaign:
+    def __init__(self, hosts: list[Host], chance: random.Random) -> None:
+        self.hosts, self.host, self.chance = hosts, hosts[0], chance
+        self.sent = 0
+        self.done = threading.Event()
+        self.samples: list[tuple[int, ...]] = []
+        self.kills: collections.Counter[str] = collections.Counter()
+        self.versions = [0]
+        self.deploy(0)
+        self.deploy(1)
+        self.append(HISTORY)
+        self.host.run("run", "--until-idle")
+        self.running = [host.start("run") for host in hosts]
+
+    def deploy(self, which: int) -> None:
+        (self.hosts[which].folder / "handlers/sums.lua").write_text(
+            SCRIPT.replace("VERSION", str(self.versions[-1])))
+
+    def append(self, count: int) -> None:
+        path = self.host.folder / "events.ndjson"
+        path.write_text("\n".join(
+            json.dumps({"id": n, "aggregate_type": "thing", "aggregate_id": f"k{n % KEYS}",
+                        "type": "Put", "payload": {"n": n}})
+            for n in range(self.sent, self.sent + count)))
+        self.host.append(path)
+        self.sent += count
+
+    def write(self) -> None:
+        while not self.done.wait(0.02):
+            self.append(CHUNK)
+
+    def read(self) -> str:
+        """Returns the first error. Unlike database.query on a server, it never retries."""
+        database = self.host.database
+        session = None if database.name == "sqlite" else database.open()
+        while not self.done.wait(0.003):
+            rows = session.rows(SAMPLE) if session else database.query(SAMPLE)
+            if session and rows is None:
+                return str(session.why())
+            self.samples.append(rows[0])
+        if session:
+            session.close()
+        return ""
+
+    def phase(self) -> str:
+        rows = self.host.query("SELECT phase FROM MOONTIDE_REBUILDS")
+        return str(rows[0][0]) if rows else "NONE"
+
+    def has_switched(self) -> bool:
+        return bool(self.host.query("SELECT version FROM sums LIMIT 1")[0][0] == self.versions[-1])
+
+    def kill(self, *which: int) -> None:
+        killed = [kill(self.running[one]) for one in which]
+        self.kills[self.phase() if all(killed) else "exited"] += 1
+        for one in which:
+            self.running[one] = self.hosts[one].start("run")
+
+    def reload(self, which: int) -> None:
+        Tracked(self.running[which].pid).tell(signal.SIGHUP)
+
+    def kill_in_rename(self) -> None:
+        """An open transaction makes the rename wait."""
+        holder = self.host.database.open()
+        holder.rows("BEGIN; SELECT count(*) FROM sums")
+        waiting = ("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'BUILDING' OR "
+                   "last_error IS NOT NULL")
+        wait_until(lambda: self.host.query(waiting), "the rename waits")
+        self.kill(0, 1)
+        holder.close()
+
+    def change(self, number: int) -> None:
+        """In odd rounds, the second host keeps the old scripts until after the switch."""
+        rollback = number % 3 == 0
+        self.versions.append(self.versions[-2] if rollback else number % 100)
+        self.deploy(0)
+        if rollback:
+            self.host.run("rebuild", "sums", "--rollback")
+        self.reload(0)
+        wait_until(lambda: self.phase() == "BUILDING" or self.has_switched(), "a rebuild starts")
+        if number % 2 == 0:
+            self.deploy(1)
+            self.reload(1)
+        time.sleep(self.chance.uniform(0, 0.15))
+        self.kill(0)
+        if number % 4 == 2 and self.host.database.name != "sqlite":
+            self.kill_in_rename()
+        wait_until(self.has_switched, "the tables are switched")
+        self.kill(*range(2 - number % 2))
+        wait_until(lambda: self.phase() == "KEPT", "the topic is in sync")
+        wait_until(lambda: self.samples[-1][1] == self.versions[-1], "the reader sees the switch")
+        self.deploy(1)
+        self.reload(1)
+
+    def disturb(self, rule: Rule, rounds: int) -> None:
+        with ThreadPoolExecutor() as pool:
+            writer, reader = pool.submit(self.write), pool.submit(self.read)
+            try:
+                for number in range(1, rounds + 10):
+                    if number <= rounds or not (self.kills["BUILDING"] and self.kills["SYNCING"]):
+                        self.change(number)
+            finally:
+                self.done.set()
+                rule("no query of the table failed", not reader.result(), reader.result())
+            writer.result()
+        rule("hosts were killed before and after the switch",
+             self.kills["BUILDING"] > 0 and self.kills["SYNCING"] > 0, str(dict(self.kills)))
+
+    def judge(self, rule: Rule) -> None:
+        samples = self.samples
+        rule("every query saw all rows, of one version",
+             all(rows == KEYS - 1 and low == high for rows, low, high, _ in samples),
+             f"{len(samples)} queries, {len(self.versions) - 1} switches")
+        rule("no query saw fewer events than the one before",
+             all(a[3] <= b[3] for a, b in zip(samples, samples[1:])), "")
+        version = self.versions[-1]
+        wanted = {(f"k{key}", version, sum(range(key, self.sent, KEYS)))
+                  for key in range(KEYS) if key != version}
+        for table in ("sums", "mirror"):
+            sql = f"SELECT read_model_id, version, total FROM {table}"
+            rule(f"{table} has each event once, in the last version",
+                 comes_true(lambda: set(self.host.query(sql)) == wanted, DEADLINE),
+                 f"{self.sent} events")
+        codes = [end_well(process) for process in self.running]
+        rule("hosts exit only on request, with status 0",
+             codes == [0, 0] and not self.kills["exited"], str(codes))
+        rule("no handler met a row of another version", not any(
+            "a row of another" in (host.folder / "run.log").read_text() for host in self.hosts), "")
+
+
+def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
+        chance: random.Random, rounds: int) -> None:
+    hosts = [Host(program, folder / name, database) for name in ("first", "second")]
+    for host in hosts:
+        (host.folder / "handlers").mkdir(parents=True)
+        (host.folder / "moontide.conf.lua").write_text(SETTINGS)
+    campaign = Campaign(hosts, chance)
+    campaign.disturb(rule, rounds)
+    campaign.judge(rule)

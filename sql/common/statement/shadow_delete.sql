@@ -1,0 +1,2 @@
+-- ?1 projection
+DELETE FROM ${rebuilds_table} WHERE projection = ?1::text
