@@ -86,6 +86,8 @@ dialect.each(function(database)
       start { handlers = ([[
         local function written(ctx) return tonumber(ctx:query(%q)[1].n) end
         return moontide.sql_projection "cells" { tables = "sql/cells.sql", on = { Counted = function(_, ctx)
+          -- The first upsert reads the catalog, and MySQL counts that query's temporary rows.
+          ctx:upsert("cells", { key = "written", part = 1 }, { a = 0 })
           local before = written(ctx)
           for i = 1, 40 do ctx:upsert("cells", { key = "k" .. i %% 4, part = 1 }, { d = i, a = moontide.add(i) }) end
           ctx:upsert("cells", { key = "written", part = 1 }, { a = written(ctx) - before })

@@ -32,11 +32,14 @@ return {
 -- The table of the manual: { table, right } each, beside SELECT on all.
 local function documented()
   local text = assert(process.read_file(folder.source "docs/schema.md"))
-  local list = {}
+  local list, seen = {}, {}
   for rights, tables in assert(text:match "| rights | on |(.-)\n\n"):gmatch "\n| ([^|]+) | ([^|]+) |" do
     for right in rights:gmatch "%f[%w]%u%u%u+%f[%W]" do
       if right == "SELECT" then tables = "" end
-      for name in tables:gmatch "%f[%w_]%u[%u_]+%f[^%w_]" do list[#list + 1] = { name, right } end
+      for name in tables:gmatch "%f[%w_]%u[%u_]+%f[^%w_]" do
+        if not seen[name .. right] then list[#list + 1] = { name, right } end -- MySQL refuses a second REVOKE
+        seen[name .. right] = true
+      end
     end
   end
   assert(#list > 30, "the manual has no table of rights")

@@ -246,7 +246,7 @@ dialect.each(function(database)
       app:configure(CONFIG)
       local err = app:fails(78, "run", "--until-idle")
       assert.matches("CONSUMER_CHECKPOINTS", err, 1, true)
-      assert.matches("sql/" .. database.name .. "/schema/", err, 1, true)
+      assert.matches("sql/" .. database.sql_dialect .. "/schema/", err, 1, true)
       assert.is_false(pcall(rows, "CONSUMER_CHECKPOINTS"))
     end)
 

@@ -39,7 +39,7 @@ end
 -- SQLite; none of their texts is longer than a key.
 function Mysql.translate(sql)
   return (sql:gsub("INTEGER PRIMARY KEY AUTOINCREMENT", "BIGINT AUTO_INCREMENT PRIMARY KEY")
-    :gsub("%f[%w]TEXT%f[%W]", "VARCHAR(255)"):gsub("%f[%w]INTEGER%f[%W]", "BIGINT")
+    :gsub("AS TEXT%)", "AS CHAR(255))"):gsub("%f[%w]TEXT%f[%W]", "VARCHAR(255)"):gsub("%f[%w]INTEGER%f[%W]", "BIGINT")
     :gsub("%f[%w]UUID%f[%W]", "CHAR(36)"):gsub("%) STRICT", ")"))
 end
 

@@ -274,6 +274,7 @@ function postgres:make_table(name, columns, indexes)
 end
 
 function mysql:column_type(kind)
+  if self.oracle and kind == "bytes" then return "varbinary(255)" end -- MySQL cannot index a whole BLOB
   return kind == "key_without_case" and "varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"
     or self:type_name(kind)
 end
