@@ -150,8 +150,8 @@ end
 
 function mysql:endless()
   if self.oracle then
-    return (("SELECT max(a.seq + b.seq + c.seq + d.seq) AS m FROM @ AS a, @ AS b, @ AS c, @ AS d"):gsub("@",
-      self:series(1, 2000)))
+    return "WITH RECURSIVE s(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM s WHERE x < 900)"
+      .. " SELECT max(a.x + b.x + c.x + d.x) AS m FROM s AS a, s AS b, s AS c, s AS d"
   end
   return "SELECT max(a.seq + b.seq) AS m FROM seq_1_to_1000000000 AS a, seq_1_to_1000000000 AS b"
 end
