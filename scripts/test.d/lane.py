@@ -17,7 +17,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 LOGS = ROOT / "build/log"
 TIME_LIMIT = 1200  # seconds per command
 NOT_INHERITED = ("DATABASE_URL", "MOONTIDE", "LUA_PATH", "LUA_CPATH", "POSTGRES_URL",
-                 "MARIADB_URL", "MOONTIDE_DIALECTS")
+                 "MARIADB_URL", "MOONTIDE_DIALECTS", "SERVER_SET")
 
 
 def kill_session(leader: int) -> None:

@@ -43,6 +43,8 @@ def parse() -> argparse.Namespace:
 
 
 def is_selected(job: Job, options: argparse.Namespace) -> bool:
+    if job.server_set and plan.WITHOUT_CONDA:
+        return False
     if options.subjects and job.subject not in options.subjects:
         return False
     if options.steps:
@@ -75,11 +77,13 @@ def scratch_parent(lanes: int) -> str | None:
 def run_job(free: queue.SimpleQueue[Lane], job: Job) -> Outcome:
     lane = free.get()
     start, log = time.monotonic(), Log(lane, job.name)
+    lane.env["SERVER_SET"] = job.server_set
     try:
         outcome = job.run(log)
     except Exception:
         outcome = Outcome(0, 1, traceback.format_exc().splitlines()[-SHOWN:])
     finally:
+        del lane.env["SERVER_SET"]
         free.put(lane)
     lines = [f"{job.name:62} {outcome.passed:4} passed {outcome.failed:3} failed"
              f" {time.monotonic() - start:6.1f} s"]
@@ -123,7 +127,8 @@ def summarize(results: list[tuple[Job, Outcome]]) -> Outcome:
             print(f"failed: {step} ran no test")
             outcome.failed = 1
     if plan.WITHOUT_CONDA:
-        print("not run, because micromamba is missing: specs tagged #conda, the Lua type check")
+        print("not run, because micromamba is missing: specs tagged #conda, the Lua type check,"
+              " MySQL, the newest PostgreSQL")
     return sum(by_step.values(), Outcome())
 
 

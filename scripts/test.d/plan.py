@@ -16,6 +16,7 @@ DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow")
 QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite")
+MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
 
@@ -28,6 +29,7 @@ class Job:
     preset: str = "release"  # the build that it needs
     quick: bool = True  # runs without --full
     alone: bool = False  # uses every core, so it runs before the parallel jobs
+    server_set: str = ""  # see scripts/servers
 
     @property
     def name(self) -> str:
@@ -58,7 +60,7 @@ def spec_file(file: str, preset: str, dialect: str, excluded: list[str], log: Lo
     words = [f"--exclude-tags={tag}" for tag in excluded]
     code, output = busted(log, preset, ".", [*words, file], MOONTIDE_DIALECTS=dialect, **urls)
     # A file whose specs are all for other databases, or all excluded, has nothing to run.
-    reasons = "|".join([r"dialect\.(servers|only)\b|database\.name",
+    reasons = "|".join([r"dialect\.(servers|only)\b|database\.(name|oracle)",
                         *(f"#{tag}" for tag in excluded)])
     if "1..0" in output.splitlines() and re.search(reasons, (ROOT / file).read_text()):
         return Outcome()
@@ -77,6 +79,8 @@ def spec_jobs(slow: bool) -> Iterator[Job]:
                 yield Job(f"specs-{dialect}", file,
                           partial(spec_file, file, "release", dialect, excluded),
                           quick=not listed(file, "sqlite-only.txt"))
+            yield Job("specs-mysql8", file, partial(spec_file, file, "release", "mysql", excluded),
+                      quick=False, server_set="mysql")
 
 
 def example(preset: str, name: str, log: Log) -> Outcome:
@@ -115,6 +119,39 @@ def fuzz(name: str, log: Log) -> Outcome:
                         "-rss_limit_mb=2048", f"-artifact_prefix={found}-")
 
 
+def mysql_driver(log: Log) -> Outcome:
+    """The bank example and the driver's specs, in one job so that they share a server."""
+    outcome = steps.bank_dialects(log, ["mysql"])
+    for file in MYSQL_SPECS:
+        outcome += spec_file(file, "release", "mysql", ["slow"], log)
+    return outcome
+
+
+def mysql_c_tests(pattern: str, log: Log) -> Outcome:
+    names = [path.stem for path in sorted(ROOT.glob(f"spec/unit/*/{pattern}_test.c"))
+             if re.search("mariadb|mysql|every_driver|lease_support", path.read_text(), re.I)]
+    return sum((c_test("asan", name, log) for name in names), Outcome())
+
+
+def examples_on_servers(log: Log) -> Outcome:
+    return (steps.bank_dialects(log) + steps.orders_dialects(log) + steps.writers(log)
+            + steps.demo(log) + steps.tour(log))
+
+
+def conda_server_jobs(slow: bool) -> Iterator[Job]:
+    full = partial(Job, quick=False, server_set="mysql")
+    yield Job("driver-mysql8", "", mysql_driver, server_set="mysql")
+    yield full("driver-mysql9", "", mysql_driver, server_set="newest")
+    yield full("examples-mysql8", "", examples_on_servers)
+    yield full("examples-newest", "", examples_on_servers, server_set="newest")
+    yield full("connections-mysql8", "", lambda log: steps.other_servers(log, None))
+    for case in FAULT_CASES:
+        yield full("faults-mysql8", case, partial(faults, case, "mysql"))
+    yield Job("ctest-mysql8", "", partial(mysql_c_tests, "*" if slow else "mysql*"), "asan",
+              server_set="mysql")
+    yield full("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", server_set="newest")
+
+
 def jobs(slow: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield Job("check", "", partial(script, "scripts/check" + " --quick" * (not slow)),
@@ -126,6 +163,7 @@ def jobs(slow: bool) -> Iterator[Job]:
             yield Job("faults", subject, partial(faults, case, dialect),
                       quick=subject in QUICK_FAULTS)
     yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
+    yield from conda_server_jobs(slow)
     yield Job("pooler", "", steps.pooler, quick=False)
     yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"), quick=False)
     yield Job("bench", "", steps.bench, quick=False)

@@ -34,7 +34,7 @@ def fresh_database(log, dialect, name):
     return made, server.rsplit("/", 1)[0] + "/" + name
 
 
-def bank_dialects(log):
+def bank_dialects(log, dialects=SERVER_DIALECTS):
     """The bank's example on each server: generated events, verified by a
     computation of its own, and then its specs."""
     bank, moontide = ROOT / "examples/bank", ROOT / "build/release/moontide"
@@ -45,7 +45,7 @@ def bank_dialects(log):
         with open(events, "wb") as out:
             subprocess.run(["luajit", bank / "generate.lua", str(BANK_EVENTS)],
                            stdout=out, check=True)
-        for dialect in SERVER_DIALECTS:
+        for dialect in dialects:
             made, url = fresh_database(log, dialect,
                                        f"bank_{os.getpid()}_{time.time_ns()}")
             outcome += made
