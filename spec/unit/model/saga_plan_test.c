@@ -269,6 +269,8 @@ static void explain(struct world *w, const struct look *look,
 
     buffer_append_string(&text,
                          has_server(f) ? "EXPLAIN " : "EXPLAIN QUERY PLAN ");
+    if (is_mariadb(f)) /* MySQL 9 prints a tree by default */
+        buffer_append_string(&text, "FORMAT=TRADITIONAL ");
     buffer_append_text(&text, catalog_sql(w->catalog, look->statement)->text);
     sql = db_sql_make(buffer_text(&text), DB_HOST);
     begin(f);
@@ -290,7 +292,8 @@ static void explain(struct world *w, const struct look *look,
 /* A line that reads a whole table; lists that came as parameters are none. */
 static bool reads_all(const char *line)
 {
-    if (strstr(line, "json_table") != NULL || strstr(line, "VIRTUAL") != NULL ||
+    if (strstr(line, "|<derived") != NULL ||
+        strstr(line, "json_table") != NULL || strstr(line, "VIRTUAL") != NULL ||
         strstr(line, "CONSTANT") != NULL || strstr(line, "SCAN s") == line)
         return false;
     return strstr(line, "SCAN ") != NULL || strstr(line, "Seq Scan") != NULL ||
