@@ -96,6 +96,7 @@ dialect.each(function(database)
       assert.same({ A = 5, B = 2, C = 4 }, totals())
       assert.same({ total = 5 }, rig.host:read("sums", "A"))
       assert.matches('"total":5', rig.app:ok("read", "sums", "--json"))
+      assert.matches("column", rig.app:fails(1, "read", "sums", "--where", "note=x"))
       rig.host:resume "sums@shadow"
       rig:run()
       put("A", 1)

@@ -34,6 +34,15 @@ find_field(const struct declaration *declaration, const char *name,
     return NULL;
 }
 
+/* SQLite reads an unqualified, quoted name of a missing column as a string. */
+static void print_column(const struct db *db,
+                         const struct declaration_field *field,
+                         struct buffer *sql)
+{
+    buffer_append_string(sql, "t.");
+    db_print_name(db, field->name, sql);
+}
+
 /* "F=" and "F=null" ask for what is not there; a text may be these as well. */
 static bool asks_for_none(const char *value)
 {
@@ -66,13 +75,13 @@ static enum status add_conditions(const struct db *db,
             return STATUS_USAGE;
         }
         buffer_append_string(sql, i == 0 ? " WHERE (" : " AND (");
-        db_print_name(db, field->name, sql);
+        print_column(db, field, sql);
         if (none)
             buffer_append_string(sql, " IS NULL");
         if (status == STATUS_OK) {
             if (none) {
                 buffer_append_string(sql, " OR ");
-                db_print_name(db, field->name, sql);
+                print_column(db, field, sql);
             }
             buffer_printf(sql, " %s ?", range ? where->compare : "=");
             ++*nparams;
@@ -108,7 +117,7 @@ static enum status add_cursor(const struct db *db,
             field_value_parse(field, text_of(request->after_value), arena,
                               &params[*nparams], diag) != STATUS_OK)
             return diag_wrap(diag, "cursor");
-        db_print_name(db, field->name, &name);
+        print_column(db, field, &name);
     }
     buffer_append_string(sql, request->nwhere > 0 || request->key != NULL
                                   ? " AND ("
@@ -146,10 +155,10 @@ static enum status add_order(const struct db *db,
         if (field == NULL)
             return STATUS_USAGE;
         if (request->paged && field->optional) {
-            db_print_name(db, field->name, sql);
+            print_column(db, field, sql);
             buffer_append_string(sql, " IS NULL, ");
         }
-        db_print_name(db, field->name, sql);
+        print_column(db, field, sql);
         buffer_append_string(sql, falling ? " DESC, " : ", ");
         falling = false;
     }
@@ -257,6 +266,7 @@ enum status read_model_read(struct db *db,
                         WHERE_MAX);
     buffer_append_string(&sql, "SELECT \"read_model_id\", \"state\" FROM ");
     db_print_name(db, request->declaration->table, &sql);
+    buffer_append_string(&sql, " AS t");
     status = add_conditions(db, request, &arena, &sql, params, &nparams, diag);
     if (status == STATUS_OK && request->after_key != NULL)
         status = add_cursor(db, request, &arena, &sql, params, &nparams, diag);
