@@ -185,7 +185,7 @@ static bool innodb_waits(struct play *p, int64_t session)
     assert_true(more);
     buffer_append(&all, db_get_text(rows, 2).data, db_get_text(rows, 2).len);
     db_rows_close(rows);
-    snprintf(name, sizeof(name), "MariaDB thread id %lld,", (long long)session);
+    snprintf(name, sizeof(name), " thread id %lld,", (long long)session);
     /* an earlier section tells of past deadlocks */
     found = strstr(all.data, "\nTRANSACTIONS\n");
     for (const char *at = found; at != NULL && !waits;) {
