@@ -110,7 +110,7 @@ dialect.each(function(database)
         else
           app.db:execute(("CREATE USER %s@'%%' IDENTIFIED BY 'secret'"):format(role))
           grant = ("GRANT ALL ON %s.* TO %s@'%%'"):format(app.db.database, role)
-          revoke = ("REVOKE ALL ON %s.* FROM %s@'%%'; KILL USER %s@'%%'"):format(app.db.database, role, role)
+          revoke = ("REVOKE ALL ON %s.* FROM %s@'%%'"):format(app.db.database, role)
           drop = ("DROP USER %s@'%%'"):format(role)
         end
         app.db:execute(grant)
@@ -118,6 +118,7 @@ dialect.each(function(database)
         start(app.db.url:gsub("://[^/@]*@", "://" .. role .. ":secret@"))
         endures(function()
           app.db:execute(revoke)
+          if database.name == "mysql" then app.db:kill_user(role) end
           app:append { {}, {}, {} }
         end)
         app.db:execute(grant)

@@ -166,13 +166,7 @@ dialect.only("mysql", function(database)
       for round = 1, 4 do
         app:append { {} }
         process.wait_until(function() return assert(host:alive(), host:err()) and ledger.count(app) == round end, 60)
-        local admin = dialect.at("mysql", app, server.admin_url)
-        local sessions = admin:query "SELECT id AS id FROM information_schema.processlist WHERE user = 'sealed'"
-        assert.is_true(#sessions > 0)
-        for _, session in ipairs(sessions) do
-          local killed, problem = pcall(admin.execute, admin, "KILL " .. session.id)
-          assert(killed or problem:find "ERROR 1094", problem) -- the host may have closed it
-        end
+        dialect.at("mysql", app, server.admin_url):kill_user "sealed"
       end
       assert.same({}, ledger.faults(app))
     end)

@@ -156,6 +156,16 @@ function Mysql:hold(sql)
   return held
 end
 
+--- kill_user(name): ends the user's sessions. MySQL has no KILL USER.
+function Mysql:kill_user(name)
+  local sessions = self:query(("SELECT id AS id FROM information_schema.processlist WHERE user = '%s'"):format(name))
+  assert(#sessions > 0, name .. " has no session")
+  for _, session in ipairs(sessions) do
+    local killed, problem = pcall(self.execute, self, "KILL " .. session.id)
+    assert(killed or problem:find "ERROR 1094", problem) -- the client may have closed it
+  end
+end
+
 function Mysql:hold_snapshot()
   return self:hold "START TRANSACTION WITH CONSISTENT SNAPSHOT; SELECT count(*) FROM EVENT_STORE;"
 end

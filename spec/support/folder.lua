@@ -102,8 +102,10 @@ end
 
 --- shell(text[, cwd]): a line of shell for what only a shell can do. MOONTIDE
 -- is the program under test.
-function Folder:shell(text, cwd)
-  return process.run(complete(self, { "sh", "-c", text, cwd = cwd, env = { MOONTIDE = folder.program } }))
+function Folder:shell(text, cwd, variables)
+  local env = { MOONTIDE = folder.program }
+  for name, value in pairs(variables or {}) do env[name] = value end
+  return process.run(complete(self, { "sh", "-c", text, cwd = cwd, env = env }))
 end
 
 --- on_close(fn): called before the folder goes, the last one first.

@@ -14,7 +14,7 @@ end
 
 --- A shell command in the folder, with $MOONTIDE.
 function Program:shell(command)
-  local result = folder.class.shell(self, command)
+  local result = folder.class.shell(self, command, nil, self.env)
   return result.code, result.out, result.err
 end
 
