@@ -73,6 +73,16 @@ dialect.only("mysql", function(database)
     assert.equal("1", app.db:value "SELECT v.n FROM v, t FORCE INDEX (by_n)")
   end)
 
+  it("a tables file can create full-text and spatial indexes", function()
+    handle([[ctx:execute "INSERT INTO places VALUES ('quiet harbour', POINT(1, 2))"]], nil, [[
+      CREATE TABLE IF NOT EXISTS places (note TEXT, spot POINT NOT NULL);
+      CREATE FULLTEXT INDEX IF NOT EXISTS by_note ON places (note);
+      CREATE SPATIAL INDEX IF NOT EXISTS by_spot ON places (spot);]])
+    app:ok("run", "--until-idle")
+    assert.equal("1", app.db:value "SELECT count(*) FROM places WHERE MATCH (note) AGAINST ('harbour')")
+    assert.equal("1", app.db:value "SELECT count(*) FROM places USE INDEX (by_spot)")
+  end)
+
   it("a long field can be unique", function()
     app:write("handlers/q.lua", [[local m = require "moontide"
       return m.projection "q" { fields = { note = m.types.bytes { unique = true } }, on_error = "dead_letter",

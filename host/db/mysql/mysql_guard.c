@@ -9,6 +9,8 @@
 static const char *const reads[] = {"SELECT", "WITH", "VALUES", NULL};
 static const char *const writes[] = {"INSERT", "UPDATE", "DELETE", "REPLACE",
                                      NULL};
+static const char *const index_kinds[] = {"UNIQUE", "FULLTEXT", "SPATIAL",
+                                          NULL};
 /* Functions that change the session or leave the database. */
 static const char *const functions[] = {
     "GET_LOCK",  "RELEASE_LOCK", "RELEASE_ALL_LOCKS",
@@ -41,13 +43,13 @@ static enum status refuse(struct text what, enum db_origin origin, bool creates,
                               "fields or tables file)");
 }
 
-/* CREATE TABLE, CREATE [UNIQUE] INDEX, CREATE VIEW; a temporary table would
+/* CREATE TABLE, CREATE [kind] INDEX, CREATE VIEW; a temporary table would
  * hide another one for the rest of the session. */
 static bool creates_table(struct mysql_scan scan)
 {
     struct mysql_token token = mysql_scan_next(&scan);
 
-    if (mysql_scan_is(&token, "UNIQUE"))
+    if (is_one_of(&token, index_kinds))
         token = mysql_scan_next(&scan);
     return mysql_scan_is(&token, "TABLE") || mysql_scan_is(&token, "INDEX") ||
            mysql_scan_is(&token, "VIEW");

@@ -226,7 +226,8 @@ static unsigned remove_if_not_exists(struct buffer *sql)
 
     if (!accept_token(&scan, "CREATE"))
         return 0;
-    (void)accept_token(&scan, "UNIQUE");
+    if (!accept_token(&scan, "UNIQUE") && !accept_token(&scan, "FULLTEXT"))
+        (void)accept_token(&scan, "SPATIAL");
     view = accept_token(&scan, "VIEW");
     if (!view && !accept_token(&scan, "INDEX"))
         return 0;
