@@ -84,6 +84,18 @@ dialect.each(function(database)
       assert.same(before, app.db:query "SELECT * FROM totals ORDER BY 1")
     end)
 
+    it("validates and compares the widest decimals of the database", function()
+      local digits = database.name == "sqlite" and 18 or 65
+      local fields = ("fields = { fee = moontide.types.decimal(%d, 2, { unique = true }) },"):format(digits)
+      local fee = ("state.fee = '%s.' .. "):format(("9"):rep(digits - 2))
+      keyed(fee .. "n", fields)
+      apply "a=1 b=2 c=3"
+      assert.same({ 0, 0, 0, 3 }, counts(diff(0)))
+      -- The second value duplicates the first, and the third is too long.
+      keyed(fee .. "({ '1', '10', '123' })[n]", fields)
+      assert.equal(2, select(2, diff(2)).failed)
+    end)
+
     it("previews a projection that has never run, and refuses one that is being rebuilt" .. slow, function()
       keyed()
       pay "a=1 b=2"
