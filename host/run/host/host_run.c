@@ -57,6 +57,10 @@ static bool wait_idle(struct host *host, int64_t us,
     int64_t now = clock_monotonic();
     int64_t until = now + host_next_due(host, us);
 
+    /* A slow database can make every poll overdue. A worker must still read
+     * its supervisor's requests. */
+    if (now >= until)
+        return wait_us(host, 0);
     while (!*stop && now < until) {
         int64_t left = until - now;
 
