@@ -102,7 +102,7 @@ static enum status connect_to(const struct settings *settings, bool create,
         .busy_timeout = host ? host_busy_timeout(settings) : BUSY_TIMEOUT,
         .create = create,
         .read_only = read_only,
-        .host_tables = settings->names.fill,
+        .host_tables = names_guarded(&settings->names),
         .no_prepare = !settings->prepare,
         .silence = host ? host_silence(settings) : 0,
     };

@@ -47,6 +47,7 @@ static void push_limits(lua_State *L, const struct settings *settings)
     set_seconds(L, "time", settings->limit_time_us);
     set_number(L, "memory", (double)settings->limit_memory);
     set_number(L, "payload", (double)settings->limit_payload);
+    set_number(L, "cascade", settings->limit_cascade);
     lua_setfield(L, -2, "limits");
 }
 
@@ -85,7 +86,22 @@ static void push_schema(lua_State *L, const struct settings *settings)
         lua_setfield(L, -2, names->aggregates[i].aggregate_type);
     }
     lua_setfield(L, -2, "aggregates");
+    lua_newtable(L);
+    for (size_t i = 0; i < names->nsagas; i++)
+        set_string(L, names->sagas[i].saga_type, names->sagas[i].name);
+    lua_setfield(L, -2, "sagas");
     lua_setfield(L, -2, "schema");
+}
+
+/* With the default periods, run() would delete rows too early. */
+static void set_keep(lua_State *L, const char *group, int64_t us)
+{
+    lua_newtable(L);
+    if (us > 0)
+        set_seconds(L, "keep", us);
+    else
+        set_string(L, "keep", "none");
+    lua_setfield(L, -2, group);
 }
 
 static void push_configuration(lua_State *L, const struct console *console)
@@ -99,6 +115,10 @@ static void push_configuration(lua_State *L, const struct console *console)
     set_number(L, "batch", settings->batch);
     set_boolean(L, "jit", settings->jit);
     set_seconds(L, "clock_offset", settings->clock_offset_us);
+    set_boolean(L, "prepare", settings->prepare);
+    set_keep(L, "commands", settings->commands_keep_us);
+    set_keep(L, "sagas", settings->sagas_keep_us);
+    set_keep(L, "inbox", settings->inbox_keep_us);
     push_limits(L, settings);
     set_list(L, "grants", settings->grants);
     set_list(L, "modules", settings->inputs.modules);

@@ -371,7 +371,21 @@ enum status names_saga(struct names *names, const char *saga_type,
     own = &names->sagas[names->nsagas++];
     own->saga_type = mem_copy_text(saga_type, strlen(saga_type));
     memcpy(own->name, table, strlen(table) + 1);
+
+    /* growing `sagas` may have moved the earlier names */
+    mem_free(names->guarded);
+    names->guarded = mem_alloc(sizeof(names->fill) +
+                               names->nsagas * sizeof(*names->guarded));
+    memcpy(names->guarded, names->fill, sizeof(names->fill));
+    for (size_t i = 0; i < names->nsagas; i++)
+        names->guarded[TABLE_COUNT + i] = (struct catalog_name){
+            names_placeholder(TABLE_SAGA_INSTANCES), names->sagas[i].name};
     return STATUS_OK;
+}
+
+const struct catalog_name *names_guarded(const struct names *names)
+{
+    return names->guarded != NULL ? names->guarded : names->fill;
 }
 
 const char *names_saga_table(const struct names *names, const char *saga_type)
@@ -482,4 +496,6 @@ void names_free(struct names *names)
     mem_free(names->sagas);
     names->sagas = NULL;
     names->nsagas = 0;
+    mem_free(names->guarded);
+    names->guarded = NULL;
 }

@@ -113,6 +113,7 @@ struct names { /* never moved or copied: `fill` points into `table` */
     size_t nsagas;
     /* the same as placeholder values for the catalog, NULL-terminated */
     struct catalog_name fill[TABLE_COUNT + 1];
+    struct catalog_name *guarded; /* `fill` and the sagas' tables, if any */
 };
 
 /** Default names without a prefix. */
@@ -141,6 +142,10 @@ enum status names_saga(struct names *names, const char *saga_type,
 
 /** The saga type's own instance table, or the shared one. */
 const char *names_saga_table(const struct names *names, const char *saga_type);
+
+/** The tables that scripts may not write, NULL-terminated. An aggregate's own
+ * tables are left out, because scripts for 0.1.0 may write them. */
+const struct catalog_name *names_guarded(const struct names *names);
 
 /** CONFIG unless all names are distinct (two tables of one name). */
 enum status names_check(const struct names *names,

@@ -63,6 +63,29 @@ dialect.each(function(database)
       assert.same({ { saga_id = "C" } }, rig:query "SELECT saga_id FROM own")
     end)
 
+    it("keeps its table and retention period in the console", function()
+      use "own"
+      rig:append("A", "Paid", { id = "A" })
+      rig:run()
+      rig.app:configure [[partitions = 12, schema = { sagas = { order = "own" } },
+        clock_offset = "40d", sagas = { keep = "90d" }, inbox = { keep = "none" }]]
+      rig.app:ok("console", { stdin = "run()\n" })
+      assert.same({ 3, 3 }, { count "own", count "SAGA_INSTANCES" })
+    end)
+
+    it("lets handlers read the table but not write it", function()
+      rig.app:write("handlers/writer.lua", [[return require("moontide").listener "writer" {
+        start = "beginning", on_error = "dead_letter", retry = { attempts = 1 },
+        on = { Sql = function(event, ctx) ctx:query(event.payload.sql) end } }]])
+      rig.app:configure "partitions = 12, schema = { sagas = { order = 'own', shared = 'other' } }"
+      rig:reopen { schema = { sagas = { order = "own", shared = "other" } } }
+      for _, sql in ipairs { "SELECT * FROM own", "DELETE FROM own", "DELETE FROM other", "DELETE FROM SAGA_STEPS" } do
+        rig:append("W", "Sql", { sql = sql })
+      end
+      rig.app:moontide("run", "--until-idle")
+      assert.same({ 3, 3, 3 }, { #rig.app:json("dead-letters").messages, count "own", count "other" })
+    end)
+
     if database.name ~= "sqlite" then
       it("stalls on a host that still has the old setting", function()
         configure "own"
