@@ -4,7 +4,11 @@
 #include "base/memory.h"
 #include "db/placeholder.h"
 
+#include <inttypes.h>
+
 struct reading {
+    const struct db *db;
+    const struct db_shape *shape;
     table_rows_fn fn;
     void *arg;
     struct arena arena;
@@ -39,6 +43,28 @@ static struct db_value cell(struct db_rows *row, size_t i, struct arena *arena)
     return db_text_value(arena_copy(arena, text_of(text)));
 }
 
+/* SQLite stores a decimal field as an integer of its smallest unit. */
+static bool is_scaled(const struct db *db, const struct db_shape_column *column)
+{
+    return column->kind == DB_KIND_DECIMAL && column->scale > 0 &&
+           strcmp(db_dialect(db), "sqlite") == 0;
+}
+
+static struct db_value unscale(int64_t units, int scale, struct arena *arena)
+{
+    struct buffer text = BUFFER_EMPTY;
+    struct db_value value;
+    char *point;
+
+    buffer_printf(&text, "%.*" PRId64 " ", scale + 1, units);
+    point = text.data + text.len - 1 - scale;
+    memmove(point + 1, point, (size_t)scale);
+    *point = '.';
+    value = db_text_value(arena_copy(arena, buffer_text(&text)));
+    buffer_free(&text);
+    return value;
+}
+
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *r = arg;
@@ -46,8 +72,13 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 
     arena_reset(&r->arena);
     values = arena_alloc(&r->arena, db_columns(row) * sizeof(*values));
-    for (size_t i = 0; i < db_columns(row); i++)
+    for (size_t i = 0; i < db_columns(row); i++) {
+        const struct db_shape_column *column = &r->shape->columns[i];
+
         values[i] = cell(row, i, &r->arena);
+        if (values[i].type == DB_INT64 && is_scaled(r->db, column))
+            values[i] = unscale(values[i].as.integer, column->scale, &r->arena);
+    }
     return r->fn(r->arg, values, diag);
 }
 
@@ -86,7 +117,7 @@ enum status table_rows_each(struct db *db, const struct db_shape *shape,
                             table_rows_fn fn, void *arg, struct diag *diag)
 {
     const struct db_value param = db_text_value(value);
-    struct reading reading = {.fn = fn, .arg = arg};
+    struct reading reading = {.db = db, .shape = shape, .fn = fn, .arg = arg};
     struct buffer sql = BUFFER_EMPTY;
     enum status status;
 
@@ -135,6 +166,8 @@ enum status table_rows_insert(struct db *db, const struct db_shape *shape,
     for (size_t i = 0; i < shape->ncolumns; i++) {
         buffer_append_string(&sql, i > 0 ? ", ?" : ") VALUES (?");
         params[i] = convert(row[i], shape->columns[i].kind);
+        if (row[i].type == DB_TEXT && is_scaled(db, &shape->columns[i]))
+            params[i] = db_decimal(row[i].as.text);
     }
     buffer_append_char(&sql, ')');
     status = run(db, buffer_text(&sql), params, NULL, diag);

@@ -405,6 +405,7 @@ static enum status write_streams(struct selection *s, const char *aggregate,
                                  struct buffer *out, struct diag *diag)
 {
     size_t limit = RELATED_FACTOR * (size_t)op_integer(s->call, "rows");
+    size_t before = out->len;
     enum status status = STATUS_OK;
 
     if (s->nvalues > STREAMS_MAX)
@@ -430,6 +431,11 @@ static enum status write_streams(struct selection *s, const char *aggregate,
         }
         arena_free(&arena);
     }
+    if (out->len == before && mentions(s, aggregate))
+        op_note(s->notes,
+                "no related stream of %s was found; if the script computes its "
+                "id, add --related ID",
+                aggregate);
     return status;
 }
 
@@ -476,6 +482,8 @@ enum status letter_state_write(struct op_call *call,
                           .notes = notes};
     enum status status = db_begin_read(s.app->db, diag);
 
+    for (size_t n = 0; op_text_at(call, "related", n) != NULL; n++)
+        learn_value(&s, text_of(op_text_at(call, "related", n)));
     learn_value(&s, letter->key);
     learn_value(&s, letter->message.key);
     learn(&s, letter->message.payload);

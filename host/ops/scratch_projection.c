@@ -91,13 +91,55 @@ static enum status connect_scratch(struct scratch_projection *s,
     return db_open(&options, &s->db, diag);
 }
 
+/* A pooler may ignore the part of the URL that selects the schema. */
+static enum status check_isolated(struct scratch_projection *s,
+                                  struct diag *diag)
+{
+    struct db_shape shape;
+    bool live = false;
+    enum status status = db_describe_table(
+        s->db, s->app->settings->names.table[TABLE_CONSUMERS], &s->arena,
+        &shape, &live, diag);
+
+    if (status != STATUS_OK || !live)
+        return status;
+    return diag_set(diag, STATUS_REFUSED,
+                    "the scratch connection reaches the live tables; connect "
+                    "without a pooler, using --database");
+}
+
+/* A temporary SQLite file needs no privileges, but cannot hold wide decimals.
+ */
+static enum status connect_keyed(struct scratch_projection *s,
+                                 struct diag *diag)
+{
+    enum { TEMPORARY_DIGITS = 18 };
+    const struct declaration *d = s->declaration;
+    const char *url = s->app->settings->database;
+    bool wide = false;
+    enum status status;
+
+    for (size_t i = 0; i < d->nfields; i++)
+        wide |= d->fields[i].type == FIELD_DECIMAL &&
+                d->fields[i].precision > TEMPORARY_DIGITS;
+    if (wide && !db_url_single_process(url) &&
+        db_scratch(url, &s->url, diag) != STATUS_OK)
+        return diag_wrap(
+            diag,
+            "decimals of more than %d digits are replayed in a scratch schema "
+            "or database; use --database with a user who can create one",
+            TEMPORARY_DIGITS);
+    status = connect_scratch(s, diag);
+    return status == STATUS_OK ? check_isolated(s, diag) : status;
+}
+
 static enum status open_keyed(struct scratch_projection *s, struct diag *diag)
 {
     const struct settings *settings = s->app->settings;
     const struct schema_options schema = {.names = &settings->names,
                                           .partitions = settings->partitions,
                                           .create = true};
-    enum status status = connect_scratch(s, diag);
+    enum status status = connect_keyed(s, diag);
 
     if (status == STATUS_OK)
         status = catalog_open(db_dialect(s->db), settings->names.fill,
@@ -121,23 +163,6 @@ static enum status open_keyed(struct scratch_projection *s, struct diag *diag)
     });
     s->applier = projection_applier(s->keyed);
     return STATUS_OK;
-}
-
-/* A pooler may ignore the part of the URL that selects the schema. */
-static enum status check_isolated(struct scratch_projection *s,
-                                  struct diag *diag)
-{
-    struct db_shape shape;
-    bool live = false;
-    enum status status = db_describe_table(
-        s->db, s->app->settings->names.table[TABLE_CONSUMERS], &s->arena,
-        &shape, &live, diag);
-
-    if (status != STATUS_OK || !live)
-        return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "the scratch connection reaches the live tables; connect "
-                    "without a pooler, using --database");
 }
 
 static enum status reset(struct scratch_projection *s, struct diag *diag)

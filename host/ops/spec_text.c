@@ -1,5 +1,6 @@
 #include "ops/spec_text.h"
 
+#include "base/clock.h"
 #include "base/json.h"
 #include "script/value/json_number.h"
 
@@ -84,28 +85,104 @@ bool spec_text_next_scalar(struct text *rest, struct text *scalar,
     return true;
 }
 
+/* A UUID is replaced by a UUID, so that it still fits its column. */
 static void write_mask(struct spec_text *s, struct buffer *out,
                        struct text secret)
 {
-    buffer_printf(out, "***%zu", add_secret(s, secret));
+    size_t number = add_secret(s, secret);
+    struct uuid id;
+
+    if (uuid_parse(secret, &id))
+        buffer_printf(out, "00000000-0000-0000-0000-%012zu", number);
+    else
+        buffer_printf(out, "***%zu", number);
     s->masked = true;
 }
 
-static void mask_members(struct spec_text *s, struct text json,
+/* A mask would not fit a field such as token_expires or token_price. */
+static bool is_time_or_amount(struct text value)
+{
+    char form[32] = ""; /* each run of digits becomes one 9 */
+    size_t len = 0;
+    struct diag ignored;
+    int64_t time;
+
+    for (size_t i = 0; i < value.len && len + 1 < sizeof(form); i++)
+        if (!isdigit((unsigned char)value.data[i]))
+            form[len++] = value.data[i];
+        else if (len == 0 || form[len - 1] != '9')
+            form[len++] = '9';
+    return strcmp(form, "9.9") == 0 || strcmp(form, "-9.9") == 0 ||
+           (strcmp(form, "9-9-9") == 0 && value.len == 10 &&
+            value.data[4] == '-' && value.data[7] == '-') ||
+           clock_parse(value, &time, &ignored) == STATUS_OK;
+}
+
+struct nesting {
+    bool secret;  /* within the value of a member with a secret name */
+    size_t depth; /* open brackets of that value */
+};
+
+static void skip_punctuation(struct nesting *n, const char *at, const char *end)
+{
+    for (; n->secret && at < end; at++) {
+        bool closes = *at == '}' || *at == ']';
+
+        if (n->depth == 0 && (closes || *at == ','))
+            n->secret = false;
+        else if (closes)
+            n->depth--;
+        else if (*at == '{' || *at == '[')
+            n->depth++;
+    }
+}
+
+static void mask_members(struct spec_text *s, struct text json, bool inner,
+                         struct buffer *out);
+
+/* An error may quote a secret without its escapes, and another string may hold
+ * JSON text with secrets of its own. */
+static void learn_escaped(struct spec_text *s, struct text string, bool secret)
+{
+    struct buffer decoded = BUFFER_EMPTY, unused = BUFFER_EMPTY;
+    struct diag ignored;
+
+    if (memchr(string.data, '\\', string.len) == NULL ||
+        json_check(string, NULL, &ignored) != STATUS_OK)
+        return;
+    json_decode_string(json_first(string), &decoded);
+    if (secret)
+        add_secret(s, buffer_text(&decoded));
+    else
+        mask_members(s, buffer_text(&decoded), true, &unused);
+    buffer_free(&decoded);
+    buffer_free(&unused);
+}
+
+static void mask_members(struct spec_text *s, struct text json, bool inner,
                          struct buffer *out)
 {
     struct text rest = json, scalar;
     const char *done = json.data;
-    bool is_name, secret = false;
+    struct nesting n = {.secret = false};
+    bool is_name;
 
-    while (spec_text_next_scalar(&rest, &scalar, &is_name)) {
-        if (is_name) {
-            secret = is_secret_name(scalar);
-        } else if (secret && scalar.data[0] == '"' && scalar.len > 2) {
-            buffer_append(out, done, (size_t)(scalar.data + 1 - done));
-            write_mask(s, out, (struct text){scalar.data + 1, scalar.len - 2});
-            done = text_end(scalar) - 1;
+    for (const char *at = rest.data;
+         spec_text_next_scalar(&rest, &scalar, &is_name); at = rest.data) {
+        struct text value;
+
+        skip_punctuation(&n, at, scalar.data);
+        n.secret |= is_name && is_secret_name(scalar);
+        if (is_name || scalar.data[0] != '"' || scalar.len <= 2)
+            continue;
+        value = (struct text){scalar.data + 1, scalar.len - 2};
+        if (n.secret && !is_time_or_amount(value)) {
+            buffer_append(out, done, (size_t)(value.data - done));
+            write_mask(s, out, value);
+            done = text_end(value);
         }
+        if (!inner)
+            learn_escaped(s, scalar, n.secret);
     }
     buffer_append(out, done, (size_t)(text_end(json) - done));
 }
@@ -196,10 +273,11 @@ void spec_text_member(struct spec_text *s, struct buffer *out,
         if (!json_number_write(out, v.as.number))
             buffer_printf(out, "\"%g\"", v.as.number);
     } else {
-        if (v.as.text.len > 0 && is_secret_name(text_of(name)))
+        if (v.as.text.len > 0 && is_secret_name(text_of(name)) &&
+            !is_time_or_amount(v.as.text))
             write_mask(s, &text, v.as.text);
         else if (v.as.text.len > 0)
-            mask_members(s, v.as.text, &text);
+            mask_members(s, v.as.text, false, &text);
         if (v.type == DB_BYTES)
             buffer_append_string(out, "require(\"moontide\").bytes ");
         write_string(s, out, buffer_text(&text));

@@ -175,6 +175,52 @@ dialect.each(function(database)
       assert.not_matches("[\27\r\155]", reproduces { reason = "intact" })
     end)
 
+    for _, policy in ipairs { "dead_letter_key", "dead_letter" } do
+      it("restores typed fields, also with secret names, after " .. policy, function()
+        script = ([[local t = m.types return m.projection "it" { on_error = %q,
+          fields = { token_price = t.decimal(6, 3), token_day = t.date(), token_at = t.timestamp(), token = t.uuid() },
+          on = { Bad = function(s) assert(not BUG, s.token_price) end, Set = function(s, e)
+            s.token_price, s.token_day, s.token_at = "-0.050", "2024-02-29", e.occurred_at
+            s.token = "feedface-1111-4222-8333-444444444444" end } }]]):format(policy)
+        run("a Set", "a Bad", "a Set")
+        local spec = reproduces()
+        assert.matches('token_price = "-0.050"', spec, 1, true)
+        assert.not_matches("feedface", spec)
+      end)
+    end
+
+    if database.name ~= "sqlite" then
+      it("replays decimals that are too wide for SQLite #slow", function()
+        script = [[return m.projection "it" { on_error = "dead_letter", fields = { n = m.types.decimal(30, 2) },
+          on = { Bad = function(s) assert(not BUG, s.n) end,
+            Add = function(s) s.n = m.decimal.add(s.n or 0, "1234567890123456789012.25") end } }]]
+        run("a Add", "a Bad", "a Add")
+        reproduces { native = true }
+        assert.equal(1, app:json("diff", "it").tables[1].unchanged)
+      end)
+    end
+
+    it("includes a stream with a computed id on request", function()
+      script = [[return { m.aggregate "t" { apply = { Taken = function(s) s.taken = true end },
+          commands = { take = function(s) assert(not (BUG and s.taken), "busy") return m.event("Taken", {}) end } },
+        m.saga "it" { source = "event-capture", id = m.by "n", starts = { "Go" }, steps = {
+          { name = "one", aggregate = "t", command = "take", pivot = true,
+            id = function(saga) return "tank-" .. saga.id end } } } }]]
+      app:ok("emit", { stdin = '{"type":"Go","payload":{"n":"3"}}' })
+      run "tank-3 Taken"
+      assert.matches("--related", app:json("dead-letters", "export", "1").notes[1], 1, true)
+      reproduces { "--related", "tank-3" }
+    end)
+
+    it("masks nested and escaped secrets, but not their neighbors", function()
+      script = [[return m.projection "it" { on = { Go = function(_, e) error(e.payload.password) end } }]]
+      run([[a Go {"list":[{"token":"hidden1"},"kept1"],"secrets":{"a":["hidden2"],"b":"hidden3"},"c":"kept2",]]
+        .. [["raw":"{\"token\":\"hidden-four\"}","password":"hidden\u00e4five"}]])
+      local spec = app:ok("dead-letters", "export", "1")
+      assert.not_matches("hidden", spec)
+      assert.matches("kept1.*kept2", spec)
+    end)
+
     it("masks secrets in the message, the state and the reason", function()
       script = [[return m.projection "it" { on = { Go = function(s, e)
         assert(not (BUG and s.copy), "refused " .. e.payload.Password)
