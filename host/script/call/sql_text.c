@@ -109,7 +109,7 @@ static const char *next_name(const char *at, const char *end, struct text *name)
         return behind;
     *name = quoted_name(at, end);
     if (name->data != NULL)
-        return name->data + name->len + 1;
+        return text_end(*name) + (text_end(*name) < end);
     while (behind < end && is_word(*behind))
         behind++;
     if (behind == at)
