@@ -106,6 +106,33 @@ static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
     return status == STATUS_OK ? rename_tables(s, now, diag) : status;
 }
 
+/* A snapshot from the time of the replay would show the new table partly
+ * filled. Later transactions are not awaited, so readers cannot starve it. */
+static enum status switch_after_snapshots(struct application *app,
+                                          struct shadow *s, int64_t now,
+                                          struct diag *diag)
+{
+    const struct table_swap swap = {.db = s->db, .catalog = s->catalog};
+    struct buffer held = BUFFER_EMPTY;
+    enum status status = table_swap_snapshots(&swap, s->old_snapshots, &held,
+                                              diag);
+
+    s->old_snapshots = held.len > 0
+                           ? arena_string(&s->arena, buffer_text(&held))
+                           : "";
+    buffer_free(&held);
+    if (status == STATUS_REFUSED)
+        log_write(
+            &app->log, LOG_WARN, &(struct log_about){.consumer = s->projection},
+            "the switch cannot wait for older transactions: %s", diag->message);
+    else if (status != STATUS_OK)
+        return status;
+    status = enter(s, SHADOW_BUILDING, s->since_us, diag);
+    if (status != STATUS_OK || shadow_awaits_snapshots(s))
+        return status;
+    return switch_over(s, now, diag);
+}
+
 static enum status sync_batch(struct application *app, struct shadow *s,
                               int64_t now, struct diag *diag)
 {
@@ -150,7 +177,7 @@ static enum status advance(struct application *app, struct shadow *s,
     int64_t now = clock_now(&app->clock);
 
     if (s->phase == SHADOW_BUILDING)
-        return switch_over(s, now, diag);
+        return switch_after_snapshots(app, s, now, diag);
     if (s->phase == SHADOW_SWITCHING)
         return rename_tables(s, now, diag);
     if (s->phase == SHADOW_SYNCING)

@@ -239,7 +239,7 @@ static enum status start(struct request *r, struct diag *diag)
     s->phase = SHADOW_BUILDING;
     s->rollback = r->order->rollback;
     s->keep_us = r->order->keep_us;
-    s->error = NULL;
+    s->error = s->old_snapshots = NULL;
     r->report->asked.changed = true;
     return status == STATUS_OK ? shadow_write(s, diag) : status;
 }

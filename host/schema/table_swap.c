@@ -98,6 +98,35 @@ enum status table_swap_run(const struct table_swap *swap, struct diag *diag)
     return run_lines(swap, SQL_SWAP_TABLES, 3, diag);
 }
 
+static bool is_listed(const char *list, const char *item)
+{
+    for (const char *at = list; (at = strstr(at, item)) != NULL; at++)
+        if (at == list || at[-1] == ' ')
+            return true;
+    return false;
+}
+
+enum status table_swap_snapshots(const struct table_swap *swap,
+                                 const char *among, struct buffer *out,
+                                 struct diag *diag)
+{
+    struct lines held = {.count = 0};
+    enum status status = db_savepoint(swap->db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = read_lines(swap, SQL_SWAP_SNAPSHOTS, 0, &held, diag);
+    for (size_t i = 0; status == STATUS_OK && i < held.count; i++)
+        if (among == NULL || is_listed(among, held.items[i]))
+            buffer_printf(out, "%s%s", out->len > 0 ? ", " : "", held.items[i]);
+    arena_free(&held.arena);
+    if (status != STATUS_PERMANENT)
+        return status == STATUS_OK ? db_release(swap->db, diag) : status;
+    diag->status = STATUS_REFUSED;
+    status = db_rollback_to(swap->db, diag);
+    return status == STATUS_OK ? STATUS_REFUSED : status;
+}
+
 enum status table_swap_exists(struct db *db, const char *table, bool *exists,
                               struct diag *diag)
 {

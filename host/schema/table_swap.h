@@ -27,6 +27,13 @@ enum status table_swap_try(const struct table_swap *swap,
 enum status table_swap_run(const struct table_swap *swap,
                            struct diag *diag) MUST_CHECK;
 
+/** Lists the other transactions that hold a snapshot; only those in the list
+ * `among`, unless it is NULL. REFUSED, with the transaction still usable, if
+ * the server does not show them. */
+enum status table_swap_snapshots(const struct table_swap *swap,
+                                 const char *among, struct buffer *out,
+                                 struct diag *diag) MUST_CHECK;
+
 enum status table_swap_exists(struct db *db, const char *table, bool *exists,
                               struct diag *diag) MUST_CHECK;
 /** Drops the table if it exists. */

@@ -1,6 +1,7 @@
 -- Side-by-side rebuilds. scripts/faults --case shadow adds several hosts, kill -9 and a concurrent reader.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
+local process = require "spec.support.process"
 
 local function sums(options, fields, body)
   return ([[
@@ -222,6 +223,42 @@ dialect.each(function(database)
       rig:run()
       assert.same(AFTER, rig:totals "sums")
     end)
+
+    if database.name ~= "sqlite" then
+      it("waits for snapshots from before it caught up, but not for later ones", function()
+        local function retry()
+          process.pause(150) -- InnoDB caches its list of transactions
+          rig.host:advance "3s"
+          rig:run()
+          return progress().phase == "KEPT"
+        end
+        deploy(AUTO_NEW)
+        local early = rig.app.db:hold_snapshot()
+        local session = early.said():match "session (%d+)"
+        process.wait_until(function()
+          process.pause(150)
+          return database.name == "postgres"
+            or #rig:query("SELECT 1 FROM information_schema.innodb_trx WHERE trx_mysql_thread_id = " .. session) > 0
+        end, 15, "the snapshot")
+        rig:run()
+        put("A", 1)
+        rig:run()
+        assert.same({ A = 5, B = 2, C = 4 }, totals())
+        assert.is_true(progress().awaits_snapshots)
+        assert.matches("older transactions.* " .. session .. " ", table.concat(status().notes))
+        local late = rig.app.db:hold_snapshot()
+        rig:reopen()
+        assert.is_false(retry())
+        early.release()
+        process.wait_until(retry, 15, "the switch")
+        assert.same({ A = 50, C = 4, D = 5 }, totals())
+        deploy(OLD, "--rollback")
+        assert.is_false(retry())
+        late.release()
+        process.wait_until(retry, 15, "the rollback")
+        assert.same({ A = 5, B = 2, C = 4 }, totals())
+      end)
+    end
 
     if database.name == "postgres" then
       it("keeps grants and view options, and adds no default privileges", function()

@@ -48,6 +48,7 @@ static enum status take_record(void *arg, struct db_rows *row,
     s->since_us = db_get_timestamp(row, 6);
     s->synced_through = string_at(s, row, 7);
     s->error = string_at(s, row, 8);
+    s->old_snapshots = string_at(s, row, 9);
     return STATUS_OK;
 }
 
@@ -161,6 +162,12 @@ bool shadow_matches(const struct shadow *s, const struct fingerprint *declared)
                .verdict == FINGERPRINT_EQUAL;
 }
 
+bool shadow_awaits_snapshots(const struct shadow *s)
+{
+    return s->phase == SHADOW_BUILDING && s->old_snapshots != NULL &&
+           s->old_snapshots[0] != '\0';
+}
+
 bool shadow_is_replayed(const struct shadow *s)
 {
     return s->phase == SHADOW_BUILDING && s->live.exists && s->row.exists &&
@@ -186,6 +193,7 @@ enum status shadow_write(const struct shadow *s, struct diag *diag)
         {"phase_since", DB_TIMESTAMP, DB_SET},
         {"synced_through", DB_TEXT, DB_SET},
         {"last_error", DB_TEXT, DB_SET},
+        {"old_snapshots", DB_TEXT, DB_SET},
     };
     const struct db_table table = {s->names->table[TABLE_REBUILDS], columns,
                                    sizeof(columns) / sizeof(*columns), DB_HOST};
@@ -195,6 +203,7 @@ enum status shadow_write(const struct shadow *s, struct diag *diag)
         db_string(s->incoming),       db_boolean(s->rollback),
         db_integer(s->keep_us),       db_timestamp(s->since_us),
         db_string(s->synced_through), db_string(s->error),
+        db_string(s->old_snapshots),
     };
     enum status status = db_queue_bulk(s->db, DB_UPSERT, &table, values, 1, -1,
                                        diag);

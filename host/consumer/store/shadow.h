@@ -37,6 +37,9 @@ struct shadow {
     int64_t keep_us, since_us;
     const char *synced_through; /* NULL: no key yet */
     const char *error;          /* of the last step, or NULL */
+    /* The transactions that were open when the shadow caught up, and still
+     * are. NULL: it has not caught up. */
+    const char *old_snapshots;
 
     int64_t position;
     int64_t replay_through; /* 0: the replay has ended */
@@ -62,7 +65,8 @@ void shadow_free(struct shadow *shadow);
 /** Whether the second consumer has exactly this declaration. */
 bool shadow_matches(const struct shadow *shadow,
                     const struct fingerprint *declared);
-/** Whether only `behind` can still prevent the switch. */
+bool shadow_awaits_snapshots(const struct shadow *shadow);
+/** Whether only `behind` and old snapshots can still prevent the switch. */
 bool shadow_is_replayed(const struct shadow *shadow);
 /** An epoch above those of both consumers. */
 int64_t shadow_next_epoch(const struct shadow *shadow);

@@ -22,6 +22,8 @@ static void write_json(const struct shadow *s, struct buffer *out)
     json_member_string(out, &first, "table", s->table);
     json_member_bool(out, &first, "rollback", s->rollback);
     json_member_int64(out, &first, "percent", percent(s));
+    json_member_bool(out, &first, "awaits_snapshots",
+                     shadow_awaits_snapshots(s));
     json_member_time_or_null(out, &first, "kept_until",
                              s->phase == SHADOW_KEPT ? s->since_us + s->keep_us
                                                      : 0);
@@ -50,6 +52,11 @@ static void write_note(const struct shadow *s, struct buffer *out)
     else
         buffer_printf(out, "is completing a side-by-side rebuild (%s)",
                       shadow_phase_word(s->phase));
+    if (shadow_awaits_snapshots(s))
+        buffer_printf(out,
+                      "; the switch waits for older transactions in these "
+                      "database sessions: %s",
+                      s->old_snapshots);
 }
 
 static void describe(const struct shadow *s, const struct declaration *d,

@@ -22,7 +22,8 @@ struct shadow_watch {
     bool overtaken; /* it switched since these scripts were loaded */
     bool waits;     /* the live version waits for the shadow */
     int64_t poll_at, retry_at;
-    struct script *serving; /* runs the live version; NULL: none can */
+    int64_t snapshot_wait_us; /* grows, because most snapshots are brief */
+    struct script *serving;   /* runs the live version; NULL: none can */
     char live_id[UUID_TEXT_LEN + 1];
     const struct declaration *building; /* in `arena`, or NULL */
     char building_id[UUID_TEXT_LEN + 1];
@@ -390,6 +391,14 @@ static enum status take_step(struct host *host, struct shadow_watch *w,
                   &(struct log_about){.consumer = w->declared->name},
                   "its side-by-side rebuild will retry a step: %s",
                   diag->message);
+    }
+    if (status == STATUS_OK && shadow_awaits_snapshots(&w->stored)) {
+        w->snapshot_wait_us = 2 * w->snapshot_wait_us + POLL_END_US;
+        if (w->snapshot_wait_us > RETRY_US)
+            w->snapshot_wait_us = RETRY_US;
+        w->retry_at = consumer_time(&host->env) + w->snapshot_wait_us;
+    } else {
+        w->snapshot_wait_us = 0;
     }
     *worked |= status == STATUS_OK;
     return refresh(host, w, worked, diag);

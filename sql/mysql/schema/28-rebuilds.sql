@@ -9,6 +9,7 @@ CREATE TABLE IF NOT EXISTS ${rebuilds_table} (
     keep_us        BIGINT NOT NULL,
     phase_since    DATETIME(6) NOT NULL,
     synced_through VARCHAR(255),
-    last_error     TEXT
+    last_error     TEXT,
+    old_snapshots  TEXT
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;

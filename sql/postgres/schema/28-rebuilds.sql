@@ -9,5 +9,6 @@ CREATE TABLE IF NOT EXISTS ${rebuilds_table} (
     keep_us        BIGINT NOT NULL,
     phase_since    TIMESTAMPTZ NOT NULL,
     synced_through VARCHAR(255) COLLATE "C",
-    last_error     TEXT
+    last_error     TEXT,
+    old_snapshots  TEXT
 );

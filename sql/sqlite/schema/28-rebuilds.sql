@@ -9,5 +9,6 @@ CREATE TABLE IF NOT EXISTS ${rebuilds_table} (
     keep_us        INTEGER NOT NULL,
     phase_since    TEXT NOT NULL,
     synced_through TEXT,
-    last_error     TEXT
+    last_error     TEXT,
+    old_snapshots  TEXT
 ) STRICT, WITHOUT ROWID;
