@@ -25,12 +25,14 @@ static enum fingerprint_verdict verdict(const struct consumer_row *row,
         .verdict;
 }
 
+/* After a rollback, other code with the rejected shape is a corrected version,
+ * which must not inherit the rejected rows. */
 bool side_by_side_is_previous(const struct shadow *s,
                               const struct declaration *d)
 {
     return s->phase >= SHADOW_SWITCHING && s->phase <= SHADOW_KEPT &&
            (shadow_matches(s, &d->fingerprint) ||
-            (verdict(&s->row, d) == FINGERPRINT_OLDER_CODE &&
+            (!s->rollback && verdict(&s->row, d) == FINGERPRINT_OLDER_CODE &&
              verdict(&s->live, d) == FINGERPRINT_CHANGED));
 }
 

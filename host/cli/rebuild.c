@@ -94,18 +94,28 @@ struct waiting {
 /* Only a running host replays, and one that has just begun is not seen at
  * once. */
 #define LOOKS_WITHOUT_HOST 2
+/* A running host needs a few polls to notice a new shadow consumer. */
+#define POLLS_WITHOUT_SHADOW_HOST 15
+
+static bool is_side_by_side(struct cli *cli)
+{
+    return cli_given(cli, "side-by-side") || cli_given(cli, "rollback");
+}
 
 static void tell_no_host(struct cli *cli, struct waiting *waiting,
                          struct progress *shown,
                          const struct rebuild_progress *now,
                          const char *consumer)
 {
+    int polls = is_side_by_side(cli) ? POLLS_WITHOUT_SHADOW_HOST
+                                     : LOOKS_WITHOUT_HOST;
+
     if (now->hosts > 0) {
         waiting->without_host = 0;
         waiting->told_host = false;
         return;
     }
-    if (++waiting->without_host < LOOKS_WITHOUT_HOST || waiting->told_host)
+    if (++waiting->without_host < polls || waiting->told_host)
         return;
     waiting->told_host = true;
     progress_end(shown);
@@ -147,7 +157,7 @@ static enum status read_progress(struct cli *cli, struct application *app,
     const struct rebuild_progress before = *now;
     enum status status;
 
-    if (!cli_given(cli, "side-by-side") && !cli_given(cli, "rollback"))
+    if (!is_side_by_side(cli))
         return rebuild_progress_read(app, consumer, now, diag);
     status = side_by_side_progress(app, consumer, now, diag);
     if (status != STATUS_OK)

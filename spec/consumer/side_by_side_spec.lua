@@ -137,6 +137,17 @@ dialect.each(function(database)
       assert.is_false(exists(kept))
     end)
 
+    it("replays a corrected version after a rollback", function()
+      deploy(sums(AUTO, WIDER, "n = -n"))
+      rig:run()
+      deploy(OLD, "--rollback")
+      rig:run()
+      assert.error_matches(function() deploy(NEW) end, "rebuild --side-by-side", 1, true)
+      deploy(AUTO_NEW)
+      rig:run()
+      assert.same(AFTER, totals())
+    end)
+
     it("can be cancelled", function()
       deploy(NEW, "--side-by-side")
       local shadow = progress().table

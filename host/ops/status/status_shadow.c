@@ -78,7 +78,8 @@ static void describe(const struct shadow *s, const struct declaration *d,
         buffer_printf(&text,
                       "projection '%s' has switched tables, but these scripts "
                       "are its previous version; deploy the current scripts, "
-                      "or run `moontide rebuild %s --rollback`",
+                      "or run `moontide rebuild %s --rollback` to reuse the "
+                      "kept table, or --side-by-side to replay the history",
                       s->projection, s->projection);
     if (text.len > 0)
         status_word_keep(&report->arena, &report->problems, &report->nproblems,

@@ -79,6 +79,9 @@ static enum status refuse_halting(const struct halting *halting,
              first->file, first->line, declaration_kind_word(first->kind),
              first->name, buffer_text(&others).data, buffer_text(&what).data,
              first->name, tables.data);
+    if (first->kind == DECLARATION_PROJECTION)
+        diag_append(diag, "; `rebuild --side-by-side` keeps the table complete "
+                          "during the replay");
     buffer_free(&what);
     buffer_free(&others);
     buffer_free(&tables);
