@@ -82,9 +82,13 @@ enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
     if ((db_abilities(swap->db) & DB_CAN_UNDO_DDL) == 0)
         return run_lines(&there_and_back, SQL_SWAP_TABLES, 3, diag);
     status = db_savepoint(swap->db, diag);
-    if (status == STATUS_OK)
-        status = table_swap_run(swap, diag);
-    return status == STATUS_OK ? db_rollback_to(swap->db, diag) : status;
+    if (status != STATUS_OK)
+        return status;
+    status = table_swap_run(swap, diag);
+    /* A long reader must not delay the start. The switch repeats the checks. */
+    return status == STATUS_OK || status == STATUS_CONFLICT
+               ? db_rollback_to(swap->db, diag)
+               : status;
 }
 
 enum status table_swap_run(const struct table_swap *swap, struct diag *diag)

@@ -20,7 +20,7 @@ struct table_swap {
 enum status table_swap_prepare(const struct table_swap *swap,
                                struct diag *diag) MUST_CHECK;
 /** REFUSED if the swap would fail. Where DDL cannot be rolled back, it only
- * tests the privilege to rename. */
+ * tests the privilege to rename. A table in use is not tested. */
 enum status table_swap_try(const struct table_swap *swap,
                            struct diag *diag) MUST_CHECK;
 /** Does nothing if the tables were already swapped. */

@@ -107,6 +107,8 @@ class Campaign:
     def kill_in_rename(self) -> None:
         """An open transaction makes the rename wait."""
         holder = self.host.database.open()
+        if self.host.database.name != "postgres":  # a snapshot would delay the rename itself
+            holder.rows("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
         holder.rows("BEGIN; SELECT count(*) FROM sums")
         waiting = ("SELECT 1 FROM MOONTIDE_REBUILDS WHERE phase <> 'BUILDING' OR "
                    "last_error IS NOT NULL")

@@ -272,6 +272,27 @@ dialect.each(function(database)
     end
 
     if database.name == "postgres" then
+      it("starts and can be cancelled while a transaction uses the table", function()
+        local reader = rig.app.db:hold "BEGIN; SELECT count(*) FROM sums;"
+        deploy(AUTO_NEW)
+        put("A", 1)
+        rig:run()
+        assert.same({ A = 5, B = 2, C = 4 }, totals())
+        assert.is_true(rebuild { cancel = true }.changed)
+        reader.release()
+      end)
+
+      it("refuses a reload while a transaction uses the kept table #slow", function()
+        rebuild { side_by_side = true }
+        rig:run()
+        local reader = rig.app.db:hold("BEGIN; SELECT count(*) FROM " .. progress().table .. ";")
+        assert.error_matches(function() deploy(AUTO_NEW) end, "reload again later")
+        reader.release()
+        deploy(AUTO_NEW)
+        rig:run()
+        assert.same(AFTER, totals())
+      end)
+
       it("keeps grants and view options, and adds no default privileges", function()
         execute [[GRANT SELECT ON sums TO pg_monitor WITH GRANT OPTION; GRANT SELECT (total) ON sums TO PUBLIC;
           CREATE VIEW "a ""v"" ?" WITH (security_barrier) AS SELECT * FROM sums WHERE state <> '?1;';
@@ -286,6 +307,21 @@ dialect.each(function(database)
         assert.same(before, rig:query(sql))
       end)
     elseif database.name == "mysql" then
+      it("switches with a warning if the user lacks the PROCESS privilege", function()
+        local db = rig.app.db
+        local user = db.database:sub(-30)
+        execute(("CREATE USER `%s`; GRANT ALL ON %s.* TO `%s`"):format(user, db.database, user))
+        finally(function() execute(("DROP USER `%s`"):format(user)) end)
+        rig.host:close()
+        rig.host = nil
+        rig:script(AUTO_NEW)
+        local url = db.url:gsub("://[^/@]*@", "://" .. user .. "@")
+        local result = rig.app:moontide("run", "--until-idle", "--database", url)
+        assert.matches("cannot wait for older transactions.*PROCESS", result.err)
+        rig:open()
+        assert.same(AFTER, totals())
+      end)
+
       for _, moment in ipairs { "before", "after" } do
         it("resumes from the state that a crash leaves " .. moment .. " RENAME TABLE", function()
           deploy(AUTO_NEW)

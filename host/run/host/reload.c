@@ -200,8 +200,16 @@ enum status host_switch(struct host *host, struct script *script,
         status = host_save(host, diag);
     if (status == STATUS_OK)
         status = application_tables(app, script, app->script, diag);
-    if (status == STATUS_OK)
-        status = side_by_side_on_change(app, script, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = side_by_side_on_change(app, script, diag);
+    /* It has already retried, and no consumer runs while a reload waits. */
+    if (status == STATUS_CONFLICT) {
+        diag->status = STATUS_REFUSED;
+        return diag_wrap(diag,
+                         "a side-by-side rebuild cannot start while another "
+                         "transaction uses its tables; reload again later");
+    }
     if (status != STATUS_OK)
         return status;
     /* what goes wrong from here on is no repeat of what went wrong before */
