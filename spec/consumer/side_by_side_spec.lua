@@ -60,7 +60,10 @@ dialect.each(function(database)
     end
 
     before_each(function()
-      rig = kit.new { database = database, handlers = OLD, batch = 2 }
+      -- The switch would wait for the snapshots of other specs in a shared database.
+      local alone = setmetatable({}, { __index = database })
+      function alone.create(_, folder) return (database.create_alone or database.create)(database, folder) end
+      rig = kit.new { database = alone, handlers = OLD, batch = 2 }
       for n, key in ipairs { "A", "B", "A", "C", "D" } do put(key, n) end
       rig:run()
     end)
@@ -272,6 +275,16 @@ dialect.each(function(database)
     end
 
     if database.name == "postgres" then
+      it("switches in the same run after a brief snapshot #slow", function()
+        deploy(AUTO_NEW)
+        rig.app.db:hold [[BEGIN; DECLARE c CURSOR FOR SELECT 1; SELECT 'it is held';
+          DO $$ BEGIN FOR i IN 1..3000 LOOP
+            EXIT WHEN (SELECT old_snapshots FROM MOONTIDE_REBUILDS) <> ''; PERFORM pg_sleep(0.005);
+          END LOOP; END $$; COMMIT;]]
+        rig:run()
+        assert.same(AFTER, totals())
+      end)
+
       it("starts and can be cancelled while a transaction uses the table", function()
         local reader = rig.app.db:hold "BEGIN; SELECT count(*) FROM sums;"
         deploy(AUTO_NEW)

@@ -6,6 +6,8 @@
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 
+#include <time.h>
+
 #define POLL_US     (CLOCK_SECOND / 4)
 #define POLL_END_US (CLOCK_SECOND / 50)
 #define RETRY_US    (2 * CLOCK_SECOND)
@@ -22,8 +24,8 @@ struct shadow_watch {
     bool overtaken; /* it switched since these scripts were loaded */
     bool waits;     /* the live version waits for the shadow */
     int64_t poll_at, retry_at;
-    int64_t snapshot_wait_us; /* grows, because most snapshots are brief */
-    struct script *serving;   /* runs the live version; NULL: none can */
+    int64_t snapshot_wait_us;
+    struct script *serving; /* runs the live version; NULL: none can */
     char live_id[UUID_TEXT_LEN + 1];
     const struct declaration *building; /* in `arena`, or NULL */
     char building_id[UUID_TEXT_LEN + 1];
@@ -377,6 +379,18 @@ static bool may_step(const struct host *host, const struct shadow_watch *w)
            host->app->settings->schema_create;
 }
 
+/* Most snapshots are brief. The first waits happen here, so that a run until
+ * idle does not end just before the switch. */
+static void await_snapshots(const struct host *host, struct shadow_watch *w)
+{
+    if (w->snapshot_wait_us >= POLL_US) {
+        w->retry_at = consumer_time(&host->env) + RETRY_US;
+        return;
+    }
+    w->snapshot_wait_us = 2 * w->snapshot_wait_us + POLL_END_US;
+    nanosleep(&(struct timespec){.tv_nsec = w->snapshot_wait_us * 1000}, NULL);
+}
+
 static enum status take_step(struct host *host, struct shadow_watch *w,
                              bool *worked, struct diag *diag)
 {
@@ -392,14 +406,10 @@ static enum status take_step(struct host *host, struct shadow_watch *w,
                   "its side-by-side rebuild will retry a step: %s",
                   diag->message);
     }
-    if (status == STATUS_OK && shadow_awaits_snapshots(&w->stored)) {
-        w->snapshot_wait_us = 2 * w->snapshot_wait_us + POLL_END_US;
-        if (w->snapshot_wait_us > RETRY_US)
-            w->snapshot_wait_us = RETRY_US;
-        w->retry_at = consumer_time(&host->env) + w->snapshot_wait_us;
-    } else {
+    if (status == STATUS_OK && shadow_awaits_snapshots(&w->stored))
+        await_snapshots(host, w);
+    else
         w->snapshot_wait_us = 0;
-    }
     *worked |= status == STATUS_OK;
     return refresh(host, w, worked, diag);
 }
