@@ -4,6 +4,7 @@
 #include "base/json_member.h"
 #include "script/call/sql_text.h"
 
+#include <assert.h>
 #include <inttypes.h>
 
 static const struct op_param params[] = {
@@ -326,8 +327,10 @@ static enum status run_diff(struct op_call *call, struct diag *diag)
                                 .failed = take_failure,
                                 .arg = d};
     status = find_projection(d, diag);
-    if (status == STATUS_OK)
-        status = row_pairs_open(&pairs, diag);
+    if (status != STATUS_OK)
+        return status;
+    assert(d->replay.declaration != NULL);
+    status = row_pairs_open(&pairs, diag);
     if (status == STATUS_OK)
         status = scratch_projection_open(call->context.app,
                                          d->replay.declaration, &scratch, diag);

@@ -121,7 +121,7 @@ def fuzz(name: str, log: Log) -> Outcome:
 
 def mysql_driver(log: Log) -> Outcome:
     """The bank example and the driver's specs, in one job so that they share a server."""
-    outcome = steps.bank_dialects(log, ["mysql"])
+    outcome: Outcome = steps.bank_dialects(log, ["mysql"])
     for file in MYSQL_SPECS:
         outcome += spec_file(file, "release", "mysql", ["slow"], log)
     return outcome
@@ -134,8 +134,8 @@ def mysql_c_tests(pattern: str, log: Log) -> Outcome:
 
 
 def examples_on_servers(log: Log) -> Outcome:
-    return (steps.bank_dialects(log) + steps.orders_dialects(log) + steps.writers(log)
-            + steps.demo(log) + steps.tour(log))
+    return sum([steps.bank_dialects(log), steps.orders_dialects(log), steps.writers(log),
+                steps.demo(log), steps.tour(log)], Outcome())
 
 
 def conda_server_jobs(slow: bool) -> Iterator[Job]:

@@ -128,11 +128,13 @@ enum status status_shadow_read(struct application *app,
 
     for (size_t i = report->nconsumers; status == STATUS_OK && i-- > 0;) {
         struct status_consumer *consumer = &report->consumers[i];
-        struct shadow s = shadow_step_of(
-            app, projection_of(request, report, consumer));
+        const char *projection = projection_of(request, report, consumer);
+        struct shadow s;
 
-        if (s.projection != NULL)
-            status = shadow_read(&s, diag);
+        if (projection == NULL)
+            continue;
+        s = shadow_step_of(app, projection);
+        status = shadow_read(&s, diag);
         if (status == STATUS_OK && s.phase != SHADOW_NONE)
             apply(&s, request, report);
         if (s.phase > SHADOW_BUILDING && request->consumer == NULL)
