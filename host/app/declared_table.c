@@ -50,11 +50,8 @@ enum status declared_table_scratch(struct db *db, const struct names *names,
     struct query_field *fields = (struct query_field *)table.fields;
     enum status status;
 
-    for (size_t i = 0; i < table.nfields; i++) {
+    for (size_t i = 0; i < table.nfields; i++)
         fields[i].unindexed = !fields[i].unique;
-        if (fields[i].kind == DB_KIND_DECIMAL) /* see DB_URL_TEMPORARY */
-            fields[i].kind = DB_KIND_TEXT;
-    }
     status = query_table_prepare(db, names, &table, true, diag);
     mem_free(fields);
     return status;

@@ -14,8 +14,7 @@
 /** Used when nothing is configured. */
 #define DB_URL_DEFAULT "sqlite:moontide.db"
 
-/** For internal use: a nameless file that disappears with its connection.
- * It binds decimals as text, because a server's decimals can exceed 64 bits. */
+/** For internal use: a nameless file that disappears with its connection. */
 #define DB_URL_TEMPORARY "sqlite::temporary:"
 /** For messages and help: the forms a URL may take. */
 #define DB_URL_FORMS                                                           \

@@ -93,7 +93,6 @@ static enum status connect_file(const struct db_options *options,
     if (strcmp(options->url, DB_URL_TEMPORARY) == 0) {
         made->path[0] = '\0';
         made->memory = true;
-        made->temporary = true;
     }
     made->read_only = options->read_only;
     made->host_tables = options->host_tables;

@@ -57,7 +57,6 @@ struct db_session {
     sqlite3 *handle;
     char *path; /* full path; ":memory:" */
     bool memory;
-    bool temporary; /* DB_URL_TEMPORARY */
     bool read_only;
     int64_t busy_timeout;
     int64_t busy_until; /* clock_monotonic, of the wait under way */

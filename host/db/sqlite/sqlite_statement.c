@@ -137,9 +137,7 @@ enum status sqlite_statement_bind(struct db_session *session,
             code = bind_text(handle, index, value->as.text, copy);
         break;
     case DB_DECIMAL:
-        code = session->temporary
-                   ? bind_text(handle, index, value->as.text, copy)
-                   : bind_decimal(handle, index, value->as.text);
+        code = bind_decimal(handle, index, value->as.text);
         break;
     case DB_BYTES:
         code = bind_bytes(handle, index, value->as.text, copy);
