@@ -533,13 +533,14 @@ static void a_statement_past_its_deadline_is_interrupted(void **state)
 {
     struct fixture *f = begin_test(state);
     struct db_sql sql = script_sql(
-        "SELECT count(*) FROM seq_1_to_1000000 a JOIN seq_1_to_1000000 b"
-        " WHERE a.seq + b.seq = -1");
+        "SELECT count(*) FROM seq_1_to_1000 a JOIN seq_1_to_1000 b"
+        " JOIN seq_1_to_1000 c JOIN seq_1_to_1000 d"
+        " WHERE a.seq + b.seq + c.seq + d.seq = -1");
     int64_t began = clock_monotonic();
     int64_t value;
     bool found;
 
-    need_sequence(f, 1, 1000000);
+    need_sequence(f, 1, 1000);
     begin(f);
     db_deadline(f->db, clock_monotonic() + CLOCK_SECOND / 5);
     assert_int_equal(
