@@ -9,6 +9,7 @@
 
 #include "base/log.h"
 #include "consumer/apply/applier.h"
+#include "consumer/apply/batch_target.h"
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/skipped.h"
 #include "consumer/store/undelivered.h"
@@ -155,7 +156,8 @@ struct consumer {
 
     /* the batch in hand; memory is reused */
     struct event_page page;
-    size_t limit;  /* messages: adapts so that a transaction stays short */
+    size_t limit; /* messages: adapts so that a transaction stays short */
+    struct batch_target target;
     size_t singly; /* so many are read one by one, each its own commit */
     struct unit *units;
     size_t nunits, units_capacity;

@@ -1,0 +1,22 @@
+#include "consumer/apply/batch_target.h"
+
+#include "base/clock.h"
+
+#define FIXED_COSTS 3 /* leaves two thirds of the time for messages */
+#define LONGEST_US  (CLOCK_SECOND / 2)
+#define SMOOTHING   8 /* one quick batch does not mean a quick server */
+
+int64_t batch_target_next(struct batch_target *target, int64_t usual_us,
+                          size_t count, int64_t took_us)
+{
+    int64_t raised;
+
+    if (count == 1)
+        target->single_us = took_us < LONGEST_US ? took_us : LONGEST_US;
+    else if (took_us < target->single_us)
+        target->single_us -= (target->single_us - took_us) / SMOOTHING;
+    raised = FIXED_COSTS * target->single_us;
+    if (raised > LONGEST_US)
+        raised = LONGEST_US;
+    return raised > usual_us ? raised : usual_us;
+}
