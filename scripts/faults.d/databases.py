@@ -200,7 +200,7 @@ class Server:
     def in_hand(self, tracked):
         """The process, which stands still, has written and not committed."""
         time.sleep(self.renews)
-        ports = ", ".join(map(str, tracked.ports())) or "0"
+        ports = ", ".join(map(str, tracked.ports())) or "-1"
         for _ in range(2):
             if self.query(self.writing.format(ports=ports))[0][0] == 0:
                 return False
@@ -209,7 +209,7 @@ class Server:
 
     def end_session(self, tracked):
         """Ends the process's sessions on the server; false when it has none."""
-        ports = ", ".join(map(str, tracked.ports())) or "0"
+        ports = ", ".join(map(str, tracked.ports())) or "-1"
         ended = 0
         for (number,) in self.query(self.sessions.format(ports=ports)):
             self.query(self.end_one.format(number=number))
