@@ -200,7 +200,7 @@ dialect.each(function(database)
       return outcome:has_cut()
     end
 
-    it("of any COMMIT, done or not, leaves what would be there without it", function()
+    it("of any COMMIT, done or not, leaves what would be there without it #slow", function()
       fresh()
       local list, met = sites(run_all(steps(app), {})), {}
       local calm = results()

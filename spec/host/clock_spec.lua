@@ -32,7 +32,8 @@ local CONFIG = [[partitions = 12, workers = %d, retry = { attempts = 5, delay = 
 
 dialect.servers(function(database)
   for name, workers in pairs { ["in one process"] = 0, ["with workers"] = 1 } do
-    describe("a host whose clock is wrong, " .. name .. ",", function()
+    local tag = workers > 0 and database.name ~= "sqlite" and " #slow" or ""
+    describe("a host whose clock is wrong, " .. name .. "," .. tag, function()
       local app, library
 
       before_each(function()

@@ -140,7 +140,7 @@ dialect.servers(function(database)
       exact(1)
     end)
 
-    it("is kept over a slow way to the database while other hosts come and go", function()
+    it("is kept over a slow way to the database while other hosts come and go #slow", function()
       set_up 'lease = { duration = "6s", heartbeat = "300ms", rebalance = "300ms" }'
       local proxied = proxy.start(app, { delay = 20 })
       local slow = start("--database", proxied.url)

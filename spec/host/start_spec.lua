@@ -138,7 +138,7 @@ dialect.servers(function(database)
 
     for how, way in pairs(WAYS) do
       for nth = 1, 3 do
-        it(("connects again, in transaction %d: %s"):format(nth, how), function()
+        it(("connects again, in transaction %d: %s%s"):format(nth, how, nth > 1 and " #slow" or ""), function()
           local proxied = proxy.start(app, { cut = "before", at = "^(BEGIN|START TRANSACTION)", nth = nth })
           ends_well(through(app, proxied, way))
           assert.is_true(proxied:has_cut())
