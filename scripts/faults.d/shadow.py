@@ -59,8 +59,10 @@ class Campaign:
         self.running = [host.start("run") for host in hosts]
 
     def deploy(self, which: int) -> None:
-        (self.hosts[which].folder / "handlers/sums.lua").write_text(
-            SCRIPT.replace("VERSION", str(self.versions[-1])))
+        # The writer loads the scripts at any moment, so it must not see half a file.
+        draft = self.hosts[which].folder / "sums.draft"
+        draft.write_text(SCRIPT.replace("VERSION", str(self.versions[-1])))
+        draft.replace(draft.parent / "handlers/sums.lua")
 
     def append(self, count: int) -> None:
         path = self.host.folder / "events.ndjson"
