@@ -15,8 +15,9 @@ struct batch_target {
     int64_t single_us;
 };
 
-/** Records a batch, and returns the target for the next: `usual_us` or more. */
-int64_t batch_target_next(struct batch_target *target, int64_t usual_us,
-                          size_t count, int64_t took_us);
+/** Records a batch of `count` messages, and returns the size that should fit
+ * the target: from 1 to twice the current `limit`. */
+size_t batch_target_size(struct batch_target *target, int64_t usual_us,
+                         size_t limit, size_t count, int64_t took_us);
 
 #endif

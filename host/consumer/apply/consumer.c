@@ -174,15 +174,7 @@ void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
 
     if (count == 0)
         return;
-    target = batch_target_next(&c->target, target, count, took_us);
-    fits = (size_t)((int64_t)count * target / (took_us > 0 ? took_us : 1));
-    if (fits < 1)
-        fits = 1;
-    /* what a transaction costs by itself says nothing about more messages */
-    if (took_us <= target && fits < c->limit)
-        return;
-    if (fits > 2 * c->limit)
-        fits = 2 * c->limit;
+    fits = batch_target_size(&c->target, target, c->limit, count, took_us);
     c->limit = fits < c->env->batch ? fits : c->env->batch;
 }
 

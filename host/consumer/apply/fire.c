@@ -453,16 +453,11 @@ static void adapt(struct consumer *c, size_t count, int64_t took_us)
 {
     struct consumer_fire *f = &c->fire;
     size_t limit = limit_of(c);
-    int64_t target = batch_target_next(&c->target, TARGET_US, count, took_us);
-    int64_t fits = (int64_t)count * target / (took_us > 0 ? took_us : 1);
+    size_t fits = batch_target_size(&c->target, TARGET_US, limit, count,
+                                    took_us);
 
-    if (fits < 1)
-        fits = 1;
-    if (took_us <= target && (count < limit || fits < (int64_t)limit))
-        return;
-    if (fits > 2 * (int64_t)limit)
-        fits = 2 * (int64_t)limit;
-    f->limit = (size_t)fits < c->env->batch ? (size_t)fits : c->env->batch;
+    if (count >= limit || fits < limit)
+        f->limit = fits < c->env->batch ? fits : c->env->batch;
 }
 
 static void batch_committed(struct consumer *c, const struct batch *batch)

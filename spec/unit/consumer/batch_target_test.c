@@ -8,34 +8,55 @@
 
 #define USUAL 40000
 
+/* The size that batches reach on a server with these costs. */
+static size_t settle(struct batch_target *t, size_t size, int64_t fixed_us,
+                     int64_t each_us)
+{
+    for (int i = 0; i < 200; i++)
+        size = batch_target_size(t, USUAL, size, size,
+                                 fixed_us + (int64_t)size * each_us);
+    return size;
+}
+
 static void only_a_slow_batch_of_one_raises_the_target(void **state)
 {
     struct batch_target t = {0};
 
     (void)state;
-    assert_int_equal(batch_target_next(&t, USUAL, 500, 900000), USUAL);
-    assert_int_equal(batch_target_next(&t, USUAL, 1, 2000), USUAL);
-    assert_int_equal(batch_target_next(&t, USUAL, 1, 60000), 180000);
-    assert_int_equal(batch_target_next(&t, USUAL, 900, 170000), 180000);
-    assert_int_equal(batch_target_next(&t, USUAL, 1, 9000000), 500000);
+    assert_int_equal(batch_target_size(&t, USUAL, 500, 500, 800000), 25);
+    assert_int_equal(batch_target_size(&t, USUAL, 500, 1, 2000), 500);
+    assert_int_equal(batch_target_size(&t, USUAL, 1, 1, 60000), 2);
+    assert_int_equal(batch_target_size(&t, USUAL, 900, 900, 360000), 450);
+    assert_int_equal(batch_target_size(&t, USUAL, 8, 1, 9000000), 1);
+    assert_int_equal(batch_target_size(&t, USUAL, 8, 8, 1000000), 4);
+}
+
+static void batches_stay_large_on_a_slow_server(void **state)
+{
+    struct batch_target t = {0};
+
+    (void)state;
+    assert_in_range(settle(&t, 500, 1000, 100), 380, 390);
+    assert_in_range(settle(&t, 390, 60000, 100), 1190, 1210);
 }
 
 static void the_target_falls_when_the_server_recovers(void **state)
 {
     struct batch_target t = {.single_us = 100000};
-    int64_t target = batch_target_next(&t, USUAL, 10, 2000);
+    size_t size = batch_target_size(&t, USUAL, 100, 2, 4000);
 
     (void)state;
-    assert_in_range(target, 200000, 299999);
+    assert_in_range(size, 101, 149);
     for (int i = 0; i < 20; i++)
-        target = batch_target_next(&t, USUAL, 10, 2000);
-    assert_int_equal(target, USUAL);
+        size = batch_target_size(&t, USUAL, 15, 2, 4000);
+    assert_int_equal(size, 20);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_a_slow_batch_of_one_raises_the_target),
+        cmocka_unit_test(batches_stay_large_on_a_slow_server),
         cmocka_unit_test(the_target_falls_when_the_server_recovers),
     };
 
