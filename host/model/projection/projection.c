@@ -345,10 +345,13 @@ static enum status free_unique_values(struct projection *p, struct db *db,
 {
     const struct projection_delete of = delete_of(p);
     struct projection_holders holders = {.count = 0};
+    /* a side-by-side rebuild starts with an empty table */
+    bool has_old_rows = p->replay_epoch > 0 &&
+                        p->declaration->live_table == NULL;
     size_t others = 0;
     enum status status = STATUS_OK;
 
-    if (p->replay_epoch == 0 && !has_message_of_many_keys(p))
+    if (!has_old_rows && !has_message_of_many_keys(p))
         return STATUS_OK;
     for (int what = 0; status == STATUS_OK && what < READ_MODEL_DELETE; what++)
         status = projection_unique_find(&of, db, rows[what], counts[what],
@@ -361,7 +364,7 @@ static enum status free_unique_values(struct projection *p, struct db *db,
         if (slot == MAP_ABSENT || !p->slots.slots[slot].dirty)
             holders.keys[others++] = holders.keys[i];
     }
-    if (status != STATUS_OK || others == 0 || p->replay_epoch == 0)
+    if (status != STATUS_OK || others == 0 || !has_old_rows)
         return status;
     return projection_unique_evict(&of, db, holders.keys, others,
                                    p->replay_epoch, diag);
