@@ -163,6 +163,45 @@ dialect.each(function(database)
       assert.is_false(exists(shadow))
     end)
 
+    it("does not report a cancel as a failure of a busy host", function()
+      local events = {}
+      for i = 1, 1000 do events[i] = { "k" .. i, "spec.Put", { n = 1 } } end
+      rig:append_all(events)
+      rig:run()
+      -- The last event fails, so the rebuild cannot switch before the cancel.
+      rig:script(sums("", WIDER, "assert(event.key ~= 'k1000')"))
+      rig.host:close()
+      rig.host = nil
+      rig.app:ok("rebuild", "sums", "--side-by-side")
+      local host = rig.app:start("run", "--until-idle", "--workers", "0", { env = { MOONTIDE_BATCH = "1" } })
+      finally(function() host:stop() end)
+      process.wait_until(function() return rig.app.db:value "SELECT count(*) FROM sums__1" ~= "0" end, 30, "a row")
+      rig.app:ok("rebuild", "sums", "--cancel")
+      local log = host:wait(30).err
+      assert.not_matches("is stalled", log)
+      assert.not_matches("since the last report", log)
+    end)
+
+    it("reports a failure that no switch or cancel explains", function()
+      deploy(NEW, "--side-by-side")
+      execute("DROP TABLE " .. progress().table)
+      pcall(rig.run, rig)
+      assert.matches("is stalled: [^\n]*sums__1", rig:log())
+      assert.same(BEFORE, totals())
+    end)
+
+    it("replays a unique value that moves between rows", function()
+      put("E", 1)
+      put("E", 3)
+      put("B", 1)
+      rig:run()
+      deploy(sums(AUTO, "total = t.integer(), seat = t.integer { unique = true, optional = true }",
+        "state.seat = n == 1 and 1 or nil"))
+      rig:run()
+      assert.same({ { read_model_id = "B", seat = 1 } },
+        rig:query "SELECT read_model_id, seat FROM sums WHERE seat > 0")
+    end)
+
     it("does not switch while the new version fails, and starts over after a fix", function()
       deploy(sums(AUTO .. 'retry = { attempts = 1 }, on_error = "dead_letter",', WIDER, "assert(n ~= 4)"))
       rig:run()

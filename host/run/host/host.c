@@ -446,7 +446,8 @@ static enum status step_worker(struct host *host, struct worker *worker,
     if (status == STATUS_OK && *worked && host->lose_answer)
         return drop_answer(host, diag);
     if (status == STATUS_FENCED) {
-        tell_fenced(host, worker, diag);
+        if (!host_shadow_may_explain(worker))
+            tell_fenced(host, worker, diag);
         host_lease_look_soon(host);
         *worked = true; /* there is more to look at from where it stands */
         return consumer_reload(consumer, diag);
@@ -528,7 +529,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
             own = step_worker(host, worker, &worked, &worker->trouble);
         any |= worked;
         if (own == STATUS_OK && worked) {
-            worker->stuck_told = false;
+            worker->stuck_told = worker->failed_in_rebuild = false;
             backoff_reset(&worker->still);
         }
         /* one consumer's trouble is not another's: they all get their turn */

@@ -46,6 +46,7 @@ struct worker {
     struct diag trouble;        /* of its last step */
     bool stuck;                 /* and that does not pass by itself */
     bool stuck_told;
+    bool failed_in_rebuild; /* since its last progress */
     struct backoff still;   /* how long it stands still before it is tried */
     int64_t still_until;    /* monotonic */
     bool reload;            /* its row was changed by somebody */

@@ -146,6 +146,19 @@ bool host_shadow_allows(const struct worker *worker)
            (is_shadow(worker) || !w->waits);
 }
 
+bool host_shadow_may_explain(struct worker *worker)
+{
+    struct shadow_watch *w = worker->watch;
+
+    if (w == NULL || (w->stored.phase != SHADOW_BUILDING &&
+                      w->stored.phase != SHADOW_SWITCHING))
+        return false;
+    if (!worker->failed_in_rebuild)
+        w->known = false;
+    worker->failed_in_rebuild = true;
+    return !w->known;
+}
+
 /* --- choosing the workers ------------------------------------------------- */
 
 static const struct declaration *declared_in(const struct script *script,

@@ -29,6 +29,9 @@ bool host_shadow_allows(const struct worker *worker);
 /** Whether a switch can replace the worker's consumer at any moment. Its start
  * must then leave the consumer's row unchanged. */
 bool host_shadow_may_switch(const struct worker *worker);
+/** Whether a switch or cancel may have caused the worker's failure, which then
+ * needs no report. A poll follows; a failure that repeats after it is real. */
+bool host_shadow_may_explain(struct worker *worker);
 /** Adds, removes and moves workers to match the stored rebuilds. */
 enum status host_shadow_arrange(struct host *host,
                                 struct diag *diag) MUST_CHECK;

@@ -1,4 +1,5 @@
 #include "run/host/host_parts.h"
+#include "run/host/host_shadow.h"
 
 /* One that was tried again for nothing takes its partitions from others each
  * time, so it is not tried as often as that could be noticed. */
@@ -39,7 +40,10 @@ enum status host_bear(struct host *host, struct worker *worker,
         return diag_set(
             diag, status, "%s '%s': %s", worker->declared.consumer.name.type,
             worker->declared.consumer.name.name, worker->trouble.message);
-    host_stand_still(host, worker);
+    if (host_shadow_may_explain(worker))
+        worker->reload = true;
+    else
+        host_stand_still(host, worker);
     return STATUS_OK;
 }
 
