@@ -40,7 +40,7 @@ SERIAL = {"sqlite": "INTEGER", "postgres": "BIGSERIAL",
 # no server.
 EVERYWHERE = {"kill a worker": 8, "kill a host": 4, "stop a worker": 3,
               "stop a host": 2, "hold a lock": 2, "reload": 4, "leave": 2, "join": 2,
-              "step a clock forward": 2, "step a clock back": 2}
+              "step a clock forward": 2, "step a clock back": 2, "kill in a handler": 1}
 SERVERS = {"end a session": 4, "cut before COMMIT": 4, "cut after COMMIT": 4,
            "leave prepared": 2, "crash the server": 1}
 
@@ -69,6 +69,7 @@ class Writer(threading.Thread):
         self.count = 0
         self.end = threading.Event()
         self.problem = None
+        self.slow = collections.deque()  # labels for events that a handler logs and delays
 
     def run(self):
         try:
@@ -86,10 +87,11 @@ class Writer(threading.Thread):
             for _ in range(CHUNK):
                 key = f"K-{self.chance.randrange(KEYS)}"
                 self.last[key] += 1
+                slow = {"slow": self.slow.popleft()} if self.slow else {}
                 out.write(json.dumps({
                     "id": str(uuid.UUID(int=self.chance.getrandbits(128), version=4)),
                     "aggregate_type": "hosts.thing", "aggregate_id": key,
-                    "type": "hosts.Put", "payload": {"n": self.last[key]}}) + "\n")
+                    "type": "hosts.Put", "payload": {"n": self.last[key], **slow}}) + "\n")
         self.host.append(path)
         self.count += CHUNK
 
@@ -118,8 +120,13 @@ class Member:
         self.process = self.host.start("run", quiet=False)
         self.kills = 0
 
+    def has_logged(self, text: str) -> bool:
+        with open(self.process.path, "rb") as log:
+            log.seek(self.process.begin)
+            return text.encode() in log.read()
+
     def is_ready(self) -> bool:
-        return b" consumers on " in self.process.path.read_bytes()[self.process.begin:]
+        return self.has_logged(" consumers on ")
 
     @property
     def runs(self):
@@ -225,7 +232,7 @@ class Campaign:
             return False
         member.kills += 1
         pid = self.chance.choice(workers)
-        if self.chance.random() < 0.5:  # mostly in a handler: they take long
+        if self.chance.random() < 0.5 and self.hits["kill between apply and commit"]:
             return Tracked(pid).signal(signal.SIGKILL)
         for _ in range(20):
             tracked = Tracked(pid)
@@ -237,6 +244,19 @@ class Campaign:
             time.sleep(self.chance.uniform(0.001, 0.02))
         self.hits["kill between apply and commit"] += self.kill_in_hand(pid)
         return True
+
+    def kill_in_a_handler(self) -> bool:
+        """On a slow server, a kill at a random moment rarely hits a handler."""
+        label = f"slow event ({self.tries['kill in a handler']})"
+        self.writer.slow.append(label)
+
+        def handling() -> list[Member]:
+            return [m for m in self.members if m.runs and m.has_logged(label)]
+
+        comes_true(handling, PATIENCE)
+        killed = [Tracked(pid).signal(signal.SIGKILL)
+                  for member in handling() if member.is_ready() for pid in member.workers()]
+        return any(killed)
 
     def kill_a_host(self):
         member = self.somebody()
@@ -366,9 +386,10 @@ class Campaign:
     def missing(self):
         """Kinds of which none came yet, or none that had an effect."""
         kinds = [kind for kind in self.faults if self.counts[kind] == 0]
-        if not kinds and not (self.hits["kill between apply and commit"]
-                              and self.most_attempts() > 1):
+        if not kinds and not self.hits["kill between apply and commit"]:
             kinds = ["kill a worker"]
+        if not kinds and self.most_attempts() <= 1:
+            kinds = ["kill in a handler"]
         return kinds
 
     def most_attempts(self):

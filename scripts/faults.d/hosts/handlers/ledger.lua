@@ -18,6 +18,10 @@ return moontide.sql_projection "ledger" {
   on = {
     ["hosts.Put"] = function(event, ctx)
       burn()
+      if event.payload.slow and ctx.attempt == 1 then -- the campaign waits for this line
+        ctx.log.warn(event.payload.slow)
+        for _ = 1, 500 do burn() end
+      end
       ctx:execute([[
         INSERT INTO entries (thing, n, position, attempt, version, partition_no, instance_id, generation)
         SELECT o.thing, o.n, o.position, o.attempt, o.version, p.partition_no, p.instance_id, p.generation

@@ -21,6 +21,10 @@ return moontide.saga "ledger" {
     ["hosts.Put"] = function(saga, event, ctx)
       local state, n = saga.state, event.payload.n
       burn()
+      if event.payload.slow and ctx.attempt == 1 then -- the campaign waits for this line
+        ctx.log.warn(event.payload.slow)
+        for _ = 1, 500 do burn() end
+      end
       state.count = state.count + 1
       if n ~= state.last + 1 then state.disorder = state.disorder + 1 end
       state.last = n
