@@ -256,9 +256,15 @@ dialect.only("postgres", function(database)
     local events = app:count()
     assert.is_true(events > 400, "there was a load")
     wait_for(app, events, host)
+    -- The mark also passes positions that were rolled back after the last event.
+    app.db:execute [[
+      BEGIN;
+      SELECT * FROM moontide_append(NULL::event_store, 'spec.thing', 'last', 'any', ARRAY['thing.Happened'],
+        ARRAY['1']::json[]);
+      ROLLBACK]]
+    process.wait_until(function() return mark() == drawn() end, LONG, "the mark to reach the last position")
     stop(host)
     assert.same({}, ledger.faults(app), "seed " .. seed)
-    assert.equal(drawn(), mark())
   end)
 end)
 
