@@ -5,6 +5,7 @@
 #include "kit/core_module.h"
 #include "kit/decide.h"
 #include "kit/test_host.h"
+#include "script/value/value.h"
 
 #include <lauxlib.h>
 
@@ -18,7 +19,7 @@ static struct text member(lua_State *L, int arg, const char *name)
         text.data = lua_tolstring(L, -1, &text.len);
     else if (!lua_isnil(L, -1))
         luaL_error(L, "command: '%s' must be a string, not a %s", name,
-                   luaL_typename(L, -1));
+                   value_type_name(L, -1));
     lua_pop(L, 1);
     return text;
 }

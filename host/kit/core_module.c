@@ -54,7 +54,7 @@ static struct text member_text(lua_State *L, const char *name)
         text.data = lua_tolstring(L, -1, &text.len);
     else if (!lua_isnil(L, -1))
         luaL_error(L, "event: '%s' must be a string, not a %s", name,
-                   luaL_typename(L, -1));
+                   value_type_name(L, -1));
     lua_pop(L, 1);
     return text;
 }

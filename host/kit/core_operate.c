@@ -3,6 +3,7 @@
 #include "kit/core_module.h"
 #include "kit/test_host.h"
 #include "ops/ops.h"
+#include "script/value/value.h"
 
 #include <lauxlib.h>
 
@@ -27,7 +28,7 @@ static enum status set_value(lua_State *L, struct op_call *call,
     } else {
         return diag_set(diag, STATUS_USAGE,
                         "'%s' must be a string or a number, not a %s", name,
-                        luaL_typename(L, -1));
+                        value_type_name(L, -1));
     }
     return op_set(call, name, text, diag);
 }

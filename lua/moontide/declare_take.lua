@@ -20,6 +20,7 @@ end
 local fail = take.fail
 
 function take.describe(value)
+  if value == native.null then return "null" end
   return type(value) == "string" and ('"%s"'):format(value) or "a " .. type(value)
 end
 local describe = take.describe

@@ -94,6 +94,12 @@ dialect.each(function(database)
       assert.equal(0, rig:value "SELECT count(*) AS value FROM SAGA_DEADLINES")
     end)
 
+    it("names null in the error when its id is null", function()
+      rig.host:append("trip", "T", { moontide.event("Booked", { trip = "T", room = moontide.null }) })
+      rig:run()
+      assert.matches('step "room": id returned null;', rig:undelivered()[1].reason, 1, true)
+    end)
+
     it("leaves no events when a later command raises", function()
       give("Booked", { crash = true })
       assert.equal("", done())

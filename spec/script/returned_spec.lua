@@ -75,6 +75,10 @@ dialect.each(function(database)
       end
     end)
 
+    it("gets an error that names null when it passes null to ctx", function()
+      assert.matches("not a null", reason_of("listener", "ctx:query(moontide.null)"), 1, true)
+    end)
+
     it("may end in a call of ctx", function()
       for _, kind in ipairs { "listener", "sql_projection" } do
         assert.is_nil(reason_of(kind, 'return ctx:query("SELECT 1 AS type, 2 AS payload")'))

@@ -200,7 +200,7 @@ static struct text take_string(lua_State *L, struct handler_job *job, int event,
         bad_decision(L, job,
                      lua_pushfstring(
                          L, "returned an event whose %s is a %s, not a string",
-                         key, luaL_typename(L, -1)));
+                         key, value_type_name(L, -1)));
     }
     lua_settop(L, event);
     return text;

@@ -207,7 +207,7 @@ int ctx_effect_emit(lua_State *L)
 
     if (lua_type(L, 2) != LUA_TSTRING)
         return luaL_error(L, "ctx:emit takes the event's type first, not a %s",
-                          luaL_typename(L, 2));
+                          value_type_name(L, 2));
     lua_settop(L, 4);
     luaL_checkstack(L, 24, NULL);
     ctx_option_check(L, 4, "emit", names);
@@ -241,7 +241,7 @@ static struct text check_text(lua_State *L, int index, const char *what)
         luaL_error(L,
                    "ctx:dispatch takes aggregate, id, command, arguments and "
                    "options: the %s must be text, not a %s",
-                   what, luaL_typename(L, index));
+                   what, value_type_name(L, index));
     text.data = lua_tolstring(L, index, &text.len);
     return text;
 }

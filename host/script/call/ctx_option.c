@@ -22,7 +22,8 @@ struct text ctx_option_text(lua_State *L, int options, const char *name)
     if (lua_type(L, -1) == LUA_TSTRING)
         text.data = lua_tolstring(L, -1, &text.len);
     else if (!lua_isnil(L, -1))
-        luaL_error(L, "%s must be text, not a %s", name, luaL_typename(L, -1));
+        luaL_error(L, "%s must be text, not a %s", name,
+                   value_type_name(L, -1));
     return text;
 }
 
@@ -46,7 +47,7 @@ void ctx_option_check(lua_State *L, int index, const char *method,
     }
     if (!lua_istable(L, index))
         luaL_error(L, "ctx:%s takes a table of options last, not a %s", method,
-                   luaL_typename(L, index));
+                   value_type_name(L, index));
     lua_pushnil(L);
     while (lua_next(L, index) != 0) {
         struct text name = TEXT_LITERAL("?");

@@ -13,7 +13,7 @@ static struct text check_text(lua_State *L, int index, const char *what)
         luaL_error(L,
                    "ctx:publish takes publisher, type, payload and options: "
                    "the %s must be text, not a %s",
-                   what, luaL_typename(L, index));
+                   what, value_type_name(L, index));
     text.data = lua_tolstring(L, index, &text.len);
     return text;
 }

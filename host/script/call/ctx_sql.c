@@ -84,7 +84,7 @@ static struct text check_text(struct handler_code *code, lua_State *L,
         luaL_error(L,
                    "ctx:%s takes SQL first, a string or a table by "
                    "dialect, not a %s",
-                   method, luaL_typename(L, 2));
+                   method, value_type_name(L, 2));
     }
     text.data = lua_tolstring(L, 2, &text.len);
     return text;
@@ -273,7 +273,7 @@ static size_t check_columns(lua_State *L, int index, const char *what,
 
     if (!lua_istable(L, index))
         luaL_error(L, "ctx:upsert: %s must be a table of columns, not a %s",
-                   what, luaL_typename(L, index));
+                   what, value_type_name(L, index));
     lua_pushnil(L);
     while (lua_next(L, index) != 0) {
         struct handler_value *value = &values[count];
@@ -285,7 +285,7 @@ static size_t check_columns(lua_State *L, int index, const char *what,
             luaL_error(L,
                        "ctx:upsert: %s: a column's name is a string, not "
                        "a %s",
-                       what, luaL_typename(L, at - 1));
+                       what, value_type_name(L, at - 1));
         value->column = lua_tolstring(L, at - 1, &len);
         if (strlen(value->column) != len)
             luaL_error(L, "ctx:upsert: %s: a column's name has a NUL", what);
@@ -325,7 +325,7 @@ int ctx_sql_upsert(lua_State *L)
         return luaL_error(L,
                           "ctx:upsert takes the table's name first, not a "
                           "%s",
-                          luaL_typename(L, 2));
+                          value_type_name(L, 2));
     lua_settop(L, 4);
     if (lua_isnil(L, 4)) {
         lua_newtable(L);
@@ -440,7 +440,7 @@ int ctx_sql_try(lua_State *L)
 
     if (lua_type(L, 2) != LUA_TFUNCTION)
         return luaL_error(L, "ctx:try takes a function, not a %s",
-                          luaL_typename(L, 2));
+                          value_type_name(L, 2));
     lua_settop(L, 2);
     watch(code, L);
     status = handler_sql_try(sql, &diag);

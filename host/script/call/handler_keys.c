@@ -4,6 +4,7 @@
 #include "script/call/handler_parts.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
+#include "script/value/value.h"
 
 #include <stdio.h>
 
@@ -28,7 +29,7 @@ static const char *make_key(lua_State *L, int index)
     case LUA_TSTRING:
         break;
     default:
-        return luaL_typename(L, index);
+        return value_type_name(L, index);
     }
     key.data = lua_tolstring(L, index, &key.len);
     if (key.len == 0)

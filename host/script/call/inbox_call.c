@@ -4,6 +4,7 @@
 #include "script/call/aggregate_check.h"
 #include "script/call/returned.h"
 #include "script/value/json_codec.h"
+#include "script/value/value.h"
 #include "script/vm/lua_call.h"
 
 #define MAP_RULE "map must return a table of event fields or nothing"
@@ -95,7 +96,7 @@ static int enter_map(lua_State *L)
     if (lua_isnil(L, RESULT))
         return 0;
     if (!lua_istable(L, RESULT))
-        return luaL_error(L, MAP_RULE ", not a %s", luaL_typename(L, RESULT));
+        return luaL_error(L, MAP_RULE ", not a %s", value_type_name(L, RESULT));
     for (size_t i = 0; raw[i] != NULL; i++) { /* allows `return message` */
         lua_pushnil(L);
         lua_setfield(L, MESSAGE, raw[i]);

@@ -116,7 +116,7 @@ static size_t check_name(struct handler_code *code, lua_State *L,
 
     if (lua_type(L, 2) != LUA_TSTRING)
         luaL_error(L, "saga:%s takes the deadline's name first, not a %s",
-                   method, luaL_typename(L, 2));
+                   method, value_type_name(L, 2));
     name.data = lua_tolstring(L, 2, &name.len);
     for (size_t i = 0; i < d->ndeadlines; i++)
         if (text_equal(d->deadlines[i], name))
@@ -187,7 +187,7 @@ static void take_when(lua_State *L, struct handler_deadline *deadline)
                    "saga:deadline takes the due time as its second argument: "
                    "seconds, text like \"30m\", or a time like "
                    "\"2027-01-31T12:00:00Z\"; not a %s",
-                   luaL_typename(L, 3));
+                   value_type_name(L, 3));
     text.data = lua_tolstring(L, 3, &text.len);
     if (clock_parse_duration(text, &deadline->at_us, NULL) == STATUS_OK) {
         deadline->from_now = true;

@@ -5,6 +5,7 @@
 #include "script/value/int64.h"
 #include "script/value/native.h"
 
+#include <lauxlib.h>
 #include <math.h>
 #include <stdio.h>
 
@@ -41,6 +42,12 @@ void value_describe(lua_State *L, int index, char *out, size_t size)
     default:
         snprintf(out, size, "a %s", lua_typename(L, lua_type(L, index)));
     }
+}
+
+const char *value_type_name(lua_State *L, int index)
+{
+    return lua_type(L, index) == LUA_TLIGHTUSERDATA ? "null"
+                                                    : luaL_typename(L, index);
 }
 
 const char *value_name(lua_State *L, int index)
