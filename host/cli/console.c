@@ -13,6 +13,7 @@ struct console {
     struct cli *cli;
     const struct settings *settings;
     struct buffer database; /* independent of the working folder */
+    struct buffer masked;   /* the last result of console_mask */
     int exit_code;
 };
 
@@ -150,6 +151,19 @@ static int console_status(lua_State *L)
     return 0;
 }
 
+/* mask(text): the text without the application's secrets */
+static int console_mask(lua_State *L)
+{
+    struct console *console = lua_touserdata(L, lua_upvalueindex(1));
+    struct text text;
+
+    text.data = luaL_checklstring(L, 1, &text.len);
+    text = script_inputs_mask(&console->settings->inputs, text,
+                              &console->masked);
+    lua_pushlstring(L, text.data, text.len);
+    return 1;
+}
+
 static int run_console(lua_State *L)
 {
     struct console *console = lua_touserdata(L, 1);
@@ -173,7 +187,9 @@ static int run_console(lua_State *L)
     lua_pushlightuserdata(L, console->cli);
     lua_pushcclosure(L, console_status, 1);
     lua_pushboolean(L, isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1);
-    lua_call(L, 3, 1);
+    lua_pushlightuserdata(L, console);
+    lua_pushcclosure(L, console_mask, 1);
+    lua_call(L, 4, 1);
     console->exit_code = (int)lua_tointeger(L, -1);
     return 0;
 }
@@ -197,6 +213,7 @@ enum status cli_console(struct cli *cli, struct diag *diag)
     status = lua_runtime_run(&runtime, diag);
     if (status == STATUS_OK)
         cli->exit_code = console.exit_code;
+    buffer_free(&console.masked);
     buffer_free(&console.database);
     return status;
 }

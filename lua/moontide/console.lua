@@ -32,6 +32,7 @@ local function sorted_keys(value)
 end
 
 local show
+local mask -- hides the application's secrets in a text
 
 local function show_table(value, null, depth, seen)
   if seen[value] then return "{ ... }" end
@@ -65,7 +66,7 @@ end
 -- A value as one could type it; control characters never reach the terminal.
 function show(value, null, depth, seen)
   if value == null then return "null" end
-  if type(value) == "string" then return '"' .. escape(value, '["\\%c]') .. '"' end
+  if type(value) == "string" then return '"' .. escape(mask(value), '["\\%c]') .. '"' end
   if type(value) == "number" then return (("%.17g"):format(value):gsub("^(.*)$", function(long)
     local short = ("%.14g"):format(value)
     return tonumber(short) == value and short or long
@@ -126,6 +127,12 @@ local function environment(host, moontide, status)
 
   env.status = status
 
+  function env.print(...)
+    local parts = {}
+    for i = 1, select("#", ...) do parts[i] = mask(tostring((select(i, ...)))) end
+    print(unpack(parts))
+  end
+
   function env.exit()
     error(EXIT, 0)
   end
@@ -165,9 +172,10 @@ local function print_values(null, good, ...)
   return true
 end
 
--- start(host, status, interactive) gives the exit code. Without a person at
+-- start(host, status, interactive, mask) gives the exit code. Without a person at
 -- the other end the first error ends it.
-return function(host, status, interactive)
+return function(host, status, interactive, mask_secrets)
+  mask = mask_secrets
   local moontide = require "moontide"
   local env = environment(host, moontide, status)
   local source
@@ -182,7 +190,7 @@ return function(host, status, interactive)
   local function report(problem)
     local text = tostring(problem):gsub("^moontide/%w+%.lua:%d+: ", "")
     io.stdout:flush()
-    io.stderr:write("moontide: ", escape(text, "%c"), "\n")
+    io.stderr:write("moontide: ", escape(mask(text), "%c"), "\n")
     return interactive
   end
 

@@ -83,6 +83,26 @@ dialect.only("sqlite", function(database)
       assert.not_matches("hunter2", host:err() .. letters .. app:ok "check" .. app:ok("check", "--json"))
     end)
 
+    it("masks secrets that are escaped or cut in the output", function()
+      app:configure [[app = { token = 'Qx"1\\Qx\n2"Qx', password = ("Qx"):rep(3000) }]]
+      handler [[local config = moontide.config
+        for _, text in ipairs { config.token, config.password, moontide.json.encode(config) } do
+          print("printed", text) ctx.log.info("logged " .. text, { plain = text, nested = { config.token } })
+        end
+        error("failed " .. config.token .. " " .. config.password)]]
+      app:append { { type = "Put" } }
+      local log = app:moontide("run", "--until-idle").err
+      for _, shown in ipairs { "printed", "logged ***", "plain=***", "failed *** ***" } do
+        assert.matches(shown, log, 1, true)
+      end
+      assert.not_matches("Qx", log .. app:moontide("dead-letters", "--json").out .. app:ok("dead-letters", "export", 1))
+
+      local console = app:moontide("console",
+        { stdin = "moontide.config\nprint(moontide.config.token, 1)\nerror(moontide.config.token, 0)\n" })
+      assert.equal('{ password = "***", token = "***" }\n***\t1\n', console.out)
+      assert.equal("moontide: ***\n", console.err)
+    end)
+
     it("calls the modules that a spec has mocked", function()
       app:write("handlers/lib/rates.lua", "return { of = function() return 1 end }")
       handler 'state.rate = require("lib.rates"):of(nil, { to = "USD" })'

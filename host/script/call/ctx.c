@@ -1,7 +1,6 @@
 #include "script/call/ctx.h"
 
 #include "base/clock.h"
-#include "base/memory.h"
 #include "model/effect/effects.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/ctx_http.h"
@@ -145,7 +144,7 @@ static int ctx_now(lua_State *L)
 static void append_field(struct handler_code *code, lua_State *L, int key,
                          int table)
 {
-    struct buffer *out = &code->scratch;
+    struct buffer *out = &code->scratch, masked = BUFFER_EMPTY;
     struct text name, text;
     struct diag diag;
     size_t from;
@@ -153,10 +152,7 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
     name.data = lua_tolstring(L, key, &name.len);
     lua_pushvalue(L, key);
     lua_rawget(L, table);
-    if (lua_type(L, -1) == LUA_TSTRING) {
-        text.data = lua_tolstring(L, -1, &text.len);
-        log_field(out, name.data, text);
-    } else {
+    if (lua_type(L, -1) != LUA_TSTRING) {
         /* its JSON, made behind what is there and moved into place */
         from = out->len;
         if (json_codec_encode(L, -1, name.data, out, &diag) == STATUS_OK)
@@ -167,10 +163,12 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
             out->len = from;
             out->data[from] = '\0';
         }
-        text.data = lua_tolstring(L, -1, &text.len);
-        log_field(out, name.data, text);
-        lua_pop(L, 1);
+        lua_replace(L, -2);
     }
+    text.data = lua_tolstring(L, -1, &text.len);
+    log_field(out, name.data,
+              script_inputs_mask(&script_state_of(L)->inputs, text, &masked));
+    buffer_free(&masked);
     lua_pop(L, 1);
 }
 
@@ -215,7 +213,8 @@ static int write_log(lua_State *L, enum log_level level)
     const char *text = luaL_checkstring(L, 1);
     char id[UUID_TEXT_LEN + 1];
     struct log_about about;
-    char *masked;
+    struct buffer masked = BUFFER_EMPTY;
+    struct text shown;
 
     if (code->call == NULL)
         return luaL_error(L, "ctx is only usable inside its handler");
@@ -238,12 +237,10 @@ static int write_log(lua_State *L, enum log_level level)
         .alike = text,
         .every = level < LOG_WARN, /* the script's own choice */
     };
-    masked = mem_copy_text(text, strlen(text));
-    script_inputs_mask(&script_state_of(L)->inputs, masked);
-    if (about.fields != NULL)
-        script_inputs_mask(&script_state_of(L)->inputs, code->scratch.data);
-    log_write(code->log, level, &about, "%s", masked);
-    mem_free(masked);
+    shown = script_inputs_mask(&script_state_of(L)->inputs, text_of(text),
+                               &masked);
+    log_write(code->log, level, &about, "%s", shown.data);
+    buffer_free(&masked);
     return 0;
 }
 

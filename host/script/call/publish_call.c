@@ -64,7 +64,7 @@ int publish_call_map(lua_State *L, struct handler_job *job)
     if (lua_isnil(L, result))
         return 0;
     if (!lua_istable(L, result))
-        return luaL_error(L, MAP_RULE ", not a %s", luaL_typename(L, result));
+        return luaL_error(L, MAP_RULE ", not a %s", value_type_name(L, result));
     unknown = lua_topointer(L, result) == job->code->event
                   ? NULL
                   : returned_stranger(L, result, names);
@@ -145,10 +145,11 @@ static int enter_send(lua_State *L)
     if (lua_toboolean(L, 2) || (lua_isnil(L, 2) && lua_isnil(L, 3)))
         return 0;
     sending->outcome = CONNECTOR_OUTAGE;
-    text_clean(text_of(lua_isstring(L, 3) ? lua_tostring(L, 3)
-                                          : "the function reported a failure"),
-               sending->error, sizeof(sending->error));
-    script_inputs_mask(&script_state_of(L)->inputs, sending->error);
+    script_inputs_clean(&script_state_of(L)->inputs,
+                        text_of(lua_isstring(L, 3)
+                                    ? lua_tostring(L, 3)
+                                    : "the function reported a failure"),
+                        sending->error, sizeof(sending->error));
     return 0;
 }
 

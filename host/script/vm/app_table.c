@@ -1,5 +1,7 @@
 #include "script/vm/app_table.h"
 
+#include "base/json.h"
+
 #include <lauxlib.h>
 #include <math.h>
 #include <stdlib.h>
@@ -21,20 +23,35 @@ static bool is_escaped(char c)
     return (unsigned char)c < ' ' || c == '"' || c == '\\';
 }
 
-/* Logs escape some characters, so the parts between them are masked. */
+static void add_form(struct app_table *app, struct text form)
+{
+    if (form.len < SECRET_MIN || memchr(form.data, '\0', form.len) != NULL)
+        return;
+    app->secrets = arena_grow(&app->arena, app->secrets, app->nsecrets,
+                              sizeof(form));
+    app->secrets[app->nsecrets++] = arena_copy(&app->arena, form);
+}
+
+/* A message may show a secret as it is, in JSON, or with other escapes. For the
+ * last case, the parts between the escaped characters are masked. */
 static void add_secret(struct app_table *app, struct text value)
 {
-    for (size_t i = 0, from = 0; i <= value.len; i++) {
-        if (i < value.len && !is_escaped(value.data[i]))
+    struct buffer json = BUFFER_EMPTY;
+    size_t from = 0;
+
+    for (size_t i = 0; i < value.len; i++) {
+        if (!is_escaped(value.data[i]))
             continue;
-        if (i - from >= SECRET_MIN) {
-            app->secrets = arena_grow(&app->arena, app->secrets, app->nsecrets,
-                                      sizeof(value));
-            app->secrets[app->nsecrets++] = arena_copy(
-                &app->arena, (struct text){value.data + from, i - from});
-        }
+        add_form(app, (struct text){value.data + from, i - from});
         from = i + 1;
     }
+    add_form(app, (struct text){value.data + from, value.len - from});
+    if (from == 0 || value.len < SECRET_MIN)
+        return;
+    add_form(app, value);
+    json_write_string(&json, value);
+    add_form(app, (struct text){json.data + 1, json.len - 2});
+    buffer_free(&json);
 }
 
 static bool names_secret(lua_State *L, int index)

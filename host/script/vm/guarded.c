@@ -62,8 +62,7 @@ int guarded_print(lua_State *L)
     if (state->log == NULL)
         return 0;
     lua_call_where(L, where);
-    text_clean(text, line, sizeof(line));
-    script_inputs_mask(&state->inputs, line);
+    script_inputs_clean(&state->inputs, text, line, sizeof(line));
     log_write(state->log, LOG_INFO, &(struct log_about){.every = true},
               "%s: %s", where, line);
     return 0;

@@ -228,11 +228,13 @@ static void compose(const struct script_state *state,
                     struct lua_failure *failure, const char *where,
                     struct text why)
 {
+    struct buffer masked = BUFFER_EMPTY;
     char raw[FAILURE_REASON_SIZE];
     size_t used = 0;
     size_t room;
     size_t cut;
 
+    why = script_inputs_mask(&state->inputs, why, &masked);
     if (where[0] != '\0' && !has_position(why))
         used = (size_t)snprintf(raw, sizeof(raw), "%s: ", where);
     room = sizeof(raw) - used;
@@ -240,9 +242,9 @@ static void compose(const struct script_state *state,
     if (cut > 0)
         memcpy(raw + used, why.data, cut);
     used += cut;
+    buffer_free(&masked);
     text_clean((struct text){raw, used}, failure->message,
                sizeof(failure->message));
-    script_inputs_mask(&state->inputs, failure->message);
     used = strlen(failure->message);
     if (used < FAILURE_REASON_CHARS / 2) {
         const char *hint = hint_of(failure->message);

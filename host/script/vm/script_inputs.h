@@ -5,7 +5,7 @@
 #ifndef HOST_SCRIPT_VM_SCRIPT_INPUTS_H
 #define HOST_SCRIPT_VM_SCRIPT_INPUTS_H
 
-#include "base/text.h"
+#include "base/buffer.h"
 
 /** States borrow the members, and each may be NULL. Lists end with NULL. */
 struct script_inputs {
@@ -27,7 +27,13 @@ void script_inputs_push_config(struct lua_State *L,
 /** Adds `config` and `mock` to the table on the top of a script state. */
 void script_inputs_register(struct lua_State *L);
 
-/** Replaces each secret in `text` with "***", in place. */
-void script_inputs_mask(const struct script_inputs *inputs, char *text);
+/** Returns `text` with "***" for each secret. The result may live in `copy`,
+ * which the caller frees. Mask a text before escaping or cutting it. */
+struct text script_inputs_mask(const struct script_inputs *inputs,
+                               struct text text, struct buffer *copy);
+
+/** Like text_clean, with the secrets masked first. */
+void script_inputs_clean(const struct script_inputs *inputs, struct text text,
+                         char *out, size_t size);
 
 #endif
