@@ -21,9 +21,11 @@ struct selection {
     struct spec_text *spec;
     struct op_notes *notes;
     struct buffer code;  /* the declaration's file and the shared modules */
-    struct map known;    /* of `values` */
+    struct map known;    /* each of `values` to its `scan` */
     struct text *values; /* that may identify a row or a stream */
     size_t nvalues;
+    int64_t
+        scan; /* counts tables; 0 while the message and its state are read */
     struct text *tables; /* in reverse order of insertion */
     size_t ntables;
 };
@@ -32,7 +34,7 @@ enum choice {
     ROWS_OF_KEY,
     ROWS_OF_SAGA,
     ROWS_RELATED, /* a unique column has a known value */
-    ROWS_RIVALS,  /* the same, but not the letter's own read model */
+    ROWS_RIVALS,  /* like ROWS_OWN, but not the letter's own read model */
     ROWS_OWN,     /* all, or the related rows of a large table */
     ROWS_NAMED,   /* the same, and the spec creates the table */
 };
@@ -63,7 +65,7 @@ static void learn_value(struct selection *s, struct text value)
         return;
     s->values = arena_grow(arena, s->values, s->nvalues, sizeof(value));
     s->values[s->nvalues] = arena_copy(arena, value);
-    map_put(&s->known, s->values[s->nvalues++], 0, &added);
+    map_put(&s->known, s->values[s->nvalues++], s->scan, &added);
 }
 
 /* Learns the values in a JSON document, or else the text itself. */
@@ -95,25 +97,53 @@ static struct text text_of_cell(const struct db_value *v, char digits[24])
     return text_of(digits);
 }
 
+/* Servers quote the duplicate, which the handler may have computed. */
+static bool is_duplicate(const struct selection *s, struct text value)
+{
+    const char *at = s->letter->reason, *end;
+
+    if (value.len == 0 || !has_class(s, "unique:"))
+        return false;
+    end = at + strlen(at);
+    while ((at = memmem(at + 1, (size_t)(end - at - 1), value.data,
+                        value.len)) != NULL)
+        if (strchr("('", at[-1]) != NULL &&
+            strchr(")',-", at[value.len]) != NULL)
+            return true;
+    return false;
+}
+
+/* A value of the message or its state selects by any part of a key. Values of
+ * other tables' rows must match a whole key, as foreign keys do; otherwise a
+ * shared part, such as a month, would select most of the table. */
 static bool is_wanted(const struct table *t, const struct db_value *row)
 {
+    const struct selection *s = t->of;
     bool keyed = false, by_key = false, by_any = false;
+    size_t nprimary = 0, nmatching = 0;
     char digits[24];
 
     for (size_t i = 0; i < t->shape.ncolumns; i++) {
         const struct db_shape_column *c = &t->shape.columns[i];
         struct text value = text_of_cell(&row[i], digits);
-        bool known = map_get(&t->of->known, value) != MAP_ABSENT;
+        int64_t scan = map_get(&s->known, value);
+        bool own = scan == 0;
+        bool known = own || (scan != MAP_ABSENT && scan < s->scan);
 
         if (t->choice == ROWS_OF_SAGA && strcmp(c->name, "saga_type") == 0)
-            return text_equal(value, text_of(t->of->declaration->name));
+            return text_equal(value, text_of(s->declaration->name));
         if (t->choice == ROWS_RIVALS && c->primary &&
-            text_equal(value, t->of->letter->key))
+            text_equal(value, s->letter->key))
             return false;
-        keyed |= c->primary || c->unique;
-        by_key |= known && (c->primary || c->unique);
-        by_any |= known;
+        if (c->primary || c->unique) {
+            keyed = true;
+            by_key |= own || (known && !c->primary) || is_duplicate(s, value);
+        }
+        nprimary += c->primary;
+        nmatching += c->primary && known;
+        by_any |= own;
     }
+    by_key |= nprimary > 0 && nmatching == nprimary;
     return t->whole || (keyed ? by_key : by_any);
 }
 
@@ -136,7 +166,7 @@ static enum status take_row(void *arg, const struct db_value *row,
             continue;
         spec_text_member(t->of->spec, &t->out, " ", name, row[i], "");
         if (t->choice >= ROWS_OWN ||
-            (t->whole && strncmp(name, "state", 5) == 0))
+            (t->choice <= ROWS_OF_SAGA && strncmp(name, "state", 5) == 0))
             learn(t->of, text_of_cell(&row[i], digits));
     }
     buffer_append_string(&t->out, " },\n");
@@ -161,7 +191,8 @@ static enum status is_small(const struct table *t, struct db *db, bool *small,
     if (!*small)
         op_note(t->of->notes,
                 "table %s has %" PRId64
-                " rows, and only related ones are included; see --rows",
+                " rows, and only related ones are included; see --rows and "
+                "--related",
                 t->shape.name, count);
     return status;
 }
@@ -186,10 +217,11 @@ static enum status add_table(struct selection *s, struct db *db,
     if (status == STATUS_OK && !exists && choice == ROWS_NAMED)
         return diag_set(diag, STATUS_USAGE,
                         "--table: there is no table '%.100s'", name);
-    if (status == STATUS_OK && exists && choice >= ROWS_OWN)
+    if (status == STATUS_OK && exists && choice >= ROWS_RIVALS)
         status = is_small(&t, db, &t.whole, diag);
     if (status != STATUS_OK || !exists)
         return status;
+    s->scan += choice >= ROWS_OWN;
     if (choice == ROWS_NAMED)
         table_rows_print_create(db, &t.shape, &ddl);
     spec_text_member(s->spec, &t.out, "    { ", "name", db_string(name), "\n");

@@ -84,6 +84,39 @@ dialect.each(function(database)
       reproduces { native = true }
     end)
 
+    it("includes the holder of a unique value that the handler computed", function()
+      script = [[return m.projection "it" { fields = { desk = m.types.text { unique = true } },
+        on = { Sat = function(s, e) s.desk = BUG and e.payload.desk:upper() or e.key end } }]]
+      run('a Sat {"desk":"d-1"}', 'other Sat {"desk":"d-2"}')
+      run 'b Sat {"desk":"d-1"}'
+      reproduces { native = true }
+      if database.name == "sqlite" then -- its error does not quote the value
+        assert.matches("--related", app:json("dead-letters", "export", "3", "--rows", "1").notes[1], 1, true)
+      else
+        assert.not_matches("other", reproduces { "--rows", "1", native = true })
+      end
+    end)
+
+    it("follows foreign keys, but not shared parts of a composite key", function()
+      app:write("t.sql", [[CREATE TABLE IF NOT EXISTS plans (name VARCHAR(20) PRIMARY KEY);
+        CREATE TABLE IF NOT EXISTS bills (meter VARCHAR(20), period VARCHAR(20), PRIMARY KEY (meter, period));
+        CREATE TABLE IF NOT EXISTS uses (meter VARCHAR(20), period VARCHAR(20), plan VARCHAR(20),
+          PRIMARY KEY (meter, period));]])
+      script = [[return m.sql_projection "it" { tables = "t.sql", on = {
+        Use = function(e, ctx)
+          ctx:execute("INSERT INTO plans VALUES (?)", e.key .. "-plan")
+          for _, period in ipairs { "may", "june" } do
+            ctx:execute("INSERT INTO uses VALUES (?, ?, ?)", e.key, period, e.key .. "-plan")
+            ctx:execute("INSERT INTO bills VALUES (?, ?)", e.key, period)
+          end
+        end,
+        Bad = function(e, ctx)
+          assert(not BUG, #ctx:query("SELECT 1 FROM uses JOIN plans ON name = plan WHERE meter = ?", e.key) .. " uses")
+        end } }]]
+      run("a Use", "other Use", "a Bad")
+      assert.not_matches("other", reproduces { "--rows", "1", reason = "2 uses" })
+    end)
+
     it("includes the related rows of a SQL projection, and a named table", function()
       local serial = ({ sqlite = "INTEGER", postgres = "INT GENERATED ALWAYS AS IDENTITY" })[database.name] or "SERIAL"
       local bytes = database.name == "postgres" and "BYTEA" or "BLOB"
