@@ -132,6 +132,10 @@ function Rig:relay()
   return aside(self, self.host.relay, self.host)
 end
 
+function Rig:reload()
+  return aside(self, self.host.reload, self.host)
+end
+
 --- redeliver(): see testing.lua.
 function Rig:redeliver()
   return aside(self, self.host.core.redeliver, self.host.core)

@@ -292,7 +292,16 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
                   w->stored.phase == SHADOW_BUILDING
                       ? "it takes over after the switch"
                       : "reload the current scripts, or run `moontide rebuild` "
-                        "with --rollback");
+                        "with --rollback or --side-by-side");
+    if (serving != NULL && serving != host->app->script &&
+        side_by_side_is_previous(&w->stored, w->declared))
+        log_write(&host->app->log, LOG_WARN,
+                  &(struct log_about){.consumer = w->declared->name},
+                  "the loaded scripts belong to the kept table %s and are not "
+                  "in effect; the host uses its earlier scripts until it "
+                  "restarts. To deploy them, run `moontide rebuild` with "
+                  "--rollback or --side-by-side",
+                  w->stored.table);
     return true;
 }
 
