@@ -198,6 +198,10 @@ static void conclude(struct diff_report *d, const char *copied)
         r->call->differs |= t->changed + t->added + t->removed > 0;
         if (t->missing)
             op_note(&d->notes, "table %s does not exist yet", t->shape.name);
+        if (r->key.data != NULL &&
+            t->changed + t->added + t->removed + t->unchanged == 0)
+            op_note(&d->notes, "no stored or replayed read model has this key; "
+                               "check --key");
         if (t->more_fields)
             op_note(&d->notes,
                     "only the first %d changed fields of %s are counted",

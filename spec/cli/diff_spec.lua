@@ -81,6 +81,7 @@ dialect.each(function(database)
       assert.matches("~ a\n    sum: 6 -> 7\n    vat: (absent) -> 1\n2 more rows",
         app:expect(2, "diff", "totals", "--limit", "1").out, 1, true)
       assert.same({ 0, 0, 0, 1 }, counts(diff(0, "--key", "a", "--ignore", "sum", "--ignore", "vat")))
+      assert.matches("check --key", app:json("diff", "totals", "--key", "typo").notes[1], 1, true)
       assert.same(before, app.db:query "SELECT * FROM totals ORDER BY 1")
     end)
 

@@ -131,7 +131,9 @@ static enum status check(const struct db_shape *shape, struct diag *diag)
             column->precision > DECIMAL_DIGITS_MAX)
             status = diag_set(diag, STATUS_PERMANENT,
                               "column %s of table %s needs a decimal of %d "
-                              "digits; this database holds at most %d",
+                              "digits; this database holds at most %d. Declare "
+                              "fewer digits or use a server; specs use the one "
+                              "in DATABASE_URL",
                               column->name, shape->name, column->precision,
                               DECIMAL_DIGITS_MAX);
     }
