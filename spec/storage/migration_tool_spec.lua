@@ -16,6 +16,8 @@ local KINDS = {
   "^CREATE TABLE IF NOT EXISTS ", "^CREATE INDEX IF NOT EXISTS ", "^CREATE SEQUENCE IF NOT EXISTS ",
   "^INSERT INTO ", "^CREATE OR REPLACE FUNCTION .*AS %$append%$.*%$append%$", "^CREATE OR REPLACE PROCEDURE .*END $",
   "^CREATE PROCEDURE IF NOT EXISTS .*END $",
+  -- MySQL cannot replace a procedure.
+  "^DROP PROCEDURE IF EXISTS moontide_append_body $", "^CREATE PROCEDURE moontide_append_body%(.*END $",
 }
 
 -- The changesets: a list of { id, attributes, lines }.
