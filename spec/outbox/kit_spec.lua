@@ -106,5 +106,20 @@ dialect.each(function(database)
       assert.matches("unknown field.*typ", host:undelivered()[1].reason)
       assert.matches("^publish: ", host:undelivered()[2].reason)
     end)
+
+    it("commits a route's retry as soon as it is sent, and sends it once", function()
+      open [[return { moontide.publisher "out" { to = "kafka:out", retry = { attempts = 2, delay = "200ms" } },
+        moontide.route "feed" { to = "out", start = "beginning" } }]]
+      rig:append("a", "A1", {})
+      rig:append("a", "A2", {})
+      host:fail_publisher("out", { type = "A1" })
+      rig:run()
+      host:advance "500ms"
+      rig:run()
+      assert.same({}, host:undelivered())
+      host:advance "1m"
+      rig:run()
+      assert.equal("A1 A2", types(host:sent()))
+    end)
   end)
 end)

@@ -67,8 +67,11 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
     bool blocked = any_blocked(c);
     enum status status = retry_due(c, worked, diag);
 
-    if (status != STATUS_OK)
+    if (status != STATUS_OK) {
+        /* Its rows are still due, for example after a route has sent them. */
+        r->next_at = 0;
         return status;
+    }
     r->looked_at = consumer_time(c->env);
     r->doubtful = false;
     r->not_before = *worked
