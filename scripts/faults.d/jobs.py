@@ -81,8 +81,8 @@ class Campaign:
         self.service.gate.set()
         time.sleep(self.chance.uniform(0, 0.01))
 
-    def children(self) -> list[Tracked]:
-        return [Tracked(pid) for pid in Tracked(self.running[0].pid).children()]
+    def workers(self) -> list[Tracked]:
+        return [Tracked(pid) for pid in Tracked(self.running[0].pid).workers()]
 
     # Each fault returns whether it met unfinished jobs.
 
@@ -93,14 +93,14 @@ class Campaign:
         return self.count(UNFINISHED) > 0
 
     def kill_while_committing(self) -> bool:
-        children = self.children()
+        workers = self.workers()
         self.release()
-        return any([one.signal(signal.SIGKILL) for one in children]) and self.count(UNFINISHED) > 0
+        return any([one.signal(signal.SIGKILL) for one in workers]) and self.count(UNFINISHED) > 0
 
     def stop_past_lease(self) -> bool:
         """The stopped worker wakes up with responses for jobs that it has lost."""
         comes_true(lambda: self.count(WAITING) > 10, 1)  # more than one worker takes
-        stopped = [Tracked(self.running[0].pid), *self.children()]
+        stopped = [Tracked(self.running[0].pid), *self.workers()]
         for process in stopped:
             process.signal(signal.SIGSTOP)
         self.release()
@@ -111,9 +111,9 @@ class Campaign:
         return bool(taken)
 
     def end_sessions(self) -> bool:
-        children = self.children()
+        workers = self.workers()
         self.release()
-        ended = any([self.host.database.end_session(one) for one in children])
+        ended = any([self.host.database.end_session(one) for one in workers])
         return ended and self.count(UNFINISHED) > 0
 
     def crash_database(self) -> bool:

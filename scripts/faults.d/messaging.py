@@ -124,8 +124,8 @@ class Campaign:
 
     def kill_worker(self) -> bool:
         busy = self.feed_until_arriving()
-        children = Tracked(self.running[0].pid).children()
-        return any([Tracked(pid).signal(signal.SIGKILL) for pid in children]) and busy
+        workers = Tracked(self.running[0].pid).workers()
+        return any([Tracked(pid).signal(signal.SIGKILL) for pid in workers]) and busy
 
     def kill_before_confirmation(self) -> bool:
         with self.broker.frozen():
@@ -235,6 +235,9 @@ class Campaign:
         left = [self.count(rest) for rest in (unsent, "FROM MOONTIDE_INBOX_LETTERS",
                                               "FROM CONSUMER_UNDELIVERED_MESSAGES")]
         rule("nothing is parked, unsent or a dead letter", not any(left), str(left))
+        if any(left):  # the database is dropped next
+            for table in ("CONSUMER_UNDELIVERED_MESSAGES", "CONSUMER_CHECKPOINTS", "CONSUMERS"):
+                print(table, *self.host.query("SELECT * FROM " + table)[:100], sep="\n")
         rule("hosts exit only on request, with status 0", self.codes == [0, 0], str(self.codes))
 
 

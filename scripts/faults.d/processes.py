@@ -7,6 +7,14 @@ import time
 BEGIN_SECONDS = 60  # a program takes no longer to watch for signals
 
 
+def is_worker(pid):
+    try:
+        words = pathlib.Path(f"/proc/{pid}/cmdline").read_bytes().split(b"\0")
+    except OSError:
+        return False
+    return b"worker" in words
+
+
 class Tracked:
     """A process told by its pid and start time: a pid may come again."""
 
@@ -64,6 +72,10 @@ class Tracked:
         except OSError:
             return []
         return [int(pid) for pid in text.split()]
+
+    def workers(self):
+        """Omits the process that loads the scripts, whose death ends a starting host."""
+        return [pid for pid in self.children() if is_worker(pid)]
 
     def ports(self):
         """Local ports of its TCP connections."""
