@@ -93,11 +93,12 @@ end
 describe("the manual", function()
   local pages = list_pages()
 
-  it("lists every page in the README", function()
+  it("lists every page in docs/README.md", function()
     assert.is_true(#pages > 30)
-    local readme, unlisted = read "README.md", {}
+    local index, unlisted = read "docs/README.md", {}
     for _, path in ipairs(pages) do
-      if path:find "^docs/" and not readme:find("](" .. path, 1, true) then unlisted[#unlisted + 1] = path end
+      local name = path:match "^docs/(.*)"
+      if name and name ~= "README.md" and not index:find("](" .. name, 1, true) then unlisted[#unlisted + 1] = path end
     end
     assert.same({}, unlisted)
   end)
