@@ -12,6 +12,7 @@ files["examples/*/handlers"] = {
   },
 }
 files["examples/*/moontide.conf.lua"] = { globals = { "env", "file" } }
+files["spec/compat/*/*/moontide.conf.lua"] = { globals = { "env" } }
 files["**/spec"] = { std = "+busted" }
 files["**/*_spec.lua"] = { std = "+busted" }
 -- Annotation files for editors declare parameters that no code uses.

@@ -1,16 +1,12 @@
 -- A version 1 database needs the inbox tables only once an inbox is declared.
 local dialect = require "spec.support.dialect"
-local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
 
 dialect.each(function(database)
   if database.oracle then return end -- version 1 did not run on MySQL
   it("a version 1 database with schema.create = false needs an upgrade only for an inbox", function()
-    local app = scenario.new(database)
+    local app = scenario.restore(database, 1)
     finally(function() app:close() end)
-    local dump = process.read_file(scenario.FIXTURES .. database.name .. ".sql")
-    app.db:client((dump:gsub("@schema@", app.db.schema or "")))
-    scenario.configure(app, 60, false)
     app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub("return {",
       '%0 secrets = { hook = "whsec_' .. ("A"):rep(32) .. '" },', 1)))
     app.db:execute "INSERT INTO seen VALUES ('fixed', 1)" -- lets the fixture's halted projection continue

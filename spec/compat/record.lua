@@ -1,9 +1,18 @@
--- Writes the dumps and recorded answers of v1/. See README.md.
+-- Writes the dumps and recorded answers of the version that MOONTIDE names. See README.md.
+local broker = require "spec.support.broker"
 local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
 local interface = require "spec.compat.interface"
 local json = require("moontide").json
 local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
+
+local VERSION = (function()
+  local place = folder.new()
+  local printed = place:moontide "--version".out
+  place:close()
+  return assert(tonumber(printed:match " 0%.(%d+)%.0"), printed)
+end)()
 
 local QUESTIONS = {
   "events", "events --topic event-capture", "events --topic read-model:account-summary",
@@ -13,9 +22,19 @@ local QUESTIONS = {
   "dead-letters list", "dead-letters show --consumer blocked", "outbox list", "topics list", "status",
 }
 
+local QUESTIONS_SINCE_2 = {
+  "jobs list", "jobs list --status done", "jobs counts", "jobs check", "jobs events --type parcel.Moved",
+  "jobs events --type parcel.Weighed", "outbox list --status parked", "inbox list", "read note-totals",
+  "status note-totals", "schema names",
+}
+
+local DETAIL = [[{"label":"Zoë's \\ 茶 🍵","ratio":0.25,"price":"12.5","good":true,"day":"2019-02-28",]]
+  .. [["at":"23:59:01.000000002","taken":"2019-02-28T23:59:01.000001003Z","grade":"b","raw":"AP8=",]]
+  .. [["ref":"00000000-0000-4000-8000-000000000001","tags":["y","x"],"boxes":[{"sizes":[3,1]},{"sizes":[]}]}]]
+
 local function write_history(app)
   local function run() app:moontide("run", "--until-idle") end -- fails once "halted" has halted
-  app:ok("run", "--until-idle")
+  run()
   app:ok("pause", "paused")
   app:ok("command", "bank.account", "A-1", "open", '{"iban":"DE01"}')
   app:ok("command", "bank.account", "A-1", "deposit", '{"amount":3000000}', "--id", scenario.COMMAND_ID)
@@ -50,6 +69,46 @@ local function output(app, ...)
   return result.out
 end
 
+local function receive_letters(app)
+  local redis = broker.start "redis"
+  app:on_close(function() redis:stop() end)
+  output(app, "redis-cli", "-u", redis.url, "DEL", "letters")
+  for n = 1, 2 do
+    output(app, "redis-cli", "-u", redis.url, "XADD", "letters", "*", "webhook-id", "m-" .. n,
+      "event-type", "letter.Received", "data", json.encode { n = n })
+  end
+  scenario.configure(app, 10, true, redis:config() .. " app = { redis = true }")
+  app:moontide("run", "--until-idle")
+  scenario.configure(app, 20, true)
+end
+
+-- Runs before the history of version 1, whose last event must stay unprocessed.
+local function write_history_since_2(app)
+  local function run() app:moontide("run", "--until-idle") end -- exits with 75 once a job waits for its retry
+  local current = app:read "handlers/note_totals.lua"
+  app:write("handlers/note_totals.lua", process.read_file(scenario.fixture(2, "previous/note_totals.lua")))
+  app:ok("run", "--until-idle")
+  app:ok("outbox", "pause", "archive")
+  app:ok("jobs", "pause", "resting")
+  for n = 1, 2 do scenario.note(app, n) end
+  run()
+  app:write("handlers/note_totals.lua", current)
+  app:ok("rebuild", "note-totals", "--side-by-side", "--keep", "3650d")
+  process.wait_until(function()
+    run()
+    return app:moontide("status", "note-totals", "--json").out:find '"KEPT"'
+  end, 60, "the switch")
+  scenario.note(app, 3) -- the kept table lacks this event
+  scenario.move(app, 1, DETAIL)
+  for n = 2, 3 do scenario.move(app, n) end
+  receive_letters(app)
+end
+
+local function leave_work_since_2(app)
+  scenario.note(app, 4)
+  app:ok("emit", { stdin = '{"type":"parcel.Weighed","payload":{"n":7}}\n' })
+end
+
 local DUMP = {}
 
 function DUMP.sqlite(app)
@@ -74,19 +133,25 @@ function DUMP.mysql(app)
 end
 
 dialect.each(function(database)
-  it("records version 1", function()
-    local app = scenario.new(database)
+  it("records version " .. VERSION, function()
+    local app = scenario.new(database, VERSION)
     finally(function() app:close() end)
     local host_name = output(app, "uname", "-n"):gsub("\n", ""):gsub("%p", "%%%0")
     local function save(extension, text)
       text = text:gsub("%f[%w]" .. host_name .. "%f[%W]", "old-host")
-      process.write_file(scenario.FIXTURES .. database.name .. extension, text)
+      process.write_file(scenario.fixture(VERSION, database.name .. extension), text)
     end
     scenario.configure(app, 0, true)
+    local questions = { unpack(QUESTIONS) }
+    if VERSION >= 2 then write_history_since_2(app) end
     write_history(app)
+    if VERSION >= 2 then
+      leave_work_since_2(app)
+      for _, line in ipairs(QUESTIONS_SINCE_2) do questions[#questions + 1] = line end
+    end
     save(".sql", DUMP[database.name](app))
     local answers = {}
-    for i, line in ipairs(QUESTIONS) do
+    for i, line in ipairs(questions) do
       local answer = scenario.ask(app, line)
       assert.are_not.equal(64, answer.code, line)
       answers[i] = json.encode(answer) .. "\n"
@@ -96,5 +161,5 @@ dialect.each(function(database)
 end)
 
 it("records the options and defaults", function()
-  process.write_file(scenario.FIXTURES .. "interface.txt", table.concat(interface(), "\n") .. "\n")
+  process.write_file(scenario.fixture(VERSION, "interface.txt"), table.concat(interface(), "\n") .. "\n")
 end)

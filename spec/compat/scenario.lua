@@ -1,31 +1,73 @@
--- The application that record.lua and stored_data_spec.lua both run.
+-- The application that record.lua and the specs both run.
 local application = require "spec.support.application"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
 local scenario = {
-  FIXTURES = folder.source "spec/compat/v1/",
+  VERSIONS = { 1, 2 },
   COMMAND_ID = "00000000-0000-4000-8000-0000000000c1",
+  WEBHOOK_KEY = ("abc"):rep(8),
 }
 
 local START = 1577880000 -- 2020-01-01T12:00:00Z
 
-function scenario.new(database)
+-- The application of a version extends those of the earlier ones.
+local PARTS = {
+  "v1/bank/handlers v1/bank/sql v1/orders/handlers v1/handlers",
+  "v2/handlers v2/sql",
+}
+
+--- The path of a file that was recorded for a version.
+function scenario.fixture(version, name)
+  return folder.source(("spec/compat/v%d/%s"):format(version, name))
+end
+
+--- The application of a version, with an empty database.
+function scenario.new(database, version)
   local app = application.new { database = database }
-  local copied = app:shell(("for part in bank/handlers bank/sql orders/handlers handlers; do cp -R %s$part .; done")
-    :format(process.quote(scenario.FIXTURES)))
+  app.version = version
+  local copied = app:shell(("for part in %s; do cp -R %s/$part .; done")
+    :format(table.concat(PARTS, " ", 1, version), process.quote(folder.source "spec/compat")))
   assert(copied.err == "", copied.err)
   app:write("sql/seen.sql", "CREATE TABLE IF NOT EXISTS seen (name VARCHAR(20) PRIMARY KEY, digits BIGINT)")
   return app
 end
 
---- Sets the host's clock to `seconds` after START, so that the real date does not matter.
-function scenario.configure(app, seconds, create)
+--- The application of a version, with the database that this version wrote and schema.create = false.
+function scenario.restore(database, version)
+  local app = scenario.new(database, version)
+  local dump = process.read_file(scenario.fixture(version, database.name .. ".sql"))
+  app.db:client((dump:gsub("@schema@", app.db.schema or "")))
+  scenario.configure(app, 60, false)
+  return app
+end
+
+--- Sets the host's clock to `seconds` after START, so that the real date does not matter; nil keeps the real time.
+--- `more` adds settings.
+function scenario.configure(app, seconds, create, more)
+  local schema, settings = "", ""
+  if app.version >= 2 then
+    schema = 'sagas = { ["delivery-watch"] = "watch_sagas" },'
+    settings = ('outbox = { relay = true }, inbox = { keep = "none" }, secrets = { letters = "whsec_%s" },')
+      :format(("YWJj"):rep(8))
+  end
   app:configure(([[partitions = 2, workers = 0, lease = {}, clock_offset = %d,
     compaction = { schedule = "none" },
-    schema = { create = %s, tables = { SAGA_STEPS = "renamed_steps" },
-      aggregates = { meter = { events = "meter_events", snapshots = "meter_snapshots" } } }]])
-    :format(START + seconds - os.time(), tostring(create)))
+    schema = { create = %s, tables = { SAGA_STEPS = "renamed_steps" }, %s
+      aggregates = { meter = { events = "meter_events", snapshots = "meter_snapshots" } } }, %s %s]])
+    :format(seconds and START + seconds - os.time() or 0, tostring(create), schema, settings, more or ""))
+end
+
+--- Appends the event that version 2 relays, routes and projects.
+function scenario.note(app, n)
+  app:append { { aggregate_type = "note", aggregate_id = "N-1", type = "note.Written",
+    payload = ('{"n":%d}'):format(n) } }
+end
+
+--- Emits a typed event of version 2. `detail` is JSON text.
+function scenario.move(app, n, detail)
+  app:ok("emit", { stdin = ('{"id":"00000000-0000-4000-8000-00000000000%d","type":"parcel.Moved","key":"P-1",'
+    .. '"metadata":{"by":"Zoë"},"payload":{"n":%d,"detail":%s}}\n'):format(n, n, detail or "null") })
 end
 
 --- Appends the replies of other services to an order.

@@ -1,7 +1,6 @@
--- A database written by version 1 opens whole and continues. See README.md.
+-- A database written by a released version opens whole and continues. See README.md.
 local dialect = require "spec.support.dialect"
 local json = require("moontide").json
-local process = require "spec.support.process"
 local scenario = require "spec.compat.scenario"
 
 local DAY = 86400
@@ -19,17 +18,11 @@ local function assert_includes(old, new, path)
   end
 end
 
-dialect.each(function(database)
-  if database.oracle then return end -- version 1 did not run on MySQL
+local function describe_version(database, version)
   local app
+  local slow = version > 1 and " #slow" or ""
 
-  before_each(function()
-    app = scenario.new(database)
-    local dump = process.read_file(scenario.FIXTURES .. database.name .. ".sql")
-    app.db:client((dump:gsub("@schema@", app.db.schema or "")))
-    scenario.configure(app, 60, false)
-  end)
-
+  before_each(function() app = scenario.restore(database, version) end)
   after_each(function() app:close() end)
 
   -- Exits with 75 while the stored retry is not due.
@@ -68,11 +61,11 @@ dialect.each(function(database)
     run()
     assert.equal("completed", state("order-status", "O-2").status)
     assert.equal("cancelled", state("order-status", "O-3").status)
-    assert.equal(9 + 2, app:count "OUTBOX")
+    assert.equal(9 + 2, app:count "OUTBOX WHERE event_type NOT LIKE 'note.%'")
   end
 
-  it("gives the answers that version 1 gave", function()
-    for line in io.lines(scenario.FIXTURES .. database.name .. ".ndjson") do
+  it("gives the answers that this version gave", function()
+    for line in io.lines(scenario.fixture(version, database.name .. ".ndjson")) do
       local old = json.decode(line)
       assert_includes(old, scenario.ask(app, old.line), old.line)
     end
@@ -80,7 +73,7 @@ dialect.each(function(database)
 
   for _, case in ipairs {
     { name = "with schema.create off, and adds no table", create = false },
-    { name = "with schema.create on, and after schema upgrade", create = true },
+    { name = "with schema.create on, and after schema upgrade" .. slow, create = true },
   } do
     it("continues " .. case.name, function()
       local tables, declared = app.db:tables(), declarations()
@@ -96,15 +89,22 @@ dialect.each(function(database)
         app.db:value "SELECT name, digits FROM seen WHERE name <> 'fixed' ORDER BY name")
       assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
       assert.same(declared, declarations())
-      app:ok "status"
+      if version == 1 then app:ok "status" end -- version 2 still has a failed job and a parked message
       if not case.create then assert.same(tables, app.db:tables()) end
     end)
   end
 
-  it("halts a projection whose declaration did change", function()
+  it("halts a projection whose declaration did change" .. slow, function()
     app:write("handlers/variety.lua", (app:read "handlers/variety.lua":gsub('by "unit"', 'by "n"')))
     app:moontide("run", "--until-idle")
     assert.equal("halted\nsamples",
       app.db:value "SELECT consumer_name FROM CONSUMERS WHERE state = 'HALTED' ORDER BY 1")
   end)
+end
+
+dialect.each(function(database)
+  if database.oracle then return end -- the dumps are MariaDB's
+  for _, version in ipairs(scenario.VERSIONS) do
+    describe("a database of version " .. version, function() describe_version(database, version) end)
+  end
 end)
