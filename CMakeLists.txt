@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
-project(moontide VERSION 0.2.0 LANGUAGES C)
+project(moontide VERSION 0.3.0 LANGUAGES C)
 
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_STANDARD_REQUIRED ON)
@@ -33,7 +33,7 @@ if(NOT MYSQL_FOUND)
   pkg_check_modules(MYSQL REQUIRED IMPORTED_TARGET mysqlclient)
 endif()
 
-add_compile_definitions(_GNU_SOURCE MOONTIDE_VERSION="${PROJECT_VERSION}")
+add_compile_definitions(_GNU_SOURCE)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wstrict-prototypes
   -Wmissing-prototypes -Wvla -Wformat=2 -Wconversion -Wsign-conversion
   -Wno-sign-conversion -Werror -fno-strict-aliasing)
@@ -116,6 +116,14 @@ endforeach()
 include(host/connector/modules.cmake)
 target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads)
 include(host/admin/page/embed.cmake)
+
+# Only these files see the version, so that changing it does not recompile the rest.
+file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/connector/module/*.c)
+set_property(SOURCE ${CONNECTOR_SOURCES}
+  host/admin/openapi.c host/cli/help.c host/connector/module.c
+  host/connector/transport_http.c host/ops/status/status_metrics.c
+  host/outcall/http_client.c host/telemetry/tracer.c
+  APPEND PROPERTY COMPILE_DEFINITIONS MOONTIDE_VERSION="${PROJECT_VERSION}")
 
 if(cli IN_LIST MOONTIDE_LAYERS)
   file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS
