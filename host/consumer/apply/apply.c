@@ -1,12 +1,12 @@
 #include "consumer/apply/apply.h"
 
-#include "consumer/apply/careful.h"
-#include "consumer/apply/careful_page.h"
 #include "consumer/apply/flight.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
 #include "consumer/apply/recorded.h"
+#include "consumer/apply/recovery.h"
+#include "consumer/apply/recovery_page.h"
 #include "consumer/apply/retry_turn.h"
 #include "consumer/apply/standing.h"
 
@@ -194,11 +194,11 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         status = skips_read(env->db, env->catalog, c->row.id, c->source,
                             poll->after, c->page.through, &c->skips, diag);
     if (status == STATUS_OK && looked != NULL && lock->undelivered)
-        status = recorded_read(c, poll, careful_looks_to(c), &recorded, diag);
-    if (status == STATUS_OK && careful_is_of(c, poll))
-        status = careful_take_back(c, recorded.rows, &recorded.count, diag);
+        status = recorded_read(c, poll, recovery_reads_to(c), &recorded, diag);
+    if (status == STATUS_OK && recovery_is_of(c, poll))
+        status = recovery_undo_count(c, recorded.rows, &recorded.count, diag);
     if (status == STATUS_OK)
-        status = careful_page_take_back(c, poll, &recorded, diag);
+        status = recovery_page_undo_count(c, poll, &recorded, diag);
     if (status == STATUS_OK)
         c->met_recorded = recorded_end_page(c, poll, &recorded);
     if (status == STATUS_OK)
@@ -225,8 +225,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status == STATUS_OK)
         status = apply_record(c, false, diag);
     if (status == STATUS_OK)
-        status = careful_count_next(c, poll, recorded.rows, recorded.count,
-                                    diag);
+        status = recovery_count_next(c, poll, recorded.rows, recorded.count,
+                                     diag);
     if (status == STATUS_OK && lock->skipped)
         status = forget_skips(c, poll, *through, diag);
     if (status == STATUS_OK && looked != NULL)
@@ -263,7 +263,7 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     observe_applied(c, applied);
     c->singly -= c->page.count < c->singly ? c->page.count : c->singly;
     c->conflicts = 0;
-    careful_passed(c, poll, through);
+    recovery_passed(c, poll, through);
     keep_holds(c);
     apply_entries_told(c);
     apply_committed(c);
@@ -366,12 +366,12 @@ static enum status page_look(struct consumer *c, const struct poll *poll,
 
 /* As a whole, or message by message, each transaction with the count of the
  * next one. */
-static enum status page_carefully(struct consumer *c, const struct poll *poll,
-                                  struct diag *diag)
+static enum status page_recover(struct consumer *c, const struct poll *poll,
+                                struct diag *diag)
 {
     struct poll here = *poll;
     bool go;
-    enum status status = careful_begin_page(c, &here, &go, diag);
+    enum status status = recovery_begin_page(c, &here, &go, diag);
 
     while (status == STATUS_OK && go) {
         struct apply_search search = {.careful = c->careful};
@@ -379,7 +379,7 @@ static enum status page_carefully(struct consumer *c, const struct poll *poll,
         status = page_look(c, &here, search, diag);
         here.after = c->page.through;
         if (status == STATUS_OK)
-            status = careful_next(c, &here, &go, diag);
+            status = recovery_next(c, &here, &go, diag);
     }
     c->counted.rides = false;
     c->counted.next = NULL;
@@ -391,8 +391,8 @@ enum status apply_page(struct consumer *c, const struct poll *poll,
 {
     struct apply_search search = {.careful = c->careful};
 
-    if (careful_is_of(c, poll))
-        return page_carefully(c, poll, diag);
+    if (recovery_is_of(c, poll))
+        return page_recover(c, poll, diag);
     if (flight_may(c, poll)) {
         bool again, repeat;
         enum status status = page_pass(c, poll, &search, &again, &repeat, diag);

@@ -2,13 +2,13 @@
 
 #include "base/memory.h"
 #include "consumer/apply/apply.h"
-#include "consumer/apply/careful.h"
 #include "consumer/apply/declared.h"
 #include "consumer/apply/fire.h"
 #include "consumer/apply/flight.h"
 #include "consumer/apply/gap.h"
 #include "consumer/apply/poll.h"
 #include "consumer/apply/rebuild.h"
+#include "consumer/apply/recovery.h"
 #include "consumer/apply/retry_turn.h"
 #include "consumer/apply/standing.h"
 #include "db/traits.h"
@@ -72,10 +72,10 @@ void consumer_init(struct consumer *c, const struct consumer_env *env,
         .replay_through = CHECKPOINT_NONE,
     };
     leases_init(&c->leases, env->partitions);
-    c->careful_at = mem_grow(NULL, (size_t)env->partitions,
-                             sizeof(*c->careful_at));
+    c->recovery_at = mem_grow(NULL, (size_t)env->partitions,
+                              sizeof(*c->recovery_at));
     for (int i = 0; i < env->partitions; i++)
-        c->careful_at[i] = (struct careful_partition){CHECKPOINT_NONE, false};
+        c->recovery_at[i] = (struct recovery_partition){CHECKPOINT_NONE, false};
     checkpoints_init(&c->stored, env->partitions);
     checkpoints_init(&c->reached, env->partitions);
     checkpoints_init(&c->before, env->partitions);
@@ -86,7 +86,7 @@ void consumer_init(struct consumer *c, const struct consumer_env *env,
 void consumer_free(struct consumer *c)
 {
     leases_free(&c->leases);
-    mem_free(c->careful_at);
+    mem_free(c->recovery_at);
     buffer_free(&c->counted.key);
     checkpoints_free(&c->stored);
     checkpoints_free(&c->reached);
@@ -115,13 +115,13 @@ static void take_leases(struct consumer *c)
 {
     for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
         if (!leases_hold(&c->leases, p))
-            c->careful_at[p] = (struct careful_partition){CHECKPOINT_NONE,
-                                                          false};
+            c->recovery_at[p] = (struct recovery_partition){CHECKPOINT_NONE,
+                                                            false};
         else
             c->unchecked |= c->applier.ops->fits != NULL;
         if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
-            careful_begin(c, p);
-            fire_careful(c);
+            recovery_begin(c, p);
+            fire_begin_recovery(c);
         }
         c->leases.taken_over[p] = false;
     }
@@ -229,7 +229,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     struct poll poll;
     int64_t upto = mark->mark;
     int64_t began;
-    bool found, undone, careful;
+    bool found, undone, recovering;
     enum status status;
 
     *worked = false;
@@ -273,9 +273,9 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     }
     if (c->replay_through != CHECKPOINT_NONE && c->replay_through < upto)
         upto = c->replay_through;
-    careful_settle(c, mark->mark);
-    careful = careful_take_turn(c, upto);
-    if (careful && c->careful_singly && c->singly == 0)
+    recovery_settle(c, mark->mark);
+    recovering = recovery_take_turn(c, upto);
+    if (recovering && c->recovery_singly && c->singly == 0)
         c->singly = 1;
     status = poll_page(c, upto, &poll, &found, diag);
     if (status == STATUS_OK && flight_is_of(c) &&
@@ -314,7 +314,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     standing_begin_page(c);
     began = clock_monotonic();
     status = apply_page(c, &poll, diag);
-    if (status == STATUS_OK && c->singly == 0 && !careful && !flight_is_of(c))
+    if (status == STATUS_OK && c->singly == 0 && !recovering &&
+        !flight_is_of(c))
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
                        upto - c->page.through);
     /* before anything else wants the connection */

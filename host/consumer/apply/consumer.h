@@ -72,24 +72,24 @@ struct consumer_fire {
     size_t singly;      /* so many are fired one by one */
     int conflicts;      /* in a row */
     /* so many of what comes first were perhaps in the hand of one that died */
-    size_t careful;
+    size_t recovering;
     /* the attempt that was counted before it is made: its row, and the count;
      * 0: there is none */
     struct uuid counted;
     int counted_attempts;
 };
 
-#define CAREFUL_UNKNOWN INT64_MAX
+#define RECOVERY_UNKNOWN INT64_MAX
 
 /** How a partition is read that was taken over from an instance that lapsed,
  * which may have died of what lies there. */
-struct careful_partition {
+struct recovery_partition {
     int64_t through; /* carefully so far; CHECKPOINT_NONE: not at all;
-                        CAREFUL_UNKNOWN: how far is not known yet */
+                        RECOVERY_UNKNOWN: how far is not known yet */
     bool counted;    /* what counts a page there is of this process */
 };
 
-/** The attempt that was counted before it is made (consumer/apply/careful.h),
+/** The attempt that was counted before it is made (consumer/apply/recovery.h),
  * by the row that says so. */
 struct consumer_counted {
     int64_t position; /* 0: there is none */
@@ -137,11 +137,11 @@ struct consumer {
     /* The partitions that this process applies, filled by the coordinator.
      * Of the others nothing below says more than when it was read. */
     struct leases leases;
-    struct careful_partition *careful_at; /* by partition */
-    size_t careful_retries; /* so many of what is due to be tried again, too */
-    bool careful_turn;   /* the page in hand is of these, not of the others */
-    bool careful_singly; /* one message at a time: two have died there */
-    bool careful_told;
+    struct recovery_partition *recovery_at; /* by partition */
+    size_t recovery_retries; /* so many of what is due to be tried again, too */
+    bool recovery_turn;   /* the page in hand is of these, not of the others */
+    bool recovery_singly; /* one message at a time: two have died there */
+    bool recovery_told;
     struct consumer_counted counted;
     struct checkpoints stored;  /* as committed */
     struct checkpoints reached; /* stored, or further over empty stretches */

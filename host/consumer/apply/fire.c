@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 /* So many of what was due the dead one is taken to have had in hand. */
-#define CAREFUL_MOST 500
+#define RECOVERY_MAX 500
 
 /* So long a mark that is behind its topic's end may keep deadlines waiting. */
 #define MARK_FOR_US (CLOCK_SECOND / 2)
@@ -51,9 +51,9 @@ void fire_look_now(struct consumer *c)
     c->fire.through = CHECKPOINT_NONE;
 }
 
-void fire_careful(struct consumer *c)
+void fire_begin_recovery(struct consumer *c)
 {
-    c->fire.careful = CAREFUL_MOST;
+    c->fire.recovering = RECOVERY_MAX;
 }
 
 void fire_told(struct consumer *c, int64_t due_at)
@@ -193,9 +193,9 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
 
 /* --- one transaction ------------------------------------------------------ */
 
-static bool is_careful(const struct consumer *c, const struct deadline *row)
+static bool is_suspect(const struct consumer *c, const struct deadline *row)
 {
-    return c->fire.careful > 0 || failure_is_crash(row->reason);
+    return c->fire.recovering > 0 || failure_is_crash(row->reason);
 }
 
 /* Whether the row says what this process has counted for it. */
@@ -235,11 +235,11 @@ static bool is_spent(const struct consumer *c, const struct deadline *row)
 }
 
 /* Leaves a batch that needs no care, or the one row that does. */
-static void take_careful(const struct consumer *c, struct batch *batch)
+static void take_suspect(const struct consumer *c, struct batch *batch)
 {
     size_t count = 0;
 
-    while (count < batch->count && !is_careful(c, &batch->rows[count]))
+    while (count < batch->count && !is_suspect(c, &batch->rows[count]))
         count++;
     if (count == 0 && batch->count > 0) {
         batch->counted = is_counted(c, &batch->rows[0]);
@@ -385,7 +385,7 @@ static size_t limit_of(const struct consumer *c)
     const struct consumer_fire *f = &c->fire;
     size_t most = c->env->batch;
 
-    if (f->singly > 0 || f->careful > 0)
+    if (f->singly > 0 || f->recovering > 0)
         return 1;
     if (f->limit == 0)
         return most < FIRST_LIMIT ? most : FIRST_LIMIT;
@@ -411,7 +411,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     if (batch->count == 0)
         return deadline_next(env->db, env->catalog, c->name.name, &c->leases,
                              &c->fire.next_at, diag);
-    take_careful(c, batch);
+    take_suspect(c, batch);
     if (search->careful)
         take_one_each(batch);
     if (batch->counts)
@@ -463,14 +463,15 @@ static void adapt(struct consumer *c, size_t count, int64_t took_us)
 static void batch_committed(struct consumer *c, const struct batch *batch)
 {
     struct consumer_fire *f = &c->fire;
-    bool single = f->singly > 0 || f->careful > 0;
+    bool single = f->singly > 0 || f->recovering > 0;
 
     f->conflicts = 0;
     f->counted_attempts = 0;
     if (!single)
         adapt(c, batch->count, clock_monotonic() - c->began);
     f->singly -= batch->count < f->singly ? batch->count : f->singly;
-    f->careful -= batch->count < f->careful ? batch->count : f->careful;
+    f->recovering -= batch->count < f->recovering ? batch->count
+                                                  : f->recovering;
     f->next_at = INT64_MIN; /* there may be more of them */
     f->not_before = 0;
     if (batch->whole)
@@ -494,7 +495,7 @@ static void found_none(struct consumer *c, int64_t began)
     db_rollback(c->env->db);
     c->fire.through = CHECKPOINT_NONE;
     c->fire.conflicts = 0;
-    c->fire.careful = 0;
+    c->fire.recovering = 0;
     c->fire.not_before = now + LOOK_SHARE * (now - began);
 }
 

@@ -25,7 +25,7 @@ void fire_look_now(struct consumer *consumer);
 
 /** A partition was taken over from an instance that lapsed: it may have died of
  * what was due there. */
-void fire_careful(struct consumer *consumer);
+void fire_begin_recovery(struct consumer *consumer);
 
 /** Takes what the applier has set into account; after each step. */
 void fire_note(struct consumer *consumer);

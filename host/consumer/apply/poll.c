@@ -7,10 +7,10 @@
  * all of them, so there it is all the same. */
 static bool is_read(const struct consumer *c, int partition)
 {
-    bool careful = c->careful_at[partition].through != CHECKPOINT_NONE;
+    bool recovering = c->recovery_at[partition].through != CHECKPOINT_NONE;
 
     return leases_hold(&c->leases, partition) && !c->held.blocked[partition] &&
-           (c->own_key || careful == c->careful_turn);
+           (c->own_key || recovering == c->recovery_turn);
 }
 
 /* Of the partitions that are read: the lowest reached position, and the next

@@ -3,11 +3,11 @@
 #include "base/hash.h"
 #include "consumer/apply/apply.h"
 #include "consumer/apply/attempt_slot.h"
-#include "consumer/apply/careful.h"
-#include "consumer/apply/careful_count.h"
 #include "consumer/apply/keyless.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
+#include "consumer/apply/recovery.h"
+#include "consumer/apply/recovery_count.h"
 #include "consumer/store/deadline.h"
 
 #include <limits.h>
@@ -307,12 +307,12 @@ static bool counts_first(const struct consumer *c, struct batch *batch)
     size_t count = 0;
     bool first = false;
 
-    while (count < batch->count && !careful_is_of_row(c, &batch->rows[count]))
+    while (count < batch->count && !recovery_is_of_row(c, &batch->rows[count]))
         count++;
     if (count == 0 && batch->count > 0) {
         count = gather_message(batch);
         for (size_t i = 0; i < count; i++)
-            careful_count_mark(c, &batch->rows[i]);
+            recovery_count_mark(c, &batch->rows[i]);
         first = !row->counted && row->has_copy && row->damage == NULL &&
                 !is_spent(c, row);
     }
@@ -358,14 +358,14 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
                                  &batch->whole, &batch->behind, diag);
     if (status != STATUS_OK)
         return status;
-    careful_saw_due(c, batch->count);
+    recovery_saw_due(c, batch->count);
     status = keyless_align(c, batch->rows, batch->count, &batch->prepares,
                            diag);
     if (status != STATUS_OK || batch->prepares)
         return status;
     batch->prepares = counts_first(c, batch);
     if (batch->prepares)
-        return careful_count_row(c, &batch->rows[0], diag);
+        return recovery_count_row(c, &batch->rows[0], diag);
     if (batch->count == 0)
         return undelivered_next(env->db, env->catalog, c->row.id, c->source,
                                 &c->leases, &c->retries.next_at, diag);
@@ -418,7 +418,7 @@ static void let_go(struct consumer *c, const struct batch *batch)
 static void batch_committed(struct consumer *c, const struct batch *batch)
 {
     c->retries.conflicts = 0;
-    careful_retried(c);
+    recovery_retried(c);
     c->retries.singly -= batch->count < c->retries.singly ? batch->count
                                                           : c->retries.singly;
     let_go(c, batch);

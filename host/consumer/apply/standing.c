@@ -1,9 +1,9 @@
 #include "consumer/apply/standing.h"
 
 #include "consumer/apply/apply.h"
-#include "consumer/apply/careful.h"
 #include "consumer/apply/fire.h"
 #include "consumer/apply/flight.h"
+#include "consumer/apply/recovery.h"
 
 /* Over empty stretches a checkpoint is saved no more often than this. */
 #define SAVE_EVERY_US (60 * CLOCK_SECOND)
@@ -146,7 +146,7 @@ enum status standing_save(struct consumer *c, struct diag *diag)
     if (flight_is_of(c))
         status = flight_settle(c->env->flight, &undone, diag);
     if (status == STATUS_OK)
-        status = careful_end(c, diag);
+        status = recovery_end(c, diag);
     if (status == STATUS_OK)
         status = fire_end(c, diag);
     if (status == STATUS_FENCED)

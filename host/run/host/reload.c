@@ -158,9 +158,9 @@ static void follow(struct worker *worker, const struct worker *former)
         return;
     if (former->started)
         c->limit = former->declared.consumer.limit;
-    memcpy(c->careful_at, former->declared.consumer.careful_at,
-           (size_t)c->leases.partitions * sizeof(*c->careful_at));
-    c->careful_singly = former->declared.consumer.careful_singly;
+    memcpy(c->recovery_at, former->declared.consumer.recovery_at,
+           (size_t)c->leases.partitions * sizeof(*c->recovery_at));
+    c->recovery_singly = former->declared.consumer.recovery_singly;
     c->keeps_halt = same_declaration(former->declared.declaration,
                                      worker->declared.declaration);
 }

@@ -6,9 +6,9 @@
 #include "topic_fixture.h"
 
 #include "base/hash.h"
-#include "consumer/apply/careful.h"
-#include "consumer/apply/careful_page.h"
 #include "consumer/apply/charge.h"
+#include "consumer/apply/recovery.h"
+#include "consumer/apply/recovery_page.h"
 #include "consumer/store/registry.h"
 #include "topic/event_page.h"
 
@@ -436,7 +436,7 @@ a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
                                      w->at[1].position - 1, w->at[1].position,
                                      &c.arena, &rows, &count, &f->diag));
     assert_int_equal(count, PARTITIONS - 1);
-    check_ok(f, careful_take_back(&c, rows, &count, &f->diag));
+    check_ok(f, recovery_undo_count(&c, rows, &count, &f->diag));
     check_ok(f, db_commit(f->db, NULL, &f->diag));
     assert_int_equal(count, PARTITIONS - 2);
     assert_int_equal(count_of(w, "partition_no = 3"), 0);
@@ -471,7 +471,7 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     check_ok(f,
              recorded_read(&c, &poll, w->at[1].position, &recorded, &f->diag));
     assert_int_equal(recorded.count, PARTITIONS - 1);
-    check_ok(f, careful_page_take_back(&c, &poll, &recorded, &f->diag));
+    check_ok(f, recovery_page_undo_count(&c, &poll, &recorded, &f->diag));
     check_ok(f, db_commit(f->db, NULL, &f->diag));
     assert_int_equal(recorded.count, 1);
     assert_int_equal(recorded.rows[0].partition, 3);

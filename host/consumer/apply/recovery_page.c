@@ -1,11 +1,11 @@
-#include "consumer/apply/careful_page.h"
+#include "consumer/apply/recovery_page.h"
 
 #include "consumer/apply/apply.h"
-#include "consumer/apply/careful_count.h"
 #include "consumer/apply/page_units.h"
+#include "consumer/apply/recovery_count.h"
 #include "consumer/store/failure.h"
 
-bool careful_page_counts(const struct undelivered_recorded *row)
+bool recovery_page_counts(const struct undelivered_recorded *row)
 {
     return row->status == UNDELIVERED_FAILED &&
            text_equal(row->reason, text_of(FAILURE_UNTOLD_PAGE));
@@ -13,10 +13,10 @@ bool careful_page_counts(const struct undelivered_recorded *row)
 
 /* Behind its partition's checkpoint it is all that is left of its message: a
  * program that does not know what it counts has passed it. */
-bool careful_page_is_row(const struct consumer *c, const struct poll *poll,
-                         const struct undelivered_recorded *row)
+bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
+                          const struct undelivered_recorded *row)
 {
-    return careful_page_counts(row) && poll_has(poll, row->partition) &&
+    return recovery_page_counts(row) && poll_has(poll, row->partition) &&
            row->position > c->stored.position[row->partition];
 }
 
@@ -58,7 +58,7 @@ static void add_page(struct count *count, const struct poll *poll,
     for (size_t i = 0; i < c->page.count; i++) {
         const struct message *m = &c->page.messages[i];
 
-        if (!careful_count_tries(c, m, recorded))
+        if (!recovery_count_tries(c, m, recorded))
             continue;
         if (!c->own_key && poll_has(poll, m->partition))
             add(count, m, m->partition);
@@ -84,13 +84,13 @@ static void begin(struct count *count, const struct poll *poll,
     count->entries = arena_alloc(&c->arena,
                                  partitions * sizeof(*count->entries));
     for (size_t i = 0; i < recorded->count; i++)
-        if (careful_page_is_row(c, poll, &recorded->rows[i]))
+        if (recovery_page_is_row(c, poll, &recorded->rows[i]))
             count->done[recorded->rows[i].partition] = true;
 }
 
-enum status careful_page_count(struct consumer *c, const struct poll *poll,
-                               const struct recorded *recorded,
-                               struct diag *diag)
+enum status recovery_page_count(struct consumer *c, const struct poll *poll,
+                                const struct recorded *recorded,
+                                struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct count count = {.consumer = c};
@@ -108,7 +108,7 @@ enum status careful_page_count(struct consumer *c, const struct poll *poll,
     /* also when nobody knows what became of the commit: what is found there
      * later is of nobody else, as long as the lease is held */
     for (size_t i = 0; i < count.nentries; i++)
-        c->careful_at[count.entries[i].partition].counted = true;
+        c->recovery_at[count.entries[i].partition].counted = true;
     if (c->counted.page_through < c->page.through)
         c->counted.page_through = c->page.through;
     c->retries.any = true;
@@ -117,8 +117,10 @@ enum status careful_page_count(struct consumer *c, const struct poll *poll,
 
 /* --- taking back ---------------------------------------------------------- */
 
-enum status careful_page_take_back(struct consumer *c, const struct poll *poll,
-                                   struct recorded *recorded, struct diag *diag)
+enum status recovery_page_undo_count(struct consumer *c,
+                                     const struct poll *poll,
+                                     struct recorded *recorded,
+                                     struct diag *diag)
 {
     struct text *ids = arena_alloc(&c->arena,
                                    (recorded->count + 1) * sizeof(*ids));
@@ -127,21 +129,21 @@ enum status careful_page_take_back(struct consumer *c, const struct poll *poll,
     for (size_t i = 0; i < recorded->count; i++) {
         struct undelivered_recorded *row = &recorded->rows[i];
 
-        if (careful_page_is_row(c, poll, row))
+        if (recovery_page_is_row(c, poll, row))
             ids[nids++] = arena_copy(&c->arena, text_of(row->id));
-        else if (!careful_page_counts(row) || poll_has(poll, row->partition))
+        else if (!recovery_page_counts(row) || poll_has(poll, row->partition))
             recorded->rows[left++] = *row;
     }
     recorded->count = left;
     return undelivered_delete(c->env->db, c->env->catalog, ids, nids, diag);
 }
 
-void careful_page_passed(struct consumer *c, const struct poll *poll)
+void recovery_page_passed(struct consumer *c, const struct poll *poll)
 {
     for (size_t i = 0; i < poll->npartitions; i++)
-        c->careful_at[poll->partitions[i]].counted = false;
+        c->recovery_at[poll->partitions[i]].counted = false;
     for (int p = 0; p < c->reached.partitions; p++)
-        if (c->careful_at[p].counted)
+        if (c->recovery_at[p].counted)
             return;
     c->counted.page_through = 0;
 }
@@ -154,7 +156,7 @@ static struct poll counted_partitions(struct consumer *c)
     poll.partitions = arena_alloc(&c->arena, (size_t)c->reached.partitions *
                                                  sizeof(*poll.partitions));
     for (int p = 0; p < c->reached.partitions; p++) {
-        if (!c->careful_at[p].counted || !leases_hold(&c->leases, p))
+        if (!c->recovery_at[p].counted || !leases_hold(&c->leases, p))
             continue;
         poll.partitions[poll.npartitions++] = p;
         if (c->stored.position[p] < poll.after)
@@ -163,7 +165,7 @@ static struct poll counted_partitions(struct consumer *c)
     return poll;
 }
 
-enum status careful_page_end(struct consumer *c, struct diag *diag)
+enum status recovery_page_end(struct consumer *c, struct diag *diag)
 {
     struct checkpoint_lock lock = {.epoch = 0};
     struct recorded recorded = {.count = 0};
@@ -182,11 +184,11 @@ enum status careful_page_end(struct consumer *c, struct diag *diag)
         status = recorded_read(c, &poll, c->counted.page_through, &recorded,
                                diag);
     if (status == STATUS_OK)
-        status = careful_page_take_back(c, &poll, &recorded, diag);
+        status = recovery_page_undo_count(c, &poll, &recorded, diag);
     if (status == STATUS_OK)
         status = db_commit(c->env->db, NULL, diag);
     db_rollback(c->env->db);
     if (status == STATUS_OK)
-        careful_page_passed(c, &poll);
+        recovery_page_passed(c, &poll);
     return status;
 }

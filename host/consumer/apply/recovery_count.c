@@ -1,9 +1,9 @@
-#include "consumer/apply/careful_count.h"
+#include "consumer/apply/recovery_count.h"
 
 #include "consumer/apply/apply.h"
-#include "consumer/apply/careful_page.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
+#include "consumer/apply/recovery_page.h"
 
 #include <limits.h>
 
@@ -34,8 +34,8 @@ static int counted_partition(const struct consumer *c, const struct poll *poll,
     return c->own_key ? (int)poll->partitions[0] : m->partition;
 }
 
-void careful_count_keep(struct consumer *c, const struct poll *poll,
-                        const struct message *m)
+void recovery_count_keep(struct consumer *c, const struct poll *poll,
+                         const struct message *m)
 {
     keep(c, m->position, counted_partition(c, poll, m), counted_key(c, m),
          c->own_key, 1);
@@ -69,22 +69,22 @@ static bool is_own(const struct consumer *c, int64_t position, int partition,
            (unresolved || text_equal(buffer_text(&own->key), key));
 }
 
-bool careful_count_is_own(const struct consumer *c,
-                          const struct undelivered_recorded *row)
+bool recovery_count_is_own(const struct consumer *c,
+                           const struct undelivered_recorded *row)
 {
     return row->status == UNDELIVERED_FAILED &&
            is_own(c, row->position, row->partition, row->key, row->unresolved,
                   row->failure_count);
 }
 
-bool careful_count_tries(struct consumer *c, const struct message *m,
-                         const struct recorded *recorded)
+bool recovery_count_tries(struct consumer *c, const struct message *m,
+                          const struct recorded *recorded)
 {
     struct text key = counted_key(c, m);
 
     for (size_t i = 0; i < recorded->count; i++)
         if (recorded->rows[i].position == m->position &&
-            !careful_page_counts(&recorded->rows[i]))
+            !recovery_page_counts(&recorded->rows[i]))
             return false;
     return c->own_key || (key.data != NULL &&
                           undelivered_keys_held(&c->held, key) == KEY_FREE);
@@ -92,8 +92,8 @@ bool careful_count_tries(struct consumer *c, const struct message *m,
 
 /* --- messages of a page --------------------------------------------------- */
 
-enum status careful_count_queue(struct consumer *c, const struct poll *poll,
-                                const struct message *m, struct diag *diag)
+enum status recovery_count_queue(struct consumer *c, const struct poll *poll,
+                                 const struct message *m, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t now = consumer_clock(env);
@@ -115,21 +115,21 @@ enum status careful_count_queue(struct consumer *c, const struct poll *poll,
                               1, env->ids, now, &c->arena, diag);
 }
 
-enum status careful_count_message(struct consumer *c, const struct poll *poll,
-                                  const struct message *m, struct diag *diag)
+enum status recovery_count_message(struct consumer *c, const struct poll *poll,
+                                   const struct message *m, struct diag *diag)
 {
-    enum status status = careful_count_queue(c, poll, m, diag);
+    enum status status = recovery_count_queue(c, poll, m, diag);
 
     if (status == STATUS_OK)
         status = db_commit(c->env->db, NULL, diag);
     if (status == STATUS_OK)
-        careful_count_keep(c, poll, m);
+        recovery_count_keep(c, poll, m);
     return status;
 }
 
 /* --- retries -------------------------------------------------------------- */
 
-void careful_count_mark(const struct consumer *c, struct undelivered_row *row)
+void recovery_count_mark(const struct consumer *c, struct undelivered_row *row)
 {
     /* a row that says what failed is past the attempt that was counted */
     row->counted = failure_is_crash(row->reason) &&
@@ -139,9 +139,9 @@ void careful_count_mark(const struct consumer *c, struct undelivered_row *row)
 
 /* All rows of a message without keys count together, as they are one message.
  */
-enum status careful_count_row(struct consumer *c,
-                              const struct undelivered_row *row,
-                              struct diag *diag)
+enum status recovery_count_row(struct consumer *c,
+                               const struct undelivered_row *row,
+                               struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t position = row->message.position;

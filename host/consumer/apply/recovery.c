@@ -1,8 +1,8 @@
-#include "consumer/apply/careful.h"
+#include "consumer/apply/recovery.h"
 
 #include "consumer/apply/apply.h"
-#include "consumer/apply/careful_count.h"
-#include "consumer/apply/careful_page.h"
+#include "consumer/apply/recovery_count.h"
+#include "consumer/apply/recovery_page.h"
 
 /* So many messages behind its checkpoint the dead one's page is taken to have
  * had. Pages have more only where a message takes less than 0.4 ms
@@ -23,14 +23,14 @@ static size_t most(const struct consumer *c)
 static bool is_on(const struct consumer *c)
 {
     for (size_t i = 0; i < c->leases.count; i++)
-        if (c->careful_at[c->leases.mine[i]].through != CHECKPOINT_NONE)
+        if (c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE)
             return true;
     return false;
 }
 
-bool careful_take_turn(struct consumer *c, int64_t upto)
+bool recovery_take_turn(struct consumer *c, int64_t upto)
 {
-    bool careful = false, others = false;
+    bool recovering = false, others = false;
 
     if (c->own_key)
         return is_on(c);
@@ -39,55 +39,55 @@ bool careful_take_turn(struct consumer *c, int64_t upto)
 
         if (c->held.blocked[p] || c->reached.position[p] >= upto)
             continue;
-        if (c->careful_at[p].through != CHECKPOINT_NONE)
-            careful = true;
+        if (c->recovery_at[p].through != CHECKPOINT_NONE)
+            recovering = true;
         else
             others = true;
     }
-    c->careful_turn = careful && !(others && c->careful_turn);
-    return c->careful_turn;
+    c->recovery_turn = recovering && !(others && c->recovery_turn);
+    return c->recovery_turn;
 }
 
-void careful_begin(struct consumer *c, int partition)
+void recovery_begin(struct consumer *c, int partition)
 {
-    c->careful_at[partition] = (struct careful_partition){CAREFUL_UNKNOWN,
-                                                          false};
-    c->careful_retries = most(c);
+    c->recovery_at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
+                                                            false};
+    c->recovery_retries = most(c);
 }
 
-void careful_settle(struct consumer *c, int64_t mark)
+void recovery_settle(struct consumer *c, int64_t mark)
 {
     for (int p = 0; p < c->reached.partitions; p++)
         if (c->reached.position[p] >= mark ||
-            c->reached.position[p] >= c->careful_at[p].through)
-            c->careful_at[p].through = CHECKPOINT_NONE;
+            c->reached.position[p] >= c->recovery_at[p].through)
+            c->recovery_at[p].through = CHECKPOINT_NONE;
     if (!is_on(c))
-        c->careful_told = c->careful_singly = false;
+        c->recovery_told = c->recovery_singly = false;
 }
 
-bool careful_is_of(const struct consumer *c, const struct poll *poll)
+bool recovery_is_of(const struct consumer *c, const struct poll *poll)
 {
     for (size_t i = 0; i < poll->npartitions; i++)
-        if (c->careful_at[poll->partitions[i]].through != CHECKPOINT_NONE)
+        if (c->recovery_at[poll->partitions[i]].through != CHECKPOINT_NONE)
             return true;
     return false;
 }
 
-void careful_passed(struct consumer *c, const struct poll *poll,
-                    int64_t through)
+void recovery_passed(struct consumer *c, const struct poll *poll,
+                     int64_t through)
 {
-    if (!careful_is_of(c, poll))
+    if (!recovery_is_of(c, poll))
         return;
     c->counted.position = 0;
     for (size_t i = 0; i < poll->npartitions; i++) {
-        int64_t *end = &c->careful_at[poll->partitions[i]].through;
+        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
 
         if (*end <= through)
             *end = CHECKPOINT_NONE;
     }
-    careful_page_passed(c, poll);
+    recovery_page_passed(c, poll);
     if (c->counted.rides)
-        careful_count_keep(c, poll, c->counted.next);
+        recovery_count_keep(c, poll, c->counted.next);
 }
 
 /* --- pages ---------------------------------------------------------------- */
@@ -98,8 +98,8 @@ static int64_t furthest(const struct consumer *c, const struct poll *poll)
     int64_t through = CHECKPOINT_NONE;
 
     for (size_t i = 0; i < poll->npartitions; i++)
-        if (c->careful_at[poll->partitions[i]].through > through)
-            through = c->careful_at[poll->partitions[i]].through;
+        if (c->recovery_at[poll->partitions[i]].through > through)
+            through = c->recovery_at[poll->partitions[i]].through;
     return through;
 }
 
@@ -110,12 +110,12 @@ static void tell(struct consumer *c, const struct poll *poll)
     long long through = (long long)furthest(c, poll);
     size_t count = 0;
 
-    if (c->careful_told)
+    if (c->recovery_told)
         return;
-    c->careful_told = true;
+    c->recovery_told = true;
     for (size_t i = 0; i < c->leases.count; i++)
-        count += c->careful_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
-    if (c->careful_singly)
+        count += c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
+    if (c->recovery_singly)
         log_write(c->env->log, LOG_INFO, &about,
                   "took %zu partitions from a crashed instance after two "
                   "consecutive crashes: applying one message at a time up to "
@@ -139,8 +139,8 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < poll->npartitions; i++)
-        unknown |= c->careful_at[poll->partitions[i]].through ==
-                   CAREFUL_UNKNOWN;
+        unknown |= c->recovery_at[poll->partitions[i]].through ==
+                   RECOVERY_UNKNOWN;
     if (!unknown)
         return STATUS_OK;
     while (status == STATUS_OK && left > 0 && ahead.after < poll->mark) {
@@ -151,9 +151,9 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < poll->npartitions; i++) {
-        int64_t *end = &c->careful_at[poll->partitions[i]].through;
+        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
 
-        if (*end == CAREFUL_UNKNOWN)
+        if (*end == RECOVERY_UNKNOWN)
             *end = ahead.after;
     }
     return STATUS_OK;
@@ -183,11 +183,11 @@ static bool is_second_death(const struct consumer *c, const struct poll *poll,
         const struct undelivered_recorded *row = &recorded->rows[i];
         int p = row->partition;
 
-        if (careful_page_is_row(c, poll, row) && !c->careful_at[p].counted)
+        if (recovery_page_is_row(c, poll, row) && !c->recovery_at[p].counted)
             return true;
         if (poll_has(poll, p) && row->position > c->stored.position[p] &&
             text_equal(row->reason, text_of(FAILURE_UNTOLD)) &&
-            !careful_count_is_own(c, row))
+            !recovery_count_is_own(c, row))
             return true;
     }
     return false;
@@ -198,18 +198,18 @@ static enum status count_first(struct consumer *c, const struct poll *poll,
                                struct recorded *recorded, struct diag *diag)
 {
     const struct message *m = &c->page.messages[0];
-    enum status status = careful_page_take_back(c, poll, recorded, diag);
+    enum status status = recovery_page_undo_count(c, poll, recorded, diag);
 
-    if (status != STATUS_OK || !careful_count_tries(c, m, recorded))
+    if (status != STATUS_OK || !recovery_count_tries(c, m, recorded))
         return status;
-    return careful_count_message(c, poll, m, diag);
+    return recovery_count_message(c, poll, m, diag);
 }
 
 /* No more than the next one will take for what this one had in hand; of one
  * message at a time the one behind it, too. */
 static size_t page_limit(const struct consumer *c)
 {
-    if (c->careful_singly)
+    if (c->recovery_singly)
         return 2;
     if (c->singly > 0)
         return 1;
@@ -221,7 +221,7 @@ static enum status read_page(struct consumer *c, const struct poll *poll,
 {
     struct poll here = *poll;
 
-    if (!c->careful_singly)
+    if (!c->recovery_singly)
         here.mark = poll->upto;
     return poll_read(c, &here, page_limit(c), diag);
 }
@@ -241,20 +241,20 @@ static int64_t look_to(const struct consumer *c, const struct poll *poll)
 static enum status count_page(struct consumer *c, const struct poll *poll,
                               struct recorded *recorded, struct diag *diag)
 {
-    if (!c->careful_singly && is_second_death(c, poll, recorded)) {
-        c->careful_singly = true;
-        c->careful_told = false;
+    if (!c->recovery_singly && is_second_death(c, poll, recorded)) {
+        c->recovery_singly = true;
+        c->recovery_told = false;
     }
     tell(c, poll);
-    if (!c->careful_singly)
-        return careful_page_count(c, poll, recorded, diag);
+    if (!c->recovery_singly)
+        return recovery_page_count(c, poll, recorded, diag);
     c->singly = 1;
     take_one(c, poll);
     return count_first(c, poll, recorded, diag);
 }
 
-enum status careful_begin_page(struct consumer *c, const struct poll *poll,
-                               bool *go, struct diag *diag)
+enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
+                                bool *go, struct diag *diag)
 {
     struct checkpoint_lock lock = {.epoch = 0};
     struct recorded recorded = {.count = 0};
@@ -277,8 +277,8 @@ enum status careful_begin_page(struct consumer *c, const struct poll *poll,
     return status;
 }
 
-enum status careful_next(struct consumer *c, const struct poll *poll, bool *go,
-                         struct diag *diag)
+enum status recovery_next(struct consumer *c, const struct poll *poll, bool *go,
+                          struct diag *diag)
 {
     bool rode = c->counted.rides;
     enum status status = STATUS_OK;
@@ -298,7 +298,7 @@ enum status careful_next(struct consumer *c, const struct poll *poll, bool *go,
     return STATUS_OK;
 }
 
-int64_t careful_looks_to(const struct consumer *c)
+int64_t recovery_reads_to(const struct consumer *c)
 {
     const struct message *next = c->counted.next;
 
@@ -321,31 +321,32 @@ static bool may_ride(const struct consumer *c, const struct poll *poll,
                      const struct undelivered_recorded *rows, size_t count)
 {
     const struct message *next = c->counted.next;
-    bool careful = false;
+    bool recovering = false;
 
     if (next == NULL || c->row.state != CONSUMER_RUNNING || c->met_recorded ||
         !c->held_known || clock_monotonic() - c->counted.began >= STEP_US)
         return false;
     for (size_t i = 0; i < poll->npartitions; i++)
-        careful |= c->careful_at[poll->partitions[i]].through > c->page.through;
+        recovering |= c->recovery_at[poll->partitions[i]].through >
+                      c->page.through;
     for (size_t i = 0; i < count; i++)
-        careful = careful && rows[i].position != next->position;
-    return careful && is_free(c, next);
+        recovering = recovering && rows[i].position != next->position;
+    return recovering && is_free(c, next);
 }
 
-enum status careful_count_next(struct consumer *c, const struct poll *poll,
-                               const struct undelivered_recorded *rows,
-                               size_t count, struct diag *diag)
+enum status recovery_count_next(struct consumer *c, const struct poll *poll,
+                                const struct undelivered_recorded *rows,
+                                size_t count, struct diag *diag)
 {
     c->counted.rides = may_ride(c, poll, rows, count);
     if (!c->counted.rides)
         return STATUS_OK;
-    return careful_count_queue(c, poll, c->counted.next, diag);
+    return recovery_count_queue(c, poll, c->counted.next, diag);
 }
 
-enum status careful_take_back(struct consumer *c,
-                              struct undelivered_recorded *rows, size_t *count,
-                              struct diag *diag)
+enum status recovery_undo_count(struct consumer *c,
+                                struct undelivered_recorded *rows,
+                                size_t *count, struct diag *diag)
 {
     struct text *ids;
     size_t nids = 0, left = 0;
@@ -354,7 +355,7 @@ enum status careful_take_back(struct consumer *c,
         return STATUS_OK;
     ids = arena_alloc(&c->arena, (*count + 1) * sizeof(*ids));
     for (size_t i = 0; i < *count; i++) {
-        if (careful_count_is_own(c, &rows[i]))
+        if (recovery_count_is_own(c, &rows[i]))
             ids[nids++] = arena_copy(&c->arena, text_of(rows[i].id));
         else
             rows[left++] = rows[i];
@@ -363,14 +364,14 @@ enum status careful_take_back(struct consumer *c,
     return undelivered_delete(c->env->db, c->env->catalog, ids, nids, diag);
 }
 
-enum status careful_end(struct consumer *c, struct diag *diag)
+enum status recovery_end(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
     struct undelivered_recorded *rows;
     size_t count = 0;
     bool run;
-    enum status status = careful_page_end(c, diag);
+    enum status status = recovery_page_end(c, diag);
 
     if (c->counted.retried)
         c->counted.position = 0;
@@ -384,7 +385,7 @@ enum status careful_end(struct consumer *c, struct diag *diag)
                                   c->counted.position - 1, c->counted.position,
                                   &c->arena, &rows, &count, diag);
     if (status == STATUS_OK)
-        status = careful_take_back(c, rows, &count, diag);
+        status = recovery_undo_count(c, rows, &count, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     db_rollback(env->db);
@@ -395,24 +396,24 @@ enum status careful_end(struct consumer *c, struct diag *diag)
 
 /* --- retries -------------------------------------------------------------- */
 
-void careful_saw_due(struct consumer *c, size_t count)
+void recovery_saw_due(struct consumer *c, size_t count)
 {
     if (count == 0 && !is_on(c))
-        c->careful_retries = 0;
+        c->recovery_retries = 0;
 }
 
-void careful_retried(struct consumer *c)
+void recovery_retried(struct consumer *c)
 {
     if (!c->counted.retried)
         return;
     /* its rows in other partitions stand for the same attempt */
     if (!c->counted.unresolved)
         c->counted.position = 0;
-    c->careful_retries -= c->careful_retries > 0;
+    c->recovery_retries -= c->recovery_retries > 0;
 }
 
-bool careful_is_of_row(const struct consumer *c,
-                       const struct undelivered_row *row)
+bool recovery_is_of_row(const struct consumer *c,
+                        const struct undelivered_row *row)
 {
-    return c->careful_retries > 0 || failure_is_crash(row->reason);
+    return c->recovery_retries > 0 || failure_is_crash(row->reason);
 }
