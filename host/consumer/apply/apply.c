@@ -150,7 +150,7 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
     const struct applier_ops *ops = c->applier.ops;
 
     if (ops->use_cache != NULL && c->nsources == 1 &&
-        c->env->cached_bytes != NULL && c->nunits > 0 && !search->careful &&
+        c->env->cached_bytes != NULL && c->nunits > 0 && !search->per_unit &&
         search->refused == NULL)
         ops->use_cache(c->applier.self, c->env->cached_bytes,
                        poll->after <= 0 &&
@@ -169,7 +169,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     const struct checkpoint_lock *lock = looked != NULL ? looked : &quiet;
     const struct consumer_env *env = c->env;
     const struct apply_run run = {
-        .careful = search->careful,
+        .per_unit = search->per_unit,
         .refused = search->refused,
         .held = &c->held,
         .fails = page_unit_fails,
@@ -334,7 +334,7 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
 static enum status page_look(struct consumer *c, const struct poll *poll,
                              struct apply_search search, struct diag *diag)
 {
-    c->careful = false;
+    c->per_unit = false;
     apply_search_resume(&search, c->conflicts);
     for (;;) {
         struct checkpoint_lock lock = {.epoch = 0};
@@ -347,7 +347,7 @@ static enum status page_look(struct consumer *c, const struct poll *poll,
         status = page_run(c, poll, &lock, &search, &repeat, &through, diag);
         if (status == STATUS_OK && !repeat) {
             poll_announce(c, poll, through);
-            status = apply_commit(c, search.careful, diag);
+            status = apply_commit(c, search.per_unit, diag);
         }
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && !repeat) {
@@ -374,7 +374,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     enum status status = recovery_begin_page(c, &here, &go, diag);
 
     while (status == STATUS_OK && go) {
-        struct apply_search search = {.careful = c->careful};
+        struct apply_search search = {.per_unit = c->per_unit};
 
         status = page_look(c, &here, search, diag);
         here.after = c->page.through;
@@ -389,7 +389,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
 enum status apply_page(struct consumer *c, const struct poll *poll,
                        struct diag *diag)
 {
-    struct apply_search search = {.careful = c->careful};
+    struct apply_search search = {.per_unit = c->per_unit};
 
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
@@ -404,7 +404,7 @@ enum status apply_page(struct consumer *c, const struct poll *poll,
         if (status != STATUS_OK && status != STATUS_CONFLICT &&
             !applier_is_fault(status))
             return status;
-        search.careful = repeat || status != STATUS_CONFLICT;
+        search.per_unit = repeat || status != STATUS_CONFLICT;
         c->quiet = false;
     }
     return page_look(c, poll, search, diag);

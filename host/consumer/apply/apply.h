@@ -41,7 +41,7 @@ enum status apply_begin(struct consumer *consumer, bool *run,
  * that are left are taken off consumer->units.
  */
 struct apply_run {
-    bool careful;
+    bool per_unit;
     const struct failure *refused; /* not NULL: their commit was refused, so
                                       none is applied and each fails of this */
     const struct undelivered_keys *held; /* may be NULL */
@@ -64,12 +64,12 @@ bool apply_is_long(const struct consumer *consumer);
 
 /** Sends what is queued, within the time of a handler call unless it went out
  * unit by unit, and commits. */
-enum status apply_commit(struct consumer *consumer, bool careful,
+enum status apply_commit(struct consumer *consumer, bool per_unit,
                          struct diag *diag) MUST_CHECK;
 
 /** How far the search for what is refused has come; all zero at first. */
 struct apply_search {
-    bool careful;                  /* unit by unit now */
+    bool per_unit;                 /* unit by unit now */
     bool split;                    /* good one by one, refused together */
     const struct failure *refused; /* see struct apply_run */
     struct failure failure;        /* that one */

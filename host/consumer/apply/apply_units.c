@@ -408,13 +408,13 @@ static enum status flush_in_time(struct consumer *c, int64_t *tag,
     return status;
 }
 
-enum status apply_commit(struct consumer *c, bool careful, struct diag *diag)
+enum status apply_commit(struct consumer *c, bool per_unit, struct diag *diag)
 {
     struct db *db = c->env->db;
     enum status status;
 
     /* unit by unit everything was sent under a limit of its own */
-    if (!careful)
+    if (!per_unit)
         db_deadline(db, clock_monotonic() + c->env->time_limit);
     status = db_commit(db, NULL, diag);
     db_deadline(db, 0);
@@ -491,8 +491,8 @@ enum status apply_search_on(struct consumer *c, struct apply_search *search,
     if (status != STATUS_OK &&
         (!applier_is_fault(status) || search->refused != NULL))
         return status;
-    if (!search->careful) {
-        search->careful = true;
+    if (!search->per_unit) {
+        search->per_unit = true;
         return STATUS_OK;
     }
     /* only a batch as a whole asks for a repetition */
@@ -518,7 +518,7 @@ enum status apply_units(struct consumer *c, const struct apply_run *run,
     *repeat = false;
     if (c->nunits == 0)
         return STATUS_OK;
-    if (!run->careful && run->refused == NULL)
+    if (!run->per_unit && run->refused == NULL)
         return run_together(c, run, repeat, diag);
     for (size_t i = 0; status == STATUS_OK && i < c->nunits; i++) {
         enum apply_verdict verdict;

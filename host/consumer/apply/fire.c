@@ -352,7 +352,7 @@ static enum status run_units(struct consumer *c, struct batch *batch,
 {
     const struct consumer_env *env = c->env;
     const struct apply_run run = {
-        .careful = search->careful,
+        .per_unit = search->per_unit,
         .refused = search->refused,
         .held = &c->held,
         .fails = unit_fails,
@@ -412,7 +412,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         return deadline_next(env->db, env->catalog, c->name.name, &c->leases,
                              &c->fire.next_at, diag);
     take_suspect(c, batch);
-    if (search->careful)
+    if (search->per_unit)
         take_one_each(batch);
     if (batch->counts)
         return count_attempt(c, batch, diag);
@@ -501,7 +501,7 @@ static void found_none(struct consumer *c, int64_t began)
 
 enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct apply_search search = {.careful = false};
+    struct apply_search search = {.per_unit = false};
 
     *worked = false;
     apply_search_resume(&search, c->fire.conflicts);
@@ -520,7 +520,7 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
             return STATUS_OK;
         }
         if (status == STATUS_OK && !repeat)
-            status = apply_commit(c, search.careful, diag);
+            status = apply_commit(c, search.per_unit, diag);
         if (!batch.counts)
             c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && batch.counts)

@@ -31,7 +31,7 @@ bool flight_may(const struct consumer *c, const struct poll *poll)
 {
     return c->env->flight != NULL && !c->applier.ops->has_effects &&
            (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->quiet &&
-           !c->careful && c->singly == 0 && c->conflicts == 0 &&
+           !c->per_unit && c->singly == 0 && c->conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);
 }
 
@@ -124,6 +124,6 @@ enum status flight_settle(struct flight *flight, bool *undone,
     move_to(c, flight->stored, flight->after);
     c->quiet = false;
     /* somebody's doing: find out whose, or whether it was moved or stopped */
-    c->careful = applier_is_fault(status);
-    return c->careful || status == STATUS_CONFLICT ? STATUS_OK : status;
+    c->per_unit = applier_is_fault(status);
+    return c->per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;
 }

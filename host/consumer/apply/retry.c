@@ -327,7 +327,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
                              struct diag *diag)
 {
     const struct apply_run run = {
-        .careful = search->careful,
+        .per_unit = search->per_unit,
         .refused = search->refused,
         .done = unit_done,
         .fails = unit_fails,
@@ -441,7 +441,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
 
 enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct apply_search search = {.careful = false};
+    struct apply_search search = {.per_unit = false};
 
     *worked = false;
     apply_search_resume(&search, c->retries.conflicts);
@@ -462,7 +462,7 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
             return STATUS_OK;
         }
         if (status == STATUS_OK && !repeat)
-            status = apply_commit(c, search.careful, diag);
+            status = apply_commit(c, search.per_unit, diag);
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && batch.prepares)
             continue;
