@@ -75,7 +75,7 @@ void db_close(struct db *db)
     db->driver->disconnect(db->session);
     traits_free(db);
     queue_free(&db->queue);
-    mem_free(db->flight.tags);
+    mem_free(db->pending_commit.tags);
     buffer_free(&db->url_shown);
     mem_free(db);
 }

@@ -25,27 +25,28 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
 /* The queue is empty once it was sent. */
 static void keep_tags(struct db *db)
 {
-    struct db_flight *flight = &db->flight;
+    struct db_pending_commit *pending_commit = &db->pending_commit;
 
-    if (db->queue.count > flight->capacity) {
-        flight->capacity = 2 * db->queue.count;
-        flight->tags = mem_grow(flight->tags, flight->capacity,
-                                sizeof(*flight->tags));
+    if (db->queue.count > pending_commit->capacity) {
+        pending_commit->capacity = 2 * db->queue.count;
+        pending_commit->tags = mem_grow(pending_commit->tags,
+                                        pending_commit->capacity,
+                                        sizeof(*pending_commit->tags));
     }
-    flight->ntags = db->queue.count;
-    for (size_t i = 0; i < flight->ntags; i++)
-        flight->tags[i] = db->queue.items[i].tag;
+    pending_commit->ntags = db->queue.count;
+    for (size_t i = 0; i < pending_commit->ntags; i++)
+        pending_commit->tags[i] = db->queue.items[i].tag;
 }
 
 static void set_out(struct db *db, bool answered)
 {
     int64_t left = db->deadline - clock_monotonic();
 
-    db->flight.active = true;
-    db->flight.answered = answered;
-    db->flight.status = STATUS_OK;
-    db->flight.failed_tag = -1;
-    db->flight.time = db->deadline == 0 ? 0 : left > 0 ? left : 1;
+    db->pending_commit.active = true;
+    db->pending_commit.answered = answered;
+    db->pending_commit.status = STATUS_OK;
+    db->pending_commit.failed_tag = -1;
+    db->pending_commit.time = db->deadline == 0 ? 0 : left > 0 ? left : 1;
 }
 
 enum status db_commit_begin(struct db *db, struct diag *diag)
@@ -54,7 +55,7 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
     enum status status;
 
     diag = db_core_diag(db, diag);
-    if (db->flight.active)
+    if (db->pending_commit.active)
         return diag_set(diag, STATUS_PERMANENT,
                         "the result of an earlier commit was never read");
     if (!leave || !db->in_transaction) {
@@ -89,57 +90,61 @@ static void doom_follower(struct db *db)
 
 static void wait_for_answer(struct db *db)
 {
-    struct db_flight *flight = &db->flight;
-    size_t failed = flight->ntags;
+    struct db_pending_commit *pending_commit = &db->pending_commit;
+    size_t failed = pending_commit->ntags;
 
     /* not the time limit of a script that has begun to run meanwhile */
-    db->driver->deadline(
-        db->session, flight->time == 0 ? 0 : clock_monotonic() + flight->time);
-    flight->status = db->driver->answer(db->session, &failed, &flight->diag);
+    db->driver->deadline(db->session,
+                         pending_commit->time == 0
+                             ? 0
+                             : clock_monotonic() + pending_commit->time);
+    pending_commit->status = db->driver->answer(db->session, &failed,
+                                                &pending_commit->diag);
     db->driver->deadline(db->session, db->deadline);
-    flight->answered = true;
-    if (flight->status == STATUS_OK)
+    pending_commit->answered = true;
+    if (pending_commit->status == STATUS_OK)
         return;
-    if (failed < flight->ntags)
-        flight->failed_tag = flight->tags[failed];
-    if (flight->status == STATUS_LOST || !db->driver->rollback(db->session))
-        db_core_lost(db, &flight->diag);
+    if (failed < pending_commit->ntags)
+        pending_commit->failed_tag = pending_commit->tags[failed];
+    if (pending_commit->status == STATUS_LOST ||
+        !db->driver->rollback(db->session))
+        db_core_lost(db, &pending_commit->diag);
     doom_follower(db);
 }
 
 enum status db_core_clear(struct db *db, struct diag *diag)
 {
-    if (db->flight.active && !db->flight.answered && !db->lost)
+    if (db->pending_commit.active && !db->pending_commit.answered && !db->lost)
         wait_for_answer(db);
     return db_core_ready(db, diag);
 }
 
 void db_core_lose(struct db *db)
 {
-    struct db_flight *flight = &db->flight;
+    struct db_pending_commit *pending_commit = &db->pending_commit;
 
-    if (!flight->active || flight->answered)
+    if (!pending_commit->active || pending_commit->answered)
         return;
-    flight->answered = true;
-    flight->status = diag_set(&flight->diag, STATUS_LOST,
-                              "the connection to the database is lost");
+    pending_commit->answered = true;
+    pending_commit->status = diag_set(&pending_commit->diag, STATUS_LOST,
+                                      "the connection to the database is lost");
 }
 
 enum status db_commit_end(struct db *db, int64_t *failed_tag, struct diag *diag)
 {
-    struct db_flight *flight = &db->flight;
+    struct db_pending_commit *pending_commit = &db->pending_commit;
 
     diag = db_core_diag(db, diag);
-    if (!flight->active)
+    if (!pending_commit->active)
         return db_core_outside("the end of a commit", diag);
-    if (!flight->answered && db->lost)
+    if (!pending_commit->answered && db->lost)
         db_core_lose(db);
-    if (!flight->answered)
+    if (!pending_commit->answered)
         wait_for_answer(db);
-    flight->active = false;
+    pending_commit->active = false;
     if (failed_tag != NULL)
-        *failed_tag = flight->failed_tag;
-    if (flight->status != STATUS_OK)
-        *diag = flight->diag;
-    return flight->status;
+        *failed_tag = pending_commit->failed_tag;
+    if (pending_commit->status != STATUS_OK)
+        *diag = pending_commit->diag;
+    return pending_commit->status;
 }

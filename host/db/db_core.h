@@ -11,7 +11,7 @@
 
 /* A transaction whose COMMIT was sent, until its owner knows what became of
  * it. */
-struct db_flight {
+struct db_pending_commit {
     bool active;
     bool answered; /* what follows is the answer */
     enum status status;
@@ -43,7 +43,7 @@ struct db {
 
     struct traits_entry *traits; /* db/traits.c */
     struct queue queue;
-    struct db_flight flight;
+    struct db_pending_commit pending_commit;
     struct diag unseen; /* when the caller gave no diag */
 };
 

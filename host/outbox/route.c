@@ -3,7 +3,7 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/memory.h"
-#include "consumer/apply/flight.h"
+#include "consumer/apply/pending_commit.h"
 
 #include <stdio.h>
 
@@ -460,7 +460,8 @@ enum status route_step(struct route *route, struct consumer *consumer,
     if (route_delay(route) > 0)
         return STATUS_OK;
     if (route->sending) {
-        status = flight_settle(consumer->env->flight, &undone, diag);
+        status = pending_commit_wait(consumer->env->pending_commit, &undone,
+                                     diag);
         if (status == STATUS_OK)
             status = sender_record(route->sender, diag);
         if (status != STATUS_OK)

@@ -1,9 +1,9 @@
 #include "consumer/apply/apply.h"
 
-#include "consumer/apply/flight.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
+#include "consumer/apply/pending_commit.h"
 #include "consumer/apply/recorded.h"
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_page.h"
@@ -16,7 +16,7 @@ enum status apply_begin(struct consumer *c, bool *run,
                         struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    bool undone, own = flight_is_of(c);
+    bool undone, own = pending_commit_is_of(c);
     struct checkpoints stored;
     enum status status;
     int lost;
@@ -25,7 +25,7 @@ enum status apply_begin(struct consumer *c, bool *run,
     c->ended = NULL;
     if (c->leases.count == 0)
         return STATUS_OK;
-    status = flight_settle(env->flight, &undone, diag);
+    status = pending_commit_wait(env->pending_commit, &undone, diag);
     if (status != STATUS_OK || (own && undone))
         return status;
     status = db_begin(env->db, diag);
@@ -204,7 +204,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status == STATUS_OK)
         status = page_units(c, poll, lock, &recorded, through, diag);
     if (status == STATUS_OK && looked == NULL)
-        status = flight_pass(c, *through, diag);
+        status = pending_commit_advance(c, *through, diag);
     end = (struct page_end){c->nunits, c->nentries, c->nskipping};
     if (status == STATUS_OK) {
         offer_cache(c, poll, search);
@@ -305,7 +305,7 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK)
         return status;
     status = page_run(c, poll, NULL, search, repeat, &through, diag);
-    before = flight_settle(c->env->flight, again, &settled);
+    before = pending_commit_wait(c->env->pending_commit, again, &settled);
     if (before != STATUS_OK) {
         *diag = settled;
         status = before;
@@ -314,7 +314,7 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
         poll_announce(c, poll, through);
         if (is_plain(c)) {
             c->retries.doubtful |= c->nentries > 0;
-            status = flight_send(c, poll, through, diag);
+            status = pending_commit_send(c, poll, through, diag);
         } else {
             status = apply_commit(c, false, diag);
             if (status == STATUS_OK)
@@ -393,7 +393,7 @@ enum status apply_page(struct consumer *c, const struct poll *poll,
 
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
-    if (flight_may(c, poll)) {
+    if (pending_commit_allowed(c, poll)) {
         bool again, repeat;
         enum status status = page_pass(c, poll, &search, &again, &repeat, diag);
 

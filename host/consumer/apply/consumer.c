@@ -4,8 +4,8 @@
 #include "consumer/apply/apply.h"
 #include "consumer/apply/declared.h"
 #include "consumer/apply/fire.h"
-#include "consumer/apply/flight.h"
 #include "consumer/apply/gap.h"
+#include "consumer/apply/pending_commit.h"
 #include "consumer/apply/poll.h"
 #include "consumer/apply/rebuild.h"
 #include "consumer/apply/recovery.h"
@@ -138,8 +138,8 @@ enum status consumer_reload(struct consumer *c, struct diag *diag)
     bool undone;
 
     /* what became of it is read from the database in any case */
-    if (flight_is_of(c))
-        (void)!flight_settle(c->env->flight, &undone, NULL);
+    if (pending_commit_is_of(c))
+        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
     status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
@@ -259,8 +259,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     status = fire_turn(c, mark, worked, diag);
     if (status != STATUS_OK || *worked || !consumer_runs(c))
         return status;
-    if (flight_is_of(c) && rebuild_is_read(c)) {
-        status = flight_settle(c->env->flight, &undone, diag);
+    if (pending_commit_is_of(c) && rebuild_is_read(c)) {
+        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
         *worked = undone;
         if (status != STATUS_OK || undone)
             return status;
@@ -278,9 +278,9 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     if (recovering && c->recovery_singly && c->singly == 0)
         c->singly = 1;
     status = poll_page(c, upto, &poll, &found, diag);
-    if (status == STATUS_OK && flight_is_of(c) &&
-        (!found || c->page.count == 0 || !flight_may(c, &poll))) {
-        status = flight_settle(c->env->flight, &undone, diag);
+    if (status == STATUS_OK && pending_commit_is_of(c) &&
+        (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll))) {
+        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
         *worked = undone;
         if (undone) /* the page begins elsewhere now */
             return status;
@@ -315,11 +315,11 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     began = clock_monotonic();
     status = apply_page(c, &poll, diag);
     if (status == STATUS_OK && c->singly == 0 && !recovering &&
-        !flight_is_of(c))
+        !pending_commit_is_of(c))
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
                        upto - c->page.through);
     /* before anything else wants the connection */
-    if (status == STATUS_OK && flight_is_of(c))
+    if (status == STATUS_OK && pending_commit_is_of(c))
         poll_fetch(c, &poll);
     trim(c);
     return status;

@@ -20,8 +20,8 @@
 #include "topic/page_cache.h"
 
 /** What all consumers of a process share; borrowed, one thread. */
-struct attempt_slot; /* consumer/apply/attempt_slot.h */
-struct flight;       /* consumer/apply/flight.h */
+struct attempt_slot;   /* consumer/apply/attempt_slot.h */
+struct pending_commit; /* consumer/apply/pending_commit.h */
 
 struct consumer_env {
     const char *instance; /* whose leases are applied under; NULL: a verb's */
@@ -34,11 +34,11 @@ struct consumer_env {
     const struct log *log;
     struct telemetry telemetry;
     int partitions;
-    size_t batch;              /* messages per transaction at most */
-    int64_t time_limit;        /* microseconds a handler call may take */
-    size_t batch_bytes;        /* payload bytes per transaction, about */
-    struct flight *flight;     /* of the connection */
-    struct page_cache *pages;  /* may be NULL */
+    size_t batch;       /* messages per transaction at most */
+    int64_t time_limit; /* microseconds a handler call may take */
+    size_t batch_bytes; /* payload bytes per transaction, about */
+    struct pending_commit *pending_commit; /* of the connection */
+    struct page_cache *pages;              /* may be NULL */
     size_t *cached_bytes;      /* of all appliers; NULL: they cache nothing */
     struct attempt_slot *slot; /* told whose attempts are made; may be NULL */
 };

@@ -1,6 +1,6 @@
 #include "consumer/apply/gap.h"
 
-#include "consumer/apply/flight.h"
+#include "consumer/apply/pending_commit.h"
 #include "consumer/apply/standing.h"
 #include "sql_statements.h"
 
@@ -74,7 +74,8 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
 enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
 {
     bool settled = false, undone;
-    enum status status = flight_settle(c->env->flight, &undone, diag);
+    enum status status = pending_commit_wait(c->env->pending_commit, &undone,
+                                             diag);
 
     if (status == STATUS_OK)
         status = db_begin(c->env->db, diag);

@@ -2,7 +2,7 @@
 
 #include "consumer/apply/apply.h"
 #include "consumer/apply/fire.h"
-#include "consumer/apply/flight.h"
+#include "consumer/apply/pending_commit.h"
 #include "consumer/apply/recovery.h"
 
 /* Over empty stretches a checkpoint is saved no more often than this. */
@@ -143,8 +143,8 @@ enum status standing_save(struct consumer *c, struct diag *diag)
     bool run, undone;
     enum status status = STATUS_OK;
 
-    if (flight_is_of(c))
-        status = flight_settle(c->env->flight, &undone, diag);
+    if (pending_commit_is_of(c))
+        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
     if (status == STATUS_OK)
         status = recovery_end(c, diag);
     if (status == STATUS_OK)

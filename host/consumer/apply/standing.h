@@ -2,7 +2,7 @@
  * Standing -- where a consumer stands: what memory knows of its checkpoints and
  * of what its undelivered messages hold, taken from the database, and what was
  * reached over empty stretches, brought there. What a batch passes is moved by
- * consumer/apply/apply.h and consumer/apply/flight.h.
+ * consumer/apply/apply.h and consumer/apply/pending_commit.h.
  */
 #ifndef HOST_CONSUMER_APPLY_STANDING_H
 #define HOST_CONSUMER_APPLY_STANDING_H

@@ -233,7 +233,7 @@ enum status host_open(struct application *app,
     if (options != NULL)
         host->options = *options;
     host->env = declared_consumer_env(app);
-    host->env.flight = &host->flight;
+    host->env.pending_commit = &host->pending_commit;
     host->env.pages = &host->pages;
     host->env.cached_bytes = &host->cached_bytes;
     host->env.slot = host->options.slot;
@@ -374,7 +374,7 @@ static enum status drop_answer(struct host *host, struct diag *diag)
     enum status status;
 
     host->lose_answer = false;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status != STATUS_OK)
         return status;
     host_forget_last_batch(host);

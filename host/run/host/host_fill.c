@@ -73,7 +73,7 @@ static enum status switch_on(struct host *host, const char *projection,
     host->fill.empties |= !*ready;
     if (!*ready)
         return STATUS_OK;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status == STATUS_OK)
         status = read_model_positions_mend(app->db, app->catalog, projection,
                                            diag);
@@ -237,7 +237,7 @@ enum status host_fill_topics(struct host *host, bool *worked, struct diag *diag)
 
     if (fill->known && fill->count == 0)
         return STATUS_OK;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status == STATUS_OK && !fill->known)
         status = find_unfilled(host, diag);
     if (status != STATUS_OK || fill->count == 0)

@@ -89,7 +89,8 @@ size_t host_inbox_leases(struct host *host, struct coordinator_consumer *out)
 static enum status settle(struct host *host, bool *worked, struct diag *diag)
 {
     bool undone = false;
-    enum status status = flight_settle(&host->flight, &undone, diag);
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
 
     *worked |= undone;
     return status;

@@ -46,7 +46,7 @@ static enum status settle(struct host *host, struct diag *diag)
 {
     bool undone;
 
-    return flight_settle(&host->flight, &undone, diag);
+    return pending_commit_wait(&host->pending_commit, &undone, diag);
 }
 
 enum status host_lease_open(struct host *host, struct diag *diag)

@@ -124,7 +124,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             host->marks_wait |= host->worked;
             continue;
         }
-        status = flight_settle(&host->flight, &undone, diag);
+        status = pending_commit_wait(&host->pending_commit, &undone, diag);
         if (status != STATUS_OK)
             return status;
         if (host->options.supervised) /* who moves it is the supervisor */

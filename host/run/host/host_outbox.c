@@ -63,7 +63,7 @@ static enum status step_relay(struct host *host, struct relay *relay,
 
     if (relay_delay(relay) > 0)
         return STATUS_OK;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     *worked |= undone;
     if (status == STATUS_OK)
         status = relay_step(relay, worked, diag);

@@ -9,7 +9,7 @@
 
 #include "app/declared_consumer.h"
 #include "base/backoff.h"
-#include "consumer/apply/flight.h"
+#include "consumer/apply/pending_commit.h"
 #include "run/host/host.h"
 #include "run/host/host_inbox.h"
 #include "run/host/host_jobs.h"
@@ -72,7 +72,7 @@ struct host {
     struct consumer_env env;
     struct page_cache pages;
     size_t cached_bytes; /* of the projections' states */
-    struct flight flight;
+    struct pending_commit pending_commit;
     struct host_lease lease;
     struct host_inbox inbox;
     struct host_jobs *jobs;

@@ -381,7 +381,8 @@ static enum status save_shadow(struct host *host, const struct shadow_watch *w,
                                struct diag *diag)
 {
     bool undone;
-    enum status status = flight_settle(&host->flight, &undone, diag);
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
 
     for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
         struct worker *worker = &host->workers[i];

@@ -137,7 +137,8 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
     };
     int64_t now;
     bool undone;
-    enum status status = flight_settle(&host->flight, &undone, diag);
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
 
     if (status == STATUS_OK)
         status = db_begin(app->db, diag);
@@ -174,7 +175,7 @@ enum status host_retain(struct host *host, bool busy, struct diag *diag)
     sagas = saga_retainer_is_due(&host->saga_retainer, now);
     if (!events && !sagas)
         return STATUS_OK;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status == STATUS_OK && events)
         status = retainer_step(&host->retainer, host->app, now, diag);
     if (status == STATUS_OK && sagas)
@@ -196,7 +197,7 @@ enum status host_compact(struct host *host, struct diag *diag)
     if (host->options.supervised ||
         now < compactor_due(&host->compactor, host->app, now))
         return STATUS_OK;
-    status = flight_settle(&host->flight, &undone, diag);
+    status = pending_commit_wait(&host->pending_commit, &undone, diag);
     if (status != STATUS_OK)
         return status;
     return compactor_step(&host->compactor, host->app, now, diag);

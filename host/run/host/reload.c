@@ -192,7 +192,8 @@ enum status host_switch(struct host *host, struct script *script,
 {
     struct application *app = host->app;
     bool undone;
-    enum status status = flight_settle(&host->flight, &undone, diag);
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
 
     if (status == STATUS_OK && !terms->checked && !terms->accept)
         status = reload_check(app, script, diag);

@@ -12,14 +12,14 @@
  * and applied as consumer/apply/apply.h says. Messages that wait behind what is
  * undelivered go along; a failure of one that is to be told does not.
  */
-#ifndef HOST_CONSUMER_APPLY_FLIGHT_H
-#define HOST_CONSUMER_APPLY_FLIGHT_H
+#ifndef HOST_CONSUMER_APPLY_PENDING_COMMIT_H
+#define HOST_CONSUMER_APPLY_PENDING_COMMIT_H
 
 #include "consumer/apply/consumer.h"
 #include "consumer/apply/poll.h"
 
 /** One for a connection, all zero at first. Fields are for flight.c. */
-struct flight {
+struct pending_commit {
     struct consumer *owner; /* NULL: nothing is in flight */
     int64_t stored;         /* where every checkpoint stood before it */
     int64_t after;          /* ... and how far it had been read in memory */
@@ -30,17 +30,19 @@ struct flight {
 };
 
 /** Whether the page of `poll` may be applied without a look before. */
-bool flight_may(const struct consumer *consumer, const struct poll *poll);
+bool pending_commit_allowed(const struct consumer *consumer,
+                            const struct poll *poll);
 
 /** Queues the statement that moves the checkpoints; first in the transaction.
  */
-enum status flight_pass(struct consumer *consumer, int64_t through,
-                        struct diag *diag) MUST_CHECK;
+enum status pending_commit_advance(struct consumer *consumer, int64_t through,
+                                   struct diag *diag) MUST_CHECK;
 
 /** Commits without waiting, and moves memory. Nothing else may be in flight.
  * On anything but OK the transaction is over and nothing was moved. */
-enum status flight_send(struct consumer *consumer, const struct poll *poll,
-                        int64_t through, struct diag *diag) MUST_CHECK;
+enum status pending_commit_send(struct consumer *consumer,
+                                const struct poll *poll, int64_t through,
+                                struct diag *diag) MUST_CHECK;
 
 /**
  * Waits for the answer of what is in flight, if anything is. *undone tells
@@ -48,10 +50,10 @@ enum status flight_send(struct consumer *consumer, const struct poll *poll,
  * again; a transaction that was begun since is doomed. Anything but OK is the
  * connection's trouble.
  */
-enum status flight_settle(struct flight *flight, bool *undone,
-                          struct diag *diag) MUST_CHECK;
+enum status pending_commit_wait(struct pending_commit *pending_commit,
+                                bool *undone, struct diag *diag) MUST_CHECK;
 
 /** Whether a batch of this consumer is in flight. */
-bool flight_is_of(const struct consumer *consumer);
+bool pending_commit_is_of(const struct consumer *consumer);
 
 #endif

@@ -1,4 +1,4 @@
-#include "consumer/apply/flight.h"
+#include "consumer/apply/pending_commit.h"
 
 #include "consumer/apply/apply.h"
 #include "consumer/apply/observe.h"
@@ -6,9 +6,9 @@
 
 #include <assert.h>
 
-bool flight_is_of(const struct consumer *c)
+bool pending_commit_is_of(const struct consumer *c)
 {
-    return c->env->flight != NULL && c->env->flight->owner == c;
+    return c->env->pending_commit != NULL && c->env->pending_commit->owner == c;
 }
 
 /* Where the first stored checkpoint stands; not where each does. */
@@ -27,15 +27,16 @@ static bool all_stand_together(const struct consumer *c)
     return c->leases.count > 0;
 }
 
-bool flight_may(const struct consumer *c, const struct poll *poll)
+bool pending_commit_allowed(const struct consumer *c, const struct poll *poll)
 {
-    return c->env->flight != NULL && !c->applier.ops->has_effects &&
+    return c->env->pending_commit != NULL && !c->applier.ops->has_effects &&
            (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->quiet &&
            !c->per_unit && c->singly == 0 && c->conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);
 }
 
-enum status flight_pass(struct consumer *c, int64_t through, struct diag *diag)
+enum status pending_commit_advance(struct consumer *c, int64_t through,
+                                   struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     const struct leases *leases = &c->leases;
@@ -72,21 +73,21 @@ static void move_to(struct consumer *c, int64_t stored, int64_t reached)
     }
 }
 
-enum status flight_send(struct consumer *c, const struct poll *poll,
-                        int64_t through, struct diag *diag)
+enum status pending_commit_send(struct consumer *c, const struct poll *poll,
+                                int64_t through, struct diag *diag)
 {
-    struct flight *flight = c->env->flight;
+    struct pending_commit *pending_commit = c->env->pending_commit;
     struct db *db = c->env->db;
     int64_t sent_at = clock_monotonic();
     enum status status;
 
-    assert(flight->owner == NULL);
+    assert(pending_commit->owner == NULL);
     db_deadline(db, sent_at + c->env->time_limit);
     status = db_commit_begin(db, diag);
     db_deadline(db, 0);
     if (status != STATUS_OK)
         return status;
-    *flight = (struct flight){
+    *pending_commit = (struct pending_commit){
         .owner = c,
         .stored = stored_at(c),
         .after = poll->after,
@@ -95,33 +96,34 @@ enum status flight_send(struct consumer *c, const struct poll *poll,
         .sent_at = sent_at,
     };
     for (size_t i = 0; i < c->page.count; i++)
-        flight->messages += c->page.messages[i].position <= through;
+        pending_commit->messages += c->page.messages[i].position <= through;
     move_to(c, through, through);
     return STATUS_OK;
 }
 
-enum status flight_settle(struct flight *flight, bool *undone,
-                          struct diag *diag)
+enum status pending_commit_wait(struct pending_commit *pending_commit,
+                                bool *undone, struct diag *diag)
 {
     struct consumer *c;
     enum status status;
 
     *undone = false;
-    if (flight == NULL || flight->owner == NULL)
+    if (pending_commit == NULL || pending_commit->owner == NULL)
         return STATUS_OK;
-    c = flight->owner;
-    flight->owner = NULL;
+    c = pending_commit->owner;
+    pending_commit->owner = NULL;
     status = db_commit_end(c->env->db, NULL, diag);
     if (status == STATUS_OK) {
-        observe_applied(c, (int64_t)flight->messages);
+        observe_applied(c, (int64_t)pending_commit->messages);
         apply_committed(c);
-        consumer_adapt(c, flight->page, clock_monotonic() - flight->sent_at,
-                       flight->backlog);
+        consumer_adapt(c, pending_commit->page,
+                       clock_monotonic() - pending_commit->sent_at,
+                       pending_commit->backlog);
         return STATUS_OK;
     }
     *undone = true;
     applier_drop_cache(&c->applier);
-    move_to(c, flight->stored, flight->after);
+    move_to(c, pending_commit->stored, pending_commit->after);
     c->quiet = false;
     /* somebody's doing: find out whose, or whether it was moved or stopped */
     c->per_unit = applier_is_fault(status);
