@@ -473,7 +473,8 @@ enum status route_step(struct route *route, struct consumer *consumer,
     route->step++;
     route->queued = 0;
     route->sending = route->applied = false;
-    consumer->quiet = false; /* check the lease first, and wait for commits */
+    consumer->may_pipeline =
+        false; /* check the lease first, and wait for commits */
     status = consumer_step(consumer, &upto, worked, diag);
     if (status == STATUS_BUSY && route->queued > 0) {
         route->mark = upto.mark;

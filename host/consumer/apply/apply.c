@@ -160,13 +160,13 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
 /* Everything of the page but begin and the end of the transaction. `looked`
  * is NULL when it passes without a look. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
-                            const struct checkpoint_lock *looked,
+                            const struct checkpoint_lock *locked,
                             const struct apply_search *search, bool *repeat,
                             int64_t *through, struct diag *diag)
 {
-    const struct checkpoint_lock quiet = {.epoch = c->row.epoch,
-                                          .undelivered = c->retries.any};
-    const struct checkpoint_lock *lock = looked != NULL ? looked : &quiet;
+    const struct checkpoint_lock assumed = {.epoch = c->row.epoch,
+                                            .undelivered = c->retries.any};
+    const struct checkpoint_lock *lock = locked != NULL ? locked : &assumed;
     const struct consumer_env *env = c->env;
     const struct apply_run run = {
         .per_unit = search->per_unit,
@@ -193,7 +193,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (lock->skipped)
         status = skips_read(env->db, env->catalog, c->row.id, c->source,
                             poll->after, c->page.through, &c->skips, diag);
-    if (status == STATUS_OK && looked != NULL && lock->undelivered)
+    if (status == STATUS_OK && locked != NULL && lock->undelivered)
         status = recorded_read(c, poll, recovery_reads_to(c), &recorded, diag);
     if (status == STATUS_OK && recovery_is_of(c, poll))
         status = recovery_undo_count(c, recorded.rows, &recorded.count, diag);
@@ -203,7 +203,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         c->met_recorded = recorded_end_page(c, poll, &recorded);
     if (status == STATUS_OK)
         status = page_units(c, poll, lock, &recorded, through, diag);
-    if (status == STATUS_OK && looked == NULL)
+    if (status == STATUS_OK && locked == NULL)
         status = pending_commit_advance(c, *through, diag);
     end = (struct page_end){c->nunits, c->nentries, c->nskipping};
     if (status == STATUS_OK) {
@@ -213,13 +213,13 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK || *repeat)
         return status;
     if (c->nunits < end.units) {
-        *repeat = looked == NULL; /* it has said already how far it comes */
+        *repeat = locked == NULL; /* it has said already how far it comes */
         if (*repeat)
             return STATUS_OK;
         end_early(c, &end, through);
     }
 
-    if (looked != NULL)
+    if (locked != NULL)
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
@@ -229,7 +229,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
                                      diag);
     if (status == STATUS_OK && lock->skipped)
         status = forget_skips(c, poll, *through, diag);
-    if (status == STATUS_OK && looked != NULL)
+    if (status == STATUS_OK && locked != NULL)
         status = checkpoint_advance(env->db, env->catalog, c->row.id, c->source,
                                     poll->partitions, poll->npartitions,
                                     *through, diag);
@@ -290,9 +290,11 @@ static bool is_plain(const struct consumer *c)
  * for another turn of the consumer: what was in flight did not come to be.
  * CONFLICT, and *repeat, ask for an attempt that looks.
  */
-static enum status page_pass(struct consumer *c, const struct poll *poll,
-                             struct apply_search *search, bool *again,
-                             bool *repeat, struct diag *diag)
+static enum status page_apply_pipelined(struct consumer *c,
+                                        const struct poll *poll,
+                                        struct apply_search *search,
+                                        bool *again, bool *repeat,
+                                        struct diag *diag)
 {
     struct db *db = c->env->db;
     int64_t through = c->page.through;
@@ -319,7 +321,7 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
             status = apply_commit(c, false, diag);
             if (status == STATUS_OK)
                 page_committed(c, poll, through);
-            c->quiet = status == STATUS_OK && c->nskipping == 0;
+            c->may_pipeline = status == STATUS_OK && c->nskipping == 0;
         }
     }
     c->applier.ops->end(c->applier.self);
@@ -331,8 +333,10 @@ static enum status page_pass(struct consumer *c, const struct poll *poll,
 }
 
 /* The page with a look before, as often as its search asks for it. */
-static enum status page_look(struct consumer *c, const struct poll *poll,
-                             struct apply_search search, struct diag *diag)
+static enum status page_apply_locked(struct consumer *c,
+                                     const struct poll *poll,
+                                     struct apply_search search,
+                                     struct diag *diag)
 {
     c->per_unit = false;
     apply_search_resume(&search, c->conflicts);
@@ -352,7 +356,7 @@ static enum status page_look(struct consumer *c, const struct poll *poll,
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && !repeat) {
             page_committed(c, poll, through);
-            c->quiet = c->nskipping == 0 && !lock.skipped;
+            c->may_pipeline = c->nskipping == 0 && !lock.skipped;
             return STATUS_OK;
         }
         status = apply_search_on(c, &search, status, c->page.count <= 1,
@@ -376,7 +380,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     while (status == STATUS_OK && go) {
         struct apply_search search = {.per_unit = c->per_unit};
 
-        status = page_look(c, &here, search, diag);
+        status = page_apply_locked(c, &here, search, diag);
         here.after = c->page.through;
         if (status == STATUS_OK)
             status = recovery_next(c, &here, &go, diag);
@@ -395,7 +399,8 @@ enum status apply_page(struct consumer *c, const struct poll *poll,
         return page_recover(c, poll, diag);
     if (pending_commit_allowed(c, poll)) {
         bool again, repeat;
-        enum status status = page_pass(c, poll, &search, &again, &repeat, diag);
+        enum status status = page_apply_pipelined(c, poll, &search, &again,
+                                                  &repeat, diag);
 
         if (again || (status == STATUS_OK && !repeat))
             return status;
@@ -405,7 +410,7 @@ enum status apply_page(struct consumer *c, const struct poll *poll,
             !applier_is_fault(status))
             return status;
         search.per_unit = repeat || status != STATUS_CONFLICT;
-        c->quiet = false;
+        c->may_pipeline = false;
     }
-    return page_look(c, poll, search, diag);
+    return page_apply_locked(c, poll, search, diag);
 }

@@ -177,7 +177,7 @@ struct consumer {
 
     /* the newest batch found nothing skipped, and whether messages are
      * undelivered is known: the next one need not look before it writes */
-    bool quiet;
+    bool may_pipeline;
     bool per_unit; /* the next batch goes unit by unit from the beginning */
 
     struct consumer_retries retries;

@@ -30,7 +30,7 @@ static bool all_stand_together(const struct consumer *c)
 bool pending_commit_allowed(const struct consumer *c, const struct poll *poll)
 {
     return c->env->pending_commit != NULL && !c->applier.ops->has_effects &&
-           (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->quiet &&
+           (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->may_pipeline &&
            !c->per_unit && c->singly == 0 && c->conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);
 }
@@ -124,7 +124,7 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     *undone = true;
     applier_drop_cache(&c->applier);
     move_to(c, pending_commit->stored, pending_commit->after);
-    c->quiet = false;
+    c->may_pipeline = false;
     /* somebody's doing: find out whose, or whether it was moved or stopped */
     c->per_unit = applier_is_fault(status);
     return c->per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;

@@ -75,7 +75,7 @@ enum status standing_take(struct consumer *c, struct diag *diag)
     if (!standing_is_at(c, &c->before))
         c->conflicts = 0;
     copy_positions(&c->before, &c->stored);
-    c->quiet = c->per_unit = false;
+    c->may_pipeline = c->per_unit = false;
     fire_look_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
