@@ -1,5 +1,6 @@
 #include "consumer/apply/apply.h"
 
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
@@ -8,7 +9,6 @@
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_page.h"
 #include "consumer/apply/retry_turn.h"
-#include "consumer/apply/standing.h"
 
 /* --- the transaction ------------------------------------------------------ */
 
@@ -39,8 +39,8 @@ enum status apply_begin(struct consumer *c, bool *run,
         status = diag_set(diag, STATUS_FENCED,
                           "partition %d was taken over by another instance",
                           lost);
-    else if (status == STATUS_OK &&
-             (lock->epoch != c->row.epoch || !standing_is_at(c, &stored)))
+    else if (status == STATUS_OK && (lock->epoch != c->row.epoch ||
+                                     !checkpoint_cache_is_at(c, &stored)))
         status = diag_set(diag, STATUS_FENCED,
                           "the checkpoints were moved by another process");
     checkpoints_free(&stored);

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "consumer/apply/apply.h"
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/declared.h"
 #include "consumer/apply/fire.h"
 #include "consumer/apply/gap.h"
@@ -10,7 +11,6 @@
 #include "consumer/apply/rebuild.h"
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/retry_turn.h"
-#include "consumer/apply/standing.h"
 #include "db/traits.h"
 
 #include <assert.h>
@@ -143,7 +143,7 @@ enum status consumer_reload(struct consumer *c, struct diag *diag)
     status = db_begin(c->env->db, diag);
     if (status != STATUS_OK)
         return status;
-    status = standing_take(c, diag);
+    status = checkpoint_cache_load(c, diag);
     db_rollback(c->env->db);
     if (status != STATUS_OK)
         return status;
@@ -246,7 +246,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
             return STATUS_OK;
     }
     if (!c->held_known) {
-        status = standing_read_holds(c, diag);
+        status = checkpoint_cache_read_holds(c, diag);
         if (status != STATUS_OK)
             return status;
     }
@@ -297,8 +297,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         return retry_turn_take(c, worked, diag);
     if (!found) {
         /* nothing may come behind the stretch for long */
-        if (standing_save_is_due(c, mark->start))
-            return standing_save(c, diag);
+        if (checkpoint_cache_save_is_due(c, mark->start))
+            return checkpoint_cache_save(c, diag);
         /* its turn was the page's */
         c->retries.gathers = 0;
         *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
@@ -308,10 +308,11 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     if (c->page.count == 0) {
         for (size_t i = 0; i < poll.npartitions; i++)
             c->reached.position[poll.partitions[i]] = c->page.through;
-        return standing_save_is_due(c, mark->start) ? standing_save(c, diag)
-                                                    : STATUS_OK;
+        return checkpoint_cache_save_is_due(c, mark->start)
+                   ? checkpoint_cache_save(c, diag)
+                   : STATUS_OK;
     }
-    standing_begin_page(c);
+    checkpoint_cache_begin_page(c);
     began = clock_monotonic();
     status = apply_page(c, &poll, diag);
     if (status == STATUS_OK && c->singly == 0 && !recovering &&

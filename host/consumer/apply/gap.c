@@ -1,7 +1,7 @@
 #include "consumer/apply/gap.h"
 
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/pending_commit.h"
-#include "consumer/apply/standing.h"
 #include "sql_statements.h"
 
 bool gap_is_met(const struct consumer *c, int64_t start)
@@ -64,7 +64,7 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
                              &stored, &lock, diag);
     /* otherwise somebody else has settled it, or has done something else */
     *settled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&
-               lock.epoch == c->row.epoch && standing_is_at(c, &stored);
+               lock.epoch == c->row.epoch && checkpoint_cache_is_at(c, &stored);
     checkpoints_free(&stored);
     if (!*settled)
         return status;

@@ -2,8 +2,8 @@
 
 #include "base/hash.h"
 #include "consumer/apply/apply.h"
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/sources.h"
-#include "consumer/apply/standing.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -553,7 +553,7 @@ enum status rebuild_finish(struct consumer *c, bool *worked, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     bool read, more;
-    enum status status = standing_save(c, diag);
+    enum status status = checkpoint_cache_save(c, diag);
 
     *worked = false;
     if (status != STATUS_OK || c->row.state != CONSUMER_RUNNING ||

@@ -1,7 +1,7 @@
 #include "consumer/apply/start.h"
 
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/declared.h"
-#include "consumer/apply/standing.h"
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
 
@@ -89,7 +89,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
     if (status == STATUS_OK)
-        status = standing_take(c, diag);
+        status = checkpoint_cache_load(c, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     if (status != STATUS_OK)
@@ -139,7 +139,7 @@ enum status start_open(struct consumer *c, struct diag *diag)
             "since it was unsubscribed",
             c->name.type, c->name.name);
     if (status == STATUS_OK)
-        status = standing_take(c, diag);
+        status = checkpoint_cache_load(c, diag);
     db_rollback(env->db);
     return status;
 }

@@ -5,9 +5,9 @@
 #include "app/side_by_side.h"
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/rebuild.h"
 #include "consumer/apply/sources.h"
-#include "consumer/apply/standing.h"
 #include "consumer/apply/start.h"
 #include "model/saga/saga_table.h"
 #include "outbox/route.h"
@@ -282,8 +282,8 @@ enum status host_save(struct host *host, struct diag *diag)
 
     for (size_t i = 0; i < host->nworkers; i++) {
         struct worker *worker = &host->workers[i];
-        enum status status = standing_save(&worker->declared.consumer,
-                                           &worker->trouble);
+        enum status status = checkpoint_cache_save(&worker->declared.consumer,
+                                                   &worker->trouble);
 
         status = host_bear(host, worker, status,
                            first == STATUS_OK ? diag : NULL);
@@ -587,5 +587,5 @@ void host_lose_next_answer(struct host *host)
 void host_forget_last_batch(struct host *host)
 {
     for (size_t i = 0; i < host->nworkers; i++)
-        standing_forget_last_batch(&host->workers[i].declared.consumer);
+        checkpoint_cache_forget_last_batch(&host->workers[i].declared.consumer);
 }

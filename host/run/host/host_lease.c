@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 #include "consumer/apply/attempt_slot.h"
-#include "consumer/apply/standing.h"
+#include "consumer/apply/checkpoint_cache.h"
 #include "outbox/route.h"
 #include "run/host/host_parts.h"
 
@@ -84,7 +84,8 @@ static enum status save_changing(struct host *host, struct diag *diag)
 
         if (!host->lease.consumers[worker->lease].changing)
             continue;
-        status = standing_save(&worker->declared.consumer, &worker->trouble);
+        status = checkpoint_cache_save(&worker->declared.consumer,
+                                       &worker->trouble);
         status = host_bear(host, worker, status, diag);
     }
     return status;

@@ -2,7 +2,7 @@
 
 #include "app/side_by_side.h"
 #include "base/memory.h"
-#include "consumer/apply/standing.h"
+#include "consumer/apply/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 
@@ -388,10 +388,10 @@ static enum status save_shadow(struct host *host, const struct shadow_watch *w,
         struct worker *worker = &host->workers[i];
 
         if (worker->watch == w && is_shadow(worker) && worker->started)
-            status = host_bear(
-                host, worker,
-                standing_save(&worker->declared.consumer, &worker->trouble),
-                diag);
+            status = host_bear(host, worker,
+                               checkpoint_cache_save(&worker->declared.consumer,
+                                                     &worker->trouble),
+                               diag);
     }
     return status;
 }

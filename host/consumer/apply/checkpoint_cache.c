@@ -1,4 +1,4 @@
-#include "consumer/apply/standing.h"
+#include "consumer/apply/checkpoint_cache.h"
 
 #include "consumer/apply/apply.h"
 #include "consumer/apply/fire.h"
@@ -15,7 +15,8 @@ static void copy_positions(struct checkpoints *to,
            (size_t)from->partitions * sizeof(*from->position));
 }
 
-bool standing_is_at(const struct consumer *c, const struct checkpoints *other)
+bool checkpoint_cache_is_at(const struct consumer *c,
+                            const struct checkpoints *other)
 {
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];
@@ -26,12 +27,12 @@ bool standing_is_at(const struct consumer *c, const struct checkpoints *other)
     return true;
 }
 
-void standing_begin_page(struct consumer *c)
+void checkpoint_cache_begin_page(struct consumer *c)
 {
     copy_positions(&c->before, &c->stored);
 }
 
-void standing_forget_last_batch(struct consumer *c)
+void checkpoint_cache_forget_last_batch(struct consumer *c)
 {
     copy_positions(&c->stored, &c->before);
     copy_positions(&c->reached, &c->before);
@@ -50,7 +51,7 @@ static enum status take_holds(struct consumer *c, struct diag *diag)
     return status;
 }
 
-enum status standing_take(struct consumer *c, struct diag *diag)
+enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
@@ -72,7 +73,7 @@ enum status standing_take(struct consumer *c, struct diag *diag)
     applier_drop_cache(&c->applier);
     /* where it has not moved on, it met its conflicts over the same messages:
      * they count, also when one of them has cost the connection */
-    if (!standing_is_at(c, &c->before))
+    if (!checkpoint_cache_is_at(c, &c->before))
         c->conflicts = 0;
     copy_positions(&c->before, &c->stored);
     c->may_pipeline = c->per_unit = false;
@@ -85,7 +86,7 @@ enum status standing_take(struct consumer *c, struct diag *diag)
     return take_holds(c, diag);
 }
 
-enum status standing_read_holds(struct consumer *c, struct diag *diag)
+enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)
 {
     enum status status = db_begin(c->env->db, diag);
 
@@ -113,7 +114,7 @@ static bool has_unsaved(const struct consumer *c)
     return has_unsaved_below(c, INT64_MAX);
 }
 
-bool standing_save_is_due(const struct consumer *c, int64_t topic_start)
+bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
     if (consumer_time(c->env) - c->saved_at >= SAVE_EVERY_US)
         return has_unsaved(c);
@@ -135,7 +136,7 @@ static size_t unsaved_at(const struct consumer *c, int64_t position,
     return count;
 }
 
-enum status standing_save(struct consumer *c, struct diag *diag)
+enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t *partitions;
