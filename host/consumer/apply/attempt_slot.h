@@ -2,7 +2,7 @@
  * Attempt slot -- what a worker says about itself in the page of memory that
  * it shares with its supervisor: that it is alive, and which message its user
  * code runs for, since when. When the worker dies or hangs, the supervisor
- * reads there whose attempt that was (consumer/apply/charge.h counts it).
+ * reads there whose attempt that was (consumer/apply/crash_record.h counts it).
  *
  * The worker writes, a few stores for each call; the page lies in a memfd, so
  * it outlives the worker. Its bytes are not trusted by who reads them. Within

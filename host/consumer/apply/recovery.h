@@ -2,7 +2,7 @@
  * Careful -- how a consumer reads on in partitions that it has taken over from
  * an instance that lapsed. That one may have died of a message, and taken
  * whole hosts along, so that nobody was left to count the attempt
- * (consumer/apply/charge.h). So what is tried is counted, and committed,
+ * (consumer/apply/crash_record.h). So what is tried is counted, and committed,
  * before. A death has most often other causes, so first a page is counted as a
  * whole (consumer/apply/recovery_page.h). Where a count is found that somebody
  * else has left, a second one has died there: then attempts are counted, one

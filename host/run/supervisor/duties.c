@@ -282,13 +282,13 @@ static enum status count_attempt(struct duties *duties,
                                  struct diag *diag)
 {
     const struct consumer_env env = declared_consumer_env(&duties->app);
-    bool charged;
+    bool recorded;
     enum status status;
 
-    if (!dead->charged)
+    if (!dead->has_attempt)
         return STATUS_OK;
-    status = charge_attempt(&env, dead->instance, &dead->attempt, &dead->end,
-                            &charged, diag);
+    status = crash_record_attempt(&env, dead->instance, &dead->attempt,
+                                  &dead->end, &recorded, diag);
     if (status == STATUS_OK || backoff_helps(status))
         return status;
     log_write(&duties->app.log, LOG_ERROR,

@@ -13,7 +13,7 @@
 #include "app/script_record.h"
 #include "base/uuid.h"
 #include "config/settings.h"
-#include "consumer/apply/charge.h"
+#include "consumer/apply/crash_record.h"
 
 #include <uv.h>
 
@@ -42,8 +42,8 @@ int64_t duties_vouch(struct duties *duties, const char *const *ids,
 /** One that is dead. */
 struct dead_worker {
     char instance[UUID_TEXT_LEN + 1];
-    int number;   /* of the worker, for the log */
-    bool charged; /* an attempt is to be counted: */
+    int number;       /* of the worker, for the log */
+    bool has_attempt; /* an attempt is to be counted: */
     struct attempt attempt;
     struct attempt_end end;
 };

@@ -166,11 +166,12 @@ static void bury(struct supervisor *supervisor, struct worker_process *worker)
     if (supervisor->duties == NULL || worker_process_ended_well(worker))
         return;
     memcpy(dead.instance, worker->instance, sizeof(dead.instance));
-    dead.charged = worker_process_attempt(worker, &dead.attempt, &dead.end) &&
-                   (worker->hung || !worker->failed) &&
-                   supervisor->overdue == 0;
+    dead.has_attempt = worker_process_attempt(worker, &dead.attempt,
+                                              &dead.end) &&
+                       (worker->hung || !worker->failed) &&
+                       supervisor->overdue == 0;
     /* such deaths end with the message's budget: the next one need not wait */
-    if (dead.charged && dead.attempt.kind != ATTEMPT_RESET)
+    if (dead.has_attempt && dead.attempt.kind != ATTEMPT_RESET)
         backoff_reset(&worker->backoff);
     duties_bury(supervisor->duties, &dead);
 }

@@ -1,4 +1,4 @@
-#include "consumer/apply/charge_deadline.h"
+#include "consumer/apply/crash_record_deadline.h"
 
 #include "consumer/apply/outcome.h"
 #include "consumer/store/deadline.h"
@@ -35,10 +35,10 @@ static enum status record(const struct consumer_env *env,
                       6, rows, diag);
 }
 
-enum status charge_deadline(const struct consumer_env *env,
-                            const struct attempt *a,
-                            const struct failure *failure, bool *charged,
-                            struct diag *diag)
+enum status crash_record_deadline(const struct consumer_env *env,
+                                  const struct attempt *a,
+                                  const struct failure *failure, bool *recorded,
+                                  struct diag *diag)
 {
     bool again = retry_policy_allows(&a->retry, a->attempt);
     char id[UUID_TEXT_LEN + 1], cause[FAILURE_CAUSE_SIZE];
@@ -56,10 +56,10 @@ enum status charge_deadline(const struct consumer_env *env,
         db_rollback(env->db);
         return status;
     }
-    *charged = rows > 0;
+    *recorded = rows > 0;
     uuid_format(&a->message_id, id);
     failure_cause(failure, cause);
-    if (*charged)
+    if (*recorded)
         log_write(env->log, again ? LOG_WARN : LOG_ERROR, &about,
                   "a deadline of saga '%s' could not be fired: %s; %s%d of %d",
                   a->key, failure->reason,

@@ -6,7 +6,7 @@
 #include "topic_fixture.h"
 
 #include "base/hash.h"
-#include "consumer/apply/charge.h"
+#include "consumer/apply/crash_record.h"
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_page.h"
 #include "consumer/store/registry.h"
@@ -209,14 +209,14 @@ static int world_close(void **state)
 
 /* --- looking -------------------------------------------------------------- */
 
-static bool charge(struct world *w)
+static bool record_crash(struct world *w)
 {
     const struct attempt_end end = {.signal = SIGKILL};
-    bool charged;
+    bool counted;
 
-    check_ok(&w->f, charge_attempt(&w->env, DEAD, &w->attempt, &end, &charged,
-                                   &w->f.diag));
-    return charged;
+    check_ok(&w->f, crash_record_attempt(&w->env, DEAD, &w->attempt, &end,
+                                         &counted, &w->f.diag));
+    return counted;
 }
 
 static int64_t count_of(struct world *w, const char *where)
@@ -231,7 +231,7 @@ static int64_t count_of(struct world *w, const char *where)
 
 static void expect_none(struct world *w)
 {
-    assert_false(charge(w));
+    assert_false(record_crash(w));
     assert_int_equal(count_of(w, "1 = 1"), 0);
 }
 
@@ -241,7 +241,7 @@ static void records_the_message_as_failed_once(void **state)
 {
     struct world *w = *state;
 
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(
         count_of(w, "status = 'FAILED' AND failure_count = 1 AND resolved_key "
                     "= 'A' AND message_position = 1 AND next_retry_at IS NOT "
@@ -256,13 +256,13 @@ static void counts_an_attempt_once(void **state)
 {
     struct world *w = *state;
 
-    assert_true(charge(w));
-    assert_false(charge(w));
+    assert_true(record_crash(w));
+    assert_false(record_crash(w));
     assert_int_equal(count_of(w, "failure_count = 1"), 1);
     w->attempt.after = ATTEMPT_RETRY;
     w->attempt.attempt = 2;
-    assert_true(charge(w));
-    assert_false(charge(w));
+    assert_true(record_crash(w));
+    assert_false(record_crash(w));
     assert_int_equal(count_of(w, "failure_count = 2 AND status = 'FAILED'"), 1);
     assert_int_equal(count_of(w, "1 = 1"), 1);
 }
@@ -273,7 +273,7 @@ static void a_spent_budget_is_due_at_once(void **state)
     struct world *w = *state;
 
     w->attempt.retry.attempts = 1;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "status = 'FAILED' AND failure_count = 1"
                                  " AND next_retry_at IS NULL"),
                      1);
@@ -356,13 +356,13 @@ static void a_key_function_is_counted_where_its_page_was_read(void **state)
     w->attempt.has_key = false;
     w->attempt.key[0] = '\0';
     w->attempt.position = 1;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "unresolved"), PARTITIONS - 3);
     assert_int_equal(count_of(w, "partition_no IN (2, 5, 11)"), 0);
-    assert_false(charge(w));
+    assert_false(record_crash(w));
     w->attempt.after = ATTEMPT_RETRY;
     w->attempt.attempt = 2;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "unresolved AND failure_count = 2"),
                      PARTITIONS - 3);
     assert_int_equal(count_of(w, "failure_reason LIKE '%its key function%'"),
@@ -375,12 +375,12 @@ static void a_key_told_by_a_retry_counts_for_its_row(void **state)
     struct world *w = *state;
 
     w->attempt.kind = ATTEMPT_KEY;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     set_position(w, 1);
     w->attempt.kind = ATTEMPT_HANDLER;
     w->attempt.after = ATTEMPT_RETRY;
     w->attempt.attempt = 2;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "failure_count = 2 AND unresolved"), 1);
     assert_int_equal(count_of(w, "NOT unresolved"), 0);
 }
@@ -393,7 +393,7 @@ static void a_key_told_with_care_counts_for_the_counted_row(void **state)
     char sql[256];
 
     w->attempt.kind = ATTEMPT_KEY;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     snprintf(sql, sizeof(sql),
              "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES WHERE partition_no <>"
              " %d",
@@ -402,7 +402,7 @@ static void a_key_told_with_care_counts_for_the_counted_row(void **state)
     run_sql(&w->f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES"
                    " SET failure_reason = '" FAILURE_UNTOLD "'");
     w->attempt.kind = ATTEMPT_HANDLER;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "1 = 1"), 1);
     assert_int_equal(count_of(w, "unresolved AND failure_count = 1 AND"
                                  " failure_reason LIKE 'crash: handlers/%'"),
@@ -429,7 +429,7 @@ a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
     size_t count;
 
     w->attempt.kind = ATTEMPT_KEY; /* it has a row in each partition */
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "unresolved AND partition_no IN (3, 4)"), 2);
     check_ok(f, db_begin(f->db, &f->diag));
     check_ok(f, undelivered_recorded(f->db, f->catalog, w->row.id, SOURCE,
@@ -464,7 +464,7 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     checkpoints_init(&c.stored, PARTITIONS);
     c.stored.position[3] = w->at[1].position;
     w->attempt.kind = ATTEMPT_KEY; /* it has a row in each partition */
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     run_sql(f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 0,"
                " failure_reason = '" FAILURE_UNTOLD_PAGE "'");
     check_ok(f, db_begin(f->db, &f->diag));
@@ -489,25 +489,25 @@ static void a_death_in_on_error_halts_the_consumer(void **state)
 
     w->attempt.kind = ATTEMPT_ON_ERROR;
     w->attempt.attempt = 3;
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     assert_int_equal(count_of(w, "status = 'HALTED' AND failure_count = 3"), 1);
     assert_int_equal(integer_of(&w->f, "SELECT count(*) FROM CONSUMERS"
                                        " WHERE state = 'HALTED' AND"
                                        " halt_reason = 'APPLY_ERROR'"),
                      1);
-    assert_false(charge(w));
+    assert_false(record_crash(w));
 }
 
 static void what_waits_for_an_operator_stays(void **state)
 {
     struct world *w = *state;
 
-    assert_true(charge(w));
+    assert_true(record_crash(w));
     run_sql(&w->f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES"
                    " SET status = 'DEAD_LETTER'");
     w->attempt.after = ATTEMPT_RETRY;
     w->attempt.attempt = 2;
-    assert_false(charge(w));
+    assert_false(record_crash(w));
     assert_int_equal(count_of(w, "failure_count = 1"), 1);
 }
 
@@ -516,11 +516,11 @@ static void a_hang_is_told_as_one(void **state)
     struct world *w = *state;
     const struct attempt_end end = {
         .hung = true, .limit_us = 200000, .signal = SIGKILL};
-    bool charged;
+    bool counted;
 
-    check_ok(&w->f, charge_attempt(&w->env, DEAD, &w->attempt, &end, &charged,
-                                   &w->f.diag));
-    assert_true(charged);
+    check_ok(&w->f, crash_record_attempt(&w->env, DEAD, &w->attempt, &end,
+                                         &counted, &w->f.diag));
+    assert_true(counted);
     assert_int_equal(count_of(w, "failure_reason LIKE 'timeout: "
                                  "handlers/sums.lua:7: handler ran longer than"
                                  " limits.time = 200ms;%'"),

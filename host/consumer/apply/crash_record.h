@@ -7,8 +7,8 @@
  * Whether the budget is spent is for the next owner to judge, who has the
  * consumer's error policy at hand.
  */
-#ifndef HOST_CONSUMER_APPLY_CHARGE_H
-#define HOST_CONSUMER_APPLY_CHARGE_H
+#ifndef HOST_CONSUMER_APPLY_CRASH_RECORD_H
+#define HOST_CONSUMER_APPLY_CRASH_RECORD_H
 
 #include "consumer/apply/attempt_slot.h"
 #include "consumer/apply/consumer.h"
@@ -30,10 +30,10 @@ struct attempt_end {
  * lost). CONFLICT and LOST: nothing is known to be recorded, try again.
  * Of `env` db, catalog, names, topics, ids, clock, log and partitions are used.
  */
-enum status charge_attempt(const struct consumer_env *env,
-                           const char *instance_id,
-                           const struct attempt *attempt,
-                           const struct attempt_end *end, bool *charged,
-                           struct diag *diag) MUST_CHECK;
+enum status crash_record_attempt(const struct consumer_env *env,
+                                 const char *instance_id,
+                                 const struct attempt *attempt,
+                                 const struct attempt_end *end, bool *recorded,
+                                 struct diag *diag) MUST_CHECK;
 
 #endif
