@@ -27,9 +27,9 @@
 
 /* --- open and close ------------------------------------------------------- */
 
-void host_free_worker(struct host *host, struct worker *worker)
+void host_free_consumer(struct host *host, struct host_consumer *hosted)
 {
-    struct declared_consumer *declared = &worker->declared;
+    struct declared_consumer *declared = &hosted->declared;
 
     host->before.applied += declared->consumer.applied;
     host->before.failed += declared->consumer.failed;
@@ -37,14 +37,14 @@ void host_free_worker(struct host *host, struct worker *worker)
     declared_consumer_free(declared);
 }
 
-void host_free_workers(struct host *host)
+void host_free_consumers(struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++)
-        host_free_worker(host, &host->workers[i]);
+    for (size_t i = 0; i < host->nconsumers; i++)
+        host_free_consumer(host, &host->consumers[i]);
     page_cache_clear(&host->pages);
-    mem_free(host->workers);
-    host->workers = NULL;
-    host->nworkers = 0;
+    mem_free(host->consumers);
+    host->consumers = NULL;
+    host->nconsumers = 0;
 }
 
 static void host_free(struct host *host)
@@ -52,7 +52,7 @@ static void host_free(struct host *host)
     host_inbox_close(host);
     publishing_close(&host->outbox.publishing);
     host_bell_close(host);
-    host_free_workers(host);
+    host_free_consumers(host);
     host_shadow_free(host);
     host_lease_free(host);
     compactor_free(&host->compactor);
@@ -64,11 +64,11 @@ static void host_free(struct host *host)
 /* A checkpoint behind the topic's end would pass over what comes there: the
  * topic was restored from an older copy, or the row was changed by hand. */
 static enum status check_checkpoint(const struct host *host,
-                                    const struct worker *worker,
+                                    const struct host_consumer *hosted,
                                     struct diag *diag)
 {
-    const struct consumer *c = &worker->declared.consumer;
-    const struct high_water_mark *mark = &worker->topic->watch.mark;
+    const struct consumer *c = &hosted->declared.consumer;
+    const struct high_water_mark *mark = &hosted->topic->watch.mark;
 
     /* a mark above the end is told by whoever moves the mark */
     if (mark->mark > mark->end)
@@ -102,22 +102,22 @@ static enum status check_checkpoints(struct host *host, struct diag *diag)
 {
     enum status status = read_marks(host, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++)
-        status = check_checkpoint(host, &host->workers[i], diag);
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
+        status = check_checkpoint(host, &host->consumers[i], diag);
     return status;
 }
 
 /* It applies meanwhile: what it tells no topic then is filled in later. */
-static enum status switch_own(struct host *host, struct worker *worker,
+static enum status switch_own(struct host *host, struct host_consumer *hosted,
                               struct diag *diag)
 {
     bool ready = true;
     enum status status = STATUS_OK;
 
-    if (worker->unswitched)
-        status = host_switch_own(host, worker->declared.declaration, &ready,
+    if (hosted->unswitched)
+        status = host_switch_own(host, hosted->declared.declaration, &ready,
                                  diag);
-    worker->unswitched = status != STATUS_OK || !ready;
+    hosted->unswitched = status != STATUS_OK || !ready;
     return status;
 }
 
@@ -140,15 +140,15 @@ static enum status move_saga(struct application *app, struct consumer *c,
 }
 
 /* A table that on_change lets be made anew comes first: nothing else can. */
-static enum status start_worker(struct host *host, struct worker *worker,
+static enum status start_hosted(struct host *host, struct host_consumer *hosted,
                                 struct diag *diag)
 {
-    struct declared_consumer *declared = &worker->declared;
+    struct declared_consumer *declared = &hosted->declared;
     struct rebuild_report report;
     bool anew, ready = true;
     enum status status;
 
-    if (!host_shadow_allows(worker))
+    if (!host_shadow_allows(hosted))
         return STATUS_OK;
     status = declared_table_on_change(host->app, declared->declaration, &anew,
                                       diag);
@@ -170,7 +170,7 @@ static enum status start_worker(struct host *host, struct worker *worker,
                   &(struct log_about){.consumer = declared->declaration->name},
                   "is being rebuilt because of on_change: its table had a "
                   "different shape and was recreated");
-    status = host_shadow_may_switch(worker)
+    status = host_shadow_may_switch(hosted)
                  ? start_open(&declared->consumer, diag)
                  : start_consumer(&declared->consumer, diag);
     if (status == STATUS_OK && declared->saga != NULL)
@@ -179,45 +179,46 @@ static enum status start_worker(struct host *host, struct worker *worker,
         status = host_keep_source(host, declared->declaration, &ready, diag);
     if (status != STATUS_OK || !ready)
         return status;
-    worker->unswitched = declared->declaration->topic;
-    status = switch_own(host, worker, diag);
-    worker->started = status == STATUS_OK;
+    hosted->unswitched = declared->declaration->topic;
+    status = switch_own(host, hosted, diag);
+    hosted->started = status == STATUS_OK;
     return status;
 }
 
 /* Whoever is read comes first, so that its batches are known when its topic is
  * switched on. Nobody reads in a circle. */
-static enum status start_in_order(struct host *host, struct worker *worker,
+static enum status start_in_order(struct host *host,
+                                  struct host_consumer *hosted,
                                   struct diag *diag)
 {
     const char *read = read_model_topic_projection(
-        worker->declared.declaration->source);
+        hosted->declared.declaration->source);
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; read != NULL && i < host->nworkers; i++) {
-        struct worker *other = &host->workers[i];
+    for (size_t i = 0; read != NULL && i < host->nconsumers; i++) {
+        struct host_consumer *other = &host->consumers[i];
 
         if (strcmp(other->declared.declaration->name, read) == 0)
             status = start_in_order(host, other, diag);
     }
-    if (status != STATUS_OK || worker->started)
+    if (status != STATUS_OK || hosted->started)
         return status;
-    return start_worker(host, worker, diag);
+    return start_hosted(host, hosted, diag);
 }
 
 /* One that came with a reload. Nobody has looked at the checkpoints of a new
  * consumer yet, when the others' were. */
-enum status host_start_late(struct host *host, struct worker *worker,
+enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag)
 {
-    enum status status = start_worker(host, worker, diag);
+    enum status status = start_hosted(host, hosted, diag);
 
-    if (status != STATUS_OK || !worker->added || !worker->started)
+    if (status != STATUS_OK || !hosted->added || !hosted->started)
         return status;
     status = read_marks(host, diag);
     if (status == STATUS_OK)
-        status = check_checkpoint(host, worker, diag);
-    worker->started = status == STATUS_OK;
+        status = check_checkpoint(host, hosted, diag);
+    hosted->started = status == STATUS_OK;
     return status;
 }
 
@@ -251,15 +252,16 @@ enum status host_open(struct application *app,
     host->pace = pace_make(app->settings->poll_min_us,
                            app->settings->poll_max_us);
     host_topics_init(host);
-    host->workers = host_make_workers(host, app->script, &host->nworkers);
-    for (size_t i = 0; i < host->nworkers; i++)
-        host->workers[i].declared.consumer.keeps_halt = host->options.replaces;
+    host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
+    for (size_t i = 0; i < host->nconsumers; i++)
+        host->consumers[i].declared.consumer.keeps_halt = host->options
+                                                              .replaces;
     host_shadow_open(host, NULL);
     status = side_by_side_on_change(app, app->script, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++)
-        status = start_in_order(host, &host->workers[i], diag);
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
+        status = start_in_order(host, &host->consumers[i], diag);
     if (status == STATUS_OK)
         status = check_checkpoints(host, diag);
     if (status == STATUS_OK)
@@ -280,12 +282,12 @@ enum status host_save(struct host *host, struct diag *diag)
 {
     enum status first = STATUS_OK;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
-        enum status status = checkpoint_cache_save(&worker->declared.consumer,
-                                                   &worker->trouble);
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+        enum status status = checkpoint_cache_save(&hosted->declared.consumer,
+                                                   &hosted->trouble);
 
-        status = host_bear(host, worker, status,
+        status = host_bear(host, hosted, status,
                            first == STATUS_OK ? diag : NULL);
         if (first == STATUS_OK)
             first = status;
@@ -356,13 +358,13 @@ enum status host_reload_all(struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
 
-        if (!worker->started)
+        if (!hosted->started)
             continue;
-        status = consumer_reload(&worker->declared.consumer, &worker->trouble);
-        status = host_bear(host, worker, status, diag);
+        status = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
+        status = host_bear(host, hosted, status, diag);
     }
     return status;
 }
@@ -385,22 +387,22 @@ static enum status drop_answer(struct host *host, struct diag *diag)
     return status;
 }
 
-static void tell_fenced(struct host *host, struct worker *worker,
+static void tell_fenced(struct host *host, struct host_consumer *hosted,
                         const struct diag *diag)
 {
     int64_t now = clock_monotonic();
 
-    worker->fenced++;
-    if (worker->fenced_told_at != 0 &&
-        now - worker->fenced_told_at < FENCED_TOLD_US)
+    hosted->fenced++;
+    if (hosted->fenced_told_at != 0 &&
+        now - hosted->fenced_told_at < FENCED_TOLD_US)
         return;
     log_write(
         &host->app->log, LOG_WARN,
-        &(struct log_about){.consumer = worker->declared.consumer.name.name},
+        &(struct log_about){.consumer = hosted->declared.consumer.name.name},
         "%s (%lld times since the last report)", diag->message,
-        (long long)worker->fenced);
-    worker->fenced = 0;
-    worker->fenced_told_at = now;
+        (long long)hosted->fenced);
+    hosted->fenced = 0;
+    hosted->fenced_told_at = now;
 }
 
 /* Somebody asked for a rebuild: whoever comes first resets the progress. */
@@ -422,32 +424,33 @@ static enum status reset_if_asked(struct consumer *consumer, bool *worked,
     return rebuild_reset(consumer, &result, diag);
 }
 
-static enum status step_worker(struct host *host, struct worker *worker,
-                               bool *worked, struct diag *diag)
+static enum status step_consumer(struct host *host,
+                                 struct host_consumer *hosted, bool *worked,
+                                 struct diag *diag)
 {
-    struct consumer *consumer = &worker->declared.consumer;
+    struct consumer *consumer = &hosted->declared.consumer;
     enum status status = reset_if_asked(consumer, worked, diag);
 
-    if (declared_table_made(host->app, worker->declared.declaration, &status,
+    if (declared_table_made(host->app, hosted->declared.declaration, &status,
                             diag))
         status = reset_if_asked(consumer, worked, diag);
     if (status != STATUS_OK || *worked)
         return status;
-    if (worker->declared.route != NULL)
-        status = route_step(worker->declared.route, consumer,
-                            &worker->topic->watch.mark, worked, diag);
-    else if (worker->declared.caller != NULL)
-        status = caller_step(worker->declared.caller, consumer,
-                             &worker->topic->watch.mark, worked, diag);
+    if (hosted->declared.route != NULL)
+        status = route_step(hosted->declared.route, consumer,
+                            &hosted->topic->watch.mark, worked, diag);
+    else if (hosted->declared.caller != NULL)
+        status = caller_step(hosted->declared.caller, consumer,
+                             &hosted->topic->watch.mark, worked, diag);
     else
-        status = consumer_step(consumer, &worker->topic->watch.mark, worked,
+        status = consumer_step(consumer, &hosted->topic->watch.mark, worked,
                                diag);
 
     if (status == STATUS_OK && *worked && host->lose_answer)
         return drop_answer(host, diag);
     if (status == STATUS_FENCED) {
-        if (!host_shadow_may_explain(worker))
-            tell_fenced(host, worker, diag);
+        if (!host_shadow_may_explain(hosted))
+            tell_fenced(host, hosted, diag);
         host_lease_look_soon(host);
         *worked = true; /* there is more to look at from where it stands */
         return consumer_reload(consumer, diag);
@@ -462,16 +465,16 @@ static bool ends_round(enum status status)
            (status != STATUS_OK && !backoff_helps(status));
 }
 
-void host_start_workers(struct host *host)
+void host_start_consumers(struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
         enum status status = STATUS_OK;
 
-        if (!worker->started)
-            status = host_start_late(host, worker, &worker->trouble);
+        if (!hosted->started)
+            status = host_start_late(host, hosted, &hosted->trouble);
         if (status != STATUS_OK && !backoff_helps(status))
-            host_stand_still(host, worker);
+            host_stand_still(host, hosted);
         if (ends_round(status))
             return; /* the next round goes on with it */
     }
@@ -505,35 +508,35 @@ enum status host_step(struct host *host, struct host_progress *progress,
         host_fill_forget(host);
     if (status == STATUS_OK)
         status = host_fill_topics(host, &any, diag);
-    host->pages.enabled = host->nworkers > 1;
-    for (size_t i = 0; i < host->nworkers && !ends_round(status); i++) {
-        struct worker *worker = &host->workers[i];
+    host->pages.enabled = host->nconsumers > 1;
+    for (size_t i = 0; i < host->nconsumers && !ends_round(status); i++) {
+        struct host_consumer *hosted = &host->consumers[i];
         enum status own = STATUS_OK;
         bool worked = false;
 
-        if (worker->stuck)
+        if (hosted->stuck)
             continue;
-        if (!worker->started)
-            own = host_start_late(host, worker, &worker->trouble);
-        if (own == STATUS_OK && !worker->started)
+        if (!hosted->started)
+            own = host_start_late(host, hosted, &hosted->trouble);
+        if (own == STATUS_OK && !hosted->started)
             continue; /* it waits for its topic to be emptied or filled */
-        if (own == STATUS_OK && worker->unswitched)
-            own = switch_own(host, worker, &worker->trouble);
-        worker->reload |= worker->declared.consumer.leases.changed;
-        if (own == STATUS_OK && worker->reload) {
-            own = consumer_reload(&worker->declared.consumer, &worker->trouble);
-            worker->reload = own != STATUS_OK;
+        if (own == STATUS_OK && hosted->unswitched)
+            own = switch_own(host, hosted, &hosted->trouble);
+        hosted->reload |= hosted->declared.consumer.leases.changed;
+        if (own == STATUS_OK && hosted->reload) {
+            own = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
+            hosted->reload = own != STATUS_OK;
         }
-        if (own == STATUS_OK && host_shadow_allows(worker) &&
-            host_sources_allow(host, worker, &any))
-            own = step_worker(host, worker, &worked, &worker->trouble);
+        if (own == STATUS_OK && host_shadow_allows(hosted) &&
+            host_sources_allow(host, hosted, &any))
+            own = step_consumer(host, hosted, &worked, &hosted->trouble);
         any |= worked;
         if (own == STATUS_OK && worked) {
-            worker->stuck_told = worker->failed_in_rebuild = false;
-            backoff_reset(&worker->still);
+            hosted->stuck_told = hosted->failed_in_rebuild = false;
+            backoff_reset(&hosted->still);
         }
         /* one consumer's trouble is not another's: they all get their turn */
-        own = host_bear(host, worker, own, status == STATUS_OK ? diag : NULL);
+        own = host_bear(host, hosted, own, status == STATUS_OK ? diag : NULL);
         if (status == STATUS_OK)
             status = own;
     }
@@ -560,10 +563,10 @@ enum status host_step(struct host *host, struct host_progress *progress,
     progress->applied = host->before.applied;
     progress->failed = host->before.failed;
     progress->fired = host->before.fired;
-    for (size_t i = 0; i < host->nworkers; i++) {
-        progress->applied += host->workers[i].declared.consumer.applied;
-        progress->failed += host->workers[i].declared.consumer.failed;
-        progress->fired += host->workers[i].declared.consumer.fired;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        progress->applied += host->consumers[i].declared.consumer.applied;
+        progress->failed += host->consumers[i].declared.consumer.failed;
+        progress->fired += host->consumers[i].declared.consumer.fired;
     }
     if (status == STATUS_OK)
         status = host_retain(host, any, diag);
@@ -586,6 +589,7 @@ void host_lose_next_answer(struct host *host)
 
 void host_forget_last_batch(struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++)
-        checkpoint_cache_forget_last_batch(&host->workers[i].declared.consumer);
+    for (size_t i = 0; i < host->nconsumers; i++)
+        checkpoint_cache_forget_last_batch(
+            &host->consumers[i].declared.consumer);
 }

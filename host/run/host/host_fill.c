@@ -181,11 +181,11 @@ static void take_unfilled(void *arg, struct text projection)
     struct host *host = arg;
     struct host_fill *fill = &host->fill;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct declaration *d = host->workers[i].declared.declaration;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct declaration *d = host->consumers[i].declared.declaration;
 
         if (d->kind != DECLARATION_PROJECTION ||
-            host->workers[i].declared.consumer.first != NULL ||
+            host->consumers[i].declared.consumer.first != NULL ||
             !text_equal(text_of(d->name), projection))
             continue;
         fill->lists = mem_grow(fill->lists, fill->count + 1,

@@ -90,8 +90,8 @@ static bool drain(struct host *host)
                  job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
                  job_lane_has_jobs(lane);
     }
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *w = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *w = &host->consumers[i];
         struct caller *caller = w->declared.caller;
 
         waits |= caller != NULL && caller_is_suspended(caller) &&
@@ -265,8 +265,8 @@ int64_t host_jobs_due(const struct host *host, int64_t us)
     int64_t left = host->jobs != NULL ? host->jobs->due_at - clock_monotonic()
                                       : us;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct caller *caller = host->workers[i].declared.caller;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct caller *caller = host->consumers[i].declared.caller;
 
         if (caller != NULL && caller_delay(caller) > 0 &&
             caller_delay(caller) < us)
@@ -296,10 +296,10 @@ static const char *listener_with(const struct host_jobs *jobs,
 
 bool host_jobs_is_idle(const struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct caller *caller = host->workers[i].declared.caller;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct caller *caller = host->consumers[i].declared.caller;
 
-        if (caller != NULL && !host->workers[i].stuck &&
+        if (caller != NULL && !host->consumers[i].stuck &&
             (caller_is_suspended(caller) || caller_delay(caller) > 0))
             return false;
     }

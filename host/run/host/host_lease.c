@@ -13,23 +13,23 @@ void host_lease_consumers(struct host *host)
 
     mem_free(lease->consumers);
     lease->consumers = mem_alloc(
-        (host->nworkers + host->outbox.publishing.count + host->inbox.count) *
+        (host->nconsumers + host->outbox.publishing.count + host->inbox.count) *
             sizeof(*lease->consumers) +
         1);
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct declared_consumer *declared = &host->workers[i].declared;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct declared_consumer *declared = &host->consumers[i].declared;
         struct coordinator_consumer
-            *own = &lease->consumers[host->workers[i].lease];
+            *own = &lease->consumers[host->consumers[i].lease];
 
         if (declared->consumer.first != NULL) {
-            own->away |= host->workers[i].stuck;
+            own->away |= host->consumers[i].stuck;
             continue;
         }
         *own = (struct coordinator_consumer){
             .type = declared->consumer.name.type,
             .name = declared->consumer.name.name,
             .together = declared->declaration->single_owner,
-            .away = host->workers[i].stuck,
+            .away = host->consumers[i].stuck,
             .leases = &declared->consumer.leases,
         };
     }
@@ -79,14 +79,14 @@ static enum status save_changing(struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;
 
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
 
-        if (!host->lease.consumers[worker->lease].changing)
+        if (!host->lease.consumers[hosted->lease].changing)
             continue;
-        status = checkpoint_cache_save(&worker->declared.consumer,
-                                       &worker->trouble);
-        status = host_bear(host, worker, status, diag);
+        status = checkpoint_cache_save(&hosted->declared.consumer,
+                                       &hosted->trouble);
+        status = host_bear(host, hosted, status, diag);
     }
     return status;
 }
@@ -106,10 +106,10 @@ static enum status look(struct host *host, struct diag *diag)
 /* A route's new owner would repeat the messages that are being sent. */
 static void note_busy_routes(struct host *host)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct route *route = host->workers[i].declared.route;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct route *route = host->consumers[i].declared.route;
         struct coordinator_consumer
-            *consumer = &host->lease.consumers[host->workers[i].lease];
+            *consumer = &host->lease.consumers[host->consumers[i].lease];
 
         consumer->busy = route != NULL && route_is_sending(route);
         if (consumer->deferred && !consumer->busy)
@@ -206,18 +206,18 @@ enum status host_lease_others_done(struct host *host, bool *done,
     enum status status = settle(host, diag);
 
     *done = true;
-    for (size_t i = 0; status == STATUS_OK && *done && i < host->nworkers;
+    for (size_t i = 0; status == STATUS_OK && *done && i < host->nconsumers;
          i++) {
-        struct worker *worker = &host->workers[i];
-        struct consumer *c = &worker->declared.consumer;
+        struct host_consumer *hosted = &host->consumers[i];
+        struct consumer *c = &hosted->declared.consumer;
 
         /* what it cannot apply itself is told, and not waited for */
-        if (!worker->started || worker->stuck ||
+        if (!hosted->started || hosted->stuck ||
             c->row.state != CONSUMER_RUNNING || leases_hold_all(&c->leases))
             continue;
         status = db_begin_read(host->app->db, diag);
         if (status == STATUS_OK)
-            status = consumer_done(c, worker->topic->watch.mark.mark, done,
+            status = consumer_done(c, hosted->topic->watch.mark.mark, done,
                                    diag);
         db_rollback(host->app->db);
     }

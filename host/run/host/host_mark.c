@@ -94,12 +94,12 @@ static bool mark_can_wait(const struct host *host,
 
     if (clock_monotonic() < host->look_at)
         return true;
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct consumer *c = &host->workers[i].declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct consumer *c = &host->consumers[i].declared.consumer;
         bool behind = consumer_is_behind(c, topic->watch.mark.mark) ||
                       fire_left(c) <= 0;
 
-        if (host->workers[i].topic != topic)
+        if (host->consumers[i].topic != topic)
             continue;
         read = true;
         some |= behind;

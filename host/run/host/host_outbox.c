@@ -3,14 +3,14 @@
 #include "outbox/route.h"
 #include "run/host/host_parts.h"
 
-static struct worker *worker_of(const struct host *host,
-                                const struct publishing_lane *lane)
+static struct host_consumer *consumer_of(const struct host *host,
+                                         const struct publishing_lane *lane)
 {
-    struct worker *worker = host->workers;
+    struct host_consumer *hosted = host->consumers;
 
-    while (strcmp(worker->declared.declaration->name, lane->route->name) != 0)
-        worker++;
-    return worker;
+    while (strcmp(hosted->declared.declaration->name, lane->route->name) != 0)
+        hosted++;
+    return hosted;
 }
 
 static void log_staging_only(const struct application *app)
@@ -44,7 +44,7 @@ enum status host_outbox_open(struct host *host, struct diag *diag)
         const struct publishing_lane *lane = &publishing->lanes[i];
 
         if (lane->route != NULL)
-            route_attach(worker_of(host, lane)->declared.route, lane->sender);
+            route_attach(consumer_of(host, lane)->declared.route, lane->sender);
     }
     host->outbox.open = true;
     if (publishing->count > 0)
@@ -74,7 +74,7 @@ static enum status step_relay(struct host *host, struct relay *relay,
 /* If this fails, the messages are sent again. */
 static void settle_lane(struct host *host, const struct publishing_lane *lane)
 {
-    struct worker *worker;
+    struct host_consumer *hosted;
     struct diag ignored;
     bool worked = false;
 
@@ -82,11 +82,11 @@ static void settle_lane(struct host *host, const struct publishing_lane *lane)
         (void)!step_relay(host, lane->relay, &worked, &ignored);
         return;
     }
-    worker = worker_of(host, lane);
-    if (route_is_sending(worker->declared.route))
-        (void)!route_step(worker->declared.route, &worker->declared.consumer,
-                          &worker->topic->watch.mark, &worked, &ignored);
-    route_attach(worker->declared.route, NULL);
+    hosted = consumer_of(host, lane);
+    if (route_is_sending(hosted->declared.route))
+        (void)!route_step(hosted->declared.route, &hosted->declared.consumer,
+                          &hosted->topic->watch.mark, &worked, &ignored);
+    route_attach(hosted->declared.route, NULL);
 }
 
 void host_outbox_close(struct host *host, int64_t patience_us)
@@ -194,8 +194,8 @@ bool host_outbox_is_idle(const struct host *host)
             return false;
         if (lane->relay != NULL
                 ? !relay_is_idle(lane->relay)
-                : !worker_of(host, lane)->stuck &&
-                      route_is_sending(worker_of(host, lane)->declared.route))
+                : !consumer_of(host, lane)->stuck &&
+                      route_is_sending(consumer_of(host, lane)->declared.route))
             return false;
     }
     return true;

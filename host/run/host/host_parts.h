@@ -35,7 +35,7 @@ struct host_topic {
 };
 
 /* One declared consumer and the model that applies for it. */
-struct worker {
+struct host_consumer {
     struct declared_consumer declared;
     struct shadow_watch *watch; /* of a keyed projection */
     struct host_topic *topic;   /* its source */
@@ -79,8 +79,8 @@ struct host {
     struct host_shadow *shadow;
     struct host_outbox outbox;
     int bell; /* an eventfd; -1 until a background thread needs it */
-    struct worker *workers;
-    size_t nworkers;
+    struct host_consumer *consumers;
+    size_t nconsumers;
     struct host_topic **topics; /* the event store first; they stay */
     size_t ntopics;
     struct host_fill fill;
@@ -103,11 +103,11 @@ struct host {
 
 /** What does not pass by itself stops its consumer only: it is told once, and
  * others may have what it holds until it goes on. */
-void host_stand_still(struct host *host, struct worker *worker);
+void host_stand_still(struct host *host, struct host_consumer *hosted);
 /** What to do after a worker's step that ended with `status`, and `trouble`
  * filled: one that passes is the round's, and given back with whose it is; with
  * any other the worker stands still, and the round goes on. */
-enum status host_bear(struct host *host, struct worker *worker,
+enum status host_bear(struct host *host, struct host_consumer *hosted,
                       enum status status, struct diag *diag) MUST_CHECK;
 /** Lets those go on that have stood still for long enough, where what they
  * need to begin is there again. */
@@ -116,24 +116,26 @@ enum status host_end_standstills(struct host *host,
 
 /** One worker for each source of each declaration. The first source of
  * declaration i has index i. The caller owns them. */
-struct worker *host_make_workers(struct host *host, const struct script *script,
-                                 size_t *count);
+struct host_consumer *host_make_consumers(struct host *host,
+                                          const struct script *script,
+                                          size_t *count);
 /** Links the workers of each consumer and sets their `lease`. Returns the
  * number of consumers. Call it whenever the workers have changed or moved. */
 size_t host_link_sources(struct host *host);
 /** Whether the other sources of its consumer let the worker take a step. Sets
  * *again if the next round will resolve the wait. */
-bool host_sources_allow(struct host *host, struct worker *worker, bool *again);
+bool host_sources_allow(struct host *host, struct host_consumer *hosted,
+                        bool *again);
 
 /** Registers the consumer of one that did not start yet. */
-enum status host_start_late(struct host *host, struct worker *worker,
+enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag) MUST_CHECK;
 /** Registers the consumers that did not start yet. What goes wrong is the
  * trouble of its worker, and tried again with the next rounds. */
-void host_start_workers(struct host *host);
+void host_start_consumers(struct host *host);
 /** Ends them; what they have counted stays with the host. */
-void host_free_workers(struct host *host);
-void host_free_worker(struct host *host, struct worker *worker);
+void host_free_consumers(struct host *host);
+void host_free_consumer(struct host *host, struct host_consumer *hosted);
 /** Reads again where each consumer stands: memory runs ahead of what a lost
  * connection has left. */
 enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;

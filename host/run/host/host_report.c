@@ -9,8 +9,8 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     const struct consumer *first = NULL;
     size_t halted = 0, stays = 0; /* a start does not mend these */
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct consumer *c = &host->workers[i].declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct consumer *c = &host->consumers[i].declared.consumer;
 
         if (c->row.state != CONSUMER_HALTED || c->first != NULL)
             continue;
@@ -65,13 +65,13 @@ static enum status report_waiting(const struct host *host, struct diag *diag)
     int64_t first_at = INT64_MAX, wait;
     size_t waiting = 0;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct worker *worker = &host->workers[i];
-        const struct consumer *c = &worker->declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct host_consumer *hosted = &host->consumers[i];
+        const struct consumer *c = &hosted->declared.consumer;
         int64_t next_at;
         enum status status;
 
-        if (!worker->started || c->row.state != CONSUMER_RUNNING)
+        if (!hosted->started || c->row.state != CONSUMER_RUNNING)
             continue;
         status = next_retry(c, &next_at, diag);
         if (status != STATUS_OK)
@@ -100,14 +100,14 @@ static enum status report_waiting(const struct host *host, struct diag *diag)
 
 enum status host_stuck(const struct host *host, struct diag *diag)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct host_consumer *hosted = &host->consumers[i];
 
-        if (worker->stuck)
+        if (hosted->stuck)
             return diag_set(
-                diag, worker->trouble.status, "%s '%s' is stalled: %s",
-                worker->declared.consumer.name.type,
-                worker->declared.consumer.name.name, worker->trouble.message);
+                diag, hosted->trouble.status, "%s '%s' is stalled: %s",
+                hosted->declared.consumer.name.type,
+                hosted->declared.consumer.name.name, hosted->trouble.message);
     }
     return host_jobs_stuck(host, diag);
 }

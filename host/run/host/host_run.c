@@ -123,10 +123,10 @@ void host_retry_stuck(struct host *host)
     host->refreshed_at = 0;
     host_outbox_wake(host);
     host_jobs_wake(host);
-    for (size_t i = 0; i < host->nworkers; i++) {
-        host->workers[i].still_until = 0;
-        retry_turn_now(&host->workers[i].declared.consumer);
-        fire_look_now(&host->workers[i].declared.consumer);
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        host->consumers[i].still_until = 0;
+        retry_turn_now(&host->consumers[i].declared.consumer);
+        fire_look_now(&host->consumers[i].declared.consumer);
     }
 }
 

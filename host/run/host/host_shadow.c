@@ -83,9 +83,9 @@ void host_shadow_open(struct host *host, struct script *replaced)
     for (const struct declaration *d = list; d < list + count; d++) {
         if (d->kind != DECLARATION_PROJECTION)
             continue;
-        for (size_t i = 0; i < host->nworkers; i++)
-            if (host->workers[i].declared.declaration->index == d->index)
-                host->workers[i].watch = &all->watches[all->count];
+        for (size_t i = 0; i < host->nconsumers; i++)
+            if (host->consumers[i].declared.declaration->index == d->index)
+                host->consumers[i].watch = &all->watches[all->count];
         all->watches[all->count++] = (struct shadow_watch){
             .declared = d,
             .stored = shadow_step_of(host->app, d->name),
@@ -116,46 +116,46 @@ void host_shadow_notice(struct host *host, uint64_t consumers)
     all->consumers = consumers;
 }
 
-static bool is_shadow(const struct worker *worker)
+static bool is_shadow(const struct host_consumer *hosted)
 {
-    return worker->declared.declaration->live_table != NULL;
+    return hosted->declared.declaration->live_table != NULL;
 }
 
-static bool is_current(const struct worker *worker)
+static bool is_current(const struct host_consumer *hosted)
 {
-    const struct shadow *s = &worker->watch->stored;
-    const struct consumer_row *seen = is_shadow(worker) ? &s->row : &s->live;
-    const struct consumer_row *row = &worker->declared.consumer.row;
+    const struct shadow *s = &hosted->watch->stored;
+    const struct consumer_row *seen = is_shadow(hosted) ? &s->row : &s->live;
+    const struct consumer_row *row = &hosted->declared.consumer.row;
 
-    if (!worker->started || !seen->exists)
+    if (!hosted->started || !seen->exists)
         return true;
     return row->epoch == seen->epoch &&
-           (!is_shadow(worker) || strcmp(row->id, seen->id) == 0);
+           (!is_shadow(hosted) || strcmp(row->id, seen->id) == 0);
 }
 
 /* A switch raises the epoch, which fences every batch. The worker continues
  * only after a poll has shown what the new epoch means. */
-bool host_shadow_allows(const struct worker *worker)
+bool host_shadow_allows(const struct host_consumer *hosted)
 {
-    struct shadow_watch *w = worker->watch;
+    struct shadow_watch *w = hosted->watch;
 
     if (w == NULL)
         return true;
-    w->known &= is_current(worker);
+    w->known &= is_current(hosted);
     return w->known && w->stored.phase != SHADOW_SWITCHING &&
-           (is_shadow(worker) || !w->waits);
+           (is_shadow(hosted) || !w->waits);
 }
 
-bool host_shadow_may_explain(struct worker *worker)
+bool host_shadow_may_explain(struct host_consumer *hosted)
 {
-    struct shadow_watch *w = worker->watch;
+    struct shadow_watch *w = hosted->watch;
 
     if (w == NULL || (w->stored.phase != SHADOW_BUILDING &&
                       w->stored.phase != SHADOW_SWITCHING))
         return false;
-    if (!worker->failed_in_rebuild)
+    if (!hosted->failed_in_rebuild)
         w->known = false;
-    worker->failed_in_rebuild = true;
+    hosted->failed_in_rebuild = true;
     return !w->known;
 }
 
@@ -191,15 +191,15 @@ static bool can_serve(const struct shadow_watch *w, const struct declaration *d)
            !(verdict == FINGERPRINT_REBUILD_DUE && d->rebuild_on_change);
 }
 
-bool host_shadow_may_switch(const struct worker *worker)
+bool host_shadow_may_switch(const struct host_consumer *hosted)
 {
-    const struct shadow_watch *w = worker->watch;
+    const struct shadow_watch *w = hosted->watch;
 
     if (w == NULL || w->stored.phase != SHADOW_BUILDING)
         return false;
-    return is_shadow(worker) ||
+    return is_shadow(hosted) ||
            (w->stored.live.exists && w->stored.live.state != CONSUMER_HALTED &&
-            can_serve(w, worker->declared.declaration));
+            can_serve(w, hosted->declared.declaration));
 }
 
 static struct script *choose_serving(struct host *host,
@@ -218,42 +218,42 @@ static struct script *choose_serving(struct host *host,
     return fits ? current : NULL;
 }
 
-static void remove_workers(struct host *host, const struct shadow_watch *w,
-                           bool shadows)
+static void remove_consumers(struct host *host, const struct shadow_watch *w,
+                             bool shadows)
 {
     size_t kept = 0;
 
     db_withdraw(host->app->db);
     page_cache_clear(&host->pages);
     traits_expire(host->app->db);
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
 
-        if (worker->watch == w && is_shadow(worker) == shadows)
-            host_free_worker(host, worker);
+        if (hosted->watch == w && is_shadow(hosted) == shadows)
+            host_free_consumer(host, hosted);
         else
-            memmove(&host->workers[kept++], worker, sizeof(*worker));
+            memmove(&host->consumers[kept++], hosted, sizeof(*hosted));
     }
-    host->nworkers = kept;
+    host->nconsumers = kept;
     host_fill_forget(host);
 }
 
-static void add_workers(struct host *host, struct shadow_watch *w,
-                        struct script *script, const struct declaration *d)
+static void add_consumers(struct host *host, struct shadow_watch *w,
+                          struct script *script, const struct declaration *d)
 {
     struct script *current = host->app->script;
 
-    host->workers = mem_grow(host->workers, host->nworkers + d->nsources,
-                             sizeof(*host->workers));
+    host->consumers = mem_grow(host->consumers, host->nconsumers + d->nsources,
+                               sizeof(*host->consumers));
     host->app->script = script; /* a consumer takes its handlers from there */
     for (size_t i = 0; i < d->nsources; i++) {
-        struct worker *worker = &host->workers[host->nworkers++];
+        struct host_consumer *hosted = &host->consumers[host->nconsumers++];
 
-        *worker = (struct worker){.watch = w,
-                                  .topic = host_topic_of(host, d->sources[i])};
-        declared_consumer_init(&worker->declared, host->app, &host->env,
+        *hosted = (struct host_consumer){
+            .watch = w, .topic = host_topic_of(host, d->sources[i])};
+        declared_consumer_init(&hosted->declared, host->app, &host->env,
                                declaration_source(d, i));
-        worker->declared.consumer.keeps_halt = true;
+        hosted->declared.consumer.keeps_halt = true;
     }
     host->app->script = current;
 }
@@ -264,11 +264,11 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
     struct script *serving;
     bool switched;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct host_consumer *hosted = &host->consumers[i];
 
-        if (worker->watch == w && worker->started && !is_shadow(worker))
-            memcpy(w->live_id, worker->declared.consumer.row.id,
+        if (hosted->watch == w && hosted->started && !is_shadow(hosted))
+            memcpy(w->live_id, hosted->declared.consumer.row.id,
                    sizeof(w->live_id));
     }
     switched = live->epoch > 0 && w->live_id[0] != '\0' &&
@@ -279,10 +279,10 @@ static bool arrange_live(struct host *host, struct shadow_watch *w)
     serving = choose_serving(host, w);
     if (serving == w->serving && !switched)
         return false;
-    remove_workers(host, w, false);
+    remove_consumers(host, w, false);
     w->serving = serving;
     if (serving != NULL)
-        add_workers(host, w, serving, declared_in(serving, w));
+        add_consumers(host, w, serving, declared_in(serving, w));
     else
         log_write(&host->app->log, LOG_WARN,
                   &(struct log_about){.consumer = w->declared->name},
@@ -333,13 +333,13 @@ static bool arrange_shadow(struct host *host, struct shadow_watch *w)
 
     if (w->building != NULL ? wanted && same : !wanted)
         return false;
-    remove_workers(host, w, true);
+    remove_consumers(host, w, true);
     arena_reset(&w->arena);
     w->building = wanted ? shadow_declaration(w) : NULL;
     w->building_epoch = s->row.epoch;
     memcpy(w->building_id, s->row.id, sizeof(w->building_id));
     if (wanted)
-        add_workers(host, w, host->app->script, w->building);
+        add_consumers(host, w, host->app->script, w->building);
     return true;
 }
 
@@ -358,9 +358,9 @@ static enum status refresh(struct host *host, struct shadow_watch *w,
     changed |= arrange_shadow(host, w);
     if (changed)
         host_lease_consumers(host);
-    for (size_t i = 0; i < host->nworkers; i++)
-        if (host->workers[i].watch == w && !is_current(&host->workers[i]))
-            host->workers[i].reload = true;
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].watch == w && !is_current(&host->consumers[i]))
+            host->consumers[i].reload = true;
     *worked |= changed;
     return STATUS_OK;
 }
@@ -384,13 +384,13 @@ static enum status save_shadow(struct host *host, const struct shadow_watch *w,
     enum status status = pending_commit_wait(&host->pending_commit, &undone,
                                              diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
 
-        if (worker->watch == w && is_shadow(worker) && worker->started)
-            status = host_bear(host, worker,
-                               checkpoint_cache_save(&worker->declared.consumer,
-                                                     &worker->trouble),
+        if (hosted->watch == w && is_shadow(hosted) && hosted->started)
+            status = host_bear(host, hosted,
+                               checkpoint_cache_save(&hosted->declared.consumer,
+                                                     &hosted->trouble),
                                diag);
     }
     return status;

@@ -13,7 +13,7 @@
 
 struct host;
 struct script;
-struct worker;
+struct host_consumer;
 
 /** Call it after creating the workers of new scripts. Takes ownership of the
  * `replaced` scripts (or NULL), which may continue to update a live table. */
@@ -25,13 +25,13 @@ void host_shadow_free(struct host *host);
  */
 void host_shadow_notice(struct host *host, uint64_t consumers);
 /** Whether the worker may start or apply now. */
-bool host_shadow_allows(const struct worker *worker);
+bool host_shadow_allows(const struct host_consumer *hosted);
 /** Whether a switch can replace the worker's consumer at any moment. Its start
  * must then leave the consumer's row unchanged. */
-bool host_shadow_may_switch(const struct worker *worker);
+bool host_shadow_may_switch(const struct host_consumer *hosted);
 /** Whether a switch or cancel may have caused the worker's failure, which then
  * needs no report. A poll follows; a failure that repeats after it is real. */
-bool host_shadow_may_explain(struct worker *worker);
+bool host_shadow_may_explain(struct host_consumer *hosted);
 /** Adds, removes and moves workers to match the stored rebuilds. */
 enum status host_shadow_arrange(struct host *host,
                                 struct diag *diag) MUST_CHECK;

@@ -3,66 +3,69 @@
 #include "consumer/apply/sources.h"
 #include "run/host/host_parts.h"
 
-struct worker *host_make_workers(struct host *host, const struct script *script,
-                                 size_t *count)
+struct host_consumer *host_make_consumers(struct host *host,
+                                          const struct script *script,
+                                          size_t *count)
 {
     size_t declared;
     const struct declaration *list = script_declarations(script, &declared);
-    struct worker *workers;
+    struct host_consumer *consumers;
 
     *count = 0;
     for (size_t i = 0; i < declared; i++)
         *count += list[i].nsources;
-    workers = mem_alloc(*count * sizeof(*workers) + 1);
+    consumers = mem_alloc(*count * sizeof(*consumers) + 1);
     for (size_t i = 0, extra = declared; i < declared; i++) {
         for (size_t s = 0; s < list[i].nsources; s++) {
-            struct worker *worker = &workers[s == 0 ? i : extra++];
+            struct host_consumer *hosted = &consumers[s == 0 ? i : extra++];
 
-            declared_consumer_init(&worker->declared, host->app, &host->env,
+            declared_consumer_init(&hosted->declared, host->app, &host->env,
                                    declaration_source(&list[i], s));
-            worker->topic = host_topic_of(host, list[i].sources[s]);
+            hosted->topic = host_topic_of(host, list[i].sources[s]);
         }
     }
-    return workers;
+    return consumers;
 }
 
 size_t host_link_sources(struct host *host)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i], *first = host->workers;
-        struct consumer *c = &worker->declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i],
+                             *first = host->consumers;
+        struct consumer *c = &hosted->declared.consumer;
 
         c->first = c->next = NULL;
         c->leases.mirror = NULL;
-        c->mark = &worker->topic->watch.mark;
+        c->mark = &hosted->topic->watch.mark;
         while (strcmp(first->declared.consumer.name.name, c->name.name) != 0)
             first++;
-        worker->lease = first == worker ? count++ : first->lease;
-        if (first != worker)
+        hosted->lease = first == hosted ? count++ : first->lease;
+        if (first != hosted)
             sources_link(&first->declared.consumer, c);
     }
     return count;
 }
 
-bool host_sources_allow(struct host *host, struct worker *worker, bool *again)
+bool host_sources_allow(struct host *host, struct host_consumer *hosted,
+                        bool *again)
 {
-    const struct consumer *c = &worker->declared.consumer;
+    const struct consumer *c = &hosted->declared.consumer;
     bool replaying = false;
 
-    for (size_t i = 0; c->nsources > 1 && i < host->nworkers; i++) {
-        struct worker *other = &host->workers[i];
+    for (size_t i = 0; c->nsources > 1 && i < host->nconsumers; i++) {
+        struct host_consumer *other = &host->consumers[i];
         const struct consumer *o = &other->declared.consumer;
 
-        if (other->lease != worker->lease)
+        if (other->lease != hosted->lease)
             continue;
         if (!other->started || other->stuck)
             return false;
         other->reload |= o->leases.changed;
         if (!other->reload &&
             (o->row.epoch != c->row.epoch || o->row.state != c->row.state))
-            other->reload = worker->reload = true;
+            other->reload = hosted->reload = true;
         if (other->reload) {
             *again = true;
             return false;

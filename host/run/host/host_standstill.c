@@ -6,58 +6,59 @@
 #define STILL_MIN_US (CLOCK_SECOND / 4)
 #define STILL_MAX_US (4 * CLOCK_SECOND)
 
-static void stay_away(struct host *host, const struct worker *worker, bool away)
+static void stay_away(struct host *host, const struct host_consumer *hosted,
+                      bool away)
 {
-    for (size_t i = 0; i < host->nworkers; i++)
-        away |= host->workers[i].lease == worker->lease &&
-                host->workers[i].stuck;
-    coordinator_stay_away(&host->lease.coordinator, worker->lease, away);
+    for (size_t i = 0; i < host->nconsumers; i++)
+        away |= host->consumers[i].lease == hosted->lease &&
+                host->consumers[i].stuck;
+    coordinator_stay_away(&host->lease.coordinator, hosted->lease, away);
 }
 
-void host_stand_still(struct host *host, struct worker *worker)
+void host_stand_still(struct host *host, struct host_consumer *hosted)
 {
-    const struct consumer *consumer = &worker->declared.consumer;
+    const struct consumer *consumer = &hosted->declared.consumer;
 
-    if (worker->still.cap_us == 0)
-        worker->still = backoff_make(STILL_MIN_US, STILL_MAX_US);
-    worker->stuck = true;
-    worker->still_until = clock_monotonic() + backoff_next(&worker->still);
-    stay_away(host, worker, true);
-    if (!worker->stuck_told)
+    if (hosted->still.cap_us == 0)
+        hosted->still = backoff_make(STILL_MIN_US, STILL_MAX_US);
+    hosted->stuck = true;
+    hosted->still_until = clock_monotonic() + backoff_next(&hosted->still);
+    stay_away(host, hosted, true);
+    if (!hosted->stuck_told)
         log_write(&host->app->log, LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
-                  "is stalled: %s", worker->trouble.message);
-    worker->stuck_told = true;
+                  "is stalled: %s", hosted->trouble.message);
+    hosted->stuck_told = true;
 }
 
-enum status host_bear(struct host *host, struct worker *worker,
+enum status host_bear(struct host *host, struct host_consumer *hosted,
                       enum status status, struct diag *diag)
 {
     if (status == STATUS_OK)
         return STATUS_OK;
     if (backoff_helps(status))
         return diag_set(
-            diag, status, "%s '%s': %s", worker->declared.consumer.name.type,
-            worker->declared.consumer.name.name, worker->trouble.message);
-    if (host_shadow_may_explain(worker))
-        worker->reload = true;
+            diag, status, "%s '%s': %s", hosted->declared.consumer.name.type,
+            hosted->declared.consumer.name.name, hosted->trouble.message);
+    if (host_shadow_may_explain(hosted))
+        hosted->reload = true;
     else
-        host_stand_still(host, worker);
+        host_stand_still(host, hosted);
     return STATUS_OK;
 }
 
 /* What cannot even begin takes nothing from those that can. */
-static enum status begin_again(struct host *host, struct worker *worker)
+static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
     enum status status;
 
-    if (!worker->started)
-        return host_start_late(host, worker, &worker->trouble);
-    status = consumer_reload(&worker->declared.consumer, &worker->trouble);
-    worker->reload = status != STATUS_OK;
+    if (!hosted->started)
+        return host_start_late(host, hosted, &hosted->trouble);
+    status = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
+    hosted->reload = status != STATUS_OK;
     if (status == STATUS_OK)
-        status = consumer_check(&worker->declared.consumer, &worker->trouble);
+        status = consumer_check(&hosted->declared.consumer, &hosted->trouble);
     return status;
 }
 
@@ -65,20 +66,20 @@ enum status host_end_standstills(struct host *host, struct diag *diag)
 {
     int64_t now = clock_monotonic();
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
         enum status status;
 
-        if (!worker->stuck || now < worker->still_until)
+        if (!hosted->stuck || now < hosted->still_until)
             continue;
-        worker->stuck = false;
-        status = host_bear(host, worker, begin_again(host, worker), diag);
-        worker->stuck |= status != STATUS_OK;
+        hosted->stuck = false;
+        status = host_bear(host, hosted, begin_again(host, hosted), diag);
+        hosted->stuck |= status != STATUS_OK;
         if (status != STATUS_OK)
             return status;
-        if (worker->stuck)
+        if (hosted->stuck)
             continue;
-        stay_away(host, worker, false);
+        stay_away(host, hosted, false);
     }
     return STATUS_OK;
 }

@@ -34,9 +34,9 @@ int64_t host_next_due(struct host *host, int64_t us)
     us = host_jobs_due(host, us);
     if (!host->options.supervised && compaction_left(host) < us)
         us = compaction_left(host);
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct worker *worker = &host->workers[i];
-        const struct consumer *c = &worker->declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct host_consumer *hosted = &host->consumers[i];
+        const struct consumer *c = &hosted->declared.consumer;
 
         if (retry_turn_is_awaited(c) && retry_due(c) < us)
             us = retry_due(c);
@@ -69,8 +69,8 @@ static void state_seen(void *arg, const struct consumer_row *row)
     struct states_seen *seen = arg;
 
     seen->hash += hash_fnv1a64(text_of(row->id)) * (uint64_t)(row->epoch + 1);
-    for (size_t i = 0; i < seen->host->nworkers; i++) {
-        const struct consumer_row *known = &seen->host->workers[i]
+    for (size_t i = 0; i < seen->host->nconsumers; i++) {
+        const struct consumer_row *known = &seen->host->consumers[i]
                                                 .declared.consumer.row;
 
         if (strcmp(known->id, row->id) != 0)
@@ -85,7 +85,7 @@ static void state_seen(void *arg, const struct consumer_row *row)
 struct firsts_seen {
     struct host *host;
     struct text *types;
-    size_t *workers; /* by place in `types` */
+    size_t *consumers; /* by place in `types` */
     size_t count;
 };
 
@@ -93,7 +93,7 @@ static void first_seen(void *arg, size_t type, int64_t due_at)
 {
     const struct firsts_seen *seen = arg;
 
-    fire_told(&seen->host->workers[seen->workers[type]].declared.consumer,
+    fire_told(&seen->host->consumers[seen->consumers[type]].declared.consumer,
               due_at);
 }
 
@@ -104,18 +104,18 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
     struct application *app = host->app;
     struct firsts_seen seen = {
         .host = host,
-        .types = arena_alloc(arena, host->nworkers * sizeof(*seen.types) + 1),
-        .workers = arena_alloc(arena,
-                               host->nworkers * sizeof(*seen.workers) + 1),
+        .types = arena_alloc(arena, host->nconsumers * sizeof(*seen.types) + 1),
+        .consumers = arena_alloc(
+            arena, host->nconsumers * sizeof(*seen.consumers) + 1),
     };
 
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct consumer *c = &host->workers[i].declared.consumer;
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct consumer *c = &host->consumers[i].declared.consumer;
 
-        if (!host->workers[i].started || !fire_can(c) || c->leases.count == 0)
+        if (!host->consumers[i].started || !fire_can(c) || c->leases.count == 0)
             continue;
         seen.types[seen.count] = text_of(c->name.name);
-        seen.workers[seen.count++] = i;
+        seen.consumers[seen.count++] = i;
     }
     if (seen.count == 0)
         return STATUS_OK;
@@ -132,8 +132,8 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
     struct arena arena = ARENA_EMPTY;
     struct states_seen seen = {
         .host = host,
-        .changed = arena_alloc_zero(&arena, host->nworkers + 1),
-        .found = arena_alloc_zero(&arena, host->nworkers + 1),
+        .changed = arena_alloc_zero(&arena, host->nconsumers + 1),
+        .found = arena_alloc_zero(&arena, host->nconsumers + 1),
     };
     int64_t now;
     bool undone;
@@ -151,12 +151,12 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
             status = see_deadlines(host, &arena, diag);
         db_rollback(app->db);
     }
-    for (size_t i = 0; status == STATUS_OK && i < host->nworkers; i++) {
-        struct worker *worker = &host->workers[i];
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
 
-        if (!worker->started || (!seen.changed[i] && seen.found[i]))
+        if (!hosted->started || (!seen.changed[i] && seen.found[i]))
             continue;
-        worker->reload = true;
+        hosted->reload = true;
     }
     host_shadow_notice(host, seen.hash);
     arena_free(&arena);

@@ -126,17 +126,17 @@ static enum status reload_check(struct application *app,
  * ----------------------------------------------------------------------------
  */
 
-static const struct worker *worker_of(const struct host *host,
-                                      const struct declaration *declaration)
+static const struct host_consumer *
+consumer_of(const struct host *host, const struct declaration *declaration)
 {
-    for (size_t i = 0; i < host->nworkers; i++) {
-        const struct worker *worker = &host->workers[i];
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        const struct host_consumer *hosted = &host->consumers[i];
 
-        if (strcmp(worker->declared.declaration->name, declaration->name) ==
+        if (strcmp(hosted->declared.declaration->name, declaration->name) ==
                 0 &&
-            strcmp(worker->declared.declaration->source, declaration->source) ==
+            strcmp(hosted->declared.declaration->source, declaration->source) ==
                 0)
-            return worker;
+            return hosted;
     }
     return NULL;
 }
@@ -149,11 +149,12 @@ static bool same_declaration(const struct declaration *a,
 
 /* What the former one has learned of its messages is true of the new one, too:
  * its first page must not be long because nothing is known. */
-static void follow(struct worker *worker, const struct worker *former)
+static void follow(struct host_consumer *hosted,
+                   const struct host_consumer *former)
 {
-    struct consumer *c = &worker->declared.consumer;
+    struct consumer *c = &hosted->declared.consumer;
 
-    worker->added = former == NULL;
+    hosted->added = former == NULL;
     if (former == NULL)
         return;
     if (former->started)
@@ -162,7 +163,7 @@ static void follow(struct worker *worker, const struct worker *former)
            (size_t)c->leases.partitions * sizeof(*c->recovery_at));
     c->recovery_singly = former->declared.consumer.recovery_singly;
     c->keeps_halt = same_declaration(former->declared.declaration,
-                                     worker->declared.declaration);
+                                     hosted->declared.declaration);
 }
 
 static void take_over(struct host *host, struct script *script, bool accept)
@@ -170,19 +171,20 @@ static void take_over(struct host *host, struct script *script, bool accept)
     struct application *app = host->app;
     struct script *old = app->script;
     size_t count;
-    struct worker *workers;
+    struct host_consumer *consumers;
 
     app->script = script;
     host_fill_forget(host);
     script_watch(script, host->options.slot);
-    workers = host_make_workers(host, script, &count);
+    consumers = host_make_consumers(host, script, &count);
     for (size_t i = 0; i < count; i++) {
-        workers[i].declared.consumer.takes_over = accept;
-        follow(&workers[i], worker_of(host, workers[i].declared.declaration));
+        consumers[i].declared.consumer.takes_over = accept;
+        follow(&consumers[i],
+               consumer_of(host, consumers[i].declared.declaration));
     }
-    host_free_workers(host);
-    host->workers = workers;
-    host->nworkers = count;
+    host_free_consumers(host);
+    host->consumers = consumers;
+    host->nconsumers = count;
     host_lease_consumers(host);
     host_shadow_open(host, old);
 }
@@ -224,7 +226,7 @@ enum status host_switch(struct host *host, struct script *script,
     traits_expire(app->db);
     take_over(host, script, terms->accept);
     if (host_shadow_arrange(host, diag) == STATUS_OK)
-        host_start_workers(host);
+        host_start_consumers(host);
     return STATUS_OK; /* the next step knows what they may apply */
 }
 
