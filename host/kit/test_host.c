@@ -111,9 +111,9 @@ enum status test_host_run(struct test_host *host,
         status = host_open(&host->app, NULL, &host->host, diag);
     if (status != STATUS_OK)
         return status;
-    host_retry_stuck(host->host);
+    host_retry_stalled(host->host);
     status = host_drain(host->host, progress, diag);
-    return status == STATUS_OK ? host_stuck(host->host, diag) : status;
+    return status == STATUS_OK ? host_stalled(host->host, diag) : status;
 }
 
 enum status test_host_redeliver(struct test_host *host, struct diag *diag)

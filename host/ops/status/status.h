@@ -105,7 +105,8 @@ struct status_consumer {
     double rate;     /* messages a second since then */
     int64_t left_us; /* until the replay is over, at that pace */
     int64_t rising;  /* looks in a row that found more lag than before */
-    int64_t still;   /* looks in a row that found it where it was, with lag */
+    int64_t
+        stalled_polls; /* looks in a row that found it where it was, with lag */
     int64_t rising_lag, rising_us; /* lag when that began, and since when */
     struct status_failure failure;
     struct status_failure *failed; /* by position; request->consumer only */

@@ -323,13 +323,13 @@ static bool is_behind_a_mark(const struct status_report *report,
 bool status_problem_stalled(const struct status_report *report,
                             const struct status_consumer *consumer)
 {
-    return (consumer->still >= STATUS_LOOKS ||
+    return (consumer->stalled_polls >= STATUS_LOOKS ||
             status_owner_missing(consumer)) &&
            consumer->blocking == 0 && consumer->table_problem == NULL &&
            !is_behind_a_mark(report, consumer);
 }
 
-static const char *still_cause(const struct status_report *report,
+static const char *stall_cause(const struct status_report *report,
                                const struct status_consumer *consumer)
 {
     if (consumer->nowners > 0)
@@ -341,7 +341,7 @@ static const char *still_cause(const struct status_report *report,
                                 : "check that `moontide run` is running";
 }
 
-static void still_problem(const struct status_report *report,
+static void stall_problem(const struct status_report *report,
                           const struct status_consumer *consumer,
                           struct buffer *sentence)
 {
@@ -350,7 +350,7 @@ static void still_problem(const struct status_report *report,
     buffer_printf(sentence,
                   " to apply and is not advancing from position %" PRId64
                   ": %s",
-                  consumer->position, still_cause(report, consumer));
+                  consumer->position, stall_cause(report, consumer));
 }
 
 static void rising_problem(const struct status_report *report,
@@ -376,7 +376,7 @@ enum grade {
     GRADE_REBUILDING,
     GRADE_WAITING,
     GRADE_PAUSED,
-    GRADE_STILL,
+    GRADE_STALLED,
     GRADE_RISING,
     GRADE_UNDECLARED,
     GRADES
@@ -405,7 +405,7 @@ static bool has_grade(const struct status_request *request,
                !status_word_is_in(consumer, CONSUMER_HALTED);
     case GRADE_PAUSED:
         return status_word_is_in(consumer, CONSUMER_PAUSED);
-    case GRADE_STILL:
+    case GRADE_STALLED:
         return status_problem_stalled(report, consumer);
     case GRADE_RISING:
         return consumer->rising >= STATUS_LOOKS &&
@@ -445,8 +445,8 @@ static void consumer_problem(const struct status_request *request,
     case GRADE_PAUSED:
         paused_problem(consumer, sentence);
         return;
-    case GRADE_STILL:
-        still_problem(report, consumer, sentence);
+    case GRADE_STALLED:
+        stall_problem(report, consumer, sentence);
         return;
     case GRADE_RISING:
         rising_problem(report, consumer, sentence);

@@ -81,7 +81,7 @@ static void judge_lag(struct status_consumer *now,
     }
     if (then->lag > 0 && now->position == then->position &&
         same_oldest(now, then, now_us - before->now_us))
-        now->still = then->still + 1;
+        now->stalled_polls = then->stalled_polls + 1;
 }
 
 enum status status_rate_read(struct status_reading *reading,
@@ -114,7 +114,7 @@ enum status status_rate_read(struct status_reading *reading,
 static bool may_be_stalled(const struct status_report *report,
                            const struct status_consumer *consumer, int polls)
 {
-    return consumer->lag > 0 && consumer->still == polls - 1 &&
+    return consumer->lag > 0 && consumer->stalled_polls == polls - 1 &&
            consumer->blocking == 0 && !status_owner_missing(consumer) &&
            (consumer->nowners > 0 || report->nscripts > 0);
 }

@@ -474,7 +474,7 @@ void host_start_consumers(struct host *host)
         if (!hosted->started)
             status = host_start_late(host, hosted, &hosted->trouble);
         if (status != STATUS_OK && !backoff_helps(status))
-            host_stand_still(host, hosted);
+            host_stall(host, hosted);
         if (ends_round(status))
             return; /* the next round goes on with it */
     }
@@ -486,7 +486,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
     struct application *app = host->app;
     bool refresh = host_refresh_is_due(host);
     bool any = false;
-    enum status status = refresh ? host_end_standstills(host, diag) : STATUS_OK;
+    enum status status = refresh ? host_end_stalls(host, diag) : STATUS_OK;
 
     if (status == STATUS_OK)
         status = host_outbox_open(host, diag);
@@ -514,7 +514,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
         enum status own = STATUS_OK;
         bool worked = false;
 
-        if (hosted->stuck)
+        if (hosted->stalled)
             continue;
         if (!hosted->started)
             own = host_start_late(host, hosted, &hosted->trouble);
@@ -532,8 +532,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
             own = step_consumer(host, hosted, &worked, &hosted->trouble);
         any |= worked;
         if (own == STATUS_OK && worked) {
-            hosted->stuck_told = hosted->failed_in_rebuild = false;
-            backoff_reset(&hosted->still);
+            hosted->stall_logged = hosted->failed_in_rebuild = false;
+            backoff_reset(&hosted->stall_backoff);
         }
         /* one consumer's trouble is not another's: they all get their turn */
         own = host_bear(host, hosted, own, status == STATUS_OK ? diag : NULL);

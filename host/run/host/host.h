@@ -90,10 +90,10 @@ enum status host_drain(struct host *host, struct host_progress *progress,
 /** The trouble of the first consumer that stands still, OK when there is
  * none: a row of its that nobody can read, a table that is gone. It is tried
  * again twice a second. */
-enum status host_stuck(const struct host *host, struct diag *diag) MUST_CHECK;
+enum status host_stalled(const struct host *host, struct diag *diag) MUST_CHECK;
 /** Tries such consumers again with the next round, which also looks at what
  * was changed and at undelivered messages. */
-void host_retry_stuck(struct host *host);
+void host_retry_stalled(struct host *host);
 
 /** Rounds until *stop is set, with adaptive polling in between. */
 enum status host_run(struct host *host, const volatile sig_atomic_t *stop,

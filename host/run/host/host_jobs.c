@@ -299,7 +299,7 @@ bool host_jobs_is_idle(const struct host *host)
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct caller *caller = host->consumers[i].declared.caller;
 
-        if (caller != NULL && !host->consumers[i].stuck &&
+        if (caller != NULL && !host->consumers[i].stalled &&
             (caller_is_suspended(caller) || caller_delay(caller) > 0))
             return false;
     }
@@ -307,7 +307,7 @@ bool host_jobs_is_idle(const struct host *host)
            listener_with(host->jobs, JOB_RUNNING) == NULL;
 }
 
-enum status host_jobs_stuck(const struct host *host, struct diag *diag)
+enum status host_jobs_stalled(const struct host *host, struct diag *diag)
 {
     for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++) {
         const struct diag *trouble = &host->jobs->listeners[i].trouble;

@@ -25,8 +25,8 @@ int64_t host_jobs_due(const struct host *host, int64_t us);
  * suspended. */
 bool host_jobs_is_idle(const struct host *host);
 /** The error that stalls a listener, if any. */
-enum status host_jobs_stuck(const struct host *host,
-                            struct diag *diag) MUST_CHECK;
+enum status host_jobs_stalled(const struct host *host,
+                              struct diag *diag) MUST_CHECK;
 /** BUSY: jobs wait for a retry. */
 enum status host_jobs_report(const struct host *host,
                              struct diag *diag) MUST_CHECK;

@@ -22,14 +22,14 @@ void host_lease_consumers(struct host *host)
             *own = &lease->consumers[host->consumers[i].lease];
 
         if (declared->consumer.first != NULL) {
-            own->away |= host->consumers[i].stuck;
+            own->away |= host->consumers[i].stalled;
             continue;
         }
         *own = (struct coordinator_consumer){
             .type = declared->consumer.name.type,
             .name = declared->consumer.name.name,
             .together = declared->declaration->single_owner,
-            .away = host->consumers[i].stuck,
+            .away = host->consumers[i].stalled,
             .leases = &declared->consumer.leases,
         };
     }
@@ -212,7 +212,7 @@ enum status host_lease_others_done(struct host *host, bool *done,
         struct consumer *c = &hosted->declared.consumer;
 
         /* what it cannot apply itself is told, and not waited for */
-        if (!hosted->started || hosted->stuck ||
+        if (!hosted->started || hosted->stalled ||
             c->row.state != CONSUMER_RUNNING || leases_hold_all(&c->leases))
             continue;
         status = db_begin_read(host->app->db, diag);

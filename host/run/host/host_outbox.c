@@ -194,7 +194,7 @@ bool host_outbox_is_idle(const struct host *host)
             return false;
         if (lane->relay != NULL
                 ? !relay_is_idle(lane->relay)
-                : !consumer_of(host, lane)->stuck &&
+                : !consumer_of(host, lane)->stalled &&
                       route_is_sending(consumer_of(host, lane)->declared.route))
             return false;
     }

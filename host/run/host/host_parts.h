@@ -44,11 +44,12 @@ struct host_consumer {
     bool unswitched;            /* its own topic is to be switched on still */
     bool added;                 /* by a reload: the version before had it not */
     struct diag trouble;        /* of its last step */
-    bool stuck;                 /* and that does not pass by itself */
-    bool stuck_told;
+    bool stalled;               /* and that does not pass by itself */
+    bool stall_logged;
     bool failed_in_rebuild; /* since its last progress */
-    struct backoff still;   /* how long it stands still before it is tried */
-    int64_t still_until;    /* monotonic */
+    struct backoff
+        stall_backoff;      /* how long it stands still before it is tried */
+    int64_t stalled_until;  /* monotonic */
     bool reload;            /* its row was changed by somebody */
     int64_t fenced;         /* times, since it was told */
     int64_t fenced_told_at; /* monotonic; 0: never */
@@ -103,7 +104,7 @@ struct host {
 
 /** What does not pass by itself stops its consumer only: it is told once, and
  * others may have what it holds until it goes on. */
-void host_stand_still(struct host *host, struct host_consumer *hosted);
+void host_stall(struct host *host, struct host_consumer *hosted);
 /** What to do after a worker's step that ended with `status`, and `trouble`
  * filled: one that passes is the round's, and given back with whose it is; with
  * any other the worker stands still, and the round goes on. */
@@ -111,8 +112,7 @@ enum status host_bear(struct host *host, struct host_consumer *hosted,
                       enum status status, struct diag *diag) MUST_CHECK;
 /** Lets those go on that have stood still for long enough, where what they
  * need to begin is there again. */
-enum status host_end_standstills(struct host *host,
-                                 struct diag *diag) MUST_CHECK;
+enum status host_end_stalls(struct host *host, struct diag *diag) MUST_CHECK;
 
 /** One worker for each source of each declaration. The first source of
  * declaration i has index i. The caller owns them. */

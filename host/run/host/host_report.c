@@ -98,18 +98,18 @@ static enum status report_waiting(const struct host *host, struct diag *diag)
         wait > 0 ? (double)wait / (double)CLOCK_SECOND : 0, first->name.name);
 }
 
-enum status host_stuck(const struct host *host, struct diag *diag)
+enum status host_stalled(const struct host *host, struct diag *diag)
 {
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct host_consumer *hosted = &host->consumers[i];
 
-        if (hosted->stuck)
+        if (hosted->stalled)
             return diag_set(
                 diag, hosted->trouble.status, "%s '%s' is stalled: %s",
                 hosted->declared.consumer.name.type,
                 hosted->declared.consumer.name.name, hosted->trouble.message);
     }
-    return host_jobs_stuck(host, diag);
+    return host_jobs_stalled(host, diag);
 }
 
 void host_tell_trouble(struct host *host, const struct diag *why)

@@ -118,13 +118,13 @@ static enum status recover(struct host *host, enum status status,
 
 /* --- run to idle ---------------------------------------------------------- */
 
-void host_retry_stuck(struct host *host)
+void host_retry_stalled(struct host *host)
 {
     host->refreshed_at = 0;
     host_outbox_wake(host);
     host_jobs_wake(host);
     for (size_t i = 0; i < host->nconsumers; i++) {
-        host->consumers[i].still_until = 0;
+        host->consumers[i].stalled_until = 0;
         retry_turn_now(&host->consumers[i].declared.consumer);
         fire_look_now(&host->consumers[i].declared.consumer);
     }
@@ -209,7 +209,7 @@ enum status host_run_until_idle(struct host *host,
         return STATUS_OK; /* what it read is saved when it is closed */
     /* Nobody waits here until the mark moves. */
     host_tell_blocked_now(host);
-    status = host_stuck(host, diag);
+    status = host_stalled(host, diag);
     return status == STATUS_OK ? host_report(host, diag) : status;
 }
 

@@ -60,7 +60,7 @@ bool host_sources_allow(struct host *host, struct host_consumer *hosted,
 
         if (other->lease != hosted->lease)
             continue;
-        if (!other->started || other->stuck)
+        if (!other->started || other->stalled)
             return false;
         other->reload |= o->leases.changed;
         if (!other->reload &&

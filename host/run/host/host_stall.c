@@ -3,33 +3,34 @@
 
 /* One that was tried again for nothing takes its partitions from others each
  * time, so it is not tried as often as that could be noticed. */
-#define STILL_MIN_US (CLOCK_SECOND / 4)
-#define STILL_MAX_US (4 * CLOCK_SECOND)
+#define STALL_MIN_US (CLOCK_SECOND / 4)
+#define STALL_MAX_US (4 * CLOCK_SECOND)
 
 static void stay_away(struct host *host, const struct host_consumer *hosted,
                       bool away)
 {
     for (size_t i = 0; i < host->nconsumers; i++)
         away |= host->consumers[i].lease == hosted->lease &&
-                host->consumers[i].stuck;
+                host->consumers[i].stalled;
     coordinator_stay_away(&host->lease.coordinator, hosted->lease, away);
 }
 
-void host_stand_still(struct host *host, struct host_consumer *hosted)
+void host_stall(struct host *host, struct host_consumer *hosted)
 {
     const struct consumer *consumer = &hosted->declared.consumer;
 
-    if (hosted->still.cap_us == 0)
-        hosted->still = backoff_make(STILL_MIN_US, STILL_MAX_US);
-    hosted->stuck = true;
-    hosted->still_until = clock_monotonic() + backoff_next(&hosted->still);
+    if (hosted->stall_backoff.cap_us == 0)
+        hosted->stall_backoff = backoff_make(STALL_MIN_US, STALL_MAX_US);
+    hosted->stalled = true;
+    hosted->stalled_until = clock_monotonic() +
+                            backoff_next(&hosted->stall_backoff);
     stay_away(host, hosted, true);
-    if (!hosted->stuck_told)
+    if (!hosted->stall_logged)
         log_write(&host->app->log, LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
                   "is stalled: %s", hosted->trouble.message);
-    hosted->stuck_told = true;
+    hosted->stall_logged = true;
 }
 
 enum status host_bear(struct host *host, struct host_consumer *hosted,
@@ -44,7 +45,7 @@ enum status host_bear(struct host *host, struct host_consumer *hosted,
     if (host_shadow_may_explain(hosted))
         hosted->reload = true;
     else
-        host_stand_still(host, hosted);
+        host_stall(host, hosted);
     return STATUS_OK;
 }
 
@@ -62,7 +63,7 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
     return status;
 }
 
-enum status host_end_standstills(struct host *host, struct diag *diag)
+enum status host_end_stalls(struct host *host, struct diag *diag)
 {
     int64_t now = clock_monotonic();
 
@@ -70,14 +71,14 @@ enum status host_end_standstills(struct host *host, struct diag *diag)
         struct host_consumer *hosted = &host->consumers[i];
         enum status status;
 
-        if (!hosted->stuck || now < hosted->still_until)
+        if (!hosted->stalled || now < hosted->stalled_until)
             continue;
-        hosted->stuck = false;
+        hosted->stalled = false;
         status = host_bear(host, hosted, begin_again(host, hosted), diag);
-        hosted->stuck |= status != STATUS_OK;
+        hosted->stalled |= status != STATUS_OK;
         if (status != STATUS_OK)
             return status;
-        if (hosted->stuck)
+        if (hosted->stalled)
             continue;
         stay_away(host, hosted, false);
     }
