@@ -285,10 +285,10 @@ enum status host_save(struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->nconsumers; i++) {
         struct host_consumer *hosted = &host->consumers[i];
         enum status status = checkpoint_cache_save(&hosted->declared.consumer,
-                                                   &hosted->trouble);
+                                                   &hosted->error);
 
-        status = host_bear(host, hosted, status,
-                           first == STATUS_OK ? diag : NULL);
+        status = host_handle_error(host, hosted, status,
+                                   first == STATUS_OK ? diag : NULL);
         if (first == STATUS_OK)
             first = status;
     }
@@ -363,8 +363,8 @@ enum status host_reload_all(struct host *host, struct diag *diag)
 
         if (!hosted->started)
             continue;
-        status = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
-        status = host_bear(host, hosted, status, diag);
+        status = consumer_reload(&hosted->declared.consumer, &hosted->error);
+        status = host_handle_error(host, hosted, status, diag);
     }
     return status;
 }
@@ -472,7 +472,7 @@ void host_start_consumers(struct host *host)
         enum status status = STATUS_OK;
 
         if (!hosted->started)
-            status = host_start_late(host, hosted, &hosted->trouble);
+            status = host_start_late(host, hosted, &hosted->error);
         if (status != STATUS_OK && !backoff_helps(status))
             host_stall(host, hosted);
         if (ends_round(status))
@@ -517,26 +517,27 @@ enum status host_step(struct host *host, struct host_progress *progress,
         if (hosted->stalled)
             continue;
         if (!hosted->started)
-            own = host_start_late(host, hosted, &hosted->trouble);
+            own = host_start_late(host, hosted, &hosted->error);
         if (own == STATUS_OK && !hosted->started)
             continue; /* it waits for its topic to be emptied or filled */
         if (own == STATUS_OK && hosted->unswitched)
-            own = switch_own(host, hosted, &hosted->trouble);
+            own = switch_own(host, hosted, &hosted->error);
         hosted->reload |= hosted->declared.consumer.leases.changed;
         if (own == STATUS_OK && hosted->reload) {
-            own = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
+            own = consumer_reload(&hosted->declared.consumer, &hosted->error);
             hosted->reload = own != STATUS_OK;
         }
         if (own == STATUS_OK && host_shadow_allows(hosted) &&
             host_sources_allow(host, hosted, &any))
-            own = step_consumer(host, hosted, &worked, &hosted->trouble);
+            own = step_consumer(host, hosted, &worked, &hosted->error);
         any |= worked;
         if (own == STATUS_OK && worked) {
             hosted->stall_logged = hosted->failed_in_rebuild = false;
             backoff_reset(&hosted->stall_backoff);
         }
         /* one consumer's trouble is not another's: they all get their turn */
-        own = host_bear(host, hosted, own, status == STATUS_OK ? diag : NULL);
+        own = host_handle_error(host, hosted, own,
+                                status == STATUS_OK ? diag : NULL);
         if (status == STATUS_OK)
             status = own;
     }

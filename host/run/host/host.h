@@ -40,8 +40,8 @@ struct host_options {
     /** Called by host_run when the database is away and it tries again, with
      * why, and with NULL when it works again: is to tell it, once for all that
      * meet the same. NULL: the host logs it. */
-    void (*trouble)(void *arg, const struct diag *why);
-    void *trouble_arg;
+    void (*error)(void *arg, const struct diag *why);
+    void *error_arg;
 };
 
 /** The application must have a database, tables and scripts, and outlive the

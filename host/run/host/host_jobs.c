@@ -16,7 +16,7 @@ struct deferred {
     const struct declaration *declaration;
     struct job_lane *lane;
     struct job cursor;
-    struct diag trouble; /* not OK: stalled until the next upkeep */
+    struct diag error; /* not OK: stalled until the next upkeep */
 };
 
 struct host_jobs {
@@ -168,7 +168,7 @@ static enum status upkeep(struct host *host, int64_t now, bool *more,
     for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
         struct deferred *d = &jobs->listeners[i];
 
-        d->trouble.status = STATUS_OK;
+        d->error.status = STATUS_OK;
         status = job_upkeep_listener(&jobs->env, d->declaration, &jobs->heads,
                                      &d->cursor, diag);
     }
@@ -203,7 +203,7 @@ static enum status step_listeners(struct host *host, int64_t now,
         struct diag own;
         int64_t due, before = progress->completed;
 
-        if (head == NULL || d->trouble.status != STATUS_OK)
+        if (head == NULL || d->error.status != STATUS_OK)
             continue;
         status = job_lane_step(d->lane, head, progress, &own);
         metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
@@ -214,10 +214,9 @@ static enum status step_listeners(struct host *host, int64_t now,
         if (backoff_helps(status)) {
             result = diag_set(diag, status, "%s", own.message);
         } else if (status != STATUS_OK) {
-            diag_set(&d->trouble, status, "listener '%s' is stalled: %s",
+            diag_set(&d->error, status, "listener '%s' is stalled: %s",
                      d->declaration->name, own.message);
-            log_write(&host->app->log, LOG_ERROR, NULL, "%s",
-                      d->trouble.message);
+            log_write(&host->app->log, LOG_ERROR, NULL, "%s", d->error.message);
             (void)!job_lane_release(d->lane, &own);
         }
     }
@@ -288,7 +287,7 @@ static const char *listener_with(const struct host_jobs *jobs,
 
         if (head != NULL && head->due_at[status] != JOB_NEVER &&
             (!head->paused || status == JOB_RUNNING) &&
-            d->trouble.status == STATUS_OK)
+            d->error.status == STATUS_OK)
             return d->declaration->name;
     }
     return NULL;
@@ -310,10 +309,10 @@ bool host_jobs_is_idle(const struct host *host)
 enum status host_jobs_stalled(const struct host *host, struct diag *diag)
 {
     for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++) {
-        const struct diag *trouble = &host->jobs->listeners[i].trouble;
+        const struct diag *error = &host->jobs->listeners[i].error;
 
-        if (trouble->status != STATUS_OK)
-            return diag_set(diag, trouble->status, "%s", trouble->message);
+        if (error->status != STATUS_OK)
+            return diag_set(diag, error->status, "%s", error->message);
     }
     return STATUS_OK;
 }

@@ -85,8 +85,8 @@ static enum status save_changing(struct host *host, struct diag *diag)
         if (!host->lease.consumers[hosted->lease].changing)
             continue;
         status = checkpoint_cache_save(&hosted->declared.consumer,
-                                       &hosted->trouble);
-        status = host_bear(host, hosted, status, diag);
+                                       &hosted->error);
+        status = host_handle_error(host, hosted, status, diag);
     }
     return status;
 }

@@ -43,7 +43,7 @@ struct host_consumer {
     bool started;               /* its consumer is registered and read */
     bool unswitched;            /* its own topic is to be switched on still */
     bool added;                 /* by a reload: the version before had it not */
-    struct diag trouble;        /* of its last step */
+    struct diag error;          /* of its last step */
     bool stalled;               /* and that does not pass by itself */
     bool stall_logged;
     bool failed_in_rebuild; /* since its last progress */
@@ -97,7 +97,7 @@ struct host {
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
     bool lose_answer;
-    bool trouble_told;
+    bool error_told;
     int64_t conflicted_at;       /* monotonic: first of a row; 0: none */
     struct host_progress before; /* of workers that were freed */
 };
@@ -108,8 +108,8 @@ void host_stall(struct host *host, struct host_consumer *hosted);
 /** What to do after a worker's step that ended with `status`, and `trouble`
  * filled: one that passes is the round's, and given back with whose it is; with
  * any other the worker stands still, and the round goes on. */
-enum status host_bear(struct host *host, struct host_consumer *hosted,
-                      enum status status, struct diag *diag) MUST_CHECK;
+enum status host_handle_error(struct host *host, struct host_consumer *hosted,
+                              enum status status, struct diag *diag) MUST_CHECK;
 /** Lets those go on that have stood still for long enough, where what they
  * need to begin is there again. */
 enum status host_end_stalls(struct host *host, struct diag *diag) MUST_CHECK;
@@ -230,7 +230,7 @@ enum status host_refresh_states(struct host *host,
 
 /** Tells trouble of the whole host once, to whom the options name or else in
  * the log; NULL: it is over, which is told once, too. */
-void host_tell_trouble(struct host *host, const struct diag *why);
+void host_tell_error(struct host *host, const struct diag *why);
 
 /** How a run to idle ended for the consumers: FAILED when some are halted, BUSY
  * when messages wait for another attempt. */

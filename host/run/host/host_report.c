@@ -105,23 +105,23 @@ enum status host_stalled(const struct host *host, struct diag *diag)
 
         if (hosted->stalled)
             return diag_set(
-                diag, hosted->trouble.status, "%s '%s' is stalled: %s",
+                diag, hosted->error.status, "%s '%s' is stalled: %s",
                 hosted->declared.consumer.name.type,
-                hosted->declared.consumer.name.name, hosted->trouble.message);
+                hosted->declared.consumer.name.name, hosted->error.message);
     }
     return host_jobs_stalled(host, diag);
 }
 
-void host_tell_trouble(struct host *host, const struct diag *why)
+void host_tell_error(struct host *host, const struct diag *why)
 {
     const struct host_options *options = &host->options;
     const struct log *log = &host->app->log;
 
-    if (host->trouble_told == (why != NULL))
+    if (host->error_told == (why != NULL))
         return;
-    host->trouble_told = why != NULL;
-    if (options->trouble != NULL)
-        options->trouble(options->trouble_arg, why);
+    host->error_told = why != NULL;
+    if (options->error != NULL)
+        options->error(options->error_arg, why);
     else if (why != NULL)
         log_write(log, LOG_ERROR, NULL, "%s; trying again", why->message);
     else

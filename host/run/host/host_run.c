@@ -73,7 +73,7 @@ static bool wait_idle(struct host *host, int64_t us,
 
 /* Two hosts may lock each other out now and then, and each runs again. When
  * that does not end, somebody holds the database. */
-static bool is_trouble(struct host *host, enum status status)
+static bool is_error(struct host *host, enum status status)
 {
     int64_t now = clock_monotonic();
 
@@ -86,11 +86,11 @@ static bool is_trouble(struct host *host, enum status status)
     return now - host->conflicted_at >= CONFLICTS_QUIET_US;
 }
 
-static void end_trouble(struct host *host)
+static void end_error(struct host *host)
 {
     backoff_reset(&host->backoff);
     host->conflicted_at = 0;
-    host_tell_trouble(host, NULL);
+    host_tell_error(host, NULL);
 }
 
 /* Waits and makes the connection good again. It is told once, not each time. */
@@ -99,11 +99,11 @@ static enum status recover(struct host *host, enum status status,
 {
     struct application *app = host->app;
 
-    if (!is_trouble(host, status)) {
+    if (!is_error(host, status)) {
         log_write(&app->log, LOG_DEBUG, NULL, "%s; running it again",
                   diag->message);
     } else {
-        host_tell_trouble(host, diag);
+        host_tell_error(host, diag);
     }
     host_pause(host, backoff_next(&host->backoff));
     if (status == STATUS_LOST || status == STATUS_UNAVAILABLE) {
@@ -194,7 +194,7 @@ enum status host_run_until_idle(struct host *host,
         else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);
         if (status == STATUS_OK) {
-            end_trouble(host);
+            end_error(host);
             tries = 0;
         } else {
             done = false;
@@ -222,7 +222,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
     do {
         status = host_step(host, progress, diag);
         if (status == STATUS_OK) {
-            end_trouble(host);
+            end_error(host);
             tries = 0;
         } else if (status == STATUS_LOST && ++tries < RUN_TRIES) {
             status = recover(host, status, diag);
@@ -265,7 +265,7 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
         if (status == STATUS_OK)
             status = host_step(host, &progress, diag);
         if (status == STATUS_OK)
-            end_trouble(host);
+            end_error(host);
         while (backoff_helps(status) && !*stop)
             status = recover(host, status, diag);
         if (status != STATUS_OK && !backoff_helps(status))

@@ -388,10 +388,11 @@ static enum status save_shadow(struct host *host, const struct shadow_watch *w,
         struct host_consumer *hosted = &host->consumers[i];
 
         if (hosted->watch == w && is_shadow(hosted) && hosted->started)
-            status = host_bear(host, hosted,
-                               checkpoint_cache_save(&hosted->declared.consumer,
-                                                     &hosted->trouble),
-                               diag);
+            status = host_handle_error(
+                host, hosted,
+                checkpoint_cache_save(&hosted->declared.consumer,
+                                      &hosted->error),
+                diag);
     }
     return status;
 }

@@ -29,19 +29,19 @@ void host_stall(struct host *host, struct host_consumer *hosted)
         log_write(&host->app->log, LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
-                  "is stalled: %s", hosted->trouble.message);
+                  "is stalled: %s", hosted->error.message);
     hosted->stall_logged = true;
 }
 
-enum status host_bear(struct host *host, struct host_consumer *hosted,
-                      enum status status, struct diag *diag)
+enum status host_handle_error(struct host *host, struct host_consumer *hosted,
+                              enum status status, struct diag *diag)
 {
     if (status == STATUS_OK)
         return STATUS_OK;
     if (backoff_helps(status))
         return diag_set(
             diag, status, "%s '%s': %s", hosted->declared.consumer.name.type,
-            hosted->declared.consumer.name.name, hosted->trouble.message);
+            hosted->declared.consumer.name.name, hosted->error.message);
     if (host_shadow_may_explain(hosted))
         hosted->reload = true;
     else
@@ -55,11 +55,11 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
     enum status status;
 
     if (!hosted->started)
-        return host_start_late(host, hosted, &hosted->trouble);
-    status = consumer_reload(&hosted->declared.consumer, &hosted->trouble);
+        return host_start_late(host, hosted, &hosted->error);
+    status = consumer_reload(&hosted->declared.consumer, &hosted->error);
     hosted->reload = status != STATUS_OK;
     if (status == STATUS_OK)
-        status = consumer_check(&hosted->declared.consumer, &hosted->trouble);
+        status = consumer_check(&hosted->declared.consumer, &hosted->error);
     return status;
 }
 
@@ -74,7 +74,8 @@ enum status host_end_stalls(struct host *host, struct diag *diag)
         if (!hosted->stalled || now < hosted->stalled_until)
             continue;
         hosted->stalled = false;
-        status = host_bear(host, hosted, begin_again(host, hosted), diag);
+        status = host_handle_error(host, hosted, begin_again(host, hosted),
+                                   diag);
         hosted->stalled |= status != STATUS_OK;
         if (status != STATUS_OK)
             return status;

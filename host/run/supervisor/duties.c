@@ -369,7 +369,7 @@ static enum status work(struct duties *duties, struct diag *diag)
 }
 
 /* Told once; the next try comes after a while. */
-static void note_trouble(struct duties *duties, const struct diag *diag)
+static void note_error(struct duties *duties, const struct diag *diag)
 {
     if (!duties->told && diag->status != STATUS_CONFLICT)
         log_write(&duties->app.log, LOG_ERROR, NULL,
@@ -455,7 +455,7 @@ static void run(void *arg)
 
     while (wait_for_work(duties)) {
         if (work(duties, &diag) != STATUS_OK)
-            note_trouble(duties, &diag);
+            note_error(duties, &diag);
         else
             note_success(duties);
         log_tell(&duties->app.log, false);

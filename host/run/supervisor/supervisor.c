@@ -296,18 +296,18 @@ static void tell_outage(struct supervisor *supervisor, int64_t now)
         log_write(&supervisor->log, LOG_ERROR, NULL, "%s", line);
 }
 
-void supervisor_worker_trouble(struct supervisor *supervisor,
-                               struct worker_process *worker,
-                               const struct channel_message *trouble)
+void supervisor_worker_error(struct supervisor *supervisor,
+                             struct worker_process *worker,
+                             const struct channel_message *error)
 {
     char line[OUTAGE_LINE_SIZE];
 
-    if (worker->troubled == (trouble != NULL))
+    if (worker->errord == (error != NULL))
         return;
-    worker->troubled = trouble != NULL;
-    if (trouble != NULL) {
-        outage_begin(&supervisor->outage, (enum status)trouble->number,
-                     trouble->text, clock_monotonic());
+    worker->errord = error != NULL;
+    if (error != NULL) {
+        outage_begin(&supervisor->outage, (enum status)error->number,
+                     error->text, clock_monotonic());
         return;
     }
     if (!outage_end(&supervisor->outage))
@@ -323,11 +323,11 @@ void supervisor_worker_gone(struct supervisor *supervisor,
     struct diag diag;
 
     /* nobody else says that it is over */
-    if (worker->troubled && outage_end(&supervisor->outage)) {
+    if (worker->errord && outage_end(&supervisor->outage)) {
         tell_outage(supervisor, INT64_MAX);
         supervisor->outage = (struct outage){.now = 0};
     }
-    worker->troubled = false;
+    worker->errord = false;
     bury(supervisor, worker);
     reloader_worker_gone(supervisor->reloader, worker);
     if (supervisor->stopping) {

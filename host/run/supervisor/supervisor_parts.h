@@ -55,9 +55,9 @@ void supervisor_worker_gone(struct supervisor *supervisor,
                             struct worker_process *worker);
 
 /** A worker's database is away, and it tries again; NULL: it is there. */
-void supervisor_worker_trouble(struct supervisor *supervisor,
-                               struct worker_process *worker,
-                               const struct channel_message *trouble);
+void supervisor_worker_error(struct supervisor *supervisor,
+                             struct worker_process *worker,
+                             const struct channel_message *error);
 
 /** Begins an orderly stop; `status` and `diag` say why when it is for a
  * trouble (STATUS_OK, NULL: somebody asked). */

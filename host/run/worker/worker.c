@@ -202,7 +202,7 @@ static enum status follow_orders(void *arg, struct host *host,
 
 /* The supervisor tells it for all of its workers. A channel that is gone ends
  * this one when it is read. */
-static void tell_trouble(void *arg, const struct diag *why)
+static void tell_error(void *arg, const struct diag *why)
 {
     struct channel_message message = {.type = CHANNEL_WELL};
     struct diag gone;
@@ -210,7 +210,7 @@ static void tell_trouble(void *arg, const struct diag *why)
     (void)arg;
     if (why != NULL)
         message = (struct channel_message){
-            .type = CHANNEL_TROUBLE,
+            .type = CHANNEL_ERROR,
             .number = why->status,
             .text = text_of(why->message),
         };
@@ -244,7 +244,7 @@ static enum status run_host(struct application *app,
         .wait_arg = worker,
         .between = follow_orders,
         .between_arg = worker,
-        .trouble = tell_trouble,
+        .error = tell_error,
     };
     struct diag close_diag = {.status = STATUS_OK};
     struct host *host;
