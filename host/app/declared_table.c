@@ -69,13 +69,13 @@ enum status declared_table_create(struct application *app,
 }
 
 /* With what is wrong with it in `diag`, unless it fits. */
-static enum status look(struct application *app,
-                        const struct declaration *declaration,
-                        enum query_table_state *state, struct diag *diag)
+static enum status check_table(struct application *app,
+                               const struct declaration *declaration,
+                               enum query_table_state *state, struct diag *diag)
 {
     const struct query_table table = table_of(declaration);
-    enum status status = query_table_look(app->db, &app->settings->names,
-                                          &table, state, diag);
+    enum status status = query_table_inspect(app->db, &app->settings->names,
+                                             &table, state, diag);
 
     mem_free((void *)table.fields);
     return status;
@@ -89,7 +89,7 @@ enum status declared_table_unfit(struct application *app,
     enum status status = STATUS_OK;
 
     if (declaration->kind == DECLARATION_PROJECTION)
-        status = look(app, declaration, &state, diag);
+        status = check_table(app, declaration, &state, diag);
     *unfit = status == STATUS_OK && state != QUERY_TABLE_FITS;
     return status;
 }
@@ -99,7 +99,7 @@ enum status declared_table_fault(struct application *app,
                                  bool *missing, struct diag *diag)
 {
     enum query_table_state state = QUERY_TABLE_FITS;
-    enum status status = look(app, declaration, &state, diag);
+    enum status status = check_table(app, declaration, &state, diag);
 
     *missing = status == STATUS_OK && state == QUERY_TABLE_MISSING;
     return status == STATUS_OK && state != QUERY_TABLE_FITS ? STATUS_CONFIG

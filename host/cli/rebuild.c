@@ -10,7 +10,7 @@
 #include <time.h>
 
 /* How often --wait looks how far the replay has come. */
-#define LOOK_EVERY_US (CLOCK_SECOND / 5)
+#define POLL_EVERY_US (CLOCK_SECOND / 5)
 /* After so long without a move it says so. */
 #define PATIENCE_US (5 * CLOCK_SECOND)
 
@@ -93,7 +93,7 @@ struct waiting {
 
 /* Only a running host replays, and one that has just begun is not seen at
  * once. */
-#define LOOKS_WITHOUT_HOST 2
+#define POLLS_WITHOUT_HOST 2
 /* A running host needs a few polls to notice a new shadow consumer. */
 #define POLLS_WITHOUT_SHADOW_HOST 15
 
@@ -108,7 +108,7 @@ static void tell_no_host(struct cli *cli, struct waiting *waiting,
                          const char *consumer)
 {
     int polls = is_side_by_side(cli) ? POLLS_WITHOUT_SHADOW_HOST
-                                     : LOOKS_WITHOUT_HOST;
+                                     : POLLS_WITHOUT_HOST;
 
     if (now->hosts > 0) {
         waiting->without_host = 0;
@@ -174,7 +174,7 @@ static enum status read_progress(struct cli *cli, struct application *app,
 static enum status wait_for_end(struct cli *cli, struct application *app,
                                 const char *consumer, struct diag *diag)
 {
-    const struct timespec pause = {.tv_nsec = LOOK_EVERY_US * 1000};
+    const struct timespec pause = {.tv_nsec = POLL_EVERY_US * 1000};
     const volatile sig_atomic_t *stop = stop_on_signals();
     struct rebuild_progress now = {.replaying = true};
     struct waiting waiting = {.done = -1, .moved_at = clock_monotonic()};

@@ -13,7 +13,7 @@
 #define WATCH_MAX     (86400 * CLOCK_SECOND)
 #define NAP           (CLOCK_SECOND / 20) /* a signal is seen within it */
 
-struct look {
+struct poll_state {
     struct cli *cli;
     struct application *app;
     struct status_request request;
@@ -49,26 +49,27 @@ static enum status print_report(struct cli *cli,
     return cli_flush(cli, diag);
 }
 
-static enum status show_once(struct look *look, struct diag *diag)
+static enum status show_once(struct poll_state *poll_state, struct diag *diag)
 {
-    struct status_request request = look->request;
+    struct status_request request = poll_state->request;
     struct status_report report, before;
-    enum status status = status_read(look->app, &request, &report, diag);
+    enum status status = status_read(poll_state->app, &request, &report, diag);
 
     request.before = &before;
     for (int polls = 1; status == STATUS_OK; polls++) {
         int64_t pause = status_rate_pause(&report, polls);
 
-        sleep_us(pause, look->stop);
-        if (pause == 0 || *look->stop)
+        sleep_us(pause, poll_state->stop);
+        if (pause == 0 || *poll_state->stop)
             break;
         before = report;
-        status = status_read(look->app, &request, &report, diag);
+        status = status_read(poll_state->app, &request, &report, diag);
         status_report_free(&before);
     }
     if (status != STATUS_OK)
         return status;
-    status = print_report(look->cli, &report, request.consumer != NULL, diag);
+    status = print_report(poll_state->cli, &report, request.consumer != NULL,
+                          diag);
     status_report_free(&report);
     return status;
 }
@@ -93,19 +94,20 @@ static enum status watch_interval(const struct cli *cli, int64_t *interval,
 }
 
 /* Over the picture before: what is longer or lower than the new one goes. */
-static enum status redraw(struct look *look, const struct status_report *report,
-                          struct diag *diag)
+static enum status redraw(struct poll_state *poll_state,
+                          const struct status_report *report, struct diag *diag)
 {
-    struct cli *cli = look->cli;
+    struct cli *cli = poll_state->cli;
 
     if (cli->terminal_out && !cli->json)
         fputs("\033[H\033[2J", cli->out);
-    return print_report(cli, report, look->request.consumer != NULL, diag);
+    return print_report(cli, report, poll_state->request.consumer != NULL,
+                        diag);
 }
 
 /* The picture of a database that cannot be looked at: the reason is what is
  * wrong, and nothing else is known. The next look connects anew. */
-static enum status show_away(struct look *look, enum status why,
+static enum status show_away(struct poll_state *poll_state, enum status why,
                              struct diag *diag)
 {
     const struct diag reason = *diag;
@@ -115,43 +117,44 @@ static enum status show_away(struct look *look, enum status why,
         .problems = &problem,
         .nproblems = 1,
     };
-    enum status status = redraw(look, &report, diag);
+    enum status status = redraw(poll_state, &report, diag);
 
     if (status == STATUS_OK &&
         (why == STATUS_LOST || why == STATUS_UNAVAILABLE)) {
-        status = db_reopen(look->app->db, diag);
+        status = db_reopen(poll_state->app->db, diag);
         if (backoff_helps(status))
             status = STATUS_OK;
     }
     return status;
 }
 
-static enum status watch(struct look *look, int64_t interval, struct diag *diag)
+static enum status watch(struct poll_state *poll_state, int64_t interval,
+                         struct diag *diag)
 {
     struct status_report reports[2]; /* the one before, and the one in hand */
-    struct status_request request = look->request;
+    struct status_request request = poll_state->request;
     enum status status = STATUS_OK;
-    size_t looks = 0;
+    size_t npolls = 0;
 
-    while (status == STATUS_OK && !*look->stop) {
-        struct status_report *now = &reports[looks % 2];
-        struct status_report *before = &reports[(looks + 1) % 2];
+    while (status == STATUS_OK && !*poll_state->stop) {
+        struct status_report *now = &reports[npolls % 2];
+        struct status_report *before = &reports[(npolls + 1) % 2];
 
-        request.before = looks > 0 ? before : NULL;
-        status = status_read(look->app, &request, now, diag);
+        request.before = npolls > 0 ? before : NULL;
+        status = status_read(poll_state->app, &request, now, diag);
         if (status == STATUS_OK) {
-            if (looks > 0)
+            if (npolls > 0)
                 status_report_free(before);
-            looks++;
-            status = redraw(look, now, diag);
+            npolls++;
+            status = redraw(poll_state, now, diag);
         } else if (backoff_helps(status)) {
-            status = show_away(look, status, diag);
+            status = show_away(poll_state, status, diag);
         }
         if (status == STATUS_OK)
-            sleep_us(interval, look->stop);
+            sleep_us(interval, poll_state->stop);
     }
-    if (looks > 0)
-        status_report_free(&reports[(looks - 1) % 2]);
+    if (npolls > 0)
+        status_report_free(&reports[(npolls - 1) % 2]);
     return status;
 }
 
@@ -160,7 +163,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     struct diag script_diag = {.status = STATUS_OK};
     struct application app;
     struct application scripts;
-    struct look look = {
+    struct poll_state poll_state = {
         .cli = cli,
         .app = &app,
         .request = {.consumer = cli->nargs > 0 ? cli->args[0] : NULL},
@@ -177,15 +180,15 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     /* a broken script is a problem to show, not a reason to show nothing */
     loaded = cli_open(cli, APPLICATION_SCRIPTS, &scripts, &script_diag) ==
              STATUS_OK;
-    look.request.script = loaded ? scripts.script : NULL;
+    poll_state.request.script = loaded ? scripts.script : NULL;
     if (loaded)
-        look.request.declarations = script_declarations(
-            scripts.script, &look.request.ndeclarations);
+        poll_state.request.declarations = script_declarations(
+            scripts.script, &poll_state.request.ndeclarations);
     else
-        look.request.script_error = script_diag.message;
+        poll_state.request.script_error = script_diag.message;
 
-    status = cli_given(cli, "watch") ? watch(&look, interval, diag)
-                                     : show_once(&look, diag);
+    status = cli_given(cli, "watch") ? watch(&poll_state, interval, diag)
+                                     : show_once(&poll_state, diag);
     if (loaded)
         application_close(&scripts);
     application_close(&app);

@@ -322,7 +322,7 @@ static enum status fold(struct materializer *m, struct diag *diag)
 {
     struct topic *topic = topics_find(&m->app->topics, m->declaration->source);
     struct materialized *result = m->result;
-    enum status status = high_water_mark_look(m->app->db, m->app->catalog,
+    enum status status = high_water_mark_poll(m->app->db, m->app->catalog,
                                               m->declaration->source,
                                               &result->position, diag);
 

@@ -155,7 +155,7 @@ enum status op_events_open(struct op_call *call, struct application *app,
 enum status op_events_refresh(struct op_event_reader *reader,
                               struct application *app, struct diag *diag)
 {
-    return high_water_mark_look(app->db, app->catalog, reader->topic,
+    return high_water_mark_poll(app->db, app->catalog, reader->topic,
                                 &reader->upto, diag);
 }
 

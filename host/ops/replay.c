@@ -112,7 +112,7 @@ enum status replay_begin(struct replay *r, struct diag *diag)
                                   r->nsources * sizeof(*r->sources));
     for (size_t i = 0; status == STATUS_OK && i < r->nsources; i++) {
         r->sources[i].topic = d->sources[i];
-        status = high_water_mark_look(app->db, app->catalog,
+        status = high_water_mark_poll(app->db, app->catalog,
                                       r->sources[i].topic, &r->sources[i].end,
                                       diag);
     }

@@ -13,8 +13,8 @@
 
 /* Something that is on its way is looked for so often within the time of a
  * heartbeat, which the hand-over of a partition is to stay below. */
-#define LOOKS_PER_BEAT 10
-#define LOOK_PAUSE_MIN (CLOCK_SECOND / 100)
+#define POLLS_PER_BEAT 10
+#define POLL_PAUSE_MIN (CLOCK_SECOND / 100)
 
 /* One that is about to lapse is looked at a moment later. */
 #define LAPSE_GRACE (CLOCK_SECOND / 200)
@@ -87,7 +87,7 @@ enum status coordinator_join(struct coordinator *k, struct diag *diag)
     k->joined = true;
     k->outdated = false;
     k->beat_at = now;
-    k->look_at = 0;
+    k->poll_at = 0;
     return STATUS_OK;
 }
 
@@ -128,18 +128,18 @@ enum status coordinator_beat(struct coordinator *k, struct diag *diag)
 
 bool coordinator_is_due(const struct coordinator *k)
 {
-    return clock_monotonic() >= k->look_at;
+    return clock_monotonic() >= k->poll_at;
 }
 
-void coordinator_look_soon(struct coordinator *k)
+void coordinator_poll_soon(struct coordinator *k)
 {
-    k->look_at = 0;
+    k->poll_at = 0;
 }
 
 int64_t coordinator_left(const struct coordinator *k)
 {
     int64_t now = clock_monotonic();
-    int64_t left = k->look_at - now;
+    int64_t left = k->poll_at - now;
 
     if (coordinator_is_outdated(k))
         return 0;
@@ -148,17 +148,17 @@ int64_t coordinator_left(const struct coordinator *k)
     return left > 0 ? left : 0;
 }
 
-void coordinator_look_again(struct coordinator *k, int64_t lapses)
+void coordinator_poll_again(struct coordinator *k, int64_t lapses)
 {
     int64_t pause = k->times.rebalance;
 
-    if (k->awaits && k->times.heartbeat / LOOKS_PER_BEAT < pause)
-        pause = k->times.heartbeat / LOOKS_PER_BEAT;
+    if (k->awaits && k->times.heartbeat / POLLS_PER_BEAT < pause)
+        pause = k->times.heartbeat / POLLS_PER_BEAT;
     if (lapses + LAPSE_GRACE < pause)
         pause = lapses + LAPSE_GRACE;
-    if (pause < LOOK_PAUSE_MIN)
-        pause = LOOK_PAUSE_MIN;
-    k->look_at = clock_monotonic() + pause;
+    if (pause < POLL_PAUSE_MIN)
+        pause = POLL_PAUSE_MIN;
+    k->poll_at = clock_monotonic() + pause;
 }
 
 /* --- looking -------------------------------------------------------------- */
@@ -268,7 +268,7 @@ static void decide(struct coordinator *k, struct coordinator_consumer *consumer,
         decide_lease(k, consumer, p, &seen->leases[p], wanted[p] == self);
 }
 
-enum status coordinator_look(struct coordinator *k, bool *acts,
+enum status coordinator_poll(struct coordinator *k, bool *acts,
                              struct diag *diag)
 {
     struct coordinator_view view;
@@ -296,7 +296,7 @@ enum status coordinator_look(struct coordinator *k, bool *acts,
     for (size_t i = 0; i < k->count; i++)
         if (!k->consumers[i].away)
             decide(k, &k->consumers[i], &view.consumers[i]);
-    coordinator_look_again(k, view.lapses);
+    coordinator_poll_again(k, view.lapses);
     *acts = k->nchanges > 0 || k->nlapsed > 0;
     return STATUS_OK;
 }

@@ -54,7 +54,7 @@ struct coordinator {
     bool outdated;   /* who is away has changed since it joined */
     bool awaits;     /* something that is assigned here is not held yet */
     int64_t beat_at; /* monotonic: last heartbeat */
-    int64_t look_at; /* monotonic: when to look next */
+    int64_t poll_at; /* monotonic: when to look next */
     struct arena arena;
     struct coordinator_change *changes; /* what the last look decided */
     size_t nchanges;
@@ -89,13 +89,13 @@ enum status coordinator_beat(struct coordinator *k,
 /** Whether it is time to look. */
 bool coordinator_is_due(const struct coordinator *k);
 /** Makes it time: a lease turned out to be lost. */
-void coordinator_look_soon(struct coordinator *k);
+void coordinator_poll_soon(struct coordinator *k);
 /** Microseconds until it is time for a heartbeat or a look. */
 int64_t coordinator_left(const struct coordinator *k);
 
 /** Reads and decides. What was lost is dropped at once; *acts says that
  * coordinator_act has something to do. */
-enum status coordinator_look(struct coordinator *k, bool *acts,
+enum status coordinator_poll(struct coordinator *k, bool *acts,
                              struct diag *diag) MUST_CHECK;
 /** Hands over and takes. */
 enum status coordinator_act(struct coordinator *k,

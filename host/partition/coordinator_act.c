@@ -156,7 +156,7 @@ static void acted(struct coordinator *k, const bool *locked)
         leases_set_taken_over(leases, change->partition, change->lapsed);
     }
     if (k->awaits)
-        coordinator_look_again(k, INT64_MAX / 2);
+        coordinator_poll_again(k, INT64_MAX / 2);
 }
 
 enum status coordinator_act(struct coordinator *k, struct diag *diag)
@@ -184,7 +184,7 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
     if (status == STATUS_OK)
         acted(k, locked);
     else
-        k->look_at = 0; /* what became of it is read */
+        k->poll_at = 0; /* what became of it is read */
     k->nchanges = k->nlapsed = 0;
     return status;
 }

@@ -16,6 +16,6 @@ struct coordinator_change {
 };
 
 /** Says when the next look is; the first of others lapses in so long. */
-void coordinator_look_again(struct coordinator *k, int64_t lapses);
+void coordinator_poll_again(struct coordinator *k, int64_t lapses);
 
 #endif

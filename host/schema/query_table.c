@@ -155,10 +155,10 @@ static enum status missing(struct db *db, const struct query_table *table,
 }
 
 /* Checks the table, or says that there is none. */
-static enum status look(struct db *db, const struct names *names,
-                        const struct query_table *table,
-                        const struct db_shape *wanted, bool create,
-                        bool *exists, bool *wrong, struct diag *diag)
+static enum status check_table(struct db *db, const struct names *names,
+                               const struct query_table *table,
+                               const struct db_shape *wanted, bool create,
+                               bool *exists, bool *wrong, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct db_shape actual;
@@ -225,7 +225,7 @@ static enum status create_table(struct db *db, const struct names *names,
     status = db_begin_schema(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = look(db, names, table, wanted, true, &exists, &wrong, diag);
+    status = check_table(db, names, table, wanted, true, &exists, &wrong, diag);
     if (status == STATUS_OK && !exists)
         status = check_progress(db, names, table, diag);
     if (status == STATUS_OK && !exists) {
@@ -269,7 +269,8 @@ enum status query_table_prepare(struct db *db, const struct names *names,
 
     status = db_begin_read(db, diag);
     if (status == STATUS_OK) {
-        status = look(db, names, table, &wanted, create, &exists, &wrong, diag);
+        status = check_table(db, names, table, &wanted, create, &exists, &wrong,
+                             diag);
         db_rollback(db);
     }
     if (status == STATUS_CONFLICT && create) {
@@ -285,9 +286,10 @@ enum status query_table_prepare(struct db *db, const struct names *names,
 
 /* --- another shape on purpose -------------------------------------------- */
 
-enum status query_table_look(struct db *db, const struct names *names,
-                             const struct query_table *table,
-                             enum query_table_state *state, struct diag *diag)
+enum status query_table_inspect(struct db *db, const struct names *names,
+                                const struct query_table *table,
+                                enum query_table_state *state,
+                                struct diag *diag)
 {
     struct db_shape wanted;
     bool exists = false, wrong = false;
@@ -300,7 +302,8 @@ enum status query_table_look(struct db *db, const struct names *names,
     if (status != STATUS_OK)
         return status;
     wanted = declared_shape(table);
-    status = look(db, names, table, &wanted, true, &exists, &wrong, diag);
+    status = check_table(db, names, table, &wanted, true, &exists, &wrong,
+                         diag);
     db_rollback(db);
     mem_free((void *)wanted.columns);
     if (status == STATUS_CONFIG && wrong)
@@ -317,7 +320,7 @@ enum status query_table_drop(struct db *db, const struct names *names,
 {
     enum query_table_state state;
     struct buffer drop = BUFFER_EMPTY;
-    enum status status = query_table_look(db, names, table, &state, diag);
+    enum status status = query_table_inspect(db, names, table, &state, diag);
 
     if (status != STATUS_OK || state != QUERY_TABLE_WRONG)
         return status;

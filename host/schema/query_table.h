@@ -46,10 +46,10 @@ enum query_table_state {
 /** How it stands with the table; of a wrong one `diag` says what is. CONFIG
  * when the projection cannot have it at
  * all: a table of the host, or no query table. */
-enum status query_table_look(struct db *db, const struct names *names,
-                             const struct query_table *table,
-                             enum query_table_state *state,
-                             struct diag *diag) MUST_CHECK;
+enum status query_table_inspect(struct db *db, const struct names *names,
+                                const struct query_table *table,
+                                enum query_table_state *state,
+                                struct diag *diag) MUST_CHECK;
 
 /** Drops the table if it is a query table of another shape. Who reads or
  * writes it must have stopped. */

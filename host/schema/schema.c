@@ -294,11 +294,11 @@ static bool in_place(const struct finding *finding)
 }
 
 /* How long to look at tables that another program is creating. */
-#define LOOK_FOR (2 * CLOCK_SECOND)
+#define SEARCH_FOR (2 * CLOCK_SECOND)
 
-static enum status look_once(struct db *db,
-                             const struct schema_options *options,
-                             struct finding *finding, struct diag *diag)
+static enum status check_once(struct db *db,
+                              const struct schema_options *options,
+                              struct finding *finding, struct diag *diag)
 {
     enum status status = db_begin_read(db, diag);
 
@@ -311,15 +311,16 @@ static enum status look_once(struct db *db,
 
 /* A first look without the writer's lock, which is all when everything is in
  * place. A view of tables that change meanwhile is a conflict. */
-static enum status look(struct db *db, const struct schema_options *options,
-                        struct finding *finding, struct diag *diag)
+static enum status check_unlocked(struct db *db,
+                                  const struct schema_options *options,
+                                  struct finding *finding, struct diag *diag)
 {
-    int64_t end = clock_monotonic() + LOOK_FOR;
-    enum status status = look_once(db, options, finding, diag);
+    int64_t end = clock_monotonic() + SEARCH_FOR;
+    enum status status = check_once(db, options, finding, diag);
 
     while (status == STATUS_CONFLICT && clock_monotonic() < end) {
         columns_free(&finding->columns);
-        status = look_once(db, options, finding, diag);
+        status = check_once(db, options, finding, diag);
     }
     return status;
 }
@@ -347,7 +348,7 @@ static enum status make_ready(struct db *db,
     bool ready;
     enum status status;
 
-    status = look(db, options, &finding, diag);
+    status = check_unlocked(db, options, &finding, diag);
     if (status == STATUS_OK)
         status = check_allowed(db, options, &finding, create, diag);
     ready = in_place(&finding);
@@ -403,7 +404,7 @@ enum status schema_verify(struct db *db, const struct schema_options *options,
                           struct diag *diag)
 {
     struct finding finding = {.columns = COLUMNS_EMPTY};
-    enum status status = look(db, options, &finding, diag);
+    enum status status = check_unlocked(db, options, &finding, diag);
 
     if (status == STATUS_OK && finding.tables == 0)
         status = diag_set(

@@ -197,7 +197,7 @@ enum status high_water_mark_advance(struct db *db,
     return high_water_mark_detect(db, catalog, topic, &detector, mark, diag);
 }
 
-enum status high_water_mark_look(struct db *db, const struct catalog *catalog,
+enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
                                  const char *topic, int64_t *upto,
                                  struct diag *diag)
 {

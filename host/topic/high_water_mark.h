@@ -90,7 +90,7 @@ int64_t high_water_mark_readable(const struct db *db,
 
 /** The same, looking closer: outside of a transaction, *upto is the end when
  * no transaction is open that could hold a position up to it. */
-enum status high_water_mark_look(struct db *db, const struct catalog *catalog,
+enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
                                  const char *topic, int64_t *upto,
                                  struct diag *diag) MUST_CHECK;
 

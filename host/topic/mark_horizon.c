@@ -81,9 +81,9 @@ static void look_ahead(struct db *db, const struct catalog *catalog,
     db_announce(db, catalog_sql(catalog, SQL_MARK_WATCH), params, 2);
 }
 
-static enum status look(struct db *db, const struct catalog *catalog,
-                        const char *topic, const char *owner,
-                        struct watch *watch, struct diag *diag)
+static enum status read_horizon(struct db *db, const struct catalog *catalog,
+                                const char *topic, const char *owner,
+                                struct watch *watch, struct diag *diag)
 {
     const struct db_value params[] = {db_string(topic), db_string(owner)};
     struct db_rows *rows;
@@ -370,8 +370,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
     struct watch watch = {.cache = 1};
     int64_t target;
     bool again = true;
-    enum status status = look(db, catalog, topic, detector->owner, &watch,
-                              diag);
+    enum status status = read_horizon(db, catalog, topic, detector->owner,
+                                      &watch, diag);
 
     target = watch.mark.end;
     for (int i = 0; status == STATUS_OK && i < ADVANCE_ROUNDS; i++) {
@@ -386,7 +386,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
         status = round_once(db, catalog, topic, detector, &watch, &again, diag);
         if (status != STATUS_OK || !again)
             break;
-        status = look(db, catalog, topic, detector->owner, &watch, diag);
+        status = read_horizon(db, catalog, topic, detector->owner, &watch,
+                              diag);
     }
     if (status != STATUS_OK)
         return status;
@@ -416,7 +417,7 @@ enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
     struct buffer holders = BUFFER_EMPTY;
     struct watch watch = {.cache = 1};
     size_t count = 0;
-    enum status status = look(db, catalog, topic, NULL, &watch, diag);
+    enum status status = read_horizon(db, catalog, topic, NULL, &watch, diag);
 
     if (status != STATUS_OK || watch.mark.end <= watch.mark.mark)
         return status;

@@ -77,7 +77,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
         c->conflicts = 0;
     copy_positions(&c->before, &c->stored);
     c->may_pipeline = c->per_unit = false;
-    fire_look_now(c);
+    fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
         .singly = c->retries.singly,

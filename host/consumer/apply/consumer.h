@@ -48,7 +48,7 @@ struct consumer_retries {
     bool any;           /* there may be undelivered messages */
     bool yields;        /* the last step was theirs: now a page's turn */
     int64_t next_at;    /* consumer_clock: one is due, INT64_MAX: none */
-    int64_t looked_at;  /* consumer_time of the last look */
+    int64_t polled_at;  /* consumer_time of the last look */
     int64_t not_before; /* consumer_time: looking shall cost little */
     int64_t gathers;    /* consumer_time: until then pages go before it */
     bool doubtful;      /* some were recorded behind what was held before: an

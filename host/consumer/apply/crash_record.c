@@ -122,8 +122,8 @@ static enum status read_message(struct crash *crash,
 }
 
 /* False when the attempt is nobody's concern any more. */
-static enum status look(struct crash *crash, const char *instance_id,
-                        bool *counts, struct diag *diag)
+static enum status check_owner(struct crash *crash, const char *instance_id,
+                               bool *counts, struct diag *diag)
 {
     const struct consumer_env *env = crash->env;
     const struct attempt *a = crash->attempt;
@@ -386,7 +386,7 @@ static enum status record_within(struct crash *crash, const char *instance_id,
                                  struct diag *diag)
 {
     bool counts;
-    enum status status = look(crash, instance_id, &counts, diag);
+    enum status status = check_owner(crash, instance_id, &counts, diag);
 
     if (status != STATUS_OK || !counts)
         return status;

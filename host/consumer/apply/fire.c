@@ -20,7 +20,7 @@
 #define HELD_US (5 * CLOCK_SECOND)
 
 /* Looking for what is due takes a part of the time like one in so many. */
-#define LOOK_SHARE 20
+#define POLL_SHARE 20
 
 /* Deadlines of the first transaction, when nothing is known of what they cost.
  */
@@ -44,7 +44,7 @@ struct batch {
 
 /* --- when ----------------------------------------------------------------- */
 
-void fire_look_now(struct consumer *c)
+void fire_poll_now(struct consumer *c)
 {
     c->fire.next_at = INT64_MIN;
     c->fire.not_before = 0;
@@ -496,7 +496,7 @@ static void found_none(struct consumer *c, int64_t began)
     c->fire.through = CHECKPOINT_NONE;
     c->fire.conflicts = 0;
     c->fire.recovering = 0;
-    c->fire.not_before = now + LOOK_SHARE * (now - began);
+    c->fire.not_before = now + POLL_SHARE * (now - began);
 }
 
 enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)

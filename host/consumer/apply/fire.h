@@ -21,7 +21,7 @@ static inline bool fire_can(const struct consumer *consumer)
 
 /** Looks with the next step: after a start, new leases, or a lost connection.
  */
-void fire_look_now(struct consumer *consumer);
+void fire_poll_now(struct consumer *consumer);
 
 /** A partition was taken over from an instance that lapsed: it may have died of
  * what was due there. */

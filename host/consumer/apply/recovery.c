@@ -228,7 +228,7 @@ static enum status read_page(struct consumer *c, const struct poll *poll,
 
 /* What may be recorded of these partitions and matters here lies so far ahead.
  */
-static int64_t look_to(const struct consumer *c, const struct poll *poll)
+static int64_t read_to(const struct consumer *c, const struct poll *poll)
 {
     int64_t upto = furthest(c, poll);
 
@@ -270,7 +270,7 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK || !*go)
         return status;
     if (lock.undelivered)
-        status = recorded_read(c, poll, look_to(c, poll), &recorded, diag);
+        status = recorded_read(c, poll, read_to(c, poll), &recorded, diag);
     if (status == STATUS_OK)
         status = count_page(c, poll, &recorded, diag);
     db_rollback(c->env->db);

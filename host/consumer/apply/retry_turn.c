@@ -4,10 +4,10 @@
 
 /* Undelivered messages are looked at so often although none is due: an
  * operator may have settled some. */
-#define LOOK_EVERY_US (2 * CLOCK_SECOND)
+#define POLL_EVERY_US (2 * CLOCK_SECOND)
 
 /* Looking for what is due takes a part of the time like one in so many. */
-#define LOOK_SHARE 20
+#define POLL_SHARE 20
 
 /* While there are pages, retries that come due one by one are gathered, so that
  * all of them together take one part in so many of the time; none of them waits
@@ -35,7 +35,7 @@ bool retry_turn_is_due(const struct consumer *c)
     if (!r->any || now < r->not_before)
         return false;
     return consumer_clock(c->env) >= r->next_at ||
-           now - r->looked_at >= LOOK_EVERY_US;
+           now - r->polled_at >= POLL_EVERY_US;
 }
 
 bool retry_turn_comes(const struct consumer *c)
@@ -49,7 +49,7 @@ static int64_t gather_until(const struct consumer_retries *r, int64_t took_us)
 {
     int64_t pages = (GATHER_SHARE - 1) * took_us;
 
-    return r->looked_at + (pages < GATHER_MAX_US ? pages : GATHER_MAX_US);
+    return r->polled_at + (pages < GATHER_MAX_US ? pages : GATHER_MAX_US);
 }
 
 static bool any_blocked(const struct consumer *c)
@@ -72,17 +72,17 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
         r->next_at = 0;
         return status;
     }
-    r->looked_at = consumer_time(c->env);
+    r->polled_at = consumer_time(c->env);
     r->doubtful = false;
     r->not_before = *worked
                         ? 0
-                        : r->looked_at + LOOK_SHARE * (r->looked_at - began);
+                        : r->polled_at + POLL_SHARE * (r->polled_at - began);
     if (blocked && !*worked)
         c->held_known = false;
     /* pages and retries take turns, unless some partitions would be read
      * apart from the others for that */
     r->yields = *worked && !blocked;
-    r->gathers = r->yields && !r->cut ? gather_until(r, r->looked_at - began)
+    r->gathers = r->yields && !r->cut ? gather_until(r, r->polled_at - began)
                                       : 0;
     return STATUS_OK;
 }

@@ -58,7 +58,7 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
         if (status != STATUS_REFUSED) /* REFUSED: no checkpoints */
             return status;
     }
-    return high_water_mark_look(env->db, env->catalog, c->source, end, diag);
+    return high_water_mark_poll(env->db, env->catalog, c->source, end, diag);
 }
 
 static enum status start_once(struct consumer *c, struct diag *diag)
@@ -69,7 +69,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
     if (status == STATUS_OK && c->starts_now)
-        status = high_water_mark_look(env->db, env->catalog, c->source, &end,
+        status = high_water_mark_poll(env->db, env->catalog, c->source, &end,
                                       diag);
     else if (status == STATUS_OK)
         status = find_saga_history(c, &end, diag);

@@ -124,7 +124,7 @@ enum status operate_deadlines_list(const struct operate_env *env,
     struct listing listing = {list, arena, filter, limit};
 
     *list = (struct deadline_list){.count = 0};
-    return operation_look(env, read_list, &listing, diag);
+    return operation_check(env, read_list, &listing, diag);
 }
 
 /* --- change --------------------------------------------------------------- */
@@ -202,7 +202,7 @@ enum status operate_deadlines_change(const struct operate_env *env,
 
     *changed = (struct deadline_changed){.changed = 0};
     status = change(env, filter, order, &changed->changed, diag);
-    return status == STATUS_OK ? operation_look(env, count_left, &left, diag)
+    return status == STATUS_OK ? operation_check(env, count_left, &left, diag)
                                : status;
 }
 

@@ -59,7 +59,7 @@ enum status operate_list(const struct operate_env *env, const char *consumer,
     struct listing l = {consumer, *filter, limit, detail, arena, letters};
 
     *letters = (struct letters){.items = NULL};
-    return operation_look(env, list, &l, diag);
+    return operation_check(env, list, &l, diag);
 }
 
 /* --- whose letters they are ----------------------------------------------- */
@@ -276,7 +276,7 @@ static enum status run_change(const struct operate_env *env,
     enum status status;
 
     *result = (struct letters_result){.arena = ARENA_EMPTY};
-    status = operation_look(env, find_parts, change, diag);
+    status = operation_check(env, find_parts, change, diag);
     for (size_t i = 0; status == STATUS_OK && i < change->nparts; i++)
         status = change_part(env, change, &change->parts[i], diag);
     if (status == STATUS_OK) {

@@ -250,8 +250,8 @@ enum status operation_run(const struct operate_env *env, const char *consumer,
     return status;
 }
 
-enum status operation_look(const struct operate_env *env, operation_fn fn,
-                           void *arg, struct diag *diag)
+enum status operation_check(const struct operate_env *env, operation_fn fn,
+                            void *arg, struct diag *diag)
 {
     struct operation op = {.env = env, .arena = ARENA_EMPTY};
     enum status status = db_begin_read(env->db, diag);

@@ -42,8 +42,8 @@ enum status operation_run(const struct operate_env *env, const char *consumer,
                           struct diag *diag) MUST_CHECK;
 
 /** Runs `fn` in a view of its own: it only reads, and locks nothing. */
-enum status operation_look(const struct operate_env *env, operation_fn fn,
-                           void *arg, struct diag *diag) MUST_CHECK;
+enum status operation_check(const struct operate_env *env, operation_fn fn,
+                            void *arg, struct diag *diag) MUST_CHECK;
 
 /** Adds to the failure of a verb in several transactions what was done before
  * it and stays, as in "1000 messages were retried". Returns its status. */

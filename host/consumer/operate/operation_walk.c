@@ -93,7 +93,7 @@ enum status operation_walk_run(const struct operate_env *env,
     assert(walk->nfind <= OPERATION_WALK_PARAMS &&
            walk->nvalues <= OPERATION_WALK_PARAMS);
     *changed = 0;
-    status = operation_look(env, find_last, &page, diag);
+    status = operation_check(env, find_last, &page, diag);
     while (status == STATUS_OK && strcmp(page.after, page.last) < 0) {
         status = operation_run(env, NULL, false, change_page, &page, diag);
         if (status != STATUS_OK)

@@ -16,14 +16,14 @@
 
 /* How long an answer is waited for before somebody looks, in a session that is
  * no host's; and how long the answer to that look. */
-#define LOOK_AFTER (60 * CLOCK_SECOND)
-#define LOOK_GRACE (10 * CLOCK_SECOND)
+#define POLL_AFTER (60 * CLOCK_SECOND)
+#define POLL_GRACE (10 * CLOCK_SECOND)
 
 /* --- whether it is at work ------------------------------------------------ */
 
-static int64_t look_after(const struct db_session *session)
+static int64_t poll_after(const struct db_session *session)
 {
-    return session->silence > 0 ? session->silence : LOOK_AFTER;
+    return session->silence > 0 ? session->silence : POLL_AFTER;
 }
 
 static int to_ms(int64_t us)
@@ -36,7 +36,7 @@ static int to_ms(int64_t us)
 /* NULL when there is no answer in time. */
 static PGresult *ask(PGconn *conn, const char *query)
 {
-    int64_t end = clock_monotonic() + LOOK_GRACE;
+    int64_t end = clock_monotonic() + POLL_GRACE;
 
     if (PQsendQuery(conn, query) == 0)
         return NULL;
@@ -102,8 +102,8 @@ static int64_t patience(const struct db_session *session)
 
 /* LOST when there is nothing to wait for; the answer may have come during the
  * look. */
-static enum status look(struct db_session *session, struct pollfd *fd,
-                        bool at_deadline, struct diag *diag)
+static enum status check_server(struct db_session *session, struct pollfd *fd,
+                                bool at_deadline, struct diag *diag)
 {
     if (at_work(session, at_deadline) || poll(fd, 1, 0) > 0)
         return STATUS_OK;
@@ -123,7 +123,7 @@ static enum status meet_deadline(struct db_session *session, struct pollfd *fd,
         return diag_set(
             diag, STATUS_LOST,
             "the database does not answer, not even to a cancel request");
-    status = look(session, fd, true, diag);
+    status = check_server(session, fd, true, diag);
     if (status == STATUS_OK)
         postgres_wait_cancel(session);
     return status;
@@ -134,11 +134,11 @@ enum status postgres_wait(struct db_session *session, bool write,
 {
     struct pollfd fd = {.fd = PQsocket(session->conn),
                         .events = (short)(POLLIN | (write ? POLLOUT : 0))};
-    int64_t next_look = clock_monotonic() + look_after(session);
+    int64_t next_poll = clock_monotonic() + poll_after(session);
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK) {
-        int64_t left = next_look - clock_monotonic();
+        int64_t left = next_poll - clock_monotonic();
         int ready;
 
         if (session->deadline != 0 && patience(session) < left)
@@ -150,9 +150,9 @@ enum status postgres_wait(struct db_session *session, bool write,
             return diag_set(diag, STATUS_LOST, "poll: %s", strerror(errno));
         if (session->deadline != 0 && patience(session) <= 0)
             status = meet_deadline(session, &fd, diag);
-        if (status == STATUS_OK && clock_monotonic() >= next_look) {
-            status = look(session, &fd, false, diag);
-            next_look = clock_monotonic() + look_after(session);
+        if (status == STATUS_OK && clock_monotonic() >= next_poll) {
+            status = check_server(session, &fd, false, diag);
+            next_poll = clock_monotonic() + poll_after(session);
         }
     }
     return status;

@@ -41,9 +41,9 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status saga_declared_look(struct db *db, const struct catalog *catalog,
-                               const struct declaration *declaration,
-                               struct buffer *missing, struct diag *diag)
+enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
+                                  const struct declaration *declaration,
+                                  struct buffer *missing, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct text *names, *undone;
@@ -77,8 +77,8 @@ enum status saga_declared_check(struct db *db, const struct catalog *catalog,
                                 struct diag *diag)
 {
     struct buffer missing = BUFFER_EMPTY;
-    enum status status = saga_declared_look(db, catalog, declaration, &missing,
-                                            diag);
+    enum status status = saga_declared_inspect(db, catalog, declaration,
+                                               &missing, diag);
 
     if (status == STATUS_OK && missing.len > 0)
         status = diag_set(diag, STATUS_REFUSED, "%s:%d: %s", declaration->file,

@@ -15,10 +15,10 @@
  * or may have to be undone. `missing` gets a sentence about the first one,
  * and stays as it is when there is none, or when the declaration is not of a
  * saga. One round trip. */
-enum status saga_declared_look(struct db *db, const struct catalog *catalog,
-                               const struct declaration *declaration,
-                               struct buffer *missing,
-                               struct diag *diag) MUST_CHECK;
+enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
+                                  const struct declaration *declaration,
+                                  struct buffer *missing,
+                                  struct diag *diag) MUST_CHECK;
 
 /** The same of a declaration that is to be worked by. REFUSED: one is missing;
  * the message says where it is not declared. */

@@ -323,7 +323,7 @@ static bool is_behind_a_mark(const struct status_report *report,
 bool status_problem_stalled(const struct status_report *report,
                             const struct status_consumer *consumer)
 {
-    return (consumer->stalled_polls >= STATUS_LOOKS ||
+    return (consumer->stalled_polls >= STATUS_POLLS ||
             status_owner_missing(consumer)) &&
            consumer->blocking == 0 && consumer->table_problem == NULL &&
            !is_behind_a_mark(report, consumer);
@@ -408,7 +408,7 @@ static bool has_grade(const struct status_request *request,
     case GRADE_STALLED:
         return status_problem_stalled(report, consumer);
     case GRADE_RISING:
-        return consumer->rising >= STATUS_LOOKS &&
+        return consumer->rising >= STATUS_POLLS &&
                !status_problem_stalled(report, consumer);
     default:
         return is_undeclared(request, consumer);

@@ -121,9 +121,9 @@ static bool may_be_stalled(const struct status_report *report,
 
 int64_t status_rate_pause(const struct status_report *report, int polls)
 {
-    static const int64_t tenths[STATUS_LOOKS] = {3, 9, 18};
+    static const int64_t tenths[STATUS_POLLS] = {3, 9, 18};
 
-    for (size_t i = 0; polls <= STATUS_LOOKS && i < report->nconsumers; i++) {
+    for (size_t i = 0; polls <= STATUS_POLLS && i < report->nconsumers; i++) {
         const struct status_consumer *consumer = &report->consumers[i];
 
         if (strcmp(consumer->state, consumer_state_word(CONSUMER_RUNNING)) ==

@@ -9,7 +9,7 @@
 
 /** So many looks in a row make a lag that grows, or does not move, worth a
  * sentence: fewer may be chance. */
-#define STATUS_LOOKS 3
+#define STATUS_POLLS 3
 
 /** Compares the report in hand with an earlier one. In the caller's
  * transaction. */

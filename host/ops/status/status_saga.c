@@ -50,7 +50,8 @@ static enum status find_undeclared(struct application *app,
             strcmp(request->consumer, d->name) != 0)
             continue;
         buffer_clear(&missing);
-        status = saga_declared_look(app->db, app->catalog, d, &missing, diag);
+        status = saga_declared_inspect(app->db, app->catalog, d, &missing,
+                                       diag);
         if (status != STATUS_OK || missing.len == 0)
             continue;
         buffer_printf(

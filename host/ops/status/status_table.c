@@ -7,42 +7,44 @@
 
 #include <ctype.h>
 
-struct look {
+struct table_check {
     struct application *app;
     struct status_report *report;
     struct status_consumer *consumer;
     const struct declaration *declaration;
 };
 
-static void tell(const struct look *look, struct buffer *sentence)
+static void tell(const struct table_check *table_check, struct buffer *sentence)
 {
-    look->consumer->table_problem = arena_string(&look->report->arena,
-                                                 buffer_text(sentence));
+    table_check->consumer->table_problem = arena_string(
+        &table_check->report->arena, buffer_text(sentence));
 }
 
-static void tell_missing(const struct look *look, const char *table,
-                         const char *remedy)
+static void tell_missing(const struct table_check *table_check,
+                         const char *table, const char *remedy)
 {
     struct buffer sentence = BUFFER_EMPTY;
 
     buffer_printf(&sentence,
                   "%s '%s' is stalled, or will be at the next message: its "
                   "table '%s' is missing; %s",
-                  look->consumer->type, look->consumer->name, table, remedy);
-    tell(look, &sentence);
+                  table_check->consumer->type, table_check->consumer->name,
+                  table, remedy);
+    tell(table_check, &sentence);
     buffer_free(&sentence);
 }
 
 /* --- keyed projections ---------------------------------------------------- */
 
-static enum status look_at_own(const struct look *look, struct diag *diag)
+static enum status check_own(const struct table_check *table_check,
+                             struct diag *diag)
 {
-    const struct status_consumer *consumer = look->consumer;
+    const struct status_consumer *consumer = table_check->consumer;
     struct buffer text = BUFFER_EMPTY;
     struct diag fault;
     bool missing = false;
-    enum status status = declared_table_fault(look->app, look->declaration,
-                                              &missing, &fault);
+    enum status status = declared_table_fault(
+        table_check->app, table_check->declaration, &missing, &fault);
 
     if (status == STATUS_OK || consumer->change.part[FINGERPRINT_SHAPE])
         return STATUS_OK; /* another shape is declared: told elsewhere */
@@ -55,12 +57,13 @@ static enum status look_at_own(const struct look *look, struct diag *diag)
                       "`moontide rebuild %s` recreates it and a running host "
                       "fills it from the topic, or restore it",
                       consumer->name);
-        tell_missing(look, look->declaration->table, buffer_text(&text).data);
+        tell_missing(table_check, table_check->declaration->table,
+                     buffer_text(&text).data);
     } else {
         buffer_printf(&text,
                       "%s '%s' is stalled, or will be at the next message: %s",
                       consumer->type, consumer->name, fault.message);
-        tell(look, &text);
+        tell(table_check, &text);
     }
     buffer_free(&text);
     return STATUS_OK;
@@ -68,12 +71,12 @@ static enum status look_at_own(const struct look *look, struct diag *diag)
 
 /* --- SQL projections ------------------------------------------------------ */
 
-static enum status find(const struct look *look, struct text name, bool *exists,
-                        struct diag *diag)
+static enum status find(const struct table_check *table_check, struct text name,
+                        bool *exists, struct diag *diag)
 {
     struct arena arena = ARENA_EMPTY;
     struct db_shape shape;
-    enum status status = db_describe_table(look->app->db,
+    enum status status = db_describe_table(table_check->app->db,
                                            arena_string(&arena, name), &arena,
                                            &shape, exists, diag);
 
@@ -82,23 +85,25 @@ static enum status find(const struct look *look, struct text name, bool *exists,
 }
 
 /* A database may keep a name that is not quoted in lower case. */
-static enum status find_either(const struct look *look, struct text name,
-                               bool *exists, struct diag *diag)
+static enum status find_either(const struct table_check *table_check,
+                               struct text name, bool *exists,
+                               struct diag *diag)
 {
     struct buffer lower = BUFFER_EMPTY;
-    enum status status = find(look, name, exists, diag);
+    enum status status = find(table_check, name, exists, diag);
 
     for (size_t i = 0; i < name.len; i++)
         buffer_append_char(&lower, (char)tolower((unsigned char)name.data[i]));
     if (status == STATUS_OK && !*exists)
-        status = find(look, buffer_text(&lower), exists, diag);
+        status = find(table_check, buffer_text(&lower), exists, diag);
     buffer_free(&lower);
     return status;
 }
 
-static void tell_sql_missing(const struct look *look, struct text table)
+static void tell_sql_missing(const struct table_check *table_check,
+                             struct text table)
 {
-    const struct declaration *d = look->declaration;
+    const struct declaration *d = table_check->declaration;
     struct buffer remedy = BUFFER_EMPTY;
     struct arena arena = ARENA_EMPTY;
 
@@ -112,30 +117,33 @@ static void tell_sql_missing(const struct look *look, struct text table)
         buffer_printf(&remedy,
                       ": if recreated from %s, it would lack the earlier data",
                       d->tables_file);
-    tell_missing(look, arena_string(&arena, table), buffer_text(&remedy).data);
+    tell_missing(table_check, arena_string(&arena, table),
+                 buffer_text(&remedy).data);
     arena_free(&arena);
     buffer_free(&remedy);
 }
 
 /* What its file creates. */
-static enum status look_at_file(const struct look *look, struct diag *diag)
+static enum status check_file(const struct table_check *table_check,
+                              struct diag *diag)
 {
-    struct text rest = look->declaration->tables_sql;
+    struct text rest = table_check->declaration->tables_sql;
     struct text table;
     enum status status = STATUS_OK;
 
     if (rest.data == NULL)
         return STATUS_OK;
-    status = db_begin_read(look->app->db, diag);
-    while (status == STATUS_OK && look->consumer->table_problem == NULL &&
+    status = db_begin_read(table_check->app->db, diag);
+    while (status == STATUS_OK &&
+           table_check->consumer->table_problem == NULL &&
            sql_text_next_table(&rest, &table)) {
         bool exists;
 
-        status = find_either(look, table, &exists, diag);
+        status = find_either(table_check, table, &exists, diag);
         if (status == STATUS_OK && !exists)
-            tell_sql_missing(look, table);
+            tell_sql_missing(table_check, table);
     }
-    db_rollback(look->app->db);
+    db_rollback(table_check->app->db);
     return status;
 }
 
@@ -171,14 +179,14 @@ enum status status_tables_read(struct application *app,
 
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
         struct status_consumer *consumer = &report->consumers[i];
-        const struct look look = {
+        const struct table_check table_check = {
             .app = app,
             .report = report,
             .consumer = consumer,
             .declaration = status_consumer_declaration(request, consumer),
         };
 
-        if (!has_table(consumer) || look.declaration == NULL)
+        if (!has_table(consumer) || table_check.declaration == NULL)
             continue;
         if (request->before != NULL && consumer->lag == 0) {
             const char *before = found_before(request, consumer);
@@ -186,10 +194,10 @@ enum status status_tables_read(struct application *app,
             if (before != NULL)
                 consumer->table_problem = arena_string(&report->arena,
                                                        text_of(before));
-        } else if (look.declaration->kind == DECLARATION_PROJECTION) {
-            status = look_at_own(&look, diag);
+        } else if (table_check.declaration->kind == DECLARATION_PROJECTION) {
+            status = check_own(&table_check, diag);
         } else {
-            status = look_at_file(&look, diag);
+            status = check_file(&table_check, diag);
         }
     }
     return status;

@@ -380,7 +380,7 @@ static enum status drop_answer(struct host *host, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     host_forget_last_batch(host);
-    host_lease_look_soon(host);
+    host_lease_poll_soon(host);
     status = db_reopen(host->app->db, diag);
     if (status == STATUS_OK)
         status = host_reload_all(host, diag);
@@ -451,7 +451,7 @@ static enum status step_consumer(struct host *host,
     if (status == STATUS_FENCED) {
         if (!host_shadow_may_explain(hosted))
             tell_fenced(host, hosted, diag);
-        host_lease_look_soon(host);
+        host_lease_poll_soon(host);
         *worked = true; /* there is more to look at from where it stands */
         return consumer_reload(consumer, diag);
     }

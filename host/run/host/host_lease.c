@@ -91,11 +91,11 @@ static enum status save_changing(struct host *host, struct diag *diag)
     return status;
 }
 
-static enum status look(struct host *host, struct diag *diag)
+static enum status poll_leases(struct host *host, struct diag *diag)
 {
     struct coordinator *coordinator = &host->lease.coordinator;
     bool acts;
-    enum status status = coordinator_look(coordinator, &acts, diag);
+    enum status status = coordinator_poll(coordinator, &acts, diag);
 
     if (status != STATUS_OK || !acts)
         return status;
@@ -113,7 +113,7 @@ static void note_busy_routes(struct host *host)
 
         consumer->busy = route != NULL && route_is_sending(route);
         if (consumer->deferred && !consumer->busy)
-            host_lease_look_soon(host);
+            host_lease_poll_soon(host);
     }
 }
 
@@ -134,13 +134,13 @@ enum status host_lease_step(struct host *host, struct diag *diag)
     if (status == STATUS_OK)
         status = coordinator_beat(coordinator, diag);
     if (status == STATUS_OK && coordinator_is_due(coordinator))
-        status = look(host, diag);
+        status = poll_leases(host, diag);
     return status;
 }
 
-void host_lease_look_soon(struct host *host)
+void host_lease_poll_soon(struct host *host)
 {
-    coordinator_look_soon(&host->lease.coordinator);
+    coordinator_poll_soon(&host->lease.coordinator);
 }
 
 int64_t host_lease_left(const struct host *host)

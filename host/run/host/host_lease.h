@@ -31,7 +31,7 @@ void host_lease_consumers(struct host *host);
  * to be reloaded. */
 enum status host_lease_step(struct host *host, struct diag *diag) MUST_CHECK;
 /** The next step looks: a lease was lost, or the connection. */
-void host_lease_look_soon(struct host *host);
+void host_lease_poll_soon(struct host *host);
 /** Microseconds until it is time again. */
 int64_t host_lease_left(const struct host *host);
 

@@ -92,7 +92,7 @@ static bool mark_can_wait(const struct host *host,
     bool fresh = topic->marked_at >= host->refreshed_at;
     bool some = false, each = true, read = false;
 
-    if (clock_monotonic() < host->look_at)
+    if (clock_monotonic() < host->poll_at)
         return true;
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct consumer *c = &host->consumers[i].declared.consumer;
@@ -132,7 +132,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
                                           topic->watch.topic,
                                           &topic->watch.mark, diag);
         else
-            status = mark_watch_look(&topic->watch, host->app, diag);
+            status = mark_watch_poll(&topic->watch, host->app, diag);
         topic->marked_at = clock_monotonic();
         host->marked_at = topic->marked_at;
         /* A pooler keeps the connection open across a failover. */
@@ -143,6 +143,6 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
                               topic->name);
     }
     if (!host->options.supervised)
-        burden_watch_look(&host->burden, host->app);
+        burden_watch_poll(&host->burden, host->app);
     return status;
 }

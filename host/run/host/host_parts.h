@@ -85,7 +85,7 @@ struct host {
     struct host_topic **topics; /* the event store first; they stay */
     size_t ntopics;
     struct host_fill fill;
-    int64_t look_at;   /* monotonic: the marks can wait until then */
+    int64_t poll_at;   /* monotonic: the marks can wait until then */
     struct pace pace;  /* of the looks when there is nothing to do */
     int64_t marked_at; /* monotonic: when they were looked at last */
     bool worked;       /* the newest round applied something */

@@ -11,7 +11,7 @@
 #define RUN_TRIES 20
 
 /* How long a wait may be without a look at whether to stop. */
-#define STOP_LOOK_US (CLOCK_SECOND / 4)
+#define STOP_POLL_US (CLOCK_SECOND / 4)
 
 /* How often a run to idle looks whether others are done, too. */
 #define OTHERS_PAUSE_US (CLOCK_SECOND / 50)
@@ -64,7 +64,7 @@ static bool wait_idle(struct host *host, int64_t us,
     while (!*stop && now < until) {
         int64_t left = until - now;
 
-        if (wait_us(host, left < STOP_LOOK_US ? left : STOP_LOOK_US))
+        if (wait_us(host, left < STOP_POLL_US ? left : STOP_POLL_US))
             return true;
         now = clock_monotonic();
     }
@@ -107,7 +107,7 @@ static enum status recover(struct host *host, enum status status,
     }
     host_pause(host, backoff_next(&host->backoff));
     if (status == STATUS_LOST || status == STATUS_UNAVAILABLE) {
-        host_lease_look_soon(host);
+        host_lease_poll_soon(host);
         status = db_reopen(app->db, diag);
         if (status == STATUS_OK)
             status = host_reload_all(host, diag);
@@ -126,7 +126,7 @@ void host_retry_stalled(struct host *host)
     for (size_t i = 0; i < host->nconsumers; i++) {
         host->consumers[i].stalled_until = 0;
         retry_turn_now(&host->consumers[i].declared.consumer);
-        fire_look_now(&host->consumers[i].declared.consumer);
+        fire_poll_now(&host->consumers[i].declared.consumer);
     }
 }
 
@@ -165,7 +165,7 @@ static enum status wind_up(struct host *host, const volatile sig_atomic_t *stop,
     if (status != STATUS_OK || !*done)
         return status;
     /* what was read up to here need not be kept for it */
-    host->retainer.looked = host->saga_retainer.looked = false;
+    host->retainer.polled = host->saga_retainer.polled = false;
     host->retainer.once = true;
     do {
         status = host_retain(host, false, diag);
@@ -190,7 +190,7 @@ enum status host_run_until_idle(struct host *host,
         if (status == STATUS_OK && progress.idle &&
             !(host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
               host_jobs_is_idle(host)))
-            (void)wait_idle(host, STOP_LOOK_US, stop);
+            (void)wait_idle(host, STOP_POLL_US, stop);
         else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);
         if (status == STATUS_OK) {
@@ -238,22 +238,22 @@ enum status host_drain(struct host *host, struct host_progress *progress,
 
 /* --- run for good --------------------------------------------------------- */
 
-static void look_now(struct host *host)
+static void poll_now(struct host *host)
 {
-    host->look_at = 0;
+    host->poll_at = 0;
     pace_begin(&host->pace);
 }
 
-static void look_later(struct host *host)
+static void poll_later(struct host *host)
 {
-    host->look_at = host->marked_at +
+    host->poll_at = host->marked_at +
                     pace_next(&host->pace, host_marks_are_behind(host));
 }
 
 static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
                           struct diag *diag)
 {
-    look_now(host);
+    poll_now(host);
     while (!*stop) {
         struct host_progress progress = {.idle = false};
         int64_t began = clock_monotonic();
@@ -271,16 +271,16 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
         if (status != STATUS_OK && !backoff_helps(status))
             return status;
         if (!progress.idle) {
-            look_now(host);
+            poll_now(host);
             (void)wait_us(host, 0); /* takes what is told */
             continue;
         }
         if (host->marked_at >= began)
-            look_later(host);
-        if (wait_idle(host, host->look_at - clock_monotonic(), stop))
-            look_now(host);
+            poll_later(host);
+        if (wait_idle(host, host->poll_at - clock_monotonic(), stop))
+            poll_now(host);
     }
-    host->look_at = 0;
+    host->poll_at = 0;
     return STATUS_OK;
 }
 

@@ -98,8 +98,8 @@ static enum status check_sagas(struct application *app,
     enum status status = db_begin_read(app->db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        status = saga_declared_look(app->db, app->catalog, &list[i], &missing,
-                                    diag);
+        status = saga_declared_inspect(app->db, app->catalog, &list[i],
+                                       &missing, diag);
         if (status == STATUS_OK && missing.len > 0)
             status = diag_set(diag, STATUS_REFUSED,
                               "%s:%d: saga '%s' would stall: %s", list[i].file,

@@ -180,8 +180,8 @@ static void forget(struct duties *duties)
         duties->watches[i].mark = (struct high_water_mark){.mark = 0};
     compactor_free(&duties->compactor);
     duties->compactor = (struct compactor){.phase = COMPACTOR_RESTS};
-    duties->retainer = (struct retainer){.looked = false};
-    duties->sagas = (struct saga_retainer){.looked = false};
+    duties->retainer = (struct retainer){.polled = false};
+    duties->sagas = (struct saga_retainer){.polled = false};
     application_close(&duties->app);
 }
 
@@ -253,7 +253,7 @@ static enum status beat(struct duties *duties, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status look_at_marks(struct duties *duties, struct diag *diag)
+static enum status poll_marks(struct duties *duties, struct diag *diag)
 {
     bool held = false;
     enum status status = STATUS_OK;
@@ -262,7 +262,7 @@ static enum status look_at_marks(struct duties *duties, struct diag *diag)
         struct mark_watch *watch = &duties->watches[i];
         int64_t before = watch->mark.mark;
 
-        status = mark_watch_look(watch, &duties->app, diag);
+        status = mark_watch_poll(watch, &duties->app, diag);
         held |= watch->mark.mark < watch->mark.end;
         if (watch->mark.mark == before)
             continue;
@@ -354,9 +354,9 @@ static enum status work(struct duties *duties, struct diag *diag)
     if (status == STATUS_OK)
         status = script_duty_step(&duties->scripts, &duties->app, diag);
     if (status == STATUS_OK && now >= duties->mark_at)
-        status = look_at_marks(duties, diag);
+        status = poll_marks(duties, diag);
     if (status == STATUS_OK)
-        burden_watch_look(&duties->burden, &duties->app);
+        burden_watch_poll(&duties->burden, &duties->app);
     if (status == STATUS_OK &&
         retainer_is_due(&duties->retainer, &duties->app, now, false))
         status = retainer_step(&duties->retainer, &duties->app, now, diag);

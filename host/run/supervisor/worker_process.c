@@ -17,7 +17,7 @@
 
 /* How long a start waits for the last one's end to be recorded. */
 #define BURIAL_US      (2 * CLOCK_SECOND)
-#define BURIAL_LOOK_MS 5
+#define BURIAL_POLL_MS 5
 
 #define ARGUMENTS_MAX 16
 
@@ -110,7 +110,7 @@ bool worker_process_check(struct worker_process *worker,
         return false;
     if (worker->phase == WORKER_STARTING || worker->hung)
         return !worker->hung;
-    life = worker_watch_look(&worker->watch, worker->process.pid,
+    life = worker_watch_poll(&worker->watch, worker->process.pid,
                              worker->memory.at, limits, clock_monotonic());
     if (life == LIFE_HANDLER) {
         worker->hung = true;
@@ -361,7 +361,7 @@ void worker_process_start(struct worker_process *worker)
     worker->ready_at = worker->vouched_at = 0;
     worker->errord = false;
     worker->stopped = worker->failed = worker->hung = false;
-    worker->watch = (struct worker_watch){.looked_at = 0};
+    worker->watch = (struct worker_watch){.polled_at = 0};
     worker->exit_code = 0;
     worker->exit_signal = 0;
     name_instance(worker);
@@ -400,7 +400,7 @@ static void on_restart(uv_timer_t *timer)
 
     if (duties != NULL && clock_monotonic() < worker->burial_until &&
         duties_bury_pending(duties))
-        (void)uv_timer_start(timer, on_restart, BURIAL_LOOK_MS, 0);
+        (void)uv_timer_start(timer, on_restart, BURIAL_POLL_MS, 0);
     else
         worker_process_start(worker);
 }

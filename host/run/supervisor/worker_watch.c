@@ -96,17 +96,17 @@ static int64_t call_began(int64_t started, int64_t moved_at, int64_t now)
     return started > now || started < moved_at ? now : started;
 }
 
-enum worker_life worker_watch_look(struct worker_watch *watch, pid_t pid,
+enum worker_life worker_watch_poll(struct worker_watch *watch, pid_t pid,
                                    const struct attempt_slot *slot,
                                    const struct worker_watch_limits *limits,
                                    int64_t now)
 {
     int64_t started = attempt_slot_started_at(slot);
     int64_t ticked = attempt_slot_ticked_at(slot);
-    int64_t gap = now - watch->looked_at;
-    bool first = watch->looked_at == 0;
+    int64_t gap = now - watch->polled_at;
+    bool first = watch->polled_at == 0;
 
-    watch->looked_at = now;
+    watch->polled_at = now;
     if (first || started != watch->started_at || ticked != watch->ticked_at) {
         if (first || started != watch->started_at) {
             watch->called_at = call_began(started, watch->moved_at, now);

@@ -27,7 +27,7 @@ struct worker_watch_limits {
 
 /** What is kept from look to look. Starts as all zero with each process. */
 struct worker_watch {
-    int64_t looked_at;             /* monotonic; 0: not yet */
+    int64_t polled_at;             /* monotonic; 0: not yet */
     int64_t moved_at;              /* monotonic: when the slot last changed */
     int64_t ticked_at, started_at; /* what the slot said then */
     int64_t called_at;             /* monotonic: when the call began */
@@ -41,7 +41,7 @@ struct worker_watch {
  * that is stopped, and one that nobody looked at, is not what hangs; one that
  * waits, as for the database, has the time that such a wait may take.
  */
-enum worker_life worker_watch_look(struct worker_watch *watch, pid_t pid,
+enum worker_life worker_watch_poll(struct worker_watch *watch, pid_t pid,
                                    const struct attempt_slot *slot,
                                    const struct worker_watch_limits *limits,
                                    int64_t now);

@@ -1,17 +1,17 @@
 #include "run/upkeep/burden_watch.h"
 
-#define LOOK_PAUSE_US (2 * CLOCK_SECOND)
+#define POLL_PAUSE_US (2 * CLOCK_SECOND)
 #define TOLD_AGAIN_US (300 * CLOCK_SECOND)
 
-void burden_watch_look(struct burden_watch *watch, struct application *app)
+void burden_watch_poll(struct burden_watch *watch, struct application *app)
 {
     struct buffer sentence = BUFFER_EMPTY;
     int64_t now = clock_monotonic();
     bool seen;
 
-    if (watch->looked_at != 0 && now - watch->looked_at < LOOK_PAUSE_US)
+    if (watch->polled_at != 0 && now - watch->polled_at < POLL_PAUSE_US)
         return;
-    watch->looked_at = now;
+    watch->polled_at = now;
     db_burden(app->db, &sentence);
     seen = sentence.len > 0;
     if (!seen)

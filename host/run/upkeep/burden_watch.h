@@ -10,12 +10,12 @@
 
 /** Starts as all zero. Times are monotonic. */
 struct burden_watch {
-    int64_t looked_at;
+    int64_t polled_at;
     int64_t told_at; /* 0: the log does not know of it */
     bool seen;       /* by the last look */
 };
 
 /** May be called as often as one likes. */
-void burden_watch_look(struct burden_watch *watch, struct application *app);
+void burden_watch_poll(struct burden_watch *watch, struct application *app);
 
 #endif

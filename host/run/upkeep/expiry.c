@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#define LOOK_PAUSE_US (60 * CLOCK_SECOND)
+#define POLL_PAUSE_US (60 * CLOCK_SECOND)
 #define BUSY_PATIENCE 2
 #define BATCH         1000
 
@@ -32,11 +32,11 @@ static int64_t keep_of(const struct settings *settings,
 
 bool expiry_is_due(const struct expiry *expiry, int64_t now, bool busy)
 {
-    int64_t age = now - expiry->looked_at;
+    int64_t age = now - expiry->polled_at;
 
     if (busy)
-        return age >= BUSY_PATIENCE * LOOK_PAUSE_US;
-    return expiry->more || !expiry->looked || age >= LOOK_PAUSE_US;
+        return age >= BUSY_PATIENCE * POLL_PAUSE_US;
+    return expiry->more || !expiry->polled || age >= POLL_PAUSE_US;
 }
 
 enum status expiry_step(struct expiry *expiry, struct application *app,
@@ -62,9 +62,9 @@ enum status expiry_step(struct expiry *expiry, struct application *app,
             log_write(&app->log, LOG_DEBUG, NULL, "%lld %s deleted",
                       (long long)deleted, kind->what);
     }
-    expiry->looked = true;
+    expiry->polled = true;
     expiry->more = more;
     if (!more)
-        expiry->looked_at = now;
+        expiry->polled_at = now;
     return STATUS_OK;
 }

@@ -10,9 +10,9 @@
 
 /** Starts as all zero. */
 struct expiry {
-    bool looked; /* once */
+    bool polled; /* once */
     bool more;   /* there was more than a batch to delete */
-    int64_t looked_at;
+    int64_t polled_at;
 };
 
 /** Whether a look is due at `now`, which may be any clock that never goes

@@ -29,7 +29,7 @@ static void tell(struct mark_watch *watch, const struct log *log)
     log_write(log, LOG_WARN, &about, "%s", detector->blocked);
 }
 
-enum status mark_watch_look(struct mark_watch *watch, struct application *app,
+enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag)
 {
     enum status status = high_water_mark_detect(app->db, app->catalog,

@@ -20,7 +20,7 @@ struct mark_watch {
 
 /** Moves the mark as far as it can be, and tells who keeps it back when that
  * has lasted for a moment, and again now and then. */
-enum status mark_watch_look(struct mark_watch *watch, struct application *app,
+enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -4,7 +4,7 @@
 
 /* How often the age and number of captured events are looked at, and how late
  * that may be while consumers are busy. */
-#define LOOK_PAUSE_US  (10 * CLOCK_SECOND)
+#define POLL_PAUSE_US  (10 * CLOCK_SECOND)
 #define BUSY_PATIENCE  2
 #define FORCED_TOLD_US (30 * CLOCK_SECOND)
 
@@ -13,13 +13,13 @@ static bool events_are_due(const struct retainer *retainer,
                            bool busy)
 {
     const struct retention_policy *policy = &app->settings->retention;
-    int64_t age = now - retainer->looked_at;
+    int64_t age = now - retainer->polled_at;
 
     if (policy->max_age_us == 0 && policy->max_rows == 0)
         return false;
     if (busy)
-        return age >= BUSY_PATIENCE * LOOK_PAUSE_US;
-    return retainer->more_events || !retainer->looked || age >= LOOK_PAUSE_US;
+        return age >= BUSY_PATIENCE * POLL_PAUSE_US;
+    return retainer->more_events || !retainer->polled || age >= POLL_PAUSE_US;
 }
 
 bool retainer_is_due(const struct retainer *retainer,
@@ -81,10 +81,10 @@ static enum status step_events(struct retainer *retainer,
                                 &retainer->retention, &report, diag);
     if (status != STATUS_OK)
         return status;
-    retainer->looked = true;
+    retainer->polled = true;
     retainer->more_events = report.more;
     if (!report.more)
-        retainer->looked_at = now;
+        retainer->polled_at = now;
     if (has_lost(retainer, &report, later))
         tell_forced(retainer, app, &report);
     if (report.deleted > 0)

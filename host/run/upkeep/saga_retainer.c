@@ -2,13 +2,13 @@
 
 #include "model/saga/saga_retention.h"
 
-#define LOOK_PAUSE_US (60 * CLOCK_SECOND)
+#define POLL_PAUSE_US (60 * CLOCK_SECOND)
 #define BATCH         200
 
 bool saga_retainer_is_due(const struct saga_retainer *retainer, int64_t now)
 {
-    return retainer->more || !retainer->looked ||
-           now - retainer->looked_at >= LOOK_PAUSE_US;
+    return retainer->more || !retainer->polled ||
+           now - retainer->polled_at >= POLL_PAUSE_US;
 }
 
 static enum status delete_batch(struct application *app, size_t *count,
@@ -39,10 +39,10 @@ enum status saga_retainer_step(struct saga_retainer *retainer,
 
     if (status != STATUS_OK)
         return status;
-    retainer->looked = true;
+    retainer->polled = true;
     retainer->more = count == BATCH;
     if (!retainer->more)
-        retainer->looked_at = now;
+        retainer->polled_at = now;
     if (count > 0)
         log_write(&app->log, LOG_DEBUG, NULL, "%zu completed sagas deleted",
                   count);

@@ -9,9 +9,9 @@
 
 /** Starts as all zero. */
 struct saga_retainer {
-    bool looked;       /* once */
+    bool polled;       /* once */
     bool more;         /* there was more than a batch to delete */
-    int64_t looked_at; /* when the last look had ended */
+    int64_t polled_at; /* when the last look had ended */
 };
 
 /** Whether a batch is due at `now`, which may be any clock that never goes

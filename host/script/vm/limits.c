@@ -142,7 +142,7 @@ static void note_cpu(struct limits *limits, int64_t now)
 
 /* The processor time was read a little before the gap began, so that the
  * deadline rather moves too little. */
-static void look(struct limits *limits, int64_t now)
+static void check_clock(struct limits *limits, int64_t now)
 {
     int64_t gap = now - limits->seen;
 
@@ -164,7 +164,7 @@ static void check_time(lua_State *L, struct limits *limits)
     if (!limits->expired) {
         int64_t now = clock_monotonic();
 
-        look(limits, now);
+        check_clock(limits, now);
         if (now >= limits->deadline)
             expire(L, limits);
     }

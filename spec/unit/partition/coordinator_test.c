@@ -17,7 +17,7 @@ static void the_first_one_takes_everything(void **state)
             assert_false(a->leases[c].taken_over[p]);
         }
     }
-    assert_false(look(g, a));
+    assert_false(poll_leases(g, a));
 }
 
 static void an_arrival_gets_its_share_and_nothing_else_moves(void **state)
@@ -58,7 +58,7 @@ static void what_is_handed_over_is_free_before_another_has_it(void **state)
     balance(g, b); /* nothing is free yet */
     assert_int_equal(b->leases[0].count, 0);
     assert_true(b->coordinator.awaits);
-    assert_true(look(g, a));
+    assert_true(poll_leases(g, a));
     assert_true(a->consumers[0].changing);
     assert_int_equal(a->leases[0].count, PARTITIONS); /* not before it acts */
     act(g, a);
@@ -94,10 +94,10 @@ static void what_a_lapsed_one_holds_is_taken_over(void **state)
                      1);
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_MEMBERS"),
                      CONSUMERS);
-    (void)look(g, a); /* it lives all the same, and says so */
+    (void)poll_leases(g, a); /* it lives all the same, and says so */
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
                      2);
-    (void)look(g, a);
+    (void)poll_leases(g, a);
     assert_int_equal(a->leases[0].count, 0);
     settle(g);
     assert_int_equal(a->leases[0].count, PARTITIONS / 2);
@@ -110,9 +110,9 @@ static void a_lapsed_one_that_nobody_replaced_keeps_what_it_holds(void **state)
 
     balance(g, a);
     lapse(g, a);
-    (void)look(g, a);
+    (void)poll_leases(g, a);
     assert_int_equal(a->leases[0].count, PARTITIONS);
-    assert_false(look(g, a));
+    assert_false(poll_leases(g, a));
     assert_int_equal(a->leases[0].count, PARTITIONS);
     assert_int_equal(generation_of(g, 0, 0), 1);
 }
@@ -166,7 +166,7 @@ static void a_heartbeat_carries_several_instances(void **state)
     ok(g->f, instance_refresh(g->f->db, g->catalog, ids, 3, LONG_LIFE,
                               &refreshed, &g->f->diag));
     assert_int_equal(refreshed, 2);
-    ok(g->f, coordinator_look(&a->coordinator, &acts, &g->f->diag));
+    ok(g->f, coordinator_poll(&a->coordinator, &acts, &g->f->diag));
     assert_false(acts);
     assert_int_equal(a->leases[0].count, PARTITIONS / 2);
 }
@@ -241,7 +241,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
     db_rollback(g->f->db);
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
                      2);
-    assert_true(look(g, b));
+    assert_true(poll_leases(g, b));
     act(g, b);
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
                      1);
@@ -260,7 +260,7 @@ static void what_lives_again_is_not_taken(void **state)
 
     settle(g);
     lapse(g, a);
-    assert_true(look(g, b));
+    assert_true(poll_leases(g, b));
     ok(g->f, instance_refresh(g->f->db, g->catalog, &id, 1, LONG_LIFE,
                               &refreshed, &g->f->diag));
     act(g, b);
@@ -281,7 +281,7 @@ static void what_was_held_meanwhile_is_not_taken(void **state)
     settle(g);
     lapse(g, a);
     c = arrive(g);
-    assert_true(look(g, c));
+    assert_true(poll_leases(g, c));
     b = arrive(g);
     lapse(g, c); /* so that all of it is the other one's */
     balance(g, b);

@@ -14,7 +14,7 @@
 #define SOURCE        "event-store"
 #define PATIENT       (60 * CLOCK_SECOND)
 #define HASTY         INT64_C(1000) /* SQLite has no lock that can be seen */
-#define LOOK_AGAIN_US 100
+#define POLL_AGAIN_US 100
 
 enum { ACTORS = 2, LINES = 1 + ACTORS * PARTITIONS };
 
@@ -124,7 +124,7 @@ static enum status commit_lines(struct actor *a)
 static enum status look_and_act(struct actor *a)
 {
     bool acts;
-    enum status status = coordinator_look(&a->i->coordinator, &acts, &a->diag);
+    enum status status = coordinator_poll(&a->i->coordinator, &acts, &a->diag);
 
     return status == STATUS_OK && acts
                ? coordinator_act(&a->i->coordinator, &a->diag)
@@ -234,7 +234,7 @@ static void until_still(struct play *p)
     for (int still = 0; still < 2 * ACTORS;) {
         still = is_still(p, &p->actors[still % ACTORS]) ? still + 1 : 0;
         if (still == 0) /* they may need the processor that this would take */
-            (void)usleep(LOOK_AGAIN_US);
+            (void)usleep(POLL_AGAIN_US);
         assert_true(clock_monotonic() < end);
     }
 }

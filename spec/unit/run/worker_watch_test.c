@@ -24,7 +24,7 @@ static const struct worker_watch_limits limits = {
     .hung = 60 * CLOCK_SECOND,
 };
 
-#define LOOK_US (CLOCK_SECOND / 20)
+#define POLL_US (CLOCK_SECOND / 20)
 #define START   (1000 * CLOCK_SECOND)
 
 struct watched {
@@ -44,8 +44,8 @@ static enum worker_life look_for(struct watched *w, int64_t us)
     enum worker_life life = LIFE_WELL;
 
     while (life == LIFE_WELL && w->now < until) {
-        w->now += LOOK_US;
-        life = worker_watch_look(&w->watch, w->pid, &w->memory.slot, &limits,
+        w->now += POLL_US;
+        life = worker_watch_poll(&w->watch, w->pid, &w->memory.slot, &limits,
                                  w->now);
     }
     return life;
@@ -118,12 +118,12 @@ static void one_that_does_not_is_silent_and_then_hung(void **state)
     since = w.now;
     assert_int_equal(look_for(&w, 3 * CLOCK_SECOND), LIFE_SILENT);
     assert_in_range(w.now - since, CLOCK_SECOND / 2, 3 * CLOCK_SECOND);
-    while (worker_watch_look(&w.watch, w.pid, &w.memory.slot, &limits,
-                             w.now += LOOK_US) == LIFE_SILENT)
+    while (worker_watch_poll(&w.watch, w.pid, &w.memory.slot, &limits,
+                             w.now += POLL_US) == LIFE_SILENT)
         assert_true(w.now - since < 100 * CLOCK_SECOND);
     assert_true(w.now - since > 58 * CLOCK_SECOND);
-    assert_int_equal(worker_watch_look(&w.watch, w.pid, &w.memory.slot, &limits,
-                                       w.now += LOOK_US),
+    assert_int_equal(worker_watch_poll(&w.watch, w.pid, &w.memory.slot, &limits,
+                                       w.now += POLL_US),
                      LIFE_HUNG);
 }
 
@@ -136,9 +136,9 @@ static void a_handler_that_burns_its_time_hangs(void **state)
 
     (void)state;
     begin(&w, pid);
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
     w.memory.slot.started_at = since = w.now;
-    while (look_for(&w, LOOK_US) == LIFE_WELL) {
+    while (look_for(&w, POLL_US) == LIFE_WELL) {
         assert_true(w.now - since < 2 * CLOCK_SECOND);
         usleep(20000);
     }
@@ -155,7 +155,7 @@ static void a_handler_that_waits_has_the_time_of_a_lock(void **state)
     (void)state;
     begin(&w, pid);
     wait_until_it_sleeps(pid);
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
     w.memory.slot.started_at = w.now;
     w.memory.slot.waits = 1;
     assert_int_equal(look_for(&w, 6 * CLOCK_SECOND), LIFE_WELL);
@@ -172,7 +172,7 @@ static void a_handler_that_waits_for_anything_else_hangs(void **state)
     (void)state;
     begin(&w, pid);
     wait_until_it_sleeps(pid);
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
     w.memory.slot.started_at = since = w.now;
     assert_int_equal(look_for(&w, 2 * CLOCK_SECOND), LIFE_HANDLER);
     assert_in_range(w.now - since, CLOCK_SECOND,
@@ -189,14 +189,14 @@ a_stopped_process_is_silent_and_its_handler_does_not_hang(void **state)
 
     (void)state;
     begin(&w, pid);
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
     w.memory.slot.started_at = w.now;
     assert_int_equal(look_for(&w, CLOCK_SECOND / 2), LIFE_WELL);
     kill(pid, SIGSTOP);
     assert_int_equal(waitpid(pid, &status, WUNTRACED), pid);
     for (int i = 0; i < 100; i++)
-        assert_int_equal(worker_watch_look(&w.watch, pid, &w.memory.slot,
-                                           &limits, w.now += LOOK_US),
+        assert_int_equal(worker_watch_poll(&w.watch, pid, &w.memory.slot,
+                                           &limits, w.now += POLL_US),
                          LIFE_SILENT);
     kill(pid, SIGCONT);
     /* it has half of its time left */
@@ -214,7 +214,7 @@ static void a_process_that_stays_stopped_in_a_handler_is_hung(void **state)
 
     (void)state;
     begin(&w, pid);
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
     w.memory.slot.started_at = w.now;
     assert_int_equal(look_for(&w, CLOCK_SECOND / 2), LIFE_WELL);
     kill(pid, SIGSTOP);
@@ -222,12 +222,12 @@ static void a_process_that_stays_stopped_in_a_handler_is_hung(void **state)
     /* a supervisor that was stopped, too, has not seen how long */
     w.now += 1000 * CLOCK_SECOND;
     since = w.now;
-    while (worker_watch_look(&w.watch, pid, &w.memory.slot, &limits,
-                             w.now += LOOK_US) == LIFE_SILENT)
+    while (worker_watch_poll(&w.watch, pid, &w.memory.slot, &limits,
+                             w.now += POLL_US) == LIFE_SILENT)
         assert_true(w.now - since < 70 * CLOCK_SECOND);
     assert_true(w.now - since > 58 * CLOCK_SECOND);
-    assert_int_equal(worker_watch_look(&w.watch, pid, &w.memory.slot, &limits,
-                                       w.now += LOOK_US),
+    assert_int_equal(worker_watch_poll(&w.watch, pid, &w.memory.slot, &limits,
+                                       w.now += POLL_US),
                      LIFE_HUNG);
     end(pid);
 }
@@ -241,7 +241,7 @@ static void one_that_nobody_looked_at_is_not_to_blame(void **state)
     w.memory.slot.ticked_at = w.now;
     assert_int_equal(look_for(&w, CLOCK_SECOND), LIFE_WELL);
     w.now += 1000 * CLOCK_SECOND;
-    assert_int_equal(look_for(&w, LOOK_US), LIFE_WELL);
+    assert_int_equal(look_for(&w, POLL_US), LIFE_WELL);
 }
 
 static void no_value_of_a_slot_makes_it_live_for_ever(void **state)

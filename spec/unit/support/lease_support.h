@@ -139,11 +139,11 @@ static inline int ground_teardown_mariadb(void **state)
 
 /* --- steps ---------------------------------------------------------------- */
 
-static inline bool look(struct ground *g, struct instance *i)
+static inline bool poll_leases(struct ground *g, struct instance *i)
 {
     bool acts = false;
 
-    ok(g->f, coordinator_look(&i->coordinator, &acts, &g->f->diag));
+    ok(g->f, coordinator_poll(&i->coordinator, &acts, &g->f->diag));
     return acts;
 }
 
@@ -154,7 +154,7 @@ static inline void act(struct ground *g, struct instance *i)
 
 static inline void balance(struct ground *g, struct instance *i)
 {
-    if (look(g, i))
+    if (poll_leases(g, i))
         act(g, i);
 }
 
@@ -169,7 +169,7 @@ static inline void settle(struct ground *g)
         for (size_t n = 0; n < g->count; n++) {
             struct instance *i = &g->instances[n];
 
-            if (!i->coordinator.joined || !look(g, i))
+            if (!i->coordinator.joined || !poll_leases(g, i))
                 continue;
             acts = true;
             act(g, i);

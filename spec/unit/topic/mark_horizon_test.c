@@ -207,11 +207,11 @@ static void a_reader_without_rights_reads_to_the_safe_end(void **state)
     int64_t upto = -1;
     int64_t position = draw(w, writer, 1);
 
-    ok(&w->f, high_water_mark_look(w->f.db, w->catalog, TOPIC_EVENT_STORE,
+    ok(&w->f, high_water_mark_poll(w->f.db, w->catalog, TOPIC_EVENT_STORE,
                                    &upto, &w->f.diag));
     assert_int_equal(upto, 0);
     end(w, writer, true);
-    ok(&w->f, high_water_mark_look(w->f.db, w->catalog, TOPIC_EVENT_STORE,
+    ok(&w->f, high_water_mark_poll(w->f.db, w->catalog, TOPIC_EVENT_STORE,
                                    &upto, &w->f.diag));
     assert_int_equal(upto, position);
     db_close(writer);

@@ -9,7 +9,7 @@
 
 /* --- under load ---------------------------------------------------------- */
 
-enum { LOOKS = 1000, END_LOOKS = 60000, WRITING = 2 };
+enum { POLLS = 1000, END_POLLS = 60000, WRITING = 2 };
 
 struct writing {
     struct world *w;
@@ -72,7 +72,7 @@ static int64_t count_up_to(struct world *w, int64_t position)
 static void nothing_appears_up_to_a_mark_that_was_seen(void **state)
 {
     struct world *w = *state;
-    static int64_t marks[LOOKS], counts[LOOKS];
+    static int64_t marks[POLLS], counts[POLLS];
     struct writing writers[WRITING];
     pthread_t threads[WRITING];
     int64_t moves = 0;
@@ -85,7 +85,7 @@ static void nothing_appears_up_to_a_mark_that_was_seen(void **state)
         assert_int_equal(
             pthread_create(&threads[i], NULL, write_on, &writers[i]), 0);
     }
-    for (int i = 0; i < LOOKS; i++) {
+    for (int i = 0; i < POLLS; i++) {
         marks[i] = detect(w);
         counts[i] = count_up_to(w, marks[i]);
         moves += i > 0 && marks[i] > marks[i - 1];
@@ -97,8 +97,8 @@ static void nothing_appears_up_to_a_mark_that_was_seen(void **state)
             fail_msg("%s", writers[i].diag.message);
         db_close(writers[i].db);
     }
-    assert_true(moves > LOOKS / 20); /* the load was real */
-    for (int i = 0; i < LOOKS; i++) {
+    assert_true(moves > POLLS / 20); /* the load was real */
+    for (int i = 0; i < POLLS; i++) {
         if (count_up_to(w, marks[i]) != counts[i])
             fail_msg("look %d: a row up to the mark %lld appeared later", i,
                      (long long)marks[i]);
@@ -134,7 +134,7 @@ static void looks_in_the_server(struct world *w, struct buffer *script)
     buffer_append_string(
         script, "DO $do$ DECLARE e bigint; highest bigint := 0; "
                 "a bigint; b bigint; held boolean; BEGIN FOR i IN 1..");
-    buffer_printf(script, "%d LOOP EXECUTE $q$", END_LOOKS);
+    buffer_printf(script, "%d LOOP EXECUTE $q$", END_POLLS);
     for (size_t i = 0; i < sql.len; i++)
         buffer_append_char(script, sql.data[i] == '?' ? '$' : sql.data[i]);
     buffer_append_string(
