@@ -179,7 +179,7 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
             buffer_clear(&request->response);
         }
     }
-    log_tell(&session->app.log, false);
+    log_report(&session->app.log, false);
 }
 
 static void sleep_until(struct thread *thread, int64_t at)

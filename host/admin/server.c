@@ -349,7 +349,7 @@ static void sweep(struct server *server, int64_t now)
          c = LIST_NEXT(c, link))
         if (c->deadline != 0 && c->deadline < now)
             (void)shutdown(c->fd, SHUT_RDWR);
-    log_tell(&server->log, false);
+    log_report(&server->log, false);
     if (admin_pool_is_hung(server->pool)) {
         log_write(&server->log, LOG_ERROR, NULL,
                   "a script exceeded limits.time and cannot be interrupted; "
@@ -502,7 +502,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     arena_free(&server.routes.arena);
     buffer_free(&server.certificate);
     buffer_free(&server.key);
-    log_tell(&server.log, true);
+    log_report(&server.log, true);
     log_limit_free(server.log.limit);
     close(server.done_fd);
     return status;

@@ -330,7 +330,7 @@ int64_t application_patience(const struct settings *settings)
 
 void application_close(struct application *app)
 {
-    log_tell(&app->log, true);
+    log_report(&app->log, true);
     script_close(app->script);
     app->script = NULL;
     http_client_free(app->http);

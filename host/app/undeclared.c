@@ -114,8 +114,8 @@ static enum status find(struct application *app, struct undeclared_list *list,
     return status;
 }
 
-enum status undeclared_tell(struct application *app, struct text declared,
-                            struct diag *diag)
+enum status undeclared_log(struct application *app, struct text declared,
+                           struct diag *diag)
 {
     struct undeclared_list list = {.declared = declared, .arena = ARENA_EMPTY};
     struct buffer remedy = BUFFER_EMPTY;
@@ -137,7 +137,7 @@ enum status undeclared_tell(struct application *app, struct text declared,
     return status;
 }
 
-enum status undeclared_tell_scripts(struct application *app, struct diag *diag)
+enum status undeclared_log_scripts(struct application *app, struct diag *diag)
 {
     struct buffer declared = BUFFER_EMPTY;
     size_t count = 0;
@@ -147,7 +147,7 @@ enum status undeclared_tell_scripts(struct application *app, struct diag *diag)
 
     for (size_t i = 0; i < count; i++)
         undeclared_add(&declared, declarations[i].name);
-    status = undeclared_tell(app, buffer_text(&declared), diag);
+    status = undeclared_log(app, buffer_text(&declared), diag);
     buffer_free(&declared);
     return status;
 }

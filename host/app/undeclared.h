@@ -23,10 +23,10 @@ void undeclared_remedy(const char *type, const char *name, int64_t sagas,
 void undeclared_add(struct buffer *declared, const char *name);
 
 /** Warns in the log of each consumer that is not in the list. */
-enum status undeclared_tell(struct application *app, struct text declared,
-                            struct diag *diag) MUST_CHECK;
+enum status undeclared_log(struct application *app, struct text declared,
+                           struct diag *diag) MUST_CHECK;
 /** The same with what the application's scripts declare. */
-enum status undeclared_tell_scripts(struct application *app,
-                                    struct diag *diag) MUST_CHECK;
+enum status undeclared_log_scripts(struct application *app,
+                                   struct diag *diag) MUST_CHECK;
 
 #endif

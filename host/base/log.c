@@ -321,7 +321,7 @@ static void keep(const struct log *log, uint64_t kind,
     log_limit_keep(log->limit, kind, &line);
 }
 
-void log_tell(const struct log *log, bool all)
+void log_report(const struct log *log, bool all)
 {
     struct log_line line;
     int64_t repeats;

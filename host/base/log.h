@@ -52,7 +52,7 @@ void log_write_at(const char *place, const struct log *log,
 
 /** Writes what the limit has left out and whose time has come; whoever goes on
  * for long calls it now and then, and at the end with `all`. */
-void log_tell(const struct log *log, bool all);
+void log_report(const struct log *log, bool all);
 
 /** Appends a pair for log_about.fields, the value quoted where it must be. */
 void log_field(struct buffer *fields, const char *key, struct text value);

@@ -7,11 +7,11 @@
 /* Lines that are alike. */
 struct kind {
     uint64_t id;
-    int passed;       /* of the first few */
-    int64_t told_at;  /* when one passed last */
-    int64_t seen_at;  /* when there was one at all */
-    int64_t left_out; /* since then */
-    bool kept;        /* `newest` is the last of them */
+    int passed;        /* of the first few */
+    int64_t logged_at; /* when one passed last */
+    int64_t seen_at;   /* when there was one at all */
+    int64_t left_out;  /* since then */
+    bool kept;         /* `newest` is the last of them */
     struct log_line newest;
 };
 
@@ -107,7 +107,7 @@ static struct kind *find_or_add(struct log_limit *limit, uint64_t id,
 static bool passes(const struct kind *kind, int64_t now)
 {
     return kind->passed < LOG_LIMIT_FIRST ||
-           now - kind->told_at >= LOG_LIMIT_PAUSE;
+           now - kind->logged_at >= LOG_LIMIT_PAUSE;
 }
 
 bool log_limit_pass(struct log_limit *limit, uint64_t id, int64_t now,
@@ -125,7 +125,7 @@ bool log_limit_pass(struct log_limit *limit, uint64_t id, int64_t now,
     *left_out = kind->left_out;
     if (pass) {
         kind->passed += kind->passed < LOG_LIMIT_FIRST;
-        kind->told_at = now;
+        kind->logged_at = now;
         kind->left_out = 0;
         log_line_free(&kind->newest);
         kind->kept = false;
@@ -173,7 +173,7 @@ bool log_limit_next(struct log_limit *limit, int64_t now, bool all,
         kind->newest = (struct log_line){.level = 0};
         kind->kept = false;
         kind->left_out = 0;
-        kind->told_at = now;
+        kind->logged_at = now;
     }
     pthread_mutex_unlock(&limit->lock);
     return found;

@@ -38,8 +38,8 @@ static void print_accepted(const struct aggregate_outcome *outcome,
 }
 
 /* For a person; `details` are JSON as it is. */
-static enum status tell_rejected(const struct aggregate_outcome *outcome,
-                                 struct diag *diag)
+static enum status report_rejected(const struct aggregate_outcome *outcome,
+                                   struct diag *diag)
 {
     bool details = outcome->details.data != NULL;
 
@@ -67,7 +67,7 @@ static enum status print(struct cli *cli,
         return STATUS_OK;
     if (cli->json) /* it is told already */
         cli->exit_code = cli_exit_code(STATUS_REFUSED);
-    return tell_rejected(outcome, diag);
+    return report_rejected(outcome, diag);
 }
 
 /* --- what is asked for ---------------------------------------------------- */

@@ -127,8 +127,8 @@ void dead_letters_print_whole(struct cli *cli, const struct letters *letters)
 
 /* --- what changed --------------------------------------------------------- */
 
-static void tell_consumer(struct buffer *out, const struct letters_consumer *c,
-                          bool deleted)
+static void report_consumer(struct buffer *out,
+                            const struct letters_consumer *c, bool deleted)
 {
     buffer_printf(out, "%s '%s': ", c->type, c->name);
     operator_count(out, c->changed, "message");
@@ -156,7 +156,7 @@ void dead_letters_print_change(struct cli *cli, const struct letters_result *r,
     }
     for (size_t i = 0; i < r->nconsumers; i++) {
         buffer_clear(&line);
-        tell_consumer(&line, &r->consumers[i], deleted);
+        report_consumer(&line, &r->consumers[i], deleted);
         output_safe(&out, buffer_text(&line));
         buffer_append_char(&out, '\n');
     }

@@ -25,7 +25,7 @@ enum status cli_load(struct cli *cli, struct diag *diag)
     if (status == STATUS_OK)
         status = script_check_run(&cli->settings, diag);
     if (status != STATUS_OK)
-        script_check_tell_failure(diag);
+        script_check_report_failure(diag);
     /* the supervisor says it */
     cli->exit_code = cli_exit_code(status);
     return status;

@@ -70,9 +70,9 @@ void progress_part(struct progress *progress, int64_t done, int64_t total)
     if (progress->out == NULL ||
         (progress->visible && now - progress->shown_us < INTERVAL))
         return;
-    if (!progress->told)
+    if (!progress->reported)
         progress->first = done;
-    progress->told = progress->visible = true;
+    progress->reported = progress->visible = true;
     progress->shown_us = now;
     left = seconds_left(progress, done, total, now);
 

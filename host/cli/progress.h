@@ -15,7 +15,7 @@ struct progress {
     int64_t shown_us;
     bool visible;  /* a line stands on the terminal */
     int64_t first; /* of progress_part: what was done when it was first told */
-    bool told;     /* ... and that it was */
+    bool reported; /* ... and that it was */
 };
 
 /** `what` is borrowed. */

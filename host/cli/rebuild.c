@@ -84,11 +84,11 @@ static void print_result(struct cli *cli, const struct op_call *call)
 
 /* What --wait knows of the looks before. */
 struct waiting {
-    int64_t done;     /* where the replay stood ... */
-    int64_t moved_at; /* monotonic: ... since then */
-    int without_host; /* looks in a row that saw no host */
-    bool told_host;   /* since there was one */
-    bool told;
+    int64_t done;       /* where the replay stood ... */
+    int64_t moved_at;   /* monotonic: ... since then */
+    int without_host;   /* looks in a row that saw no host */
+    bool reported_host; /* since there was one */
+    bool reported;
 };
 
 /* Only a running host replays, and one that has just begun is not seen at
@@ -102,22 +102,22 @@ static bool is_side_by_side(struct cli *cli)
     return cli_given(cli, "side-by-side") || cli_given(cli, "rollback");
 }
 
-static void tell_no_host(struct cli *cli, struct waiting *waiting,
-                         struct progress *shown,
-                         const struct rebuild_progress *now,
-                         const char *consumer)
+static void report_no_host(struct cli *cli, struct waiting *waiting,
+                           struct progress *shown,
+                           const struct rebuild_progress *now,
+                           const char *consumer)
 {
     int polls = is_side_by_side(cli) ? POLLS_WITHOUT_SHADOW_HOST
                                      : POLLS_WITHOUT_HOST;
 
     if (now->hosts > 0) {
         waiting->without_host = 0;
-        waiting->told_host = false;
+        waiting->reported_host = false;
         return;
     }
-    if (++waiting->without_host < polls || waiting->told_host)
+    if (++waiting->without_host < polls || waiting->reported_host)
         return;
-    waiting->told_host = true;
+    waiting->reported_host = true;
     progress_end(shown);
     fprintf(
         cli->err,
@@ -127,10 +127,10 @@ static void tell_no_host(struct cli *cli, struct waiting *waiting,
         consumer, now->done, now->through);
 }
 
-static void tell_no_move(struct cli *cli, struct waiting *waiting,
-                         struct progress *shown,
-                         const struct rebuild_progress *now,
-                         const char *consumer)
+static void report_no_move(struct cli *cli, struct waiting *waiting,
+                           struct progress *shown,
+                           const struct rebuild_progress *now,
+                           const char *consumer)
 {
     int64_t at = clock_monotonic();
 
@@ -138,10 +138,10 @@ static void tell_no_move(struct cli *cli, struct waiting *waiting,
         waiting->done = now->done;
         waiting->moved_at = at;
     }
-    if (waiting->told || now->hosts == 0 ||
+    if (waiting->reported || now->hosts == 0 ||
         at - waiting->moved_at < PATIENCE_US)
         return;
-    waiting->told = true;
+    waiting->reported = true;
     progress_end(shown);
     fprintf(cli->err,
             "projection '%s' has not moved from position %" PRId64
@@ -197,8 +197,8 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
                               consumer);
         progress_part(&shown, now.done, now.through);
         if (status == STATUS_OK && !cli->quiet) {
-            tell_no_host(cli, &waiting, &shown, &now, consumer);
-            tell_no_move(cli, &waiting, &shown, &now, consumer);
+            report_no_host(cli, &waiting, &shown, &now, consumer);
+            report_no_move(cli, &waiting, &shown, &now, consumer);
         }
         nanosleep(&pause, NULL);
     }

@@ -132,7 +132,7 @@ static enum status run_here(struct cli *cli, struct diag *diag)
     status = start_host(&start, &app, NULL, &host, diag);
     if (status == STATUS_OK) {
         /* worth a warning, and no reason not to run */
-        (void)!undeclared_tell_scripts(&app, &ignored);
+        (void)!undeclared_log_scripts(&app, &ignored);
         if (cli_given(cli, "until-idle"))
             status = run_until_idle(cli, host, stop, diag);
         else

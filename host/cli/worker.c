@@ -29,7 +29,7 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
     cli->settings_loaded = status == STATUS_OK;
     options.settings = &cli->settings;
     if (status != STATUS_OK)
-        worker_tell_failure(diag);
+        worker_report_failure(diag);
     else
         status = worker_run(&options, diag);
     /* the supervisor has been told, and says it once for all workers */

@@ -24,11 +24,11 @@ void config_change_begin(struct config_change *change,
                          const struct settings *settings)
 {
     change->settings = settings;
-    change->told = false;
+    change->logged = false;
     (void)digest_file(settings, change->read);
 }
 
-void config_change_tell(struct config_change *change, const struct log *log)
+void config_change_log(struct config_change *change, const struct log *log)
 {
     char now[DIGEST_LEN + 1];
     bool same;
@@ -36,10 +36,10 @@ void config_change_tell(struct config_change *change, const struct log *log)
     if (!digest_file(change->settings, now))
         return;
     same = strcmp(now, change->read) == 0;
-    if (!same && !change->told)
+    if (!same && !change->logged)
         log_write(log, LOG_WARN, NULL,
                   "%s has changed: a reload covers only scripts, so restart "
                   "the host to apply the configuration",
                   change->settings->config_path);
-    change->told = !same;
+    change->logged = !same;
 }

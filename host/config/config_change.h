@@ -14,7 +14,7 @@
 struct config_change {
     const struct settings *settings;
     char read[DIGEST_LEN + 1]; /* of the file as it was at the start */
-    bool told;
+    bool logged;
 };
 
 /** The file is as the host has read it. `settings` is borrowed. */
@@ -23,6 +23,6 @@ void config_change_begin(struct config_change *change,
 
 /** Looks at it again, and writes a log line when there is something to tell. A
  * file that cannot be read is left for later: maybe it is just being saved. */
-void config_change_tell(struct config_change *change, const struct log *log);
+void config_change_log(struct config_change *change, const struct log *log);
 
 #endif

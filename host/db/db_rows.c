@@ -72,19 +72,20 @@ static void describe_cell(struct db_rows *rows, size_t column, char *out)
 }
 
 /* Columns that come first tell which row it is: enough to find it by hand. */
-#define COLUMNS_TOLD 3
+#define COLUMNS_NAMED 3
 
 static void describe_row(struct db_rows *rows, struct buffer *out)
 {
     size_t count = rows->driver->columns(rows) - rows->hidden;
-    size_t told = 0;
+    size_t named = 0;
     char cell[CELL_SIZE];
 
-    for (size_t i = 0; i < count && told < COLUMNS_TOLD; i++) {
+    for (size_t i = 0; i < count && named < COLUMNS_NAMED; i++) {
         if (i == rows->mismatch_column)
             continue;
         describe_cell(rows, i, cell);
-        buffer_printf(out, "%s%s = %s", told++ == 0 ? ", in the row of " : ", ",
+        buffer_printf(out, "%s%s = %s",
+                      named++ == 0 ? ", in the row of " : ", ",
                       rows->driver->column_name(rows, i), cell);
     }
 }

@@ -133,7 +133,7 @@ struct declaration {
     size_t ndeadlines;
     const struct saga_step_rule *steps; /* of an orchestrated saga */
     size_t nsteps;
-    bool tells_end; /* has an on_end function */
+    bool reports_end; /* has an on_end function */
     /* routes: without `types`, they take every type */
     const struct publisher *publisher;
     bool maps; /* has a map function */

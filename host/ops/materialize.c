@@ -151,9 +151,10 @@ static enum status read_stored(struct materializer *m, struct diag *diag)
 
 /* --- the fold ------------------------------------------------------------ */
 
-static enum status tell(const struct message *message, const char *what,
-                        const struct failure *failure, enum status status,
-                        struct diag *diag)
+static enum status report_failure(const struct message *message,
+                                  const char *what,
+                                  const struct failure *failure,
+                                  enum status status, struct diag *diag)
 {
     if (status != STATUS_FAILED)
         return status;
@@ -188,7 +189,7 @@ static enum status find_keys(struct materializer *m,
 
     m->found = false;
     if (m->declaration->own_key)
-        return tell(
+        return report_failure(
             message, "has unknown keys", &failure,
             m->handler.ops->keys(m->handler.code, &call, take_key, m, &failure),
             diag);
@@ -222,7 +223,8 @@ static enum status apply(struct materializer *m, const struct message *message,
         status = m->handler.ops->apply_state(m->handler.code, &call, SLOT,
                                              &outcome, &failure, diag);
     if (status != STATUS_OK)
-        return tell(message, "cannot be applied", &failure, status, diag);
+        return report_failure(message, "cannot be applied", &failure, status,
+                              diag);
     m->result->messages++;
     if (outcome == HANDLER_UNTOUCHED)
         return STATUS_OK;
@@ -244,11 +246,11 @@ static enum status keep_state(struct materializer *m,
         return STATUS_OK;
     fields = mem_alloc((m->declaration->nfields + 1) * sizeof(*fields));
     buffer_clear(&m->state);
-    status = tell(message, "leaves a state that cannot be stored", &failure,
-                  m->handler.ops->state_encode(m->handler.code, &call, SLOT,
-                                               &m->state, fields, &arena,
-                                               &failure),
-                  diag);
+    status = report_failure(
+        message, "leaves a state that cannot be stored", &failure,
+        m->handler.ops->state_encode(m->handler.code, &call, SLOT, &m->state,
+                                     fields, &arena, &failure),
+        diag);
     m->loaded = false;
     mem_free(fields);
     arena_free(&arena);

@@ -157,7 +157,7 @@ static void *run(void *arg)
             metrics_add(tracer->metrics, METRIC_SPANS,
                         deliver(tracer, &body) ? "exported" : "dropped", "",
                         count);
-        log_tell(&tracer->log, last);
+        log_report(&tracer->log, last);
     }
     buffer_free(&body);
     return NULL;

@@ -180,7 +180,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     enum status status = STATUS_OK;
 
     c->began = clock_monotonic();
-    apply_tell_slot(c, poll->after);
+    apply_set_slot(c, poll->after);
     c->nunits = c->nentries = c->nskipping = 0;
     c->met_recorded = false;
     undelivered_keys_clear(&c->newly);
@@ -265,7 +265,7 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     c->conflicts = 0;
     recovery_passed(c, poll, through);
     keep_holds(c);
-    apply_entries_told(c);
+    apply_report_entries(c);
     apply_committed(c);
     if (c->met_recorded) { /* what it holds counts from now on */
         c->held_known = false;

@@ -93,7 +93,7 @@ void apply_search_resume(struct apply_search *search, int conflicts);
 
 /** Says in the worker's slot that the calls to come are this consumer's, for
  * messages behind `after` (ATTEMPT_RETRY: for undelivered ones). */
-void apply_tell_slot(const struct consumer *consumer, int64_t after);
+void apply_set_slot(const struct consumer *consumer, int64_t after);
 
 /** Adds a unit to the batch. */
 void apply_unit_add(struct consumer *consumer, const struct unit *unit);
@@ -117,11 +117,11 @@ enum status apply_record(struct consumer *consumer, bool halt,
 
 /** After the commit: counts and logs what became of the messages among the
  * entries that failed, and knows when they are tried again. */
-void apply_entries_told(struct consumer *consumer);
+void apply_report_entries(struct consumer *consumer);
 
 /** The same for one of them. */
-void apply_entry_told(struct consumer *consumer,
-                      const struct undelivered_entry *entry);
+void apply_report_entry(struct consumer *consumer,
+                        const struct undelivered_entry *entry);
 
 /** Takes a failure into the memory of the batch. */
 const struct failure *apply_keep_failure(struct consumer *consumer,

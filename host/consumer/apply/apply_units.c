@@ -28,7 +28,7 @@ void apply_entry_add(struct consumer *c, const struct undelivered_entry *entry)
     c->entries[c->nentries++] = *entry;
 }
 
-void apply_tell_slot(const struct consumer *c, int64_t after)
+void apply_set_slot(const struct consumer *c, int64_t after)
 {
     attempt_slot_consumer(c->env->slot, &(struct attempt_consumer){
                                             .type = c->name.type,
@@ -69,8 +69,8 @@ void apply_log_failure(const struct consumer *c, const struct message *message,
               TEXT_ARGS(message->type), failure->reason, follows);
 }
 
-static void tell_entry(const struct consumer *c,
-                       const struct undelivered_entry *e)
+static void log_entry(const struct consumer *c,
+                      const struct undelivered_entry *e)
 {
     int64_t wait = e->next_retry_at - consumer_clock(c->env);
     enum log_level level = LOG_ERROR;
@@ -108,16 +108,16 @@ static void tell_entry(const struct consumer *c,
     apply_log_failure(c, e->message, level, e->failure, follows);
 }
 
-void apply_entry_told(struct consumer *c, const struct undelivered_entry *e)
+void apply_report_entry(struct consumer *c, const struct undelivered_entry *e)
 {
     observe_failed(c, e->failure);
     if (e->status == UNDELIVERED_FAILED &&
         e->next_retry_at < c->retries.next_at)
         c->retries.next_at = e->next_retry_at;
-    tell_entry(c, e);
+    log_entry(c, e);
 }
 
-void apply_entries_told(struct consumer *c)
+void apply_report_entries(struct consumer *c)
 {
     if (c->nentries > 0)
         c->retries.any = true;
@@ -132,7 +132,7 @@ void apply_entries_told(struct consumer *c)
         if (e->failure == NULL ||
             (i > 0 && e->unresolved && e->message == e[-1].message))
             continue;
-        apply_entry_told(c, e);
+        apply_report_entry(c, e);
     }
     for (size_t i = 0; i < c->nskipping; i++) {
         const struct skip *skip = &c->skipping[i];
@@ -431,7 +431,7 @@ static enum status run_alone(struct consumer *c, size_t unit,
     struct db *db = c->env->db;
     int outside = db_savepoints(db);
     int64_t tag = -1;
-    bool told = false; /* *failure is set */
+    bool has_failure = false; /* *failure is set */
     enum status status;
 
     *verdict = APPLY_DONE;
@@ -442,15 +442,15 @@ static enum status run_alone(struct consumer *c, size_t unit,
     if (status == STATUS_OK)
         status = observe_apply(c, &c->units[unit], 0, verdict, failure, diag);
     observe_flush(c);
-    told = status == STATUS_OK && *verdict != APPLY_DONE;
+    has_failure = status == STATUS_OK && *verdict != APPLY_DONE;
     if (status == STATUS_OK && *verdict == APPLY_DONE) {
         status = ops->finish(self, db, failure, diag);
-        told = status == STATUS_FAILED;
+        has_failure = status == STATUS_FAILED;
         if (status == STATUS_OK)
             status = flush_in_time(c, &tag, diag);
     }
     if (applier_is_fault(status)) {
-        if (!told)
+        if (!has_failure)
             refused_because(c, tag, diag, failure);
         *verdict = APPLY_FAILED;
         status = STATUS_OK;

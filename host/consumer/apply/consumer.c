@@ -149,7 +149,7 @@ enum status consumer_reload(struct consumer *c, struct diag *diag)
         return status;
     take_leases(c);
     if (ran)
-        declared_tell_halted(c);
+        declared_log_halted(c);
     if (!ran || c->row.epoch != epoch) {
         c->unchecked = true;
         traits_expire(c->env->db); /* a rebuild may recreate tables */

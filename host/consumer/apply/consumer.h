@@ -141,7 +141,7 @@ struct consumer {
     size_t recovery_retries; /* so many of what is due to be tried again, too */
     bool recovery_turn;   /* the page in hand is of these, not of the others */
     bool recovery_singly; /* one message at a time: two have died there */
-    bool recovery_told;
+    bool recovery_logged;
     struct consumer_counted counted;
     struct checkpoints stored;  /* as committed */
     struct checkpoints reached; /* stored, or further over empty stretches */

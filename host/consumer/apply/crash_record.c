@@ -192,7 +192,7 @@ static bool counts_more(const struct crash *crash,
         return false;
     return a->kind == ATTEMPT_ON_ERROR || row->failure_count < a->attempt ||
            (row->failure_count == a->attempt &&
-            text_equal(row->reason, text_of(FAILURE_UNTOLD)));
+            text_equal(row->reason, text_of(FAILURE_UNFINISHED)));
 }
 
 static void raise_row(struct crash *crash,
@@ -312,7 +312,7 @@ static void record_key(struct crash *crash, struct undelivered_entry *entry)
         insert_for(crash, entry, a->partition);
 }
 
-static void tell(const struct crash *crash, const struct message *message)
+static void log_crash(const struct crash *crash, const struct message *message)
 {
     const struct attempt *a = crash->attempt;
     char id[UUID_TEXT_LEN + 1], cause[FAILURE_CAUSE_SIZE];
@@ -425,10 +425,11 @@ enum status crash_record_attempt(const struct consumer_env *env,
             db_rollback(env->db);
     }
     if (*recorded)
-        tell(&crash, message != NULL ? message
-                                     : &(const struct message){
-                                           .type = TEXT_LITERAL("a message"),
-                                       });
+        log_crash(&crash, message != NULL
+                              ? message
+                              : &(const struct message){
+                                    .type = TEXT_LITERAL("a message"),
+                                });
     checkpoints_free(&crash.stored);
     event_page_free(&crash.page);
     arena_free(&crash.arena);

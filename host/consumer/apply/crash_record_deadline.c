@@ -10,7 +10,7 @@ static enum status record(const struct consumer_env *env,
                           int64_t *rows, struct diag *diag)
 {
     const struct message message = {.id = a->message_id};
-    const struct text untold = TEXT_LITERAL(FAILURE_UNTOLD);
+    const struct text unknown_cause = TEXT_LITERAL(FAILURE_UNFINISHED);
     struct db_value next_at = db_null();
     char id[UUID_TEXT_LEN + 1];
     int64_t now;
@@ -30,7 +30,7 @@ static enum status record(const struct consumer_env *env,
                               again ? DEADLINE_FAILED : DEADLINE_DEAD_LETTER)),
                           next_at,
                           db_string(failure->reason),
-                          db_text_value(untold),
+                          db_text_value(unknown_cause),
                       },
                       6, rows, diag);
 }

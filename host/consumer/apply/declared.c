@@ -105,7 +105,7 @@ enum status declared_overtaken(const struct consumer *c,
     return STATUS_REFUSED;
 }
 
-void declared_tell_halted(const struct consumer *c)
+void declared_log_halted(const struct consumer *c)
 {
     if (!is_halted_by_change(c))
         return;
@@ -118,8 +118,8 @@ void declared_tell_halted(const struct consumer *c)
               c->name.name, c->name.name);
 }
 
-void declared_tell(const struct consumer *c,
-                   const struct declared_outcome *outcome)
+void declared_log(const struct consumer *c,
+                  const struct declared_outcome *outcome)
 {
     const struct log_about about = {.consumer = c->name.name,
                                     .topic = c->source};
@@ -194,7 +194,7 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
         db_rollback(env->db);
         return status;
     }
-    declared_tell(c, &outcome);
+    declared_log(c, &outcome);
     c->unchecked = false;
     return STATUS_OK;
 }

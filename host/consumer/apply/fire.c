@@ -56,7 +56,7 @@ void fire_begin_recovery(struct consumer *c)
     c->fire.recovering = RECOVERY_MAX;
 }
 
-void fire_told(struct consumer *c, int64_t due_at)
+void fire_set_next(struct consumer *c, int64_t due_at)
 {
     if (due_at < c->fire.next_at)
         c->fire.next_at = due_at;
@@ -74,7 +74,7 @@ void fire_note(struct consumer *c)
         c = c->first;
     if (due_at < c->fire.next_at)
         c->fire.not_before = 0;
-    fire_told(c, due_at);
+    fire_set_next(c, due_at);
 }
 
 int64_t fire_left(const struct consumer *c)
@@ -276,10 +276,10 @@ static enum status count_attempt(struct consumer *c, struct batch *batch,
         .attempts = attempt_of(batch, row),
         .next_at = row->next_at,
     };
-    struct failure untold;
+    struct failure unknown_cause;
 
-    failure_recorded(&untold, text_of(FAILURE_UNTOLD));
-    counted.failure = apply_keep_failure(c, &untold);
+    failure_recorded(&unknown_cause, text_of(FAILURE_UNFINISHED));
+    counted.failure = apply_keep_failure(c, &unknown_cause);
     c->fire.counted = row->id;
     c->fire.counted_attempts = counted.attempts;
     return deadline_fail(c->env->db, c->env->names, &counted, 1, &c->arena,
@@ -366,7 +366,7 @@ static enum status run_units(struct consumer *c, struct batch *batch,
                                 batch->count * sizeof(*batch->failed));
     batch->fails = arena_alloc(&c->arena, batch->count);
     c->began = clock_monotonic();
-    apply_tell_slot(c, ATTEMPT_RETRY);
+    apply_set_slot(c, ATTEMPT_RETRY);
     undelivered_keys_clear(&c->newly);
     rows_to_units(c, batch);
     status = apply_units(c, &run, repeat, diag);
@@ -421,8 +421,8 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
 
 /* --- after it ------------------------------------------------------------- */
 
-static void tell(const struct consumer *c, const struct deadline_failed *f,
-                 int64_t now)
+static void log_failure(const struct consumer *c,
+                        const struct deadline_failed *f, int64_t now)
 {
     const struct deadline *d = f->deadline;
     int64_t wait = f->next_at - now;
@@ -484,7 +484,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
         if (batch->failed[i].failure->waits)
             continue;
         observe_failed(c, batch->failed[i].failure);
-        tell(c, &batch->failed[i], batch->now);
+        log_failure(c, &batch->failed[i], batch->now);
     }
 }
 
@@ -545,7 +545,7 @@ enum status fire_end(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     char id[UUID_TEXT_LEN + 1];
-    struct text untold = TEXT_LITERAL(FAILURE_UNTOLD);
+    struct text unknown_cause = TEXT_LITERAL(FAILURE_UNFINISHED);
     struct checkpoint_lock lock = {.epoch = 0};
     bool run;
     enum status status;
@@ -561,7 +561,7 @@ enum status fire_end(struct consumer *c, struct diag *diag)
                         (struct db_value[]){
                             db_string(id),
                             db_integer(c->fire.counted_attempts),
-                            db_text_value(untold),
+                            db_text_value(unknown_cause),
                         },
                         3, NULL, diag);
     if (status == STATUS_OK)

@@ -6,7 +6,7 @@
  *
  * When to look is known without asking: the earliest due time of what this
  * process has set, and of what it found at its last look. What it holds newly
- * is looked at at once; what an operator changed is told by fire_told.
+ * is looked at at once; what an operator changed is told by fire_set_next.
  */
 #ifndef HOST_CONSUMER_APPLY_FIRE_H
 #define HOST_CONSUMER_APPLY_FIRE_H
@@ -32,7 +32,7 @@ void fire_note(struct consumer *consumer);
 
 /** Somebody found out that one is due at this time, by the clock of
  * consumer/store/deadline.h. */
-void fire_told(struct consumer *consumer, int64_t due_at);
+void fire_set_next(struct consumer *consumer, int64_t due_at);
 
 /** Microseconds until something is due, 0 or less when it is, INT64_MAX when
  * nothing is known to be. */

@@ -29,7 +29,7 @@ static enum status pass(struct consumer *c, int64_t start, struct diag *diag)
                     params, 3, DB_ANY_ROWS, -1, diag);
 }
 
-static void tell(const struct consumer *c, int64_t start)
+static void log_gap(const struct consumer *c, int64_t start)
 {
     const struct log_about about = {
         .consumer = c->name.name,
@@ -88,6 +88,6 @@ enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     if (settled)
-        tell(c, start);
+        log_gap(c, start);
     return consumer_reload(c, diag);
 }

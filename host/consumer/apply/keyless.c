@@ -15,12 +15,12 @@ static bool is_tried_here(const struct consumer *c,
 static bool outranks(const struct undelivered_recorded *a,
                      const struct undelivered_recorded *b)
 {
-    bool untold = failure_is_crash(a->reason);
+    bool unknown_cause = failure_is_crash(a->reason);
 
     if (a->failure_count != b->failure_count)
         return a->failure_count > b->failure_count;
-    if (untold != failure_is_crash(b->reason))
-        return !untold;
+    if (unknown_cause != failure_is_crash(b->reason))
+        return !unknown_cause;
     return a->next_retry_at > b->next_retry_at;
 }
 

@@ -62,7 +62,7 @@ void recovery_settle(struct consumer *c, int64_t mark)
             c->reached.position[p] >= c->recovery_at[p].through)
             c->recovery_at[p].through = CHECKPOINT_NONE;
     if (!is_on(c))
-        c->recovery_told = c->recovery_singly = false;
+        c->recovery_logged = c->recovery_singly = false;
 }
 
 bool recovery_is_of(const struct consumer *c, const struct poll *poll)
@@ -103,16 +103,16 @@ static int64_t furthest(const struct consumer *c, const struct poll *poll)
     return through;
 }
 
-static void tell(struct consumer *c, const struct poll *poll)
+static void log_recovery(struct consumer *c, const struct poll *poll)
 {
     const struct log_about about = {.consumer = c->name.name,
                                     .topic = c->source};
     long long through = (long long)furthest(c, poll);
     size_t count = 0;
 
-    if (c->recovery_told)
+    if (c->recovery_logged)
         return;
-    c->recovery_told = true;
+    c->recovery_logged = true;
     for (size_t i = 0; i < c->leases.count; i++)
         count += c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
     if (c->recovery_singly)
@@ -186,7 +186,7 @@ static bool is_second_death(const struct consumer *c, const struct poll *poll,
         if (recovery_page_is_row(c, poll, row) && !c->recovery_at[p].counted)
             return true;
         if (poll_has(poll, p) && row->position > c->stored.position[p] &&
-            text_equal(row->reason, text_of(FAILURE_UNTOLD)) &&
+            text_equal(row->reason, text_of(FAILURE_UNFINISHED)) &&
             !recovery_count_is_own(c, row))
             return true;
     }
@@ -243,9 +243,9 @@ static enum status count_page(struct consumer *c, const struct poll *poll,
 {
     if (!c->recovery_singly && is_second_death(c, poll, recorded)) {
         c->recovery_singly = true;
-        c->recovery_told = false;
+        c->recovery_logged = false;
     }
-    tell(c, poll);
+    log_recovery(c, poll);
     if (!c->recovery_singly)
         return recovery_page_count(c, poll, recorded, diag);
     c->singly = 1;

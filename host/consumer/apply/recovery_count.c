@@ -44,7 +44,7 @@ void recovery_count_keep(struct consumer *c, const struct poll *poll,
 
 static void set_reason(struct failure *failure)
 {
-    failure_recorded(failure, text_of(FAILURE_UNTOLD));
+    failure_recorded(failure, text_of(FAILURE_UNFINISHED));
 }
 
 /* A retry counts for all partitions of this process in which the message was

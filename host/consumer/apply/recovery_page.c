@@ -8,7 +8,7 @@
 bool recovery_page_counts(const struct undelivered_recorded *row)
 {
     return row->status == UNDELIVERED_FAILED &&
-           text_equal(row->reason, text_of(FAILURE_UNTOLD_PAGE));
+           text_equal(row->reason, text_of(FAILURE_UNFINISHED_PAGE));
 }
 
 /* Behind its partition's checkpoint it is all that is left of its message: a
@@ -77,7 +77,7 @@ static void begin(struct count *count, const struct poll *poll,
     size_t partitions = (size_t)c->reached.partitions;
     struct failure failure;
 
-    failure_recorded(&failure, text_of(FAILURE_UNTOLD_PAGE));
+    failure_recorded(&failure, text_of(FAILURE_UNFINISHED_PAGE));
     count->failure = apply_keep_failure(c, &failure);
     count->done = arena_alloc_zero(&c->arena,
                                    partitions * sizeof(*count->done));

@@ -342,7 +342,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
 
     *repeat = false;
     c->began = clock_monotonic();
-    apply_tell_slot(c, ATTEMPT_RETRY);
+    apply_set_slot(c, ATTEMPT_RETRY);
     batch->count = 0;
     c->retries.any = lock->undelivered;
     c->retries.next_at = INT64_MAX;
@@ -433,9 +433,9 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
             (i > 0 && a->row->unresolved && a[-1].failed &&
              a[-1].row->message.position == a->row->message.position))
             continue;
-        apply_entry_told(c, &a->outcome.entry);
+        apply_report_entry(c, &a->outcome.entry);
     }
-    apply_entries_told(c);
+    apply_report_entries(c);
     apply_committed(c);
 }
 

@@ -95,7 +95,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK)
         db_rollback(env->db);
     else
-        declared_tell(c, &outcome);
+        declared_log(c, &outcome);
     if (status == STATUS_OK && !c->starts_now && end > 0)
         log_write(env->log, LOG_WARN,
                   &(struct log_about){.consumer = c->name.name},

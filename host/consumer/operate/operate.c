@@ -296,10 +296,10 @@ enum status operate_resume(const struct operate_env *env, const char *consumer,
         resume.all_rows += resume.rows;
     } while (resume.more);
     if (status != STATUS_OK)
-        (void)operation_tell_done(resume.all_messages,
-                                  how->past ? "messages were skipped"
-                                            : "messages were retried",
-                                  diag);
+        (void)operation_report_done(resume.all_messages,
+                                    how->past ? "messages were skipped"
+                                              : "messages were retried",
+                                    diag);
     result->changed |= resume.all_messages > 0;
     result->undelivered = resume.all_rows;
     *(how->past ? &result->skipped : &result->retried) = resume.all_messages;

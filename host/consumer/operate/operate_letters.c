@@ -283,10 +283,10 @@ static enum status run_change(const struct operate_env *env,
         drop_untouched(result);
         return STATUS_OK;
     }
-    (void)operation_tell_done(result->changed,
-                              change->deletes ? "messages were deleted"
-                                              : "messages were retried",
-                              diag);
+    (void)operation_report_done(result->changed,
+                                change->deletes ? "messages were deleted"
+                                                : "messages were retried",
+                                diag);
     letters_result_free(result);
     return status;
 }

@@ -263,8 +263,8 @@ enum status operation_check(const struct operate_env *env, operation_fn fn,
     return status;
 }
 
-enum status operation_tell_done(int64_t count, const char *done,
-                                struct diag *diag)
+enum status operation_report_done(int64_t count, const char *done,
+                                  struct diag *diag)
 {
     if (count == 0 && diag->status == STATUS_STOPPED)
         return diag_append(diag, " (nothing was changed)");

@@ -47,8 +47,8 @@ enum status operation_check(const struct operate_env *env, operation_fn fn,
 
 /** Adds to the failure of a verb in several transactions what was done before
  * it and stays, as in "1000 messages were retried". Returns its status. */
-enum status operation_tell_done(int64_t count, const char *done,
-                                struct diag *diag);
+enum status operation_report_done(int64_t count, const char *done,
+                                  struct diag *diag);
 
 /** Finds a consumer by its name: type, name and row.id are filled. One that is
  * declared but was never run has an empty id. USAGE with the nearest name. */

@@ -97,7 +97,7 @@ enum status operation_walk_run(const struct operate_env *env,
     while (status == STATUS_OK && strcmp(page.after, page.last) < 0) {
         status = operation_run(env, NULL, false, change_page, &page, diag);
         if (status != STATUS_OK)
-            return operation_tell_done(*changed, walk->done, diag);
+            return operation_report_done(*changed, walk->done, diag);
         *changed += page.changed;
         memcpy(page.after, page.through, sizeof(page.after));
     }

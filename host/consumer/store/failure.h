@@ -42,12 +42,12 @@ bool failure_is_crash(struct text reason);
 
 /** The reason of an attempt that was counted before it was made, and of which
  * nothing was heard since. */
-#define FAILURE_UNTOLD                                                         \
+#define FAILURE_UNFINISHED                                                     \
     "crash: the host that made this attempt ended without a word"
 
 /** The reason of the first message of a page that was counted as a whole before
  * it was applied, and of which nothing was heard since. */
-#define FAILURE_UNTOLD_PAGE                                                    \
+#define FAILURE_UNFINISHED_PAGE                                                \
     "crash: the host that had this message, or some behind it, in hand ended " \
     "without a word"
 

@@ -201,7 +201,7 @@ static void append_where(const struct bulk *bulk)
 }
 
 /* The key that tells a reader which row it was. */
-static size_t telling_key(const struct bulk *bulk)
+static size_t identifying_key(const struct bulk *bulk)
 {
     const struct db_table *table = bulk->table;
     size_t first = table->ncolumns;
@@ -230,7 +230,7 @@ static void append_count(const struct bulk *bulk)
         "NOT EXISTS (SELECT 1 FROM w WHERE w.n = v.n) ORDER BY v.n LIMIT 1), "
         "'') || '\" of table %s was changed by another process" PG_COUNT_END
         "' AS integer) END FROM w",
-        postgres_param_name(bulk->elements[0]), telling_key(bulk) + 1,
+        postgres_param_name(bulk->elements[0]), identifying_key(bulk) + 1,
         bulk->table->name);
 }
 

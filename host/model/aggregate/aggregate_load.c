@@ -45,8 +45,8 @@ static struct snapshot_of snapshot_of(const struct dispatch *d)
     };
 }
 
-static void tell_snapshot(const struct dispatch *d, int64_t sequence,
-                          const char *what, const char *why)
+static void log_snapshot(const struct dispatch *d, int64_t sequence,
+                         const char *what, const char *why)
 {
     const struct log_about about = {.consumer = d->declaration->name};
 
@@ -55,11 +55,11 @@ static void tell_snapshot(const struct dispatch *d, int64_t sequence,
               TEXT_ARGS(d->command->id), sequence, what, why);
 }
 
-static void tell_unused(const struct dispatch *d,
-                        const struct snapshot *snapshot, const char *why)
+static void log_unused(const struct dispatch *d,
+                       const struct snapshot *snapshot, const char *why)
 {
-    tell_snapshot(d, snapshot->sequence,
-                  "is not used and all events are read instead", why);
+    log_snapshot(d, snapshot->sequence,
+                 "is not used and all events are read instead", why);
 }
 
 /* Fills the slot from the latest snapshot. *snapshot says whether there is one
@@ -83,14 +83,14 @@ static enum status begin_with_snapshot(struct dispatch *d,
     if (status != STATUS_OK || !snapshot->found)
         return status;
     if (snapshot->other_code)
-        tell_snapshot(d, snapshot->sequence, "may be out of date",
-                      "`apply` or `initial` has changed since it was stored; "
-                      "raise snapshot.version");
+        log_snapshot(d, snapshot->sequence, "may be out of date",
+                     "`apply` or `initial` has changed since it was stored; "
+                     "raise snapshot.version");
     status = handler->ops->state_decode(handler->code, &call, AGGREGATE_SLOT,
                                         snapshot->state, &failure);
     if (status != STATUS_FAILED)
         return status;
-    tell_unused(d, snapshot, failure.reason);
+    log_unused(d, snapshot, failure.reason);
     snapshot->found = false;
     return STATUS_OK;
 }
@@ -194,7 +194,7 @@ enum status aggregate_load(struct dispatch *d, struct diag *diag)
     if (status == STATUS_OK && snapshot.found) {
         status = apply_stream(d, snapshot.sequence, &snapshot, &ahead, diag);
         if (status == STATUS_OK && ahead) {
-            tell_unused(d, &snapshot, "the stream has no such event");
+            log_unused(d, &snapshot, "the stream has no such event");
             snapshot.found = false;
         }
     }
@@ -224,9 +224,9 @@ enum status aggregate_take_snapshot(struct dispatch *d)
     status = handler->ops->state_encode(handler->code, &call, AGGREGATE_SLOT,
                                         &a->json, NULL, &a->arena, &failure);
     if (status == STATUS_FAILED) {
-        tell_snapshot(d, d->last,
-                      "cannot be stored, so each load reads more events",
-                      failure.reason);
+        log_snapshot(d, d->last,
+                     "cannot be stored, so each load reads more events",
+                     failure.reason);
         return STATUS_OK;
     }
     if (status != STATUS_OK)

@@ -131,9 +131,9 @@ static enum status last_state(struct projection *p, size_t number,
 
 /* Tells the topic what a unit has made of a slot, unless that is told when the
  * batch is done. */
-static enum status tell_topic(struct projection *p, size_t unit, bool existed,
-                              enum handler_outcome outcome,
-                              struct failure *failure)
+static enum status notify_topic(struct projection *p, size_t unit, bool existed,
+                                enum handler_outcome outcome,
+                                struct failure *failure)
 {
     size_t number = p->unit_slot[unit];
     struct projection_slot *slot = &p->slots.slots[number];
@@ -162,14 +162,14 @@ static enum status run_handler(struct projection *p, size_t unit,
     size_t number = p->unit_slot[unit];
     struct projection_slot *slot = &p->slots.slots[number];
     struct handler_call call = call_of(p, unit);
-    bool tells = p->topic.on && !p->retraces;
+    bool publishes = p->topic.on && !p->retraces;
     /* what a replay has not come to yet is still there for readers */
     bool existed = slot->present ||
                    (slot->stale && slot->changed_by == PROJECTION_NO_UNIT);
     enum handler_outcome outcome;
     enum status status = STATUS_OK;
 
-    if (tells)
+    if (publishes)
         status = projection_topic_check(&p->topic, call.message, failure);
     if (status == STATUS_OK && !slot->filled)
         status = slot->present ? ops->state_decode(p->handler.code, &call,
@@ -185,8 +185,8 @@ static enum status run_handler(struct projection *p, size_t unit,
         slot->filled = slot->present; /* what `initial` gave is not kept */
         return STATUS_OK;
     }
-    if (tells)
-        status = tell_topic(p, unit, existed, outcome, failure);
+    if (publishes)
+        status = notify_topic(p, unit, existed, outcome, failure);
     slot->present = slot->filled = outcome == HANDLER_CHANGED;
     slot->dirty = true;
     slot->changed_by = unit;

@@ -113,8 +113,8 @@ void saga_batch_begin_instance(struct saga_batch *b, size_t slot)
  * from all else. */
 #define AGAIN_US CLOCK_SECOND
 
-static void tell_moved(const struct saga_batch *b, struct text saga_id,
-                       const struct handler_saga *by, struct text name)
+static void report_moved(const struct saga_batch *b, struct text saga_id,
+                         const struct handler_saga *by, struct text name)
 {
     const struct declaration *d = b->options.declaration;
     const struct log_about about = {.consumer = d->name};
@@ -152,7 +152,7 @@ static enum status set_one(struct saga_batch *b,
 
     if (status == STATUS_OK && fires &&
         (set.relative ? set.at_us < AGAIN_US : set.at_us != due_at))
-        tell_moved(b, of->saga_id, saga, set.name);
+        report_moved(b, of->saga_id, saga, set.name);
     return status;
 }
 

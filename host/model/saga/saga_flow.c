@@ -111,8 +111,8 @@ static void keep_alerts(struct flow *f)
     f->turn.nalerts = 0;
 }
 
-static void tell(const struct saga_batch *b, const struct saga_slot *slot,
-                 const struct saga_alert *alert)
+static void log_step(const struct saga_batch *b, const struct saga_slot *slot,
+                     const struct saga_alert *alert)
 {
     const struct log_about about = {
         .consumer = b->options.declaration->name,
@@ -173,7 +173,7 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
         const struct saga_slot *slot = &b->slots[i];
 
         for (const struct saga_alert *a = slot->alerts; a != NULL; a = a->next)
-            tell(b, slot, a);
+            log_step(b, slot, a);
         if (slot->dirty && slot->steps != NULL)
             owners[count++] = (struct saga_step_owner){slot->row.saga_id,
                                                        slot->steps};
@@ -374,7 +374,7 @@ static enum status end(struct flow *f, struct failure *failure,
 
     if (f->turn.end == SAGA_STEPS_GOES_ON)
         return STATUS_OK;
-    if (declaration_of(f)->tells_end)
+    if (declaration_of(f)->reports_end)
         status = call_script(f, &saga, failure, diag);
     slot_of(f)->completed = true;
     saga_deadlines_clear(f->batch->deadlines, &of);
@@ -404,13 +404,13 @@ static void take_reply(struct flow *f, struct text type)
 {
     struct text metadata = f->call->message->metadata;
     struct arena *arena = &f->batch->arena;
-    struct text told = outgoing_member(arena, metadata, "command_id");
+    struct text named = outgoing_member(arena, metadata, "command_id");
     struct saga_steps_reply reply = {.type = type};
     struct uuid command, cause;
 
-    if (uuid_parse(told, &command))
+    if (uuid_parse(named, &command))
         reply.command_id = &command;
-    else if (told.data != NULL)
+    else if (named.data != NULL)
         return; /* it is of no command of ours */
     if (uuid_parse(outgoing_member(arena, metadata, "causation_id"), &cause))
         reply.cause = &cause;

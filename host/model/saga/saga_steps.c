@@ -371,20 +371,20 @@ void saga_steps_reply(struct saga_steps *steps,
                       struct saga_steps_turn *turn)
 {
     size_t step = saga_steps_of_type(steps->rules, steps->nrules, reply->type);
-    struct saga_step_row *row, *told = NULL;
+    struct saga_step_row *row, *named = NULL;
     enum answer answer;
 
     *turn = (struct saga_steps_turn){.taken = false};
     if (step == SAGA_STEP_GONE)
         return;
-    if (reply->command_id != NULL && !knows(steps, reply->command_id, &told))
+    if (reply->command_id != NULL && !knows(steps, reply->command_id, &named))
         return; /* of another instance */
-    if (told == NULL && reply->cause != NULL)
-        (void)knows(steps, reply->cause, &told);
+    if (named == NULL && reply->cause != NULL)
+        (void)knows(steps, reply->cause, &named);
     answer = answer_of(&steps->rules[step], reply->type);
-    row = answer != ANSWER_UNDONE              ? newest(steps, step)
-          : told != NULL && told->step == step ? told
-                                               : undone_row(steps, step);
+    row = answer != ANSWER_UNDONE                ? newest(steps, step)
+          : named != NULL && named->step == step ? named
+                                                 : undone_row(steps, step);
     if (row == NULL)
         return;
     if (answer == ANSWER_SUCCESS)

@@ -264,8 +264,8 @@ static void blocked_problem(const struct status_consumer *consumer,
     const char *reason = reason_of_message(consumer);
 
     /* nobody has asked its key function yet, or heard of it */
-    if (strcmp(consumer->blocked_reason, FAILURE_UNTOLD) == 0 ||
-        strcmp(consumer->blocked_reason, FAILURE_UNTOLD_PAGE) == 0)
+    if (strcmp(consumer->blocked_reason, FAILURE_UNFINISHED) == 0 ||
+        strcmp(consumer->blocked_reason, FAILURE_UNFINISHED_PAGE) == 0)
         reason = "a host crashed while processing it, so it will be retried "
                  "alone; wait for that retry";
     buffer_printf(sentence, "%s '%s' cannot %s ", consumer->type,

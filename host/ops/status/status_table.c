@@ -14,14 +14,15 @@ struct table_check {
     const struct declaration *declaration;
 };
 
-static void tell(const struct table_check *table_check, struct buffer *sentence)
+static void describe(const struct table_check *table_check,
+                     struct buffer *sentence)
 {
     table_check->consumer->table_problem = arena_string(
         &table_check->report->arena, buffer_text(sentence));
 }
 
-static void tell_missing(const struct table_check *table_check,
-                         const char *table, const char *remedy)
+static void report_missing(const struct table_check *table_check,
+                           const char *table, const char *remedy)
 {
     struct buffer sentence = BUFFER_EMPTY;
 
@@ -30,7 +31,7 @@ static void tell_missing(const struct table_check *table_check,
                   "table '%s' is missing; %s",
                   table_check->consumer->type, table_check->consumer->name,
                   table, remedy);
-    tell(table_check, &sentence);
+    describe(table_check, &sentence);
     buffer_free(&sentence);
 }
 
@@ -57,13 +58,13 @@ static enum status check_own(const struct table_check *table_check,
                       "`moontide rebuild %s` recreates it and a running host "
                       "fills it from the topic, or restore it",
                       consumer->name);
-        tell_missing(table_check, table_check->declaration->table,
-                     buffer_text(&text).data);
+        report_missing(table_check, table_check->declaration->table,
+                       buffer_text(&text).data);
     } else {
         buffer_printf(&text,
                       "%s '%s' is stalled, or will be at the next message: %s",
                       consumer->type, consumer->name, fault.message);
-        tell(table_check, &text);
+        describe(table_check, &text);
     }
     buffer_free(&text);
     return STATUS_OK;
@@ -100,8 +101,8 @@ static enum status find_either(const struct table_check *table_check,
     return status;
 }
 
-static void tell_sql_missing(const struct table_check *table_check,
-                             struct text table)
+static void report_sql_missing(const struct table_check *table_check,
+                               struct text table)
 {
     const struct declaration *d = table_check->declaration;
     struct buffer remedy = BUFFER_EMPTY;
@@ -117,8 +118,8 @@ static void tell_sql_missing(const struct table_check *table_check,
         buffer_printf(&remedy,
                       ": if recreated from %s, it would lack the earlier data",
                       d->tables_file);
-    tell_missing(table_check, arena_string(&arena, table),
-                 buffer_text(&remedy).data);
+    report_missing(table_check, arena_string(&arena, table),
+                   buffer_text(&remedy).data);
     arena_free(&arena);
     buffer_free(&remedy);
 }
@@ -141,7 +142,7 @@ static enum status check_file(const struct table_check *table_check,
 
         status = find_either(table_check, table, &exists, diag);
         if (status == STATUS_OK && !exists)
-            tell_sql_missing(table_check, table);
+            report_sql_missing(table_check, table);
     }
     db_rollback(table_check->app->db);
     return status;

@@ -16,7 +16,7 @@
 #include "topic/notify.h"
 
 /* One that is fenced again and again says so at most this often. */
-#define FENCED_TOLD_US (10 * CLOCK_SECOND)
+#define FENCED_LOG_US (10 * CLOCK_SECOND)
 
 /* The first wait after a conflict or a lost connection, however far apart the
  * looks for new events are: nobody tells when the trouble is over. */
@@ -387,14 +387,14 @@ static enum status drop_answer(struct host *host, struct diag *diag)
     return status;
 }
 
-static void tell_fenced(struct host *host, struct host_consumer *hosted,
-                        const struct diag *diag)
+static void log_fenced(struct host *host, struct host_consumer *hosted,
+                       const struct diag *diag)
 {
     int64_t now = clock_monotonic();
 
     hosted->fenced++;
-    if (hosted->fenced_told_at != 0 &&
-        now - hosted->fenced_told_at < FENCED_TOLD_US)
+    if (hosted->fenced_logged_at != 0 &&
+        now - hosted->fenced_logged_at < FENCED_LOG_US)
         return;
     log_write(
         &host->app->log, LOG_WARN,
@@ -402,7 +402,7 @@ static void tell_fenced(struct host *host, struct host_consumer *hosted,
         "%s (%lld times since the last report)", diag->message,
         (long long)hosted->fenced);
     hosted->fenced = 0;
-    hosted->fenced_told_at = now;
+    hosted->fenced_logged_at = now;
 }
 
 /* Somebody asked for a rebuild: whoever comes first resets the progress. */
@@ -450,7 +450,7 @@ static enum status step_consumer(struct host *host,
         return drop_answer(host, diag);
     if (status == STATUS_FENCED) {
         if (!host_shadow_may_explain(hosted))
-            tell_fenced(host, hosted, diag);
+            log_fenced(host, hosted, diag);
         host_lease_poll_soon(host);
         *worked = true; /* there is more to look at from where it stands */
         return consumer_reload(consumer, diag);
@@ -499,7 +499,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
     if (status == STATUS_OK)
         status = host_advance_marks(host, diag);
     if (refresh)
-        log_tell(&app->log, false);
+        log_report(&app->log, false);
     if (refresh && status == STATUS_OK)
         status = host_refresh_states(host, diag);
     if (refresh && status == STATUS_OK)

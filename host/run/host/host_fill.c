@@ -51,15 +51,15 @@ static enum status switch_until(struct host *host, const char *projection,
     return status;
 }
 
-static void tell_left(struct host *host, const char *projection)
+static void log_left(struct host *host, const char *projection)
 {
     host->fill.empties = true;
-    if (!host->fill.left_told)
+    if (!host->fill.left_logged)
         log_write(&host->app->log, LOG_INFO,
                   &(struct log_about){.consumer = projection},
                   "its topic was switched off and still has messages; they are "
                   "deleted before it is on again");
-    host->fill.left_told = true;
+    host->fill.left_logged = true;
 }
 
 static enum status switch_on(struct host *host, const char *projection,
@@ -81,10 +81,10 @@ static enum status switch_on(struct host *host, const char *projection,
         status = switch_until(host, projection, &switched, &left, diag);
     *ready = status == STATUS_OK && !left;
     if (status == STATUS_OK && left)
-        tell_left(host, projection);
+        log_left(host, projection);
     if (status != STATUS_OK || !switched)
         return status;
-    host->fill.left_told = false;
+    host->fill.left_logged = false;
     host_fill_forget(host);
     log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = projection},
               "its read models go to the topic " TOPIC_READ_MODEL
@@ -212,11 +212,11 @@ static enum status find_unfilled(struct host *host, struct diag *diag)
 static enum status give_up(struct host *host, const char *projection,
                            const struct diag *diag)
 {
-    if (!host->fill.told)
+    if (!host->fill.logged)
         log_write(&host->app->log, LOG_ERROR,
                   &(struct log_about){.consumer = projection},
                   "its topic cannot be filled: %s", diag->message);
-    host->fill.told = true;
+    host->fill.logged = true;
     host->fill.count = 0;
     return STATUS_OK;
 }
@@ -248,7 +248,7 @@ enum status host_fill_topics(struct host *host, bool *worked, struct diag *diag)
         return give_up(host, one.declaration->name, diag);
     if (status != STATUS_OK)
         return status;
-    fill->told = false;
+    fill->logged = false;
     fill->count -= !more;
     *worked = true;
     return STATUS_OK;

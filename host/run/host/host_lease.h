@@ -13,7 +13,7 @@ struct host;
 struct host_lease {
     struct coordinator coordinator;
     struct coordinator_consumer *consumers; /* one for each worker */
-    bool waits_told;
+    bool waits_logged;
 };
 
 /** Makes the instance known and takes what is free; the consumers are

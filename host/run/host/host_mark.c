@@ -70,12 +70,12 @@ bool host_marks_are_left(const struct host *host)
     return false;
 }
 
-void host_tell_blocked_now(struct host *host)
+void host_log_blocked_now(struct host *host)
 {
     for (size_t i = 0; i < host->ntopics; i++) {
         const struct mark_watch *watch = &host->topics[i]->watch;
 
-        if (watch->detector.blocked[0] != '\0' && watch->blocked_told == 0)
+        if (watch->detector.blocked[0] != '\0' && watch->blocked_logged == 0)
             log_write(&host->app->log, LOG_WARN,
                       &(struct log_about){.topic = watch->topic}, "%s",
                       watch->detector.blocked);

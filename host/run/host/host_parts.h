@@ -48,11 +48,11 @@ struct host_consumer {
     bool stall_logged;
     bool failed_in_rebuild; /* since its last progress */
     struct backoff
-        stall_backoff;      /* how long it stands still before it is tried */
-    int64_t stalled_until;  /* monotonic */
-    bool reload;            /* its row was changed by somebody */
-    int64_t fenced;         /* times, since it was told */
-    int64_t fenced_told_at; /* monotonic; 0: never */
+        stall_backoff;        /* how long it stands still before it is tried */
+    int64_t stalled_until;    /* monotonic */
+    bool reload;              /* its row was changed by somebody */
+    int64_t fenced;           /* times, since it was told */
+    int64_t fenced_logged_at; /* monotonic; 0: never */
 };
 
 /* Topics of read models that lack what was there before (host_fill.c). */
@@ -60,9 +60,9 @@ struct host_fill {
     const struct declaration **lists; /* of the scripts in use */
     size_t count;
     bool known;   /* else it is asked for */
-    bool told;    /* that one cannot be filled */
+    bool logged;  /* that one cannot be filled */
     bool empties; /* in this round, one that was switched off before */
-    bool left_told;
+    bool left_logged;
     int64_t rests_until; /* monotonic: from the last batch of that */
 };
 
@@ -97,7 +97,7 @@ struct host {
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
     bool lose_answer;
-    bool error_told;
+    bool error_logged;
     int64_t conflicted_at;       /* monotonic: first of a row; 0: none */
     struct host_progress before; /* of workers that were freed */
 };
@@ -201,7 +201,7 @@ bool host_marks_are_behind(const struct host *host);
 /** Whether another host is to move a mark that is behind its topic's end. */
 bool host_marks_are_left(const struct host *host);
 /** Tells it at once, where it was not told yet. */
-void host_tell_blocked_now(struct host *host);
+void host_log_blocked_now(struct host *host);
 
 /** Deletes a batch of what the capture topic need not keep, and of completed
  * sagas, when that is due; unless a supervisor does that. */
@@ -230,7 +230,7 @@ enum status host_refresh_states(struct host *host,
 
 /** Tells trouble of the whole host once, to whom the options name or else in
  * the log; NULL: it is over, which is told once, too. */
-void host_tell_error(struct host *host, const struct diag *why);
+void host_log_error(struct host *host, const struct diag *why);
 
 /** How a run to idle ended for the consumers: FAILED when some are halted, BUSY
  * when messages wait for another attempt. */

@@ -112,14 +112,14 @@ enum status host_stalled(const struct host *host, struct diag *diag)
     return host_jobs_stalled(host, diag);
 }
 
-void host_tell_error(struct host *host, const struct diag *why)
+void host_log_error(struct host *host, const struct diag *why)
 {
     const struct host_options *options = &host->options;
     const struct log *log = &host->app->log;
 
-    if (host->error_told == (why != NULL))
+    if (host->error_logged == (why != NULL))
         return;
-    host->error_told = why != NULL;
+    host->error_logged = why != NULL;
     if (options->error != NULL)
         options->error(options->error_arg, why);
     else if (why != NULL)

@@ -90,7 +90,7 @@ static void end_error(struct host *host)
 {
     backoff_reset(&host->backoff);
     host->conflicted_at = 0;
-    host_tell_error(host, NULL);
+    host_log_error(host, NULL);
 }
 
 /* Waits and makes the connection good again. It is told once, not each time. */
@@ -103,7 +103,7 @@ static enum status recover(struct host *host, enum status status,
         log_write(&app->log, LOG_DEBUG, NULL, "%s; running it again",
                   diag->message);
     } else {
-        host_tell_error(host, diag);
+        host_log_error(host, diag);
     }
     host_pause(host, backoff_next(&host->backoff));
     if (status == STATUS_LOST || status == STATUS_UNAVAILABLE) {
@@ -130,12 +130,12 @@ void host_retry_stalled(struct host *host)
     }
 }
 
-static void tell_waiting(struct host *host)
+static void log_waiting(struct host *host)
 {
-    if (!host->lease.waits_told)
+    if (!host->lease.waits_logged)
         log_write(&host->app->log, LOG_INFO, NULL,
                   "waiting for partitions that other hosts own");
-    host->lease.waits_told = true;
+    host->lease.waits_logged = true;
 }
 
 /* What others have in hand belongs to what is there, and so does what an
@@ -148,7 +148,7 @@ static enum status wait_for_others(struct host *host, bool *done,
     if (status != STATUS_OK || (*done && !host_marks_are_left(host)))
         return status;
     if (!*done)
-        tell_waiting(host);
+        log_waiting(host);
     *done = false;
     host_pause(host, OTHERS_PAUSE_US);
     return STATUS_OK;
@@ -208,7 +208,7 @@ enum status host_run_until_idle(struct host *host,
     if (*stop)
         return STATUS_OK; /* what it read is saved when it is closed */
     /* Nobody waits here until the mark moves. */
-    host_tell_blocked_now(host);
+    host_log_blocked_now(host);
     status = host_stalled(host, diag);
     return status == STATUS_OK ? host_report(host, diag) : status;
 }

@@ -93,8 +93,9 @@ static void first_seen(void *arg, size_t type, int64_t due_at)
 {
     const struct firsts_seen *seen = arg;
 
-    fire_told(&seen->host->consumers[seen->consumers[type]].declared.consumer,
-              due_at);
+    fire_set_next(
+        &seen->host->consumers[seen->consumers[type]].declared.consumer,
+        due_at);
 }
 
 /* What this host has set it knows; operators fire and retry, too. */

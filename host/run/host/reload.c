@@ -216,7 +216,7 @@ enum status host_switch(struct host *host, struct script *script,
     if (status != STATUS_OK)
         return status;
     /* what goes wrong from here on is no repeat of what went wrong before */
-    log_tell(&app->log, true);
+    log_report(&app->log, true);
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
     host_inbox_close(host);

@@ -54,8 +54,8 @@ static enum status wait_for_others(struct start *start,
     if (waited >= patience && !*start->stop)
         return diag_wrap(diag, "startup has waited for %lld s",
                          (long long)(waited / CLOCK_SECOND));
-    if (waited >= QUIET_US && !start->told) {
-        start->told = true;
+    if (waited >= QUIET_US && !start->logged) {
+        start->logged = true;
         log_write(&app->log, LOG_WARN, NULL,
                   "%s; startup will wait up to %lld s", diag->message,
                   (long long)(patience / CLOCK_SECOND));

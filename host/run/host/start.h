@@ -20,7 +20,7 @@ struct start {
     bool (*wait)(void *arg, int64_t us);
     void *wait_arg;
     int64_t began; /* monotonic; 0: not yet */
-    bool told;
+    bool logged;
     bool lost; /* a connection */
     struct backoff backoff;
 };

@@ -58,7 +58,7 @@ struct duties {
     struct application app;
     struct wake *hearing; /* of what others have appended */
     bool connected;
-    bool told; /* that the database is away */
+    bool logged; /* that the database is away */
     struct backoff backoff;
     struct mark_watch watches[DUTIES_TOPICS];
     struct burden_watch burden;
@@ -161,7 +161,7 @@ static void on_wake(uv_async_t *wake)
     uv_close((uv_handle_t *)wake, on_closed);
 }
 
-static void tell_loop(struct duties *duties, bool moved, bool ended)
+static void log_loop(struct duties *duties, bool moved, bool ended)
 {
     pthread_mutex_lock(&duties->mutex);
     duties->moved |= moved;
@@ -266,7 +266,7 @@ static enum status poll_marks(struct duties *duties, struct diag *diag)
         held |= watch->mark.mark < watch->mark.end;
         if (watch->mark.mark == before)
             continue;
-        tell_loop(duties, true, false); /* who waits for it, at once */
+        log_loop(duties, true, false); /* who waits for it, at once */
         pace_begin(&duties->pace);
     }
     if (status == STATUS_OK)
@@ -371,11 +371,11 @@ static enum status work(struct duties *duties, struct diag *diag)
 /* Told once; the next try comes after a while. */
 static void note_error(struct duties *duties, const struct diag *diag)
 {
-    if (!duties->told && diag->status != STATUS_CONFLICT)
+    if (!duties->logged && diag->status != STATUS_CONFLICT)
         log_write(&duties->app.log, LOG_ERROR, NULL,
                   "heartbeats and the high-water mark: %s; trying again",
                   diag->message);
-    duties->told |= diag->status != STATUS_CONFLICT;
+    duties->logged |= diag->status != STATUS_CONFLICT;
     if (diag->status == STATUS_LOST || diag->status == STATUS_UNAVAILABLE)
         duties->connected = false;
     duties->blocked_at = clock_monotonic() + backoff_next(&duties->backoff);
@@ -383,10 +383,10 @@ static void note_error(struct duties *duties, const struct diag *diag)
 
 static void note_success(struct duties *duties)
 {
-    if (duties->told)
+    if (duties->logged)
         log_write(&duties->app.log, LOG_INFO, NULL,
                   "heartbeats and the high-water mark work again");
-    duties->told = false;
+    duties->logged = false;
     duties->blocked_at = 0;
     backoff_reset(&duties->backoff);
 }
@@ -458,7 +458,7 @@ static void run(void *arg)
             note_error(duties, &diag);
         else
             note_success(duties);
-        log_tell(&duties->app.log, false);
+        log_report(&duties->app.log, false);
     }
     /* once: nobody waits here for a database that is away */
     if (connect_once(duties, &diag) == STATUS_OK &&
@@ -478,7 +478,7 @@ static void run(void *arg)
     wake_close(duties->hearing);
     compactor_free(&duties->compactor);
     application_close(&duties->app);
-    tell_loop(duties, false, true);
+    log_loop(duties, false, true);
 }
 
 /* --- open and close ------------------------------------------------------ */

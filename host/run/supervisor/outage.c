@@ -42,10 +42,10 @@ bool outage_line(struct outage *outage, int workers, int64_t now,
     for (int i = 0; i < OUTAGE_KINDS; i++) {
         struct outage_kind *kind = &outage->kinds[i];
 
-        if (kind->workers == 0 || kind->told ||
+        if (kind->workers == 0 || kind->logged ||
             now - kind->since < OUTAGE_GATHER_US)
             continue;
-        kind->told = true;
+        kind->logged = true;
         if (workers == 1)
             (void)snprintf(line, OUTAGE_LINE_SIZE, "%s; trying again",
                            kind->why);

@@ -24,7 +24,7 @@
 struct outage_kind {
     int workers;   /* that have met it; 0: nobody */
     int64_t since; /* when the first one did */
-    bool told;
+    bool logged;
     char why[DIAG_MESSAGE_SIZE]; /* of the first one */
 };
 

@@ -17,7 +17,8 @@ struct reload_waiting; /* run/supervisor/reload_wish.c */
 struct reload_wish {
     bool wanted;
     bool accept;
-    bool told; /* somebody asked who wants to know, even if nothing changed */
+    bool reported; /* somebody asked who wants to know, even if nothing changed
+                    */
     struct reload_waiting *waiting; /* owned until they are answered */
 };
 

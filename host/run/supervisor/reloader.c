@@ -17,7 +17,7 @@
 #define FIRST_TRIES 5
 
 /* Lines about saves that are written whatever was written before. */
-#define TOLD_A_MINUTE 30
+#define LINES_PER_MINUTE 30
 
 enum reloader_phase {
     RELOADER_IDLE,
@@ -46,7 +46,7 @@ struct reloader {
     int64_t began; /* monotonic: the round in hand */
     struct config_change config;
     int64_t minute_began; /* monotonic */
-    int told;             /* lines since then */
+    int reported;         /* lines since then */
 };
 
 static const struct log *log_of(const struct reloader *reloader)
@@ -62,9 +62,9 @@ static struct log_about about_save(struct reloader *reloader)
 
     if (now - reloader->minute_began >= 60 * CLOCK_SECOND) {
         reloader->minute_began = now;
-        reloader->told = 0;
+        reloader->reported = 0;
     }
-    return (struct log_about){.every = reloader->told++ < TOLD_A_MINUTE};
+    return (struct log_about){.every = reloader->reported++ < LINES_PER_MINUTE};
 }
 
 static void begin_round(struct reloader *reloader);
@@ -206,7 +206,7 @@ static void order(struct worker_process *worker,
 
     script_place_write(place, where);
     worker->switching = true;
-    worker_process_tell(worker, CHANNEL_SWITCH, how, where);
+    worker_process_notify(worker, CHANNEL_SWITCH, how, where);
 }
 
 /* Any worker that runs; the first that does if none. */
@@ -389,7 +389,7 @@ static void take_good(struct reloader *reloader, struct text bundle)
  * Another round follows. */
 static bool is_outdated(struct reloader *reloader)
 {
-    return !is_first_check(reloader) && !reloader->round.told &&
+    return !is_first_check(reloader) && !reloader->round.reported &&
            reloader->watch != NULL &&
            (reloader->wish.wanted || watch_is_settling(reloader->watch));
 }
@@ -421,7 +421,7 @@ static void on_checked(void *arg, const struct diag *failure,
         return;
     }
     about = about_save(reloader);
-    if (reloader->round.told)
+    if (reloader->round.reported)
         log_write(log_of(reloader), LOG_INFO, &about,
                   "the scripts are unchanged, version %.*s",
                   SCRIPT_VERSION_SHOWN, reloader->live.hash);
@@ -441,7 +441,7 @@ static void begin_round(struct reloader *reloader)
         notify_systemd_send(&reloader->supervisor->notify,
                             "RELOADING=1\nMONOTONIC_USEC=%lld",
                             (long long)reloader->began);
-    config_change_tell(&reloader->config, log_of(reloader));
+    config_change_log(&reloader->config, log_of(reloader));
     /* first: what changes from here on is another change */
     watch_live(reloader);
     script_child_start(&reloader->child);
@@ -463,7 +463,7 @@ static void on_hangup(uv_signal_t *handle, int number)
     struct reloader *reloader = handle->data;
 
     (void)number;
-    reloader->wish.told = true;
+    reloader->wish.reported = true;
     wish_for(reloader);
 }
 
@@ -496,7 +496,7 @@ static void on_asked(void *arg, struct control_asker *asker, const char *line)
     }
     reload_wish_wait(&reloader->wish, asker);
     reloader->wish.accept |= accept;
-    reloader->wish.told = true;
+    reloader->wish.reported = true;
     wish_for(reloader);
 }
 

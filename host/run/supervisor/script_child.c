@@ -45,7 +45,7 @@ static void fail(struct script_child *child, enum status status,
     diag_set(&child->failure, status, "%s", why);
 }
 
-static void tell(struct script_child *child)
+static void notify(struct script_child *child)
 {
     struct script_version version = {.nfiles = 0};
     struct buffer bundle = BUFFER_EMPTY;
@@ -76,7 +76,7 @@ static void on_closed(uv_handle_t *handle)
     if (--child->handles > 0)
         return;
     channel_reader_free(&child->reader);
-    tell(child);
+    notify(child);
 }
 
 static void close_handles(struct script_child *child)

@@ -69,9 +69,9 @@ enum status script_duty_step(struct script_duty *duty, struct application *app,
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && first(duty, &record)) {
-        if (record.live && !duty->told)
-            status = undeclared_tell(app, buffer_text(&record.declared), diag);
-        duty->told = status == STATUS_OK;
+        if (record.live && !duty->logged)
+            status = undeclared_log(app, buffer_text(&record.declared), diag);
+        duty->logged = status == STATUS_OK;
         if (status == STATUS_OK)
             status = script_record_write(app, &duty->host, &record, diag);
         if (backoff_helps(status))
@@ -83,7 +83,7 @@ enum status script_duty_step(struct script_duty *duty, struct application *app,
         duty->live |= record.live && status == STATUS_OK;
         duty->seen_at = now;
         status = STATUS_OK;
-        duty->told = false;
+        duty->logged = false;
         drop_first(duty);
     }
     if (duty->live && now - duty->seen_at >= SCRIPT_RECORD_SEEN_US) {

@@ -23,7 +23,7 @@
 #define LAST_MS 1000
 
 /* The same trouble of a worker is told so often. */
-#define TOLD_AGAIN_US (60 * CLOCK_SECOND)
+#define LOG_AGAIN_US (60 * CLOCK_SECOND)
 
 /* --- the end ------------------------------------------------------------- */
 
@@ -145,8 +145,8 @@ static void on_signal(uv_signal_t *handle, int number)
 
 /* --- workers come and go ------------------------------------------------- */
 
-static void tell_running(struct supervisor *supervisor,
-                         const struct channel_message *ready)
+static void log_running(struct supervisor *supervisor,
+                        const struct channel_message *ready)
 {
     log_write(&supervisor->log, LOG_INFO, NULL,
               "running %lld consumers on " TEXT_FORMAT " in %d worker%s",
@@ -218,7 +218,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
         return;
     supervisor->started = true;
     http_process_start(supervisor->http);
-    tell_running(supervisor, ready);
+    log_running(supervisor, ready);
     /* tables are made and scripts are good: the others find all in place */
     for (int i = 0; i < supervisor->nworkers; i++) {
         if (supervisor->workers[i].phase == WORKER_ABSENT)
@@ -228,8 +228,8 @@ void supervisor_worker_ready(struct supervisor *supervisor,
 }
 
 /* Several workers may have the same trouble; it is told once. */
-static void tell_end(struct supervisor *supervisor,
-                     const struct worker_process *worker)
+static void log_end(struct supervisor *supervisor,
+                    const struct worker_process *worker)
 {
     int64_t now = clock_monotonic();
     char how[DIAG_MESSAGE_SIZE];
@@ -241,11 +241,11 @@ static void tell_end(struct supervisor *supervisor,
         return;
     }
     worker_process_how(worker, how, sizeof(how));
-    if (strcmp(how, supervisor->told) == 0 &&
-        now - supervisor->told_at < TOLD_AGAIN_US)
+    if (strcmp(how, supervisor->logged) == 0 &&
+        now - supervisor->logged_at < LOG_AGAIN_US)
         return;
-    memcpy(supervisor->told, how, sizeof(how));
-    supervisor->told_at = now;
+    memcpy(supervisor->logged, how, sizeof(how));
+    supervisor->logged_at = now;
     log_write(&supervisor->log, LOG_ERROR, NULL, "worker %d %s: %s",
               worker->number,
               worker->ready_at != 0 ? "has exited" : "cannot start", how);
@@ -288,7 +288,7 @@ static void note_end(struct supervisor *supervisor,
              "worker %d did not stop cleanly: %s", worker->number, how);
 }
 
-static void tell_outage(struct supervisor *supervisor, int64_t now)
+static void log_outage(struct supervisor *supervisor, int64_t now)
 {
     char line[OUTAGE_LINE_SIZE];
 
@@ -312,7 +312,7 @@ void supervisor_worker_error(struct supervisor *supervisor,
     }
     if (!outage_end(&supervisor->outage))
         return;
-    tell_outage(supervisor, INT64_MAX);
+    log_outage(supervisor, INT64_MAX);
     outage_over(&supervisor->outage, supervisor->nworkers, line);
     log_write(&supervisor->log, LOG_INFO, NULL, "%s", line);
 }
@@ -324,7 +324,7 @@ void supervisor_worker_gone(struct supervisor *supervisor,
 
     /* nobody else says that it is over */
     if (worker->errord && outage_end(&supervisor->outage)) {
-        tell_outage(supervisor, INT64_MAX);
+        log_outage(supervisor, INT64_MAX);
         supervisor->outage = (struct outage){.now = 0};
     }
     worker->errord = false;
@@ -339,7 +339,7 @@ void supervisor_worker_gone(struct supervisor *supervisor,
         supervisor_stop(supervisor, &diag);
         return;
     }
-    tell_end(supervisor, worker);
+    log_end(supervisor, worker);
     metrics_add(supervisor->metrics.at, METRIC_WORKER_RESTARTS, "", "", 1);
     worker_process_restart(worker);
 }
@@ -358,8 +358,8 @@ static void on_check(uv_timer_t *timer)
     int64_t beaten_at;
     int count = 0;
 
-    log_tell(&supervisor->log, false);
-    tell_outage(supervisor, clock_monotonic());
+    log_report(&supervisor->log, false);
+    log_outage(supervisor, clock_monotonic());
     for (int i = 0; i < supervisor->nworkers; i++) {
         struct worker_process *worker = &supervisor->workers[i];
 
@@ -426,7 +426,7 @@ static enum status run_loop(struct supervisor *supervisor, struct diag *diag)
     (void)uv_timer_start(&supervisor->check, on_check, CHECK_MS, CHECK_MS);
     reloader_start(supervisor->reloader);
     (void)uv_run(&supervisor->loop, UV_RUN_DEFAULT);
-    tell_outage(supervisor, INT64_MAX);
+    log_outage(supervisor, INT64_MAX);
     note_overdue(supervisor);
     if (supervisor->end.status == STATUS_OK && supervisor->started)
         log_write(&supervisor->log, LOG_INFO, NULL, "stopped");
@@ -510,7 +510,7 @@ fail_loop:
     shared_memory_close(&supervisor->metrics);
     shared_memory_close(&supervisor->config);
     notify_systemd_close(&supervisor->notify);
-    log_tell(&supervisor->log, true);
+    log_report(&supervisor->log, true);
     log_limit_free(supervisor->log.limit);
     mem_free(supervisor);
     return status;

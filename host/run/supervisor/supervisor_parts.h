@@ -41,9 +41,9 @@ struct supervisor {
     int overdue;          /* workers killed as they did not stop in time */
     int crashes;     /* of the first worker in a row, before it was ready */
     struct diag end; /* how the run ends */
-    struct outage outage;         /* what workers say of their database */
-    char told[DIAG_MESSAGE_SIZE]; /* the newest trouble of a worker */
-    int64_t told_at;              /* monotonic */
+    struct outage outage;           /* what workers say of their database */
+    char logged[DIAG_MESSAGE_SIZE]; /* the newest trouble of a worker */
+    int64_t logged_at;              /* monotonic */
 };
 
 /** A worker runs. */

@@ -27,7 +27,7 @@ struct watch {
     size_t count, capacity;
 };
 
-static void tell(uv_timer_t *timer)
+static void notify(uv_timer_t *timer)
 {
     struct watch *watch = timer->data;
 
@@ -36,7 +36,7 @@ static void tell(uv_timer_t *timer)
 
 static void note_change(struct watch *watch)
 {
-    (void)uv_timer_start(&watch->timer, tell, watch->options.settle_ms, 0);
+    (void)uv_timer_start(&watch->timer, notify, watch->options.settle_ms, 0);
 }
 
 static const struct watched *find(const struct watch *watch, int id)

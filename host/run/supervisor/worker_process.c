@@ -260,11 +260,12 @@ static void on_written(uv_write_t *request, int status)
 
 void worker_process_send(struct worker_process *worker, enum channel_type type)
 {
-    worker_process_tell(worker, type, 0, "");
+    worker_process_notify(worker, type, 0, "");
 }
 
-void worker_process_tell(struct worker_process *worker, enum channel_type type,
-                         int64_t number, const char *text)
+void worker_process_notify(struct worker_process *worker,
+                           enum channel_type type, int64_t number,
+                           const char *text)
 {
     const struct channel_message message = {type, number, text_of(text)};
     uv_stream_t *stream = (uv_stream_t *)&worker->channel;

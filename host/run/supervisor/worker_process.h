@@ -62,8 +62,9 @@ void worker_process_init(struct worker_process *worker,
 void worker_process_start(struct worker_process *worker);
 /** Tells it something; a worker that is not there is not told. */
 void worker_process_send(struct worker_process *worker, enum channel_type type);
-void worker_process_tell(struct worker_process *worker, enum channel_type type,
-                         int64_t number, const char *text);
+void worker_process_notify(struct worker_process *worker,
+                           enum channel_type type, int64_t number,
+                           const char *text);
 /** Whether there is a process. */
 bool worker_process_alive(const struct worker_process *worker);
 /** Looks whether it lives, and kills it when it hangs; true when somebody may

@@ -1,7 +1,7 @@
 #include "run/upkeep/burden_watch.h"
 
 #define POLL_PAUSE_US (2 * CLOCK_SECOND)
-#define TOLD_AGAIN_US (300 * CLOCK_SECOND)
+#define LOG_AGAIN_US  (300 * CLOCK_SECOND)
 
 void burden_watch_poll(struct burden_watch *watch, struct application *app)
 {
@@ -15,11 +15,11 @@ void burden_watch_poll(struct burden_watch *watch, struct application *app)
     db_burden(app->db, &sentence);
     seen = sentence.len > 0;
     if (!seen)
-        watch->told_at = 0;
+        watch->logged_at = 0;
     /* what is gone by the second look was nobody's fault */
     if (seen && watch->seen &&
-        (watch->told_at == 0 || now - watch->told_at >= TOLD_AGAIN_US)) {
-        watch->told_at = now;
+        (watch->logged_at == 0 || now - watch->logged_at >= LOG_AGAIN_US)) {
+        watch->logged_at = now;
         log_write(&app->log, LOG_WARN, NULL, "%s", buffer_text(&sentence).data);
     }
     watch->seen = seen;

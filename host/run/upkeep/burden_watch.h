@@ -11,8 +11,8 @@
 /** Starts as all zero. Times are monotonic. */
 struct burden_watch {
     int64_t polled_at;
-    int64_t told_at; /* 0: the log does not know of it */
-    bool seen;       /* by the last look */
+    int64_t logged_at; /* 0: the log does not know of it */
+    bool seen;         /* by the last look */
 };
 
 /** May be called as often as one likes. */

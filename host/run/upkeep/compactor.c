@@ -151,8 +151,8 @@ static enum status delete_some(struct compactor *compactor,
     return STATUS_OK;
 }
 
-static void tell_topic(const struct compactor *compactor,
-                       const struct application *app)
+static void notify_topic(const struct compactor *compactor,
+                         const struct application *app)
 {
     if (compactor->superseded + compactor->tombstones == 0)
         return;
@@ -181,7 +181,7 @@ static enum status sweep_some(struct compactor *compactor,
     swept_of(compactor)->through = compactor->topic.swept;
     if (report.more)
         return STATUS_OK;
-    tell_topic(compactor, app);
+    notify_topic(compactor, app);
     compactor->phase = COMPACTOR_SEEKS;
     return STATUS_OK;
 }

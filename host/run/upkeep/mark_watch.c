@@ -4,7 +4,7 @@
 #define BLOCKED_PATIENCE_US CLOCK_SECOND
 #define BLOCKED_AGAIN_US    (30 * CLOCK_SECOND)
 
-static void tell(struct mark_watch *watch, const struct log *log)
+static void log_blocked(struct mark_watch *watch, const struct log *log)
 {
     const struct log_about about = {.topic = watch->topic};
     struct mark_detector *detector = &watch->detector;
@@ -22,10 +22,10 @@ static void tell(struct mark_watch *watch, const struct log *log)
     if (watch->blocked_since == 0)
         watch->blocked_since = now;
     if (now - watch->blocked_since < BLOCKED_PATIENCE_US ||
-        (watch->blocked_told != 0 &&
-         now - watch->blocked_told < BLOCKED_AGAIN_US))
+        (watch->blocked_logged != 0 &&
+         now - watch->blocked_logged < BLOCKED_AGAIN_US))
         return;
-    watch->blocked_told = now;
+    watch->blocked_logged = now;
     log_write(log, LOG_WARN, &about, "%s", detector->blocked);
 }
 
@@ -37,6 +37,6 @@ enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                                                 &watch->mark, diag);
 
     if (status == STATUS_OK)
-        tell(watch, &app->log);
+        log_blocked(watch, &app->log);
     return status;
 }

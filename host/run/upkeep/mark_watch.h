@@ -14,8 +14,8 @@ struct mark_watch {
     const char *topic;
     struct high_water_mark mark; /* as found last */
     struct mark_detector detector;
-    int64_t blocked_since; /* monotonic: since when the mark is held back */
-    int64_t blocked_told;  /* ... and when the log named who holds it */
+    int64_t blocked_since;  /* monotonic: since when the mark is held back */
+    int64_t blocked_logged; /* ... and when the log named who holds it */
 };
 
 /** Moves the mark as far as it can be, and tells who keeps it back when that

@@ -4,9 +4,9 @@
 
 /* How often the age and number of captured events are looked at, and how late
  * that may be while consumers are busy. */
-#define POLL_PAUSE_US  (10 * CLOCK_SECOND)
-#define BUSY_PATIENCE  2
-#define FORCED_TOLD_US (30 * CLOCK_SECOND)
+#define POLL_PAUSE_US (10 * CLOCK_SECOND)
+#define BUSY_PATIENCE 2
+#define FORCED_LOG_US (30 * CLOCK_SECOND)
 
 static bool events_are_due(const struct retainer *retainer,
                            const struct application *app, int64_t now,
@@ -47,15 +47,15 @@ static bool has_lost(struct retainer *retainer,
     return lost || (report->passed && retainer->once);
 }
 
-static void tell_forced(struct retainer *retainer, struct application *app,
-                        const struct retention_report *report)
+static void log_forced(struct retainer *retainer, struct application *app,
+                       const struct retention_report *report)
 {
     int64_t now = clock_monotonic();
 
-    if (retainer->forced_told != 0 &&
-        now - retainer->forced_told < FORCED_TOLD_US)
+    if (retainer->forced_logged != 0 &&
+        now - retainer->forced_logged < FORCED_LOG_US)
         return;
-    retainer->forced_told = now;
+    retainer->forced_logged = now;
     log_write(
         &app->log, LOG_WARN,
         &(struct log_about){.topic = TOPIC_EVENT_CAPTURE,
@@ -86,7 +86,7 @@ static enum status step_events(struct retainer *retainer,
     if (!report.more)
         retainer->polled_at = now;
     if (has_lost(retainer, &report, later))
-        tell_forced(retainer, app, &report);
+        log_forced(retainer, app, &report);
     if (report.deleted > 0)
         log_write(&app->log, LOG_DEBUG,
                   &(struct log_about){.topic = TOPIC_EVENT_CAPTURE,

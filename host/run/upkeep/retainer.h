@@ -14,11 +14,11 @@
 struct retainer {
     struct retention retention;
     struct expiry expiry;
-    bool polled;         /* once */
-    bool more_events;    /* there was more than a batch of them */
-    bool more;           /* there is more than a batch of anything to delete */
-    int64_t polled_at;   /* when the last look had ended */
-    int64_t forced_told; /* monotonic: when it was told what force does */
+    bool polled;       /* once */
+    bool more_events;  /* there was more than a batch of them */
+    bool more;         /* there is more than a batch of anything to delete */
+    int64_t polled_at; /* when the last look had ended */
+    int64_t forced_logged; /* monotonic: when it was told what force does */
     /* By force the topic's start has passed the lowest checkpoint, which was
      * here: nobody knows yet whether only its save was missing. */
     int64_t passed_start, passed_at;

@@ -23,7 +23,7 @@ struct wake {
     int64_t opened_at;         /* monotonic, as all times here */
     int64_t retry_at;
     struct backoff backoff;
-    bool error_told;
+    bool error_logged;
 };
 
 /* Behind a pooler LISTEN would stay with a session that others use next. */
@@ -64,11 +64,11 @@ static void give_up(struct wake *wake, int64_t now, const struct diag *diag)
     listener_close(wake->listener);
     wake->listener = NULL;
     wake->retry_at = now + backoff_next(&wake->backoff);
-    if (!wake->error_told)
+    if (!wake->error_logged)
         log_write(wake->log, LOG_WARN, NULL,
                   "notifications are unavailable, polling instead: %s",
                   diag->message);
-    wake->error_told = true;
+    wake->error_logged = true;
 }
 
 static void try_open(struct wake *wake, int64_t now)
@@ -88,10 +88,10 @@ static void try_open(struct wake *wake, int64_t now)
 static void settle(struct wake *wake)
 {
     backoff_reset(&wake->backoff);
-    if (wake->error_told)
+    if (wake->error_logged)
         log_write(wake->log, LOG_INFO, NULL,
                   "notifications are available again");
-    wake->error_told = false;
+    wake->error_logged = false;
 }
 
 /* Takes what has come; true when there is something to look at. */

@@ -88,7 +88,7 @@ enum status script_check_run(const struct settings *settings, struct diag *diag)
     return status;
 }
 
-void script_check_tell_failure(const struct diag *diag)
+void script_check_report_failure(const struct diag *diag)
 {
     const struct channel_message failed = {
         .type = CHANNEL_FAILED,

@@ -26,7 +26,7 @@ enum status script_check_attach(pid_t supervisor, struct diag *diag) MUST_CHECK;
 enum status script_check_run(const struct settings *settings,
                              struct diag *diag) MUST_CHECK;
 /** For what goes wrong before that. */
-void script_check_tell_failure(const struct diag *diag);
+void script_check_report_failure(const struct diag *diag);
 
 /** The supervisor's side: takes apart what it left in `fd`; the version is
  * freed with script_version_free. INVALID: it does not keep to the above. */

@@ -202,7 +202,7 @@ static enum status follow_orders(void *arg, struct host *host,
 
 /* The supervisor tells it for all of its workers. A channel that is gone ends
  * this one when it is read. */
-static void tell_error(void *arg, const struct diag *why)
+static void report_error(void *arg, const struct diag *why)
 {
     struct channel_message message = {.type = CHANNEL_WELL};
     struct diag gone;
@@ -219,7 +219,8 @@ static void tell_error(void *arg, const struct diag *why)
 
 /* --- its life ------------------------------------------------------------ */
 
-static enum status tell_ready(const struct application *app, struct diag *diag)
+static enum status notify_ready(const struct application *app,
+                                struct diag *diag)
 {
     struct channel_message ready = {.type = CHANNEL_READY};
     size_t count = 0;
@@ -244,7 +245,7 @@ static enum status run_host(struct application *app,
         .wait_arg = worker,
         .between = follow_orders,
         .between_arg = worker,
-        .error = tell_error,
+        .error = report_error,
     };
     struct diag close_diag = {.status = STATUS_OK};
     struct host *host;
@@ -255,7 +256,7 @@ static enum status run_host(struct application *app,
     if (status != STATUS_OK)
         return status;
     worker->host = host;
-    status = tell_ready(app, diag);
+    status = notify_ready(app, diag);
     if (status == STATUS_OK)
         status = host_run(host, &stop_asked, diag);
     if (status == STATUS_STOPPED)
@@ -269,7 +270,7 @@ static enum status run_host(struct application *app,
     return status;
 }
 
-void worker_tell_failure(const struct diag *diag)
+void worker_report_failure(const struct diag *diag)
 {
     const struct channel_message failed = {
         .type = CHANNEL_FAILED,
@@ -335,7 +336,7 @@ enum status worker_run(const struct worker_options *options, struct diag *diag)
     channel_reader_free(&worker.reader);
     shared_memory_close(&worker.memory);
     if (status != STATUS_OK && status != STATUS_STOPPED) {
-        worker_tell_failure(diag);
+        worker_report_failure(diag);
         return status;
     }
     return channel_send(WORKER_CHANNEL_FD, &stopped, diag);

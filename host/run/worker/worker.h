@@ -42,6 +42,6 @@ enum status worker_run(const struct worker_options *options,
                        struct diag *diag) MUST_CHECK;
 
 /** For what goes wrong before: tells the supervisor. */
-void worker_tell_failure(const struct diag *diag);
+void worker_report_failure(const struct diag *diag);
 
 #endif

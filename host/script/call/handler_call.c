@@ -404,7 +404,7 @@ static enum status check_events(void *self, struct append_event *events,
 
 const struct handler_ops handler_call_ops = {
     .check_events = check_events,
-    .keys = handler_keys_tell,
+    .keys = handler_keys_report,
     .state_initial = handler_state_initial,
     .state_decode = handler_state_decode,
     .apply_state = handler_apply_state,

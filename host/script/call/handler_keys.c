@@ -241,9 +241,9 @@ static bool find_key(const struct handler_code *code,
            memchr(key->data, '\\', key->len) == NULL;
 }
 
-enum status handler_keys_tell(void *self, const struct handler_call *call,
-                              handler_key_fn emit, void *arg,
-                              struct failure *failure)
+enum status handler_keys_report(void *self, const struct handler_call *call,
+                                handler_key_fn emit, void *arg,
+                                struct failure *failure)
 {
     struct handler_job job = {
         .call = call,

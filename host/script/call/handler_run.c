@@ -325,7 +325,7 @@ static enum attempt_kind kind_of(enum handler_entry entry)
 }
 
 /* Says whose attempt it is, should this be the last that is heard of us. */
-static void tell_slot(const struct handler_job *job, enum handler_entry entry)
+static void set_slot(const struct handler_job *job, enum handler_entry entry)
 {
     const struct handler_call *call = job->call;
 
@@ -399,7 +399,7 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     enum lua_outcome outcome;
     struct frame frame;
     enum status status;
-    bool told;
+    bool reported;
 
     handler_call_recover(code);
     frame_save(code, &frame);
@@ -420,11 +420,11 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     lua_rawgeti(code->L, LUA_REGISTRYINDEX, code->entries[entry]);
     lua_pushlightuserdata(code->L, job);
     /* inside of a call it is still the outer one's attempt */
-    told = code->slot != NULL && frame.call == NULL;
-    if (told)
-        tell_slot(job, entry);
+    reported = code->slot != NULL && frame.call == NULL;
+    if (reported)
+        set_slot(job, entry);
     outcome = lua_call_protected(code->L, 1, 0, &failure);
-    if (told)
+    if (reported)
         attempt_slot_end(code->slot);
     if (code->rows != NULL)
         handler_code_close_rows(code);

@@ -70,5 +70,5 @@ void declare_steps(const struct declare_build *b)
     lua_pop(b->L, 1);
     d->steps = rules;
     b->code->on_end = declare_function(b, "on_end");
-    d->tells_end = b->code->on_end != LUA_NOREF;
+    d->reports_end = b->code->on_end != LUA_NOREF;
 }

@@ -68,7 +68,7 @@ void upvalue_scan_close(struct upvalue_scan *scan)
     mem_free(scan);
 }
 
-static void tell(lua_State *L, const struct job *job)
+static void report(lua_State *L, const struct job *job)
 {
     const char *variable;
     int line;
@@ -101,7 +101,7 @@ static int run_scan(lua_State *L)
     lua_call(L, job->function != NULL ? 4 : 2, 1);
     for (int i = 1; i <= (int)lua_objlen(L, -1); i++) {
         lua_rawgeti(L, -1, i);
-        tell(L, job);
+        report(L, job);
         lua_pop(L, 1);
     }
     return 0;

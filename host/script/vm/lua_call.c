@@ -269,7 +269,7 @@ static void run_raw(lua_State *L, lua_CFunction fn, void *arg)
 }
 
 /* The outcome and text of the error value on the top, which is popped. */
-static void tell_error(lua_State *L, struct lua_failure *failure)
+static void report_error(lua_State *L, struct lua_failure *failure)
 {
     struct script_state *state = script_state_of(L);
     struct description description = {.text = TEXT_NONE};
@@ -330,8 +330,8 @@ static void collect_if_due(lua_State *L, struct script_state *state)
 
 /* Decides between what went wrong, gravest first. The error value (when
  * `raised`) is on the top and popped. */
-static void tell(lua_State *L, bool raised, bool memory,
-                 struct lua_failure *failure)
+static void classify_error(lua_State *L, bool raised, bool memory,
+                           struct lua_failure *failure)
 {
     struct script_state *state = script_state_of(L);
     struct limits *limits = &state->limits;
@@ -353,7 +353,7 @@ static void tell(lua_State *L, bool raised, bool memory,
         limits_memory_text(limits, text);
         compose(state, failure, "", text_of(text));
     } else {
-        tell_error(L, failure);
+        report_error(L, failure);
         return;
     }
     if (raised)
@@ -374,7 +374,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
     if (state->depth == 0)
         limits_arm(limits);
     state->depth++;
-    if (lua_checkstack(L, 8) == 0) { /* some for tell_error, too */
+    if (lua_checkstack(L, 8) == 0) { /* some for report_error, too */
         memory = true;
         lua_settop(L, base - 1);
     } else {
@@ -400,7 +400,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
         limits->refused) {
         if (!raised)
             lua_settop(L, base - 1);
-        tell(L, raised, memory, failure);
+        classify_error(L, raised, memory, failure);
         outcome = failure->outcome;
         state->host_failed = doomed;
     }

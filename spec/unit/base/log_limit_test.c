@@ -206,7 +206,7 @@ a_line_that_is_told_later_has_the_time_of_what_it_tells(void **state)
     sink.log.clock = &clock;
     storm(&sink, &about);
     clock_advance(&clock, 3600 * CLOCK_SECOND);
-    log_tell(&sink.log, true);
+    log_report(&sink.log, true);
     assert_int_equal(lines_of(&sink), LOG_LIMIT_FIRST + 1);
     for (const char *line = sink.written; *line != '\0';
          line = strchr(line, '\n') + 1)
@@ -238,9 +238,9 @@ static void a_repeated_line_says_how_many_were_left_out(void **state)
         storm(&sink, &about);
         assert_int_equal(lines_of(&sink), LOG_LIMIT_FIRST);
         assert_null(strstr(sink.written, "repeats"));
-        log_tell(&sink.log, false);
+        log_report(&sink.log, false);
         assert_int_equal(lines_of(&sink), LOG_LIMIT_FIRST);
-        log_tell(&sink.log, true);
+        log_report(&sink.log, true);
         assert_int_equal(lines_of(&sink), LOG_LIMIT_FIRST + 1);
         assert_string_equal(sink.written + sink.len - strlen(ends[format]),
                             ends[format]);

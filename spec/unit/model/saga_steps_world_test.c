@@ -35,7 +35,7 @@ struct world {
     struct record known[IDS_MAX];
     size_t nknown;
     int effects[RULES_MAX]; /* what each step has done and not undone */
-    bool told;              /* answers say what they answer */
+    bool reported;          /* answers say what they answer */
     int64_t due_at;
     enum saga_steps_end end;
     size_t ends, timeouts, declines;
@@ -122,7 +122,7 @@ static void hear(struct world *world, const struct letter *letter)
         .type = letter->compensation ? UNDONE[letter->step]
                 : letter->declined   ? NO[letter->step]
                                      : YES[letter->step],
-        .command_id = world->told ? &letter->id : NULL,
+        .command_id = world->reported ? &letter->id : NULL,
     };
 
     saga_steps_reply(&world->steps, &reply, &turn);
@@ -163,7 +163,7 @@ static void walk(struct world *world, uint64_t seed)
     odds = draw(world, 3) * 2;     /* never, often, or seldom */
     silences = draw(world, 3) * 4; /* the same */
     limit = draw(world, 4);
-    world->told = draw(world, 2) == 0;
+    world->reported = draw(world, 2) == 0;
     saga_steps_start(&world->steps, &turn);
     carry_out(world, &turn);
     for (int step = 0; step < 60 && world->count > 0; step++)

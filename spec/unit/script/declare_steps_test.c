@@ -154,7 +154,7 @@ static void steps_are_copied_whole(void **state)
         assert_int_equal(d->starts[i], i == 5);
     }
     assert_int_equal(d->nsteps, 3);
-    assert_true(d->tells_end);
+    assert_true(d->reports_end);
     assert_string_equal(d->steps[0].name.data, "a");
     assert_string_equal(d->steps[0].forward.to.data, "p");
     assert_string_equal(d->steps[0].forward.command.data, "C");

@@ -185,7 +185,7 @@ static void the_wait_for_another_writer_is_no_work(void **state)
     struct temp_database file;
     struct compaction compaction;
     struct writer writer;
-    bool told = false;
+    bool reported = false;
 
     temp_database_open(&file);
     f->db = file.db;
@@ -194,9 +194,9 @@ static void the_wait_for_another_writer_is_no_work(void **state)
     for (int i = 1; i <= 60; i++)
         put(f, i, "a");
     compaction = find(f);
-    for (int i = 0; i < 30 && !told; i++)
-        told = is_told_without_the_wait(f, &writer, &compaction);
-    assert_true(told);
+    for (int i = 0; i < 30 && !reported; i++)
+        reported = is_told_without_the_wait(f, &writer, &compaction);
+    assert_true(reported);
     compaction_free(&compaction);
     db_close(writer.db);
     f->db = in_memory;
