@@ -1,8 +1,9 @@
 #include "cli/dead_letters_print.h"
 #include "cli/operator.h"
-#include "ops/op_letter_export.h"
+#include "ops/op_dead_letter_export.h"
 
-static void print_export(struct cli *cli, const struct letter_export *result)
+static void print_export(struct cli *cli,
+                         const struct dead_letter_export *result)
 {
     fwrite(result->spec.data, 1, result->spec.len, cli->out);
     operator_print_notes(cli->err, &result->notes);

@@ -128,7 +128,7 @@ void dead_letters_print_whole(struct cli *cli, const struct letters *letters)
 /* --- what changed --------------------------------------------------------- */
 
 static void report_consumer(struct buffer *out,
-                            const struct letters_consumer *c, bool deleted)
+                            const struct dead_letters_consumer *c, bool deleted)
 {
     buffer_printf(out, "%s '%s': ", c->type, c->name);
     operator_count(out, c->changed, "message");
@@ -145,7 +145,8 @@ static void report_consumer(struct buffer *out,
                       c->state == CONSUMER_PAUSED ? "paused" : "halted");
 }
 
-void dead_letters_print_change(struct cli *cli, const struct letters_result *r,
+void dead_letters_print_change(struct cli *cli,
+                               const struct dead_letters_result *r,
                                bool deleted)
 {
     struct buffer out = BUFFER_EMPTY;

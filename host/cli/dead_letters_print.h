@@ -6,8 +6,8 @@
 #define HOST_CLI_DEAD_LETTERS_PRINT_H
 
 #include "cli/cli.h"
-#include "consumer/operate/operate_letters.h"
-#include "consumer/store/letter.h"
+#include "consumer/operate/operate_dead_letters.h"
+#include "consumer/store/dead_letter.h"
 
 void dead_letters_print_list(struct cli *cli, const struct letters *letters,
                              int64_t now_us);
@@ -15,7 +15,7 @@ void dead_letters_print_list(struct cli *cli, const struct letters *letters,
 void dead_letters_print_whole(struct cli *cli, const struct letters *letters);
 /** What retry (or delete) changed. */
 void dead_letters_print_change(struct cli *cli,
-                               const struct letters_result *result,
+                               const struct dead_letters_result *result,
                                bool deleted);
 
 #endif

@@ -53,9 +53,9 @@ static int64_t time_ago(const struct op_call *call, const char *name)
     return age < now ? now - age : 1;
 }
 
-static struct letter_filter filter_of(const struct op_call *call)
+static struct dead_letter_filter filter_of(const struct op_call *call)
 {
-    return (struct letter_filter){
+    return (struct dead_letter_filter){
         .id = op_text(call, "id"),
         .position = op_integer(call, "position"),
         .type = op_text(call, "type"),
@@ -69,7 +69,7 @@ static struct letter_filter filter_of(const struct op_call *call)
 
 static enum status check_filter(struct op_call *call, struct diag *diag)
 {
-    const struct letter_filter filter = filter_of(call);
+    const struct dead_letter_filter filter = filter_of(call);
 
     /* An unset shell variable must not select everything. */
     if (filter.error != NULL && filter.error[0] == '\0')
@@ -84,10 +84,10 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
 
 static enum status check_selection(struct op_call *call, struct diag *diag)
 {
-    const struct letter_filter filter = filter_of(call);
+    const struct dead_letter_filter filter = filter_of(call);
 
     if (!op_flag(call, "all") && op_text(call, "consumer") == NULL &&
-        !letter_filter_narrows(&filter))
+        !dead_letter_filter_narrows(&filter))
         return diag_set(diag, STATUS_USAGE,
                         "specify which messages: an id, a filter such as "
                         "--consumer, or --all");
@@ -96,12 +96,13 @@ static enum status check_selection(struct op_call *call, struct diag *diag)
 
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
-    const struct letter_filter filter = filter_of(call);
+    const struct dead_letter_filter filter = filter_of(call);
     struct letters *letters = op_data(call, sizeof(*letters));
     enum status status = operate_list(
         &call->env, op_text(call, "consumer"), &filter,
-        (size_t)op_integer(call, "limit"), whole ? LETTER_WHOLE : LETTER_TYPE,
-        &call->arena, letters, diag);
+        (size_t)op_integer(call, "limit"),
+        whole ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE, &call->arena, letters,
+        diag);
 
     if (status == STATUS_OK)
         operate_json_letters(&call->json, letters, whole);
@@ -128,8 +129,8 @@ static enum status run_show(struct op_call *call, struct diag *diag)
 
 static enum status change(struct op_call *call, bool deletes, struct diag *diag)
 {
-    const struct letter_filter filter = filter_of(call);
-    struct letters_result *result = op_data(call, sizeof(*result));
+    const struct dead_letter_filter filter = filter_of(call);
+    struct dead_letters_result *result = op_data(call, sizeof(*result));
     enum status status = (deletes ? operate_delete : operate_retry)(
         &call->env, op_text(call, "consumer"), &filter, result, diag);
 

@@ -179,8 +179,8 @@ void operate_json_letters(struct buffer *out, const struct letters *letters,
     buffer_printf(out, "],\"total\":%" PRId64 "}", letters->total);
 }
 
-void operate_json_change(struct buffer *out, const struct letters_result *r,
-                         bool deleted)
+void operate_json_change(struct buffer *out,
+                         const struct dead_letters_result *r, bool deleted)
 {
     const char *word = deleted ? "deleted" : "retried";
     bool first = true;
@@ -194,7 +194,7 @@ void operate_json_change(struct buffer *out, const struct letters_result *r,
     json_write_key(out, &first, "consumers");
     buffer_append_char(out, '[');
     for (size_t i = 0; i < r->nconsumers; i++) {
-        const struct letters_consumer *c = &r->consumers[i];
+        const struct dead_letters_consumer *c = &r->consumers[i];
         bool inner = true;
 
         buffer_append_string(out, i > 0 ? ",{" : "{");

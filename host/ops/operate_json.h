@@ -7,7 +7,7 @@
 
 #include "app/rebuild_run.h"
 #include "base/buffer.h"
-#include "consumer/operate/operate_letters.h"
+#include "consumer/operate/operate_dead_letters.h"
 
 /** An object, without a line end. */
 void operate_json_result(struct buffer *out,
@@ -23,6 +23,7 @@ void operate_json_letters(struct buffer *out, const struct letters *letters,
 
 /** What operate_retry or, with `deleted`, operate_delete changed. */
 void operate_json_change(struct buffer *out,
-                         const struct letters_result *result, bool deleted);
+                         const struct dead_letters_result *result,
+                         bool deleted);
 
 #endif

@@ -1,6 +1,8 @@
 #include "ops/ops.h"
 
 #include "ops/op_consumers.h"
+#include "ops/op_dead_letter_export.h"
+#include "ops/op_dead_letter_groups.h"
 #include "ops/op_dead_letters.h"
 #include "ops/op_deadlines.h"
 #include "ops/op_declarations.h"
@@ -9,8 +11,6 @@
 #include "ops/op_events.h"
 #include "ops/op_inbox.h"
 #include "ops/op_jobs.h"
-#include "ops/op_letter_export.h"
-#include "ops/op_letter_groups.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
 #include "ops/op_sagas.h"
@@ -29,8 +29,8 @@ static const struct op *const subjects[] = {
     op_diff,
     op_event_search,
     op_events,
-    op_letter_export,
-    op_letter_groups,
+    op_dead_letter_export,
+    op_dead_letter_groups,
     op_jobs,
     op_outbox,
     op_inbox,

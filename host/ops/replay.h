@@ -6,7 +6,7 @@
 #define HOST_OPS_REPLAY_H
 
 #include "consumer/store/checkpoint.h"
-#include "consumer/store/letter.h"
+#include "consumer/store/dead_letter.h"
 #include "ops/ops.h"
 #include "ops/scratch_projection.h"
 

@@ -1,8 +1,8 @@
 #include "consumer/operate/operate.h"
 
-#include "consumer/operate/letter_change.h"
+#include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
-#include "consumer/store/letter.h"
+#include "consumer/store/dead_letter.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
@@ -111,11 +111,11 @@ static enum status settle(struct operation *op, struct resume *resume,
 {
     int64_t rows = 0;
     enum status status = resume->how->past
-                             ? letters_skip(op->env, letters,
-                                            resume->how->every_key, &op->arena,
-                                            &rows, diag)
-                             : letters_retry(op->env, letters, &op->arena,
-                                             diag);
+                             ? dead_letters_skip(op->env, letters,
+                                                 resume->how->every_key,
+                                                 &op->arena, &rows, diag)
+                             : dead_letters_retry(op->env, letters, &op->arena,
+                                                  diag);
 
     resume->messages += letters->total;
     resume->rows += rows;
@@ -127,22 +127,23 @@ static enum status settle_page(struct operation *op, struct resume *resume,
                                struct diag *diag)
 {
     const struct operate_env *env = op->env;
-    const struct letter_filter filter = {
+    const struct dead_letter_filter filter = {
         .status = undelivered_status_word(UNDELIVERED_HALTED),
     };
-    struct letter_span span = {
+    struct dead_letter_span span = {
         .consumer_id = op->row.id,
         .source = op->sources[resume->at.source].name,
         .after = resume->at.after,
         .through = INT64_MAX,
     };
     struct letters letters;
-    enum status status = letter_span_cut(env->db, env->catalog, &span,
-                                         filter.status, OPERATION_ROWS, diag);
+    enum status status = dead_letter_span_cut(
+        env->db, env->catalog, &span, filter.status, OPERATION_ROWS, diag);
 
     if (status == STATUS_OK)
-        status = letter_span_read(env->db, env->catalog, &filter, &span,
-                                  LETTER_BARE, &op->arena, &letters, diag);
+        status = dead_letter_span_read(env->db, env->catalog, &filter, &span,
+                                       DEAD_LETTER_BARE, &op->arena, &letters,
+                                       diag);
     if (status == STATUS_OK)
         status = settle(op, resume, &letters, diag);
     resume->more = span.through != INT64_MAX;

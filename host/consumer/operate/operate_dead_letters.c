@@ -1,6 +1,6 @@
-#include "consumer/operate/operate_letters.h"
+#include "consumer/operate/operate_dead_letters.h"
 
-#include "consumer/operate/letter_change.h"
+#include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -8,19 +8,19 @@
 /* The letters of one topic. */
 struct change_part {
     size_t consumer; /* in the result */
-    struct letter_span span;
+    struct dead_letter_span span;
 };
 
 struct change {
     const char *consumer; /* NULL: any */
-    struct letter_filter filter;
+    struct dead_letter_filter filter;
     bool deletes;
-    struct letters_result *result;
+    struct dead_letters_result *result;
     struct change_part *parts; /* by consumer */
     size_t nparts;
 };
 
-void letters_result_free(struct letters_result *result)
+void dead_letters_result_free(struct dead_letters_result *result)
 {
     arena_free(&result->arena);
 }
@@ -29,9 +29,9 @@ void letters_result_free(struct letters_result *result)
 
 struct listing {
     const char *consumer;
-    struct letter_filter filter;
+    struct dead_letter_filter filter;
     size_t limit;
-    enum letter_detail detail;
+    enum dead_letter_detail detail;
     struct arena *arena;
     struct letters *letters;
 };
@@ -47,13 +47,13 @@ static enum status list(struct operation *op, void *arg, struct diag *diag)
     }
     if (status != STATUS_OK)
         return status;
-    return letters_read(op->env->db, op->env->catalog, &l->filter, l->limit,
-                        l->detail, l->arena, l->letters, diag);
+    return dead_letters_read(op->env->db, op->env->catalog, &l->filter,
+                             l->limit, l->detail, l->arena, l->letters, diag);
 }
 
 enum status operate_list(const struct operate_env *env, const char *consumer,
-                         const struct letter_filter *filter, size_t limit,
-                         enum letter_detail detail, struct arena *arena,
+                         const struct dead_letter_filter *filter, size_t limit,
+                         enum dead_letter_detail detail, struct arena *arena,
                          struct letters *letters, struct diag *diag)
 {
     struct listing l = {consumer, *filter, limit, detail, arena, letters};
@@ -64,7 +64,7 @@ enum status operate_list(const struct operate_env *env, const char *consumer,
 
 /* --- whose letters they are ----------------------------------------------- */
 
-static size_t place_of(struct letters_result *result, struct db_rows *row)
+static size_t place_of(struct dead_letters_result *result, struct db_rows *row)
 {
     struct text id = db_get_text(row, 0);
     size_t last = result->nconsumers;
@@ -73,7 +73,7 @@ static size_t place_of(struct letters_result *result, struct db_rows *row)
         return last - 1;
     result->consumers = arena_grow(&result->arena, result->consumers, last,
                                    sizeof(*result->consumers));
-    result->consumers[last] = (struct letters_consumer){
+    result->consumers[last] = (struct dead_letters_consumer){
         .id = arena_string(&result->arena, id),
         .type = arena_string(&result->arena, db_get_text(row, 1)),
         .name = arena_string(&result->arena, db_get_text(row, 2)),
@@ -85,7 +85,7 @@ static size_t place_of(struct letters_result *result, struct db_rows *row)
 static enum status take_part(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct change *change = arg;
-    struct letters_result *result = change->result;
+    struct dead_letters_result *result = change->result;
     size_t consumer = place_of(result, row);
 
     (void)diag;
@@ -127,10 +127,10 @@ static enum status find_parts(struct operation *op, void *arg,
 /* One transaction, which may be run more than once. */
 struct page {
     const struct change *change;
-    const struct letters_consumer *consumer;
-    struct letter_span wanted;
-    struct letter_span span;         /* what it has done of that */
-    struct letters_consumer counted; /* of it */
+    const struct dead_letters_consumer *consumer;
+    struct dead_letter_span wanted;
+    struct dead_letter_span span;         /* what it has done of that */
+    struct dead_letters_consumer counted; /* of it */
 };
 
 static bool is_due(const struct letter *letter)
@@ -145,7 +145,7 @@ static bool take(struct page *page, const struct letter *letter)
 {
     bool deletes = page->change->deletes;
 
-    if (!deletes && !letter_failed(letter)) {
+    if (!deletes && !dead_letter_failed(letter)) {
         page->counted.waiting++;
         return false;
     }
@@ -162,13 +162,13 @@ static enum status read_page(struct operation *op, struct page *page,
 {
     const struct operate_env *env = op->env;
     size_t kept = 0;
-    enum status status = letter_span_cut(env->db, env->catalog, &page->span,
-                                         NULL, OPERATION_ROWS, diag);
+    enum status status = dead_letter_span_cut(
+        env->db, env->catalog, &page->span, NULL, OPERATION_ROWS, diag);
 
     if (status == STATUS_OK)
-        status = letter_span_read(env->db, env->catalog, &page->change->filter,
-                                  &page->span, LETTER_BARE, &op->arena, letters,
-                                  diag);
+        status = dead_letter_span_read(
+            env->db, env->catalog, &page->change->filter, &page->span,
+            DEAD_LETTER_BARE, &op->arena, letters, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < letters->count; i++)
@@ -202,19 +202,21 @@ static enum status change_page(struct operation *op, void *arg,
     enum status status = operation_lock(op, page->wanted.consumer_id, diag);
 
     page->span = page->wanted;
-    page->counted = (struct letters_consumer){.id = page->consumer->id};
+    page->counted = (struct dead_letters_consumer){.id = page->consumer->id};
     if (status == STATUS_OK)
         status = read_page(op, page, &letters, diag);
     if (status != STATUS_OK)
         return status;
     status = page->change->deletes
-                 ? letters_skip(env, &letters, false, &op->arena, &rows, diag)
-                 : letters_retry(env, &letters, &op->arena, diag);
+                 ? dead_letters_skip(env, &letters, false, &op->arena, &rows,
+                                     diag)
+                 : dead_letters_retry(env, &letters, &op->arena, diag);
     return status == STATUS_OK ? read_state(op, page, diag) : status;
 }
 
-static void add_page(struct letters_result *result,
-                     struct letters_consumer *consumer, const struct page *page)
+static void add_page(struct dead_letters_result *result,
+                     struct dead_letters_consumer *consumer,
+                     const struct page *page)
 {
     consumer->state = page->counted.state;
     consumer->halt_reason = page->counted.halt_reason;
@@ -232,8 +234,8 @@ static enum status change_part(const struct operate_env *env,
                                const struct change_part *part,
                                struct diag *diag)
 {
-    struct letters_consumer *consumer = &change->result
-                                             ->consumers[part->consumer];
+    struct dead_letters_consumer *consumer = &change->result
+                                                  ->consumers[part->consumer];
     struct page page = {
         .change = change,
         .consumer = consumer,
@@ -256,12 +258,12 @@ static enum status change_part(const struct operate_env *env,
 }
 
 /* Who has no letter that was meant is not told of. */
-static void drop_untouched(struct letters_result *result)
+static void drop_untouched(struct dead_letters_result *result)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < result->nconsumers; i++) {
-        const struct letters_consumer *c = &result->consumers[i];
+        const struct dead_letters_consumer *c = &result->consumers[i];
 
         if (c->changed + c->due + c->waiting > 0)
             result->consumers[kept++] = *c;
@@ -272,10 +274,10 @@ static void drop_untouched(struct letters_result *result)
 static enum status run_change(const struct operate_env *env,
                               struct change *change, struct diag *diag)
 {
-    struct letters_result *result = change->result;
+    struct dead_letters_result *result = change->result;
     enum status status;
 
-    *result = (struct letters_result){.arena = ARENA_EMPTY};
+    *result = (struct dead_letters_result){.arena = ARENA_EMPTY};
     status = operation_check(env, find_parts, change, diag);
     for (size_t i = 0; status == STATUS_OK && i < change->nparts; i++)
         status = change_part(env, change, &change->parts[i], diag);
@@ -287,13 +289,13 @@ static enum status run_change(const struct operate_env *env,
                                 change->deletes ? "messages were deleted"
                                                 : "messages were retried",
                                 diag);
-    letters_result_free(result);
+    dead_letters_result_free(result);
     return status;
 }
 
 enum status operate_retry(const struct operate_env *env, const char *consumer,
-                          const struct letter_filter *filter,
-                          struct letters_result *result, struct diag *diag)
+                          const struct dead_letter_filter *filter,
+                          struct dead_letters_result *result, struct diag *diag)
 {
     struct change change = {
         .consumer = consumer,
@@ -305,8 +307,9 @@ enum status operate_retry(const struct operate_env *env, const char *consumer,
 }
 
 enum status operate_delete(const struct operate_env *env, const char *consumer,
-                           const struct letter_filter *filter,
-                           struct letters_result *result, struct diag *diag)
+                           const struct dead_letter_filter *filter,
+                           struct dead_letters_result *result,
+                           struct diag *diag)
 {
     struct change change = {
         .consumer = consumer,

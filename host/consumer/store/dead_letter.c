@@ -1,4 +1,4 @@
-#include "consumer/store/letter.h"
+#include "consumer/store/dead_letter.h"
 
 #include "consumer/store/message_copy.h"
 #include "consumer/store/undelivered.h"
@@ -25,8 +25,8 @@ enum {
 };
 
 struct reading {
-    const struct letter_filter *filter;
-    enum letter_detail detail;
+    const struct dead_letter_filter *filter;
+    enum dead_letter_detail detail;
     size_t limit;
     struct arena *arena;
     struct letters *letters;
@@ -54,14 +54,14 @@ static bool is_word(const char *word, enum undelivered_status status)
     return strcmp(word, undelivered_status_word(status)) == 0;
 }
 
-bool letter_filter_narrows(const struct letter_filter *f)
+bool dead_letter_filter_narrows(const struct dead_letter_filter *f)
 {
     return f->id != NULL || f->position != 0 || f->type != NULL ||
            f->key != NULL || f->error != NULL || f->status != NULL ||
            f->recorded_before != 0 || f->recorded_after != 0;
 }
 
-bool letter_failed(const struct letter *letter)
+bool dead_letter_failed(const struct letter *letter)
 {
     if (is_word(letter->status, UNDELIVERED_WAITING))
         return false;
@@ -69,7 +69,8 @@ bool letter_failed(const struct letter *letter)
            !is_word(letter->status, UNDELIVERED_DEAD_LETTER_KEY);
 }
 
-size_t letter_ids(const struct letter *letter, struct text *ids, size_t count)
+size_t dead_letter_ids(const struct letter *letter, struct text *ids,
+                       size_t count)
 {
     for (size_t i = 0; i < letter->nrows; i++)
         ids[count++] = text_of(letter->rows[i].id);
@@ -86,8 +87,8 @@ static void take_message(struct reading *r, struct db_rows *rows)
     r->message = (struct message){.position = 0};
     if (db_is_null(rows, COLUMN_COPY))
         return;
-    if ((r->detail == LETTER_WHOLE ? message_copy_read
-                                   : message_copy_read_head)(
+    if ((r->detail == DEAD_LETTER_WHOLE ? message_copy_read
+                                        : message_copy_read_head)(
             db_get_text(rows, COLUMN_COPY), &r->scratch, &r->message,
             &ignored) != STATUS_OK)
         r->message = (struct message){.position = 0};
@@ -114,7 +115,7 @@ static bool contains(const char *text, const char *part)
 static bool is_wanted(const struct reading *r, const struct letter *l,
                       const char *row_id)
 {
-    const struct letter_filter *f = r->filter;
+    const struct dead_letter_filter *f = r->filter;
 
     if (f->id != NULL && !same_id(r, row_id))
         return false;
@@ -130,7 +131,7 @@ static bool is_wanted(const struct reading *r, const struct letter *l,
         return false;
     if (f->recorded_after != 0 && l->recorded_at <= f->recorded_after)
         return false;
-    return f->id != NULL || f->position != 0 || letter_failed(l) ||
+    return f->id != NULL || f->position != 0 || dead_letter_failed(l) ||
            (f->status != NULL &&
             strcmp(f->status, undelivered_status_word(UNDELIVERED_WAITING)) ==
                 0);
@@ -204,12 +205,12 @@ static struct letter keep_letter(const struct reading *r,
     kept.type = arena_string(arena, r->message.type.data != NULL
                                         ? r->message.type
                                         : TEXT_LITERAL(""));
-    if (r->detail == LETTER_WHOLE)
+    if (r->detail == DEAD_LETTER_WHOLE)
         kept.message = keep_message(&r->message, arena);
     return kept;
 }
 
-static void letter_done(struct reading *r)
+static void dead_letter_done(struct reading *r)
 {
     struct letters *list = r->letters;
 
@@ -246,7 +247,7 @@ static void on_row(struct reading *r, struct db_rows *rows)
     id = arena_string(&r->scratch, db_get_text(rows, COLUMN_ID));
     wanted = is_wanted(r, &row, id);
     if (!goes_on(letter, &row)) {
-        letter_done(r);
+        dead_letter_done(r);
         if (!wanted && !row.unresolved)
             return; /* no later row can make it wanted */
         *letter = keep_letter(r, &row);
@@ -254,19 +255,20 @@ static void on_row(struct reading *r, struct db_rows *rows)
     r->matched = r->matched || wanted;
     letter->rows = room(r->arena, letter->rows, letter->nrows,
                         sizeof(*letter->rows));
-    letter->rows[letter->nrows++] = (struct letter_row){
+    letter->rows[letter->nrows++] = (struct dead_letter_row){
         .id = keep_string(id, r->arena),
         .partition = (int)db_get_int64(rows, COLUMN_PARTITION),
     };
 }
 
 /* For both statements. A list must not read what the messages carry. */
-static int64_t copies_wanted(const struct letter_filter *filter,
-                             enum letter_detail detail)
+static int64_t copies_wanted(const struct dead_letter_filter *filter,
+                             enum dead_letter_detail detail)
 {
-    if (detail == LETTER_WHOLE)
+    if (detail == DEAD_LETTER_WHOLE)
         return 2;
-    return detail == LETTER_TYPE || filter->type != NULL || filter->id != NULL;
+    return detail == DEAD_LETTER_TYPE || filter->type != NULL ||
+           filter->id != NULL;
 }
 
 static enum status read_rows(struct db *db, const struct db_sql *statement,
@@ -286,14 +288,15 @@ static enum status read_rows(struct db *db, const struct db_sql *statement,
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more)
         on_row(r, rows);
     db_rows_close(rows);
-    letter_done(r);
+    dead_letter_done(r);
     arena_free(&r->scratch);
     return status;
 }
 
 /* What both statements begin with. */
-static void filter_params(const struct letter_filter *filter,
-                          enum letter_detail detail, const char *consumer_id,
+static void filter_params(const struct dead_letter_filter *filter,
+                          enum dead_letter_detail detail,
+                          const char *consumer_id,
                           struct db_value params[FILTER_PARAMS])
 {
     params[0] = db_string(consumer_id);
@@ -305,10 +308,11 @@ static void filter_params(const struct letter_filter *filter,
                            filter->status != NULL);
 }
 
-enum status letters_read(struct db *db, const struct catalog *catalog,
-                         const struct letter_filter *filter, size_t limit,
-                         enum letter_detail detail, struct arena *arena,
-                         struct letters *letters, struct diag *diag)
+enum status dead_letters_read(struct db *db, const struct catalog *catalog,
+                              const struct dead_letter_filter *filter,
+                              size_t limit, enum dead_letter_detail detail,
+                              struct arena *arena, struct letters *letters,
+                              struct diag *diag)
 {
     struct db_value params[FILTER_PARAMS];
     struct reading r = {
@@ -329,16 +333,17 @@ enum status letters_read(struct db *db, const struct catalog *catalog,
 
 static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
 {
-    struct letter_span *span = arg;
+    struct dead_letter_span *span = arg;
 
     (void)diag;
     span->through = db_get_int64(row, 0);
     return STATUS_OK;
 }
 
-enum status letter_span_cut(struct db *db, const struct catalog *catalog,
-                            struct letter_span *span, const char *word,
-                            int64_t rows, struct diag *diag)
+enum status dead_letter_span_cut(struct db *db, const struct catalog *catalog,
+                                 struct dead_letter_span *span,
+                                 const char *word, int64_t rows,
+                                 struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(span->consumer_id), db_string(span->source),
@@ -350,11 +355,12 @@ enum status letter_span_cut(struct db *db, const struct catalog *catalog,
                         6, take_end, span, diag);
 }
 
-enum status letter_span_read(struct db *db, const struct catalog *catalog,
-                             const struct letter_filter *filter,
-                             const struct letter_span *span,
-                             enum letter_detail detail, struct arena *arena,
-                             struct letters *letters, struct diag *diag)
+enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
+                                  const struct dead_letter_filter *filter,
+                                  const struct dead_letter_span *span,
+                                  enum dead_letter_detail detail,
+                                  struct arena *arena, struct letters *letters,
+                                  struct diag *diag)
 {
     struct db_value params[FILTER_PARAMS + 3];
     struct reading r = {

@@ -6,14 +6,14 @@
  * that fails leaves what those before it did, and a repeat goes on; when all is
  * done, it changes nothing. What is added meanwhile is not meant.
  */
-#ifndef HOST_CONSUMER_OPERATE_OPERATE_LETTERS_H
-#define HOST_CONSUMER_OPERATE_OPERATE_LETTERS_H
+#ifndef HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H
+#define HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H
 
 #include "consumer/operate/operate.h"
-#include "consumer/store/letter.h"
+#include "consumer/store/dead_letter.h"
 
 /** What was done for one consumer. */
-struct letters_consumer {
+struct dead_letters_consumer {
     const char *id;
     const char *type;
     const char *name;
@@ -24,9 +24,9 @@ struct letters_consumer {
     int64_t waiting; /* retry: they wait behind another message */
 };
 
-struct letters_result {
+struct dead_letters_result {
     struct arena arena; /* holds everything */
-    struct letters_consumer *consumers;
+    struct dead_letters_consumer *consumers;
     size_t nconsumers;
     int64_t changed; /* of all consumers */
     int64_t due;
@@ -38,22 +38,22 @@ struct letters_result {
  * before filter->consumer_id. USAGE as operate_pause.
  */
 enum status operate_list(const struct operate_env *env, const char *consumer,
-                         const struct letter_filter *filter, size_t limit,
-                         enum letter_detail detail, struct arena *arena,
+                         const struct dead_letter_filter *filter, size_t limit,
+                         enum dead_letter_detail detail, struct arena *arena,
                          struct letters *letters, struct diag *diag) MUST_CHECK;
 
-/** Gives letters a fresh budget, due at once. letters_result_free is owed when
- * it returns OK. */
+/** Gives letters a fresh budget, due at once. dead_letters_result_free is owed
+ * when it returns OK. */
 enum status operate_retry(const struct operate_env *env, const char *consumer,
-                          const struct letter_filter *filter,
-                          struct letters_result *result,
+                          const struct dead_letter_filter *filter,
+                          struct dead_letters_result *result,
                           struct diag *diag) MUST_CHECK;
 
 /** Deletes letters and records the skips. */
 enum status operate_delete(const struct operate_env *env, const char *consumer,
-                           const struct letter_filter *filter,
-                           struct letters_result *result,
+                           const struct dead_letter_filter *filter,
+                           struct dead_letters_result *result,
                            struct diag *diag) MUST_CHECK;
-void letters_result_free(struct letters_result *result);
+void dead_letters_result_free(struct dead_letters_result *result);
 
 #endif

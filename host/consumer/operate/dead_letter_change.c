@@ -1,4 +1,4 @@
-#include "consumer/operate/letter_change.h"
+#include "consumer/operate/dead_letter_change.h"
 
 #include "consumer/store/skipped.h"
 #include "sql_statements.h"
@@ -20,14 +20,14 @@ static enum status change_rows(struct db *db, const struct db_sql *sql,
         return STATUS_OK;
     ids = arena_alloc(arena, count * sizeof(*ids));
     for (size_t i = 0; i < letters->count; i++)
-        done = letter_ids(&letters->items[i], ids, done);
+        done = dead_letter_ids(&letters->items[i], ids, done);
     param = db_texts(ids, count);
     return db_execute(db, sql, &param, 1, affected, diag);
 }
 
-enum status letters_retry(const struct operate_env *env,
-                          const struct letters *letters, struct arena *arena,
-                          struct diag *diag)
+enum status dead_letters_retry(const struct operate_env *env,
+                               const struct letters *letters,
+                               struct arena *arena, struct diag *diag)
 {
     int64_t affected;
 
@@ -86,10 +86,10 @@ static enum status delete_positions(const struct operate_env *env,
     return status;
 }
 
-enum status letters_skip(const struct operate_env *env,
-                         const struct letters *letters, bool every_key,
-                         struct arena *arena, int64_t *deleted,
-                         struct diag *diag)
+enum status dead_letters_skip(const struct operate_env *env,
+                              const struct letters *letters, bool every_key,
+                              struct arena *arena, int64_t *deleted,
+                              struct diag *diag)
 {
     enum status status;
 

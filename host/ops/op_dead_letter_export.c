@@ -1,7 +1,7 @@
-#include "ops/op_letter_export.h"
+#include "ops/op_dead_letter_export.h"
 
 #include "base/json_member.h"
-#include "ops/letter_state.h"
+#include "ops/dead_letter_state.h"
 #include "ops/op_dead_letters.h"
 
 #include <inttypes.h>
@@ -121,27 +121,27 @@ static enum status write_spec(struct op_call *call, const struct letter *l,
     spec_text_member(spec, out, "  ", "topic", db_string(l->source), "\n");
     if (!l->unresolved)
         spec_text_member(spec, out, "  ", "key", db_text_value(l->key), "\n");
-    status = letter_state_write(call, l, spec, notes, out, diag);
+    status = dead_letter_state_write(call, l, spec, notes, out, diag);
     buffer_append_string(out, tail);
     return status;
 }
 
 static enum status run_export(struct op_call *call, struct diag *diag)
 {
-    const struct letter_filter filter = {
+    const struct dead_letter_filter filter = {
         .id = op_text(call, "id"),
         .position = op_integer(call, "position"),
         .key = op_text(call, "key"),
         .type = op_text(call, "type")};
-    struct letter_export *result = op_data(call, sizeof(*result));
+    struct dead_letter_export *result = op_data(call, sizeof(*result));
     struct spec_text spec = {.arena = &call->arena};
     struct buffer out = BUFFER_EMPTY;
     struct letters found;
     size_t configured;
     bool first = true;
     enum status status = operate_list(&call->env, op_text(call, "consumer"),
-                                      &filter, 1, LETTER_WHOLE, &call->arena,
-                                      &found, diag);
+                                      &filter, 1, DEAD_LETTER_WHOLE,
+                                      &call->arena, &found, diag);
 
     spec_text_add_secrets(&spec, call->context.app->settings);
     configured = spec.nsecrets;
@@ -172,7 +172,7 @@ static enum status run_export(struct op_call *call, struct diag *diag)
 }
 
 /* Local, because it can read any table. */
-const struct op op_letter_export[] = {
+const struct op op_dead_letter_export[] = {
     {.name = "dead-letters.export",
      .doc = "Write a spec that reproduces a failure",
      .params = params,

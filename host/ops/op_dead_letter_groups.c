@@ -1,7 +1,7 @@
-#include "ops/op_letter_groups.h"
+#include "ops/op_dead_letter_groups.h"
 
 #include "base/json_member.h"
-#include "consumer/operate/operate_letters.h"
+#include "consumer/operate/operate_dead_letters.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -34,9 +34,9 @@ static enum status run_groups(struct op_call *call, struct diag *diag)
     struct buffer *out = &call->json;
     struct letters letters;
     enum status status = operate_list(&call->env, op_text(call, "consumer"),
-                                      &(struct letter_filter){.id = NULL},
-                                      LETTERS_MAX, LETTER_BARE, &call->arena,
-                                      &letters, diag);
+                                      &(struct dead_letter_filter){.id = NULL},
+                                      LETTERS_MAX, DEAD_LETTER_BARE,
+                                      &call->arena, &letters, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -69,7 +69,7 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
-const struct op op_letter_groups[] = {
+const struct op op_dead_letter_groups[] = {
     {.name = "dead-letters.groups",
      .doc = "Count the first 10,000 failed messages by consumer and cause",
      .params = params,

@@ -1,4 +1,4 @@
-#include "ops/letter_state.h"
+#include "ops/dead_letter_state.h"
 
 #include "base/json.h"
 #include "db/table_rows.h"
@@ -501,10 +501,11 @@ static enum status write_state(struct selection *s, struct buffer *out,
     return status;
 }
 
-enum status letter_state_write(struct op_call *call,
-                               const struct letter *letter,
-                               struct spec_text *spec, struct op_notes *notes,
-                               struct buffer *out, struct diag *diag)
+enum status dead_letter_state_write(struct op_call *call,
+                                    const struct letter *letter,
+                                    struct spec_text *spec,
+                                    struct op_notes *notes, struct buffer *out,
+                                    struct diag *diag)
 {
     struct selection s = {.call = call,
                           .app = call->context.app,

@@ -3,8 +3,8 @@
  * key. A message whose keys are not known lies in several partitions and is
  * one letter all the same. This module only reads.
  */
-#ifndef HOST_CONSUMER_STORE_LETTER_H
-#define HOST_CONSUMER_STORE_LETTER_H
+#ifndef HOST_CONSUMER_STORE_DEAD_LETTER_H
+#define HOST_CONSUMER_STORE_DEAD_LETTER_H
 
 #include "base/arena.h"
 #include "db/catalog.h"
@@ -16,7 +16,7 @@
  * status only those that failed themselves are: what waits behind another
  * message is not.
  */
-struct letter_filter {
+struct dead_letter_filter {
     const char *consumer_id; /* NULL: of any consumer */
     const char *id;          /* of its row or of its message, lower case */
     int64_t position;        /* 0: any */
@@ -28,7 +28,7 @@ struct letter_filter {
     int64_t recorded_after;
 };
 
-struct letter_row {
+struct dead_letter_row {
     const char *id;
     int partition;
 };
@@ -47,9 +47,9 @@ struct letter {
     int64_t recorded_at;
     const char *reason; /* NULL: it has not failed itself */
     const char *type;   /* of the message; "" when it cannot be told */
-    /* LETTER_WHOLE: position 0 when there is no copy that can be read */
+    /* DEAD_LETTER_WHOLE: position 0 when there is no copy that can be read */
     struct message message;
-    struct letter_row *rows; /* more than one when unresolved */
+    struct dead_letter_row *rows; /* more than one when unresolved */
     size_t nrows;
 };
 
@@ -59,20 +59,21 @@ struct letters {
     int64_t total; /* that match, `items` may be fewer */
 };
 
-enum letter_detail {
-    LETTER_BARE,  /* no type */
-    LETTER_TYPE,  /* no message */
-    LETTER_WHOLE, /* everything */
+enum dead_letter_detail {
+    DEAD_LETTER_BARE,  /* no type */
+    DEAD_LETTER_TYPE,  /* no message */
+    DEAD_LETTER_WHOLE, /* everything */
 };
 
 /** Reads the first `limit` letters by consumer and position, into `arena`. */
-enum status letters_read(struct db *db, const struct catalog *catalog,
-                         const struct letter_filter *filter, size_t limit,
-                         enum letter_detail detail, struct arena *arena,
-                         struct letters *letters, struct diag *diag) MUST_CHECK;
+enum status dead_letters_read(struct db *db, const struct catalog *catalog,
+                              const struct dead_letter_filter *filter,
+                              size_t limit, enum dead_letter_detail detail,
+                              struct arena *arena, struct letters *letters,
+                              struct diag *diag) MUST_CHECK;
 
 /** A stretch of what one consumer has of one topic. Borrowed. */
-struct letter_span {
+struct dead_letter_span {
     const char *consumer_id;
     const char *source;
     int64_t after, through; /* positions */
@@ -80,25 +81,27 @@ struct letter_span {
 
 /** Cuts a span to about `rows` rows, of the status of that word (NULL: any):
  * all of each message. */
-enum status letter_span_cut(struct db *db, const struct catalog *catalog,
-                            struct letter_span *span, const char *word,
-                            int64_t rows, struct diag *diag) MUST_CHECK;
+enum status dead_letter_span_cut(struct db *db, const struct catalog *catalog,
+                                 struct dead_letter_span *span,
+                                 const char *word, int64_t rows,
+                                 struct diag *diag) MUST_CHECK;
 
 /** The letters of a span by position; filter->consumer_id is not looked at. */
-enum status letter_span_read(struct db *db, const struct catalog *catalog,
-                             const struct letter_filter *filter,
-                             const struct letter_span *span,
-                             enum letter_detail detail, struct arena *arena,
-                             struct letters *letters,
-                             struct diag *diag) MUST_CHECK;
+enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
+                                  const struct dead_letter_filter *filter,
+                                  const struct dead_letter_span *span,
+                                  enum dead_letter_detail detail,
+                                  struct arena *arena, struct letters *letters,
+                                  struct diag *diag) MUST_CHECK;
 
 /** Whether it says more than which consumer is meant. */
-bool letter_filter_narrows(const struct letter_filter *filter);
+bool dead_letter_filter_narrows(const struct dead_letter_filter *filter);
 
 /** The ids of all rows of a letter, behind those that are there. */
-size_t letter_ids(const struct letter *letter, struct text *ids, size_t count);
+size_t dead_letter_ids(const struct letter *letter, struct text *ids,
+                       size_t count);
 
 /** Whether it failed itself, rather than only waits behind another one. */
-bool letter_failed(const struct letter *letter);
+bool dead_letter_failed(const struct letter *letter);
 
 #endif

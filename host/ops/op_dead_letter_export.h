@@ -1,0 +1,17 @@
+/*
+ * The operation dead-letters.export. Its call->data is a struct
+ * dead_letter_export.
+ */
+#ifndef HOST_OPS_OP_DEAD_LETTER_EXPORT_H
+#define HOST_OPS_OP_DEAD_LETTER_EXPORT_H
+
+#include "ops/ops.h"
+
+struct dead_letter_export {
+    struct text spec;
+    struct op_notes notes;
+};
+
+extern const struct op op_dead_letter_export[];
+
+#endif
