@@ -21,12 +21,12 @@
 #define BATCH_USUAL INT64_C(500)
 
 /* What a verb says of the events it wrote, and where they can be seen. */
-struct verb_words {
+struct subcommand_words {
     const char *done;
     const char *look;
 };
 
-static const struct verb_words words[] = {
+static const struct subcommand_words words[] = {
     [INPUT_APPEND] = {"appended", "moontide events"},
     [INPUT_EMIT] = {"emitted", "moontide events --topic " TOPIC_EVENT_CAPTURE},
 };
@@ -264,8 +264,8 @@ static enum status open_map(const struct run *run, struct input_options *input,
     return status;
 }
 
-static enum status run_verb(struct cli *cli, enum input_kind kind,
-                            struct diag *diag)
+static enum status run_subcommand(struct cli *cli, enum input_kind kind,
+                                  struct diag *diag)
 {
     const struct settings *settings;
     struct application app;
@@ -318,10 +318,10 @@ close_input:
 
 enum status cli_append(struct cli *cli, struct diag *diag)
 {
-    return run_verb(cli, INPUT_APPEND, diag);
+    return run_subcommand(cli, INPUT_APPEND, diag);
 }
 
 enum status cli_emit(struct cli *cli, struct diag *diag)
 {
-    return run_verb(cli, INPUT_EMIT, diag);
+    return run_subcommand(cli, INPUT_EMIT, diag);
 }

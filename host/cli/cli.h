@@ -1,6 +1,6 @@
 /*
  * Command line -- what every verb gets and may use. One constant table of
- * verbs (cli/verbs.c) feeds parsing, help, completion and error messages.
+ * verbs (cli/subcommands.c) feeds parsing, help, completion and error messages.
  *
  * A verb is `enum status cli_NAME(struct cli *cli, struct diag *diag)` in
  * cli/NAME.c. It writes results to cli->out and talk (progress, summaries) to
@@ -33,7 +33,7 @@ struct cli_option {
     const char *const *choices; /* for checks and completion, or NULL */
 };
 
-enum cli_verb_flags {
+enum cli_subcommand_flags {
     CLI_HIDDEN = 1 << 0,       /* not in help and completion */
     CLI_PASS_THROUGH = 1 << 1, /* everything after the verb is positional */
     CLI_PATHS = 1 << 2,        /* positional arguments are paths, any bytes */
@@ -41,7 +41,7 @@ enum cli_verb_flags {
 
 #define CLI_MANY (-1) /* any number of positional arguments */
 
-struct cli_verb {
+struct cli_subcommand {
     const char *name;
     const char *arguments; /* "PROJECTION [KEY]" for the help, "" for none */
     const char *doc;       /* one line */
@@ -57,14 +57,14 @@ struct cli_verb {
     enum status (*run)(struct cli *cli, struct diag *diag);
 };
 
-/** cli/verbs.c; both end with a NULL name. */
-extern const struct cli_verb cli_verbs[];
+/** cli/subcommands.c; both end with a NULL name. */
+extern const struct cli_subcommand cli_subcommands[];
 extern const struct cli_option cli_global_options[];
 
 struct cli_given; /* one option that was given: cli/parse.c */
 
 struct cli {
-    const struct cli_verb *verb;
+    const struct cli_subcommand *subcommand;
     FILE *out; /* results */
     FILE *err; /* talk and errors */
     bool json;

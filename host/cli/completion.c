@@ -3,21 +3,22 @@
 #include "cli/operator.h"
 
 /* Words that may follow as first argument; file names otherwise. */
-static bool completes_words(const struct cli_verb *verb)
+static bool completes_words(const struct cli_subcommand *subcommand)
 {
-    return verb->words != NULL;
+    return subcommand->words != NULL;
 }
 
-static bool shown(const struct cli_verb *verb)
+static bool shown(const struct cli_subcommand *subcommand)
 {
-    return (verb->flags & CLI_HIDDEN) == 0;
+    return (subcommand->flags & CLI_HIDDEN) == 0;
 }
 
-static void print_verb_names(FILE *out)
+static void print_subcommand_names(FILE *out)
 {
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
-        if (shown(verb))
-            fprintf(out, " %s", verb->name);
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
+        if (shown(subcommand))
+            fprintf(out, " %s", subcommand->name);
     }
 }
 
@@ -38,13 +39,14 @@ static void print_choices(FILE *out, const struct cli_option *option)
 /* The words that an option takes, after the option. */
 static void print_bash_choices(FILE *out)
 {
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++)
-        for (const struct cli_option *o = OPERATOR_OPTIONS(verb);
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++)
+        for (const struct cli_option *o = OPERATOR_OPTIONS(subcommand);
              o->name != NULL; o++) {
             if (o->choices == NULL)
                 continue;
-            fprintf(out, "    %s:--%s) COMPREPLY=($(compgen -W '", verb->name,
-                    o->name);
+            fprintf(out, "    %s:--%s) COMPREPLY=($(compgen -W '",
+                    subcommand->name, o->name);
             print_choices(out, o);
             fputs("' -- \"$cur\")); return ;;\n", out);
         }
@@ -70,17 +72,19 @@ static void print_bash(FILE *out)
           "    case $verb in\n"
           "    '') words='",
           out);
-    print_verb_names(out);
+    print_subcommand_names(out);
     fputs("' ;;\n    help) words='", out);
-    print_verb_names(out);
+    print_subcommand_names(out);
     fputs("' ;;\n", out);
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
-        if (!shown(verb) || strcmp(verb->name, "help") == 0)
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
+        if (!shown(subcommand) || strcmp(subcommand->name, "help") == 0)
             continue;
-        fprintf(out, "    %s) words='", verb->name);
-        for (size_t i = 0; completes_words(verb) && verb->words[i] != NULL; i++)
-            fprintf(out, " %s", verb->words[i]);
-        print_option_names(out, OPERATOR_OPTIONS(verb));
+        fprintf(out, "    %s) words='", subcommand->name);
+        for (size_t i = 0;
+             completes_words(subcommand) && subcommand->words[i] != NULL; i++)
+            fprintf(out, " %s", subcommand->words[i]);
+        print_option_names(out, OPERATOR_OPTIONS(subcommand));
         fputs("' ;;\n", out);
     }
     fputs("    esac\n    words+='", out);
@@ -142,11 +146,12 @@ static void print_zsh(FILE *out)
           "    local -a verbs\n"
           "    verbs=(\n",
           out);
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
-        if (!shown(verb))
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
+        if (!shown(subcommand))
             continue;
-        fprintf(out, "        '%s:", verb->name);
-        print_zsh_text(out, verb->doc);
+        fprintf(out, "        '%s:", subcommand->name);
+        print_zsh_text(out, subcommand->doc);
         fputs("'\n", out);
     }
     fputs("    )\n    _arguments -C \\\n", out);
@@ -158,16 +163,17 @@ static void print_zsh(FILE *out)
           "        case $words[1] in\n"
           "        help) _describe verb verbs ;;\n",
           out);
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
-        if (!shown(verb) || strcmp(verb->name, "help") == 0)
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
+        if (!shown(subcommand) || strcmp(subcommand->name, "help") == 0)
             continue;
-        fprintf(out, "        %s) _arguments \\\n", verb->name);
-        print_zsh_options(out, OPERATOR_OPTIONS(verb), "            ");
+        fprintf(out, "        %s) _arguments \\\n", subcommand->name);
+        print_zsh_options(out, OPERATOR_OPTIONS(subcommand), "            ");
         print_zsh_options(out, cli_global_options, "            ");
-        if (completes_words(verb)) {
+        if (completes_words(subcommand)) {
             fputs("            '1:word:(", out);
-            for (size_t i = 0; verb->words[i] != NULL; i++)
-                fprintf(out, "%s%s", i > 0 ? " " : "", verb->words[i]);
+            for (size_t i = 0; subcommand->words[i] != NULL; i++)
+                fprintf(out, "%s%s", i > 0 ? " " : "", subcommand->words[i]);
             fputs(")' ;;\n", out);
         } else {
             fputs("            '*:argument:_files' ;;\n", out);
@@ -194,12 +200,12 @@ static void print_fish_text(FILE *out, const char *text)
 }
 
 static void print_fish_options(FILE *out, const struct cli_option *options,
-                               const char *verb)
+                               const char *subcommand)
 {
     for (; options->name != NULL; options++) {
         fputs("complete -c moontide", out);
-        if (verb != NULL)
-            fprintf(out, " -n '__fish_seen_subcommand_from %s'", verb);
+        if (subcommand != NULL)
+            fprintf(out, " -n '__fish_seen_subcommand_from %s'", subcommand);
         fprintf(out, " -l %s", options->name);
         if (options->letter != 0)
             fprintf(out, " -s %c", options->letter);
@@ -222,24 +228,26 @@ static void print_fish(FILE *out)
           "# the folder completions of your fish configuration.\n",
           out);
     print_fish_options(out, cli_global_options, NULL);
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
-        if (!shown(verb))
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
+        if (!shown(subcommand))
             continue;
         fprintf(out,
                 "complete -c moontide -f -n __fish_use_subcommand -a %s -d ",
-                verb->name);
-        print_fish_text(out, verb->doc);
+                subcommand->name);
+        print_fish_text(out, subcommand->doc);
         fputc('\n', out);
-        print_fish_options(out, OPERATOR_OPTIONS(verb), verb->name);
-        for (size_t i = 0; completes_words(verb) && verb->words[i] != NULL; i++)
+        print_fish_options(out, OPERATOR_OPTIONS(subcommand), subcommand->name);
+        for (size_t i = 0;
+             completes_words(subcommand) && subcommand->words[i] != NULL; i++)
             fprintf(out,
                     "complete -c moontide -f -n '__fish_seen_subcommand_from "
                     "%s' -a %s\n",
-                    verb->name, verb->words[i]);
+                    subcommand->name, subcommand->words[i]);
     }
     fputs("complete -c moontide -f -n '__fish_seen_subcommand_from help' -a '",
           out);
-    print_verb_names(out);
+    print_subcommand_names(out);
     fputs("'\n", out);
 }
 

@@ -62,20 +62,20 @@ static void print_heading(const struct cli *cli, FILE *out, const char *text)
     fprintf(out, color ? "\n\033[1m%s\033[0m\n" : "\n%s\n", text);
 }
 
-static void print_verb(const struct cli *cli, const struct cli_verb *verb,
-                       FILE *out)
+static void print_subcommand(const struct cli *cli,
+                             const struct cli_subcommand *subcommand, FILE *out)
 {
-    fprintf(out, "Usage: moontide %s%s%s%s\n\n", verb->name,
-            OPERATOR_OPTIONS(verb)->name != NULL ? " [OPTIONS]" : "",
-            verb->arguments[0] != '\0' ? " " : "", verb->arguments);
-    fprintf(out, "%s: %s.\n", verb->name, verb->doc);
-    if (verb->details != NULL) {
+    fprintf(out, "Usage: moontide %s%s%s%s\n\n", subcommand->name,
+            OPERATOR_OPTIONS(subcommand)->name != NULL ? " [OPTIONS]" : "",
+            subcommand->arguments[0] != '\0' ? " " : "", subcommand->arguments);
+    fprintf(out, "%s: %s.\n", subcommand->name, subcommand->doc);
+    if (subcommand->details != NULL) {
         fputc('\n', out);
-        print_wrapped(out, verb->details, 0, 0);
+        print_wrapped(out, subcommand->details, 0, 0);
     }
-    if (OPERATOR_OPTIONS(verb)->name != NULL) {
+    if (OPERATOR_OPTIONS(subcommand)->name != NULL) {
         print_heading(cli, out, "Options");
-        print_options(out, OPERATOR_OPTIONS(verb));
+        print_options(out, OPERATOR_OPTIONS(subcommand));
     }
 }
 
@@ -88,21 +88,24 @@ static void print_program(const struct cli *cli, FILE *out)
           "database transactions.\n",
           out);
     print_heading(cli, out, "Subcommands");
-    for (const struct cli_verb *verb = cli_verbs; verb->name != NULL; verb++) {
+    for (const struct cli_subcommand *subcommand = cli_subcommands;
+         subcommand->name != NULL; subcommand++) {
         char left[80];
 
-        if ((verb->flags & CLI_HIDDEN) != 0)
+        if ((subcommand->flags & CLI_HIDDEN) != 0)
             continue;
-        snprintf(left, sizeof(left), "%s%s%s", verb->name,
-                 verb->arguments[0] != '\0' ? " " : "", verb->arguments);
-        print_entry(out, left, verb->doc);
+        snprintf(left, sizeof(left), "%s%s%s", subcommand->name,
+                 subcommand->arguments[0] != '\0' ? " " : "",
+                 subcommand->arguments);
+        print_entry(out, left, subcommand->doc);
     }
 }
 
-void help_print(const struct cli *cli, const struct cli_verb *verb, FILE *out)
+void help_print(const struct cli *cli, const struct cli_subcommand *subcommand,
+                FILE *out)
 {
-    if (verb != NULL)
-        print_verb(cli, verb, out);
+    if (subcommand != NULL)
+        print_subcommand(cli, subcommand, out);
     else
         print_program(cli, out);
     print_heading(cli, out, "Global options");
@@ -113,7 +116,7 @@ void help_print(const struct cli *cli, const struct cli_verb *verb, FILE *out)
           "  69 database unreachable, 75 try again later, 78 configuration or "
           "script error\n",
           out);
-    if (verb == NULL)
+    if (subcommand == NULL)
         fputs("\n"
               "Run moontide help SUBCOMMAND for details.\n",
               out);
@@ -129,14 +132,14 @@ void help_version(const struct cli *cli)
 
 enum status cli_help(struct cli *cli, struct diag *diag)
 {
-    const struct cli_verb *verb = NULL;
+    const struct cli_subcommand *subcommand = NULL;
 
     if (cli->nargs > 0) {
-        enum status status = parse_verb(cli->args[0], &verb, diag);
+        enum status status = parse_subcommand(cli->args[0], &subcommand, diag);
 
         if (status != STATUS_OK)
             return status;
     }
-    help_print(cli, verb, cli->out);
+    help_print(cli, subcommand, cli->out);
     return STATUS_OK;
 }

@@ -7,7 +7,8 @@
 #include "cli/cli.h"
 
 /** Help of a verb, or of the program when `verb` is NULL. */
-void help_print(const struct cli *cli, const struct cli_verb *verb, FILE *out);
+void help_print(const struct cli *cli, const struct cli_subcommand *subcommand,
+                FILE *out);
 void help_version(const struct cli *cli);
 
 #endif

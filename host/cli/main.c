@@ -166,7 +166,7 @@ static enum status run(struct cli *cli, int argc, char **argv,
         cli->exit_code = cli_exit_code(STATUS_USAGE);
         return STATUS_OK;
     case PARSE_HELP:
-        help_print(cli, cli->verb, cli->out);
+        help_print(cli, cli->subcommand, cli->out);
         return STATUS_OK;
     case PARSE_VERSION:
         help_version(cli);
@@ -174,7 +174,7 @@ static enum status run(struct cli *cli, int argc, char **argv,
     case PARSE_RUN:
         break;
     }
-    return cli->verb->run(cli, diag);
+    return cli->subcommand->run(cli, diag);
 }
 
 int main(int argc, char **argv)

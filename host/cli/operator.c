@@ -7,17 +7,18 @@
 #include <assert.h>
 
 /* The nth operation of a subcommand, or NULL after the last. */
-static const struct op *op_of(const struct cli_verb *verb, size_t n)
+static const struct op *op_of(const struct cli_subcommand *subcommand, size_t n)
 {
     char name[2 * OP_OPTION_SIZE];
 
-    if (verb->ops == NULL)
+    if (subcommand->ops == NULL)
         return NULL;
-    if (verb->words == NULL)
-        return n == 0 ? op_find(verb->ops) : NULL;
-    if (verb->words[n] == NULL)
+    if (subcommand->words == NULL)
+        return n == 0 ? op_find(subcommand->ops) : NULL;
+    if (subcommand->words[n] == NULL)
         return NULL;
-    snprintf(name, sizeof(name), "%s.%s", verb->ops, verb->words[n]);
+    snprintf(name, sizeof(name), "%s.%s", subcommand->ops,
+             subcommand->words[n]);
     return op_find(name);
 }
 
@@ -40,17 +41,19 @@ static void add_option(struct operator_options *options, size_t *count,
     };
 }
 
-const struct cli_option *operator_options(const struct cli_verb *verb,
-                                          struct operator_options *storage)
+const struct cli_option *
+operator_options(const struct cli_subcommand *subcommand,
+                 struct operator_options *storage)
 {
     const struct op *op;
     size_t count = 0;
 
-    for (size_t n = 0; (op = op_of(verb, n)) != NULL; n++)
+    for (size_t n = 0; (op = op_of(subcommand, n)) != NULL; n++)
         for (const struct op_param *p = op->params; p->name != NULL; p++)
             if (!p->no_option)
                 add_option(storage, &count, p);
-    for (const struct cli_option *o = verb->options; o->name != NULL; o++) {
+    for (const struct cli_option *o = subcommand->options; o->name != NULL;
+         o++) {
         assert(count < OPERATOR_OPTIONS_MAX);
         storage->list[count++] = *o;
     }
@@ -60,8 +63,8 @@ const struct cli_option *operator_options(const struct cli_verb *verb,
 
 bool operator_is(const struct cli *cli, const char *word)
 {
-    return strcmp(cli->nargs > 0 ? cli->args[0] : cli->verb->words[0], word) ==
-           0;
+    return strcmp(cli->nargs > 0 ? cli->args[0] : cli->subcommand->words[0],
+                  word) == 0;
 }
 
 static enum status take_options(const struct cli *cli, struct op_call *call,
@@ -97,7 +100,7 @@ static enum status check_other_action(const struct cli *cli,
     struct op_call other;
     enum status status;
 
-    op_begin(&other, op_of(cli->verb, n));
+    op_begin(&other, op_of(cli->subcommand, n));
     status = take_options(cli, &other, diag);
     for (const struct op_param *p = other.op->params; p->name != NULL; p++) {
         char option[OP_OPTION_SIZE];
@@ -106,7 +109,7 @@ static enum status check_other_action(const struct cli *cli,
         if (p->type == OP_FLAG && op_flag(&other, p->name) &&
             op_param_find(op, p->name) == NULL)
             status = diag_set(diag, STATUS_USAGE, "--%s is for %s %s", option,
-                              cli->verb->name, cli->verb->words[n]);
+                              cli->subcommand->name, cli->subcommand->words[n]);
     }
     op_end(&other);
     return status;
@@ -118,14 +121,14 @@ static enum status take_positional(const struct cli *cli,
 {
     enum status status = STATUS_OK;
 
-    for (int i = cli->verb->words != NULL;
+    for (int i = cli->subcommand->words != NULL;
          status == STATUS_OK && i < cli->nargs; i++, names++) {
         if (names == NULL || *names == NULL ||
             op_param_find(call->op, *names) == NULL)
             return diag_set(
                 diag, STATUS_USAGE,
                 "unexpected argument '%.100s'; see moontide %s --help",
-                cli->args[i], cli->verb->name);
+                cli->args[i], cli->subcommand->name);
         if (op_text(call, *names) != NULL)
             return diag_set(diag, STATUS_USAGE,
                             "'%.100s' and --%s cannot be combined",
@@ -138,13 +141,13 @@ static enum status take_positional(const struct cli *cli,
 enum status operator_begin(struct cli *cli, const char *const *positional,
                            struct op_call *call, struct diag *diag)
 {
-    const char *const *words = cli->verb->words;
+    const char *const *words = cli->subcommand->words;
     size_t action = 0;
     enum status status;
 
     while (words != NULL && !operator_is(cli, words[action]))
         action++;
-    op_begin(call, op_of(cli->verb, action));
+    op_begin(call, op_of(cli->subcommand, action));
     status = take_options(cli, call, diag);
     for (size_t n = 0; status == STATUS_OK && words != NULL && words[n] != NULL;
          n++)

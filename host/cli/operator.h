@@ -1,6 +1,6 @@
 /*
- * Operator -- runs the operation of a subcommand (cli_verb.ops): maps options
- * to arguments, opens the application, and prints the result.
+ * Operator -- runs the operation of a subcommand (cli_subcommand.ops): maps
+ * options to arguments, opens the application, and prints the result.
  */
 #ifndef HOST_CLI_OPERATOR_H
 #define HOST_CLI_OPERATOR_H
@@ -31,11 +31,12 @@ struct operator_options {
 };
 
 /** The options of a subcommand: those of its operations, then its own. */
-const struct cli_option *operator_options(const struct cli_verb *verb,
-                                          struct operator_options *storage);
+const struct cli_option *
+operator_options(const struct cli_subcommand *subcommand,
+                 struct operator_options *storage);
 /** The same, valid until the end of the enclosing block. */
-#define OPERATOR_OPTIONS(verb)                                                 \
-    operator_options(verb, &(struct operator_options){.names = {""}})
+#define OPERATOR_OPTIONS(subcommand)                                           \
+    operator_options(subcommand, &(struct operator_options){.names = {""}})
 
 /** Appends "3 messages" or "1 message". */
 void operator_count(struct buffer *out, int64_t count, const char *thing);

@@ -7,8 +7,8 @@
 #include <getopt.h>
 #include <stdlib.h>
 
-#define OPTIONS_MAX 32 /* global options and those of one verb */
-#define VERBS_MAX   64
+#define OPTIONS_MAX     32 /* global options and those of one verb */
+#define SUBCOMMANDS_MAX 64
 
 struct cli_given {
     char name[OP_OPTION_SIZE];
@@ -60,7 +60,7 @@ static const struct cli_option *option_set_find(const struct option_set *set,
 }
 
 static enum status unknown_option(const struct option_set *set,
-                                  const struct cli_verb *verb,
+                                  const struct cli_subcommand *subcommand,
                                   const char *given, struct diag *diag)
 {
     const char *names[OPTIONS_MAX + 1];
@@ -82,14 +82,15 @@ static enum status unknown_option(const struct option_set *set,
                             "unknown option %.*s; did you mean --%s?", (int)len,
                             given, near);
     }
-    return diag_set(
-        diag, STATUS_USAGE, "unknown option %.*s; see moontide %s%s",
-        (int)(len > 200 ? 200 : len), given, verb != NULL ? verb->name : "",
-        verb != NULL ? " --help" : "--help");
+    return diag_set(diag, STATUS_USAGE,
+                    "unknown option %.*s; see moontide %s%s",
+                    (int)(len > 200 ? 200 : len), given,
+                    subcommand != NULL ? subcommand->name : "",
+                    subcommand != NULL ? " --help" : "--help");
 }
 
 static enum status bad_option(const struct option_set *set,
-                              const struct cli_verb *verb, int code,
+                              const struct cli_subcommand *subcommand, int code,
                               const char *given, struct diag *diag)
 {
     const struct cli_option *option;
@@ -108,8 +109,8 @@ static enum status bad_option(const struct option_set *set,
         return diag_set(diag, STATUS_USAGE, "--%s takes no value",
                         option->name);
     if (optopt != 0)
-        return unknown_option(set, verb, letter, diag);
-    return unknown_option(set, verb, given, diag);
+        return unknown_option(set, subcommand, letter, diag);
+    return unknown_option(set, subcommand, given, diag);
 }
 
 static void keep_option(struct cli *cli, const struct cli_option *option,
@@ -153,7 +154,7 @@ static enum status read_options(struct cli *cli, const struct option_set *set,
         if (code == -1)
             break;
         if (code == '?' || code == ':')
-            return bad_option(set, cli->verb, code,
+            return bad_option(set, cli->subcommand, code,
                               argv[at < argc ? at : argc - 1], diag);
         if (code == 1) { /* a word among the options */
             keep_argument(cli, optarg);
@@ -171,16 +172,18 @@ static enum status read_options(struct cli *cli, const struct option_set *set,
     return STATUS_OK;
 }
 
-enum status parse_verb(const char *name, const struct cli_verb **verb,
-                       struct diag *diag)
+enum status parse_subcommand(const char *name,
+                             const struct cli_subcommand **subcommand,
+                             struct diag *diag)
 {
-    const char *names[VERBS_MAX + 1];
+    const char *names[SUBCOMMANDS_MAX + 1];
     const char *near;
     size_t count = 0;
 
-    for (const struct cli_verb *v = cli_verbs; v->name != NULL; v++) {
+    for (const struct cli_subcommand *v = cli_subcommands; v->name != NULL;
+         v++) {
         if (strcmp(v->name, name) == 0) {
-            *verb = v;
+            *subcommand = v;
             return STATUS_OK;
         }
         if ((v->flags & CLI_HIDDEN) == 0)
@@ -261,43 +264,46 @@ static enum status check_encoding(const struct cli *cli, struct diag *diag)
                             "--%s is not valid UTF-8: '%.100s'", given->name,
                             given->value);
     }
-    for (int i = 0; (cli->verb->flags & CLI_PATHS) == 0 && i < cli->nargs; i++)
+    for (int i = 0; (cli->subcommand->flags & CLI_PATHS) == 0 && i < cli->nargs;
+         i++)
         if (!text_utf8_valid(text_of(cli->args[i])))
             return diag_set(diag, STATUS_USAGE,
                             "an argument of %s is not valid UTF-8: '%.100s'",
-                            cli->verb->name, cli->args[i]);
+                            cli->subcommand->name, cli->args[i]);
     return STATUS_OK;
 }
 
 static enum status check_arguments(const struct cli *cli, struct diag *diag)
 {
-    const struct cli_verb *verb = cli->verb;
+    const struct cli_subcommand *subcommand = cli->subcommand;
 
-    if (cli->nargs < verb->min_args)
-        return diag_set(diag, STATUS_USAGE,
-                        "%s needs more arguments: moontide %s %s", verb->name,
-                        verb->name, verb->arguments);
-    if (verb->max_args != CLI_MANY && cli->nargs > verb->max_args)
-        return diag_set(diag, STATUS_USAGE,
-                        "%s does not take the argument '%.200s': moontide "
-                        "%s%s%s",
-                        verb->name, cli->args[verb->max_args], verb->name,
-                        verb->arguments[0] != '\0' ? " " : "", verb->arguments);
-    if (verb->words != NULL && cli->nargs > 0) {
+    if (cli->nargs < subcommand->min_args)
+        return diag_set(
+            diag, STATUS_USAGE, "%s needs more arguments: moontide %s %s",
+            subcommand->name, subcommand->name, subcommand->arguments);
+    if (subcommand->max_args != CLI_MANY && cli->nargs > subcommand->max_args)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "%s does not take the argument '%.200s': moontide "
+            "%s%s%s",
+            subcommand->name, cli->args[subcommand->max_args], subcommand->name,
+            subcommand->arguments[0] != '\0' ? " " : "", subcommand->arguments);
+    if (subcommand->words != NULL && cli->nargs > 0) {
         const char *near;
 
-        for (size_t i = 0; verb->words[i] != NULL; i++) {
-            if (strcmp(verb->words[i], cli->args[0]) == 0)
+        for (size_t i = 0; subcommand->words[i] != NULL; i++) {
+            if (strcmp(subcommand->words[i], cli->args[0]) == 0)
                 return STATUS_OK;
         }
-        near = text_nearest(cli->args[0], verb->words);
+        near = text_nearest(cli->args[0], subcommand->words);
         if (near != NULL)
             return diag_set(diag, STATUS_USAGE,
                             "%s does not accept '%.200s'; did you mean '%s'?",
-                            verb->name, cli->args[0], near);
+                            subcommand->name, cli->args[0], near);
         return diag_set(diag, STATUS_USAGE,
                         "%s does not accept '%.200s': moontide %s %s",
-                        verb->name, cli->args[0], verb->name, verb->arguments);
+                        subcommand->name, cli->args[0], subcommand->name,
+                        subcommand->arguments);
     }
     return STATUS_OK;
 }
@@ -335,7 +341,7 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
     struct option_set all = {.shorts = "-:"};
     enum status status;
     struct operator_options options;
-    int verb_at;
+    int subcommand_at;
 
     option_set_add(&globals, cli_global_options);
     optind = 0; /* tells getopt_long to start afresh */
@@ -343,17 +349,17 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
     apply_globals(cli);
     if (status != STATUS_OK)
         return status;
-    verb_at = optind;
-    if (verb_at < argc) {
+    subcommand_at = optind;
+    if (subcommand_at < argc) {
         if (cli_given(cli, "version")) {
             *outcome = PARSE_VERSION;
             return STATUS_OK;
         }
-        status = parse_verb(argv[verb_at], &cli->verb, diag);
+        status = parse_subcommand(argv[subcommand_at], &cli->subcommand, diag);
         if (status != STATUS_OK)
             return status;
-        if ((cli->verb->flags & CLI_PASS_THROUGH) != 0) {
-            *outcome = pass_through(cli, argc, argv, verb_at + 1) ||
+        if ((cli->subcommand->flags & CLI_PASS_THROUGH) != 0) {
+            *outcome = pass_through(cli, argc, argv, subcommand_at + 1) ||
                                cli_given(cli, "help")
                            ? PARSE_HELP
                            : PARSE_RUN;
@@ -362,10 +368,10 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
             return check_arguments(cli, diag);
         }
         option_set_add(&all, cli_global_options);
-        option_set_add(&all, operator_options(cli->verb, &options));
+        option_set_add(&all, operator_options(cli->subcommand, &options));
         optind = 0;
-        status = read_options(cli, &all, argc - verb_at, argv + verb_at, false,
-                              diag);
+        status = read_options(cli, &all, argc - subcommand_at,
+                              argv + subcommand_at, false, diag);
         apply_globals(cli);
         if (status != STATUS_OK)
             return status;
@@ -374,7 +380,7 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
         *outcome = PARSE_HELP;
     else if (cli_given(cli, "version"))
         *outcome = PARSE_VERSION;
-    else if (cli->verb == NULL)
+    else if (cli->subcommand == NULL)
         *outcome = PARSE_NOTHING;
     else
         *outcome = PARSE_RUN;

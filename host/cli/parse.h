@@ -22,7 +22,8 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
 void parse_free(struct cli *cli);
 
 /** The verb of that name. USAGE names the nearest one. */
-enum status parse_verb(const char *name, const struct cli_verb **verb,
-                       struct diag *diag) MUST_CHECK;
+enum status parse_subcommand(const char *name,
+                             const struct cli_subcommand **subcommand,
+                             struct diag *diag) MUST_CHECK;
 
 #endif

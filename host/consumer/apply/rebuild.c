@@ -88,10 +88,10 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
 
 /* Does what the table of transitions says; true when it changes something. */
 static enum status move(struct consumer *c, const struct checkpoint_lock *lock,
-                        enum operator_verb verb, struct rebuild_result *result,
-                        struct diag *diag)
+                        enum operator_action action,
+                        struct rebuild_result *result, struct diag *diag)
 {
-    const struct transition *t = transition_find(verb, lock->state,
+    const struct transition *t = transition_find(action, lock->state,
                                                  lock->halt_reason);
 
     result->changed = t->kind == TRANSITION_TO;

@@ -20,14 +20,15 @@ void operate_result_free(struct operate_result *result)
 
 /* Fills the result anew and looks up what the verb does here; *go says whether
  * there is anything to do. */
-static enum status decide(struct operation *op, enum operator_verb verb,
+static enum status decide(struct operation *op, enum operator_action action,
                           struct operate_result *result, bool *go,
                           struct diag *diag)
 {
     const struct consumer_row *row = &op->row;
-    const struct transition *t = row->exists ? transition_find(verb, row->state,
-                                                               row->halt_reason)
-                                             : transition_of_new(verb);
+    const struct transition *t = row->exists
+                                     ? transition_find(action, row->state,
+                                                       row->halt_reason)
+                                     : transition_of_new(action);
     struct arena arena = result->arena;
 
     arena_reset(&arena);
@@ -242,7 +243,7 @@ static enum status accept_declaration(struct operation *op,
                                        fingerprint, diag);
 }
 
-static enum operator_verb resume_verb(const struct operate_resume *how)
+static enum operator_action resume_action(const struct operate_resume *how)
 {
     if (how->past)
         return OPERATOR_RESUME_PAST;
@@ -254,7 +255,7 @@ static enum status resume_it(struct operation *op, void *arg, struct diag *diag)
     struct resume *resume = arg;
     struct operate_result *result = resume->result;
     bool go;
-    enum status status = decide(op, resume_verb(resume->how), result, &go,
+    enum status status = decide(op, resume_action(resume->how), result, &go,
                                 diag);
 
     resume->at = resume->from;
@@ -430,11 +431,11 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
     struct unsubscribe *unsubscribe = arg;
     const struct operate_unsubscribe *how = unsubscribe->how;
     struct operate_result *result = unsubscribe->result;
-    enum operator_verb verb = how->force || !is_read(op, how->source)
-                                  ? OPERATOR_UNSUBSCRIBE_FORCE
-                                  : OPERATOR_UNSUBSCRIBE;
+    enum operator_action action = how->force || !is_read(op, how->source)
+                                      ? OPERATOR_UNSUBSCRIBE_FORCE
+                                      : OPERATOR_UNSUBSCRIBE;
     bool go;
-    enum status status = decide(op, verb, result, &go, diag);
+    enum status status = decide(op, action, result, &go, diag);
 
     if (status == STATUS_OK && go && how->source != NULL)
         status = check_source(op, how->source, diag);

@@ -41,7 +41,7 @@ static const char is_declared[] =
 
 static const char no_rebuild[] = "has no pending rebuild";
 
-static const struct transition table[OPERATOR_VERBS][SITUATIONS] = {
+static const struct transition table[OPERATOR_ACTIONS][SITUATIONS] = {
     [OPERATOR_PAUSE] =
         {
             [RUNS] = TO(CONSUMER_PAUSED),
@@ -148,15 +148,15 @@ static enum situation situation_of(enum consumer_state state,
                                               : APPLY_ERROR;
 }
 
-const struct transition *transition_find(enum operator_verb verb,
+const struct transition *transition_find(enum operator_action action,
                                          enum consumer_state state,
                                          enum halt_reason reason)
 {
-    assert(verb < OPERATOR_VERBS);
-    return &table[verb][situation_of(state, reason)];
+    assert(action < OPERATOR_ACTIONS);
+    return &table[action][situation_of(state, reason)];
 }
 
-const struct transition *transition_of_new(enum operator_verb verb)
+const struct transition *transition_of_new(enum operator_action action)
 {
     static const struct transition pause = REFUSED(
         "is declared, but no host has run it yet, or not since it was "
@@ -165,5 +165,5 @@ const struct transition *transition_of_new(enum operator_verb verb)
         "is declared, but no host has run it yet, or not since it was "
         "unsubscribed");
 
-    return verb == OPERATOR_PAUSE ? &pause : &other;
+    return action == OPERATOR_PAUSE ? &pause : &other;
 }

@@ -9,7 +9,7 @@
 
 #include "consumer/store/registry.h"
 
-enum operator_verb {
+enum operator_action {
     OPERATOR_PAUSE,
     OPERATOR_RESUME,
     OPERATOR_RESUME_ACCEPT,
@@ -18,7 +18,7 @@ enum operator_verb {
     OPERATOR_UNSUBSCRIBE_FORCE, /* by force, or when no script declares it */
     OPERATOR_REBUILD,
     OPERATOR_REBUILD_CANCEL, /* before its progress was reset */
-    OPERATOR_VERBS,
+    OPERATOR_ACTIONS,
 };
 
 enum transition_kind {
@@ -35,10 +35,10 @@ struct transition {
 };
 
 /** The same for a consumer that is declared but has no row yet. */
-const struct transition *transition_of_new(enum operator_verb verb);
+const struct transition *transition_of_new(enum operator_action action);
 
 /** Never NULL. `reason` counts only for a halted consumer. */
-const struct transition *transition_find(enum operator_verb verb,
+const struct transition *transition_find(enum operator_action action,
                                          enum consumer_state state,
                                          enum halt_reason reason);
 

@@ -143,7 +143,7 @@ static const char *const topics_words[] = {"list", "off", NULL};
 
 static const char *const shells[] = {"bash", "zsh", "fish", NULL};
 
-const struct cli_verb cli_verbs[] = {
+const struct cli_subcommand cli_subcommands[] = {
     {.name = "new",
      .arguments = "DIR",
      .doc = "create a small application with specs",
