@@ -94,7 +94,7 @@ static enum status lock_lapsed(struct coordinator *k, struct text *ids,
 }
 
 /* Instances that have lapsed leave no rows behind but their leases. */
-static enum status bury(struct coordinator *k, struct diag *diag)
+static enum status delete_expired(struct coordinator *k, struct diag *diag)
 {
     struct text *ids;
     size_t count;
@@ -177,7 +177,7 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
     if (status == STATUS_OK)
         status = take(k, &wanted, locked, diag);
     if (status == STATUS_OK)
-        status = bury(k, diag);
+        status = delete_expired(k, diag);
     if (status == STATUS_OK)
         status = db_commit(k->db, NULL, diag);
     db_rollback(k->db);

@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         memcpy(page, data, size);
     (void)attempt_slot_ticked_at(slot);
     (void)attempt_slot_waits(slot);
-    (void)attempt_slot_is_vouched(slot);
+    (void)attempt_slot_is_kept_alive(slot);
     if (attempt_slot_read(slot, &attempt))
         check(&attempt);
     return 0;

@@ -116,9 +116,9 @@ void attempt_slot_wait(struct attempt_slot *slot, bool waits)
         atomic_store_explicit(&slot->waits, waits, memory_order_relaxed);
 }
 
-bool attempt_slot_is_vouched(const struct attempt_slot *slot)
+bool attempt_slot_is_kept_alive(const struct attempt_slot *slot)
 {
-    return atomic_load_explicit(&slot->vouched, memory_order_relaxed) != 0;
+    return atomic_load_explicit(&slot->kept_alive, memory_order_relaxed) != 0;
 }
 
 /* --- the supervisor's side ------------------------------------------------ */
@@ -133,9 +133,9 @@ int64_t attempt_slot_started_at(const struct attempt_slot *slot)
     return atomic_load_explicit(&slot->started_at, memory_order_acquire);
 }
 
-void attempt_slot_vouch(struct attempt_slot *slot)
+void attempt_slot_keep_alive(struct attempt_slot *slot)
 {
-    atomic_store_explicit(&slot->vouched, 1, memory_order_relaxed);
+    atomic_store_explicit(&slot->kept_alive, 1, memory_order_relaxed);
 }
 
 bool attempt_slot_waits(const struct attempt_slot *slot)

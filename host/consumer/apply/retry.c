@@ -269,8 +269,8 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     status = undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                               diag);
     if (status == STATUS_OK)
-        status = undelivered_bury(env->db, env->catalog, c->row.id, c->source,
-                                  dead, ndead, diag);
+        status = undelivered_dead_letter_key(env->db, env->catalog, c->row.id,
+                                             c->source, dead, ndead, diag);
     if (status == STATUS_OK)
         status = undelivered_delete(env->db, env->catalog, gone, ngone, diag);
     if (status == STATUS_OK)

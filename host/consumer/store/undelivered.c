@@ -181,10 +181,12 @@ enum status undelivered_fail(struct db *db, const struct names *names,
     return db_queue_bulk(db, DB_UPDATE, table, values, count, -1, diag);
 }
 
-enum status undelivered_bury(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             const struct text *keys, size_t count,
-                             struct diag *diag)
+enum status undelivered_dead_letter_key(struct db *db,
+                                        const struct catalog *catalog,
+                                        const char *consumer_id,
+                                        const char *source,
+                                        const struct text *keys, size_t count,
+                                        struct diag *diag)
 {
     const struct db_value params[] = {db_string(consumer_id), db_string(source),
                                       db_texts(keys, count)};

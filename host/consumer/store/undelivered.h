@@ -136,10 +136,12 @@ enum status undelivered_fail(struct db *db, const struct names *names,
                              struct diag *diag) MUST_CHECK;
 
 /** Queues that what waits behind the dead letters of keys lies dead, too. */
-enum status undelivered_bury(struct db *db, const struct catalog *catalog,
-                             const char *consumer_id, const char *source,
-                             const struct text *keys, size_t count,
-                             struct diag *diag) MUST_CHECK;
+enum status undelivered_dead_letter_key(struct db *db,
+                                        const struct catalog *catalog,
+                                        const char *consumer_id,
+                                        const char *source,
+                                        const struct text *keys, size_t count,
+                                        struct diag *diag) MUST_CHECK;
 
 /** Queues a fresh budget: HALTED rows become FAILED, due at once. */
 enum status undelivered_revive(struct db *db, const struct catalog *catalog,

@@ -124,7 +124,7 @@ enum status host_lease_step(struct host *host, struct diag *diag)
 
     /* a supervisor whose connection is not there yet cannot beat for it */
     coordinator->beats = !host->options.supervised ||
-                         !attempt_slot_is_vouched(host->options.slot);
+                         !attempt_slot_is_kept_alive(host->options.slot);
     note_busy_routes(host);
     if (coordinator_left(coordinator) > 0)
         return STATUS_OK;

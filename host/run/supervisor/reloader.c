@@ -101,7 +101,7 @@ static void record(struct reloader *reloader, const char *changes,
     struct script_record record = {.live = error == NULL};
 
     reloader->refused = error != NULL;
-    if (supervisor->duties == NULL || supervisor->duties_ended)
+    if (supervisor->maintenance == NULL || supervisor->maintenance_ended)
         return;
     memcpy(record.version,
            error == NULL ? reloader->live.hash : reloader->next.hash,
@@ -110,7 +110,7 @@ static void record(struct reloader *reloader, const char *changes,
         undeclared_add(&record.declared, reloader->live.consumers[i].name);
     buffer_append_string(&record.changes, changes);
     buffer_append_string(&record.error, error != NULL ? error : "");
-    duties_record(supervisor->duties, &record);
+    maintenance_record(supervisor->maintenance, &record);
 }
 
 void reloader_record_start(struct reloader *reloader)

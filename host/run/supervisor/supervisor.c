@@ -56,17 +56,17 @@ static void end_when_alone(struct supervisor *supervisor)
 {
     if (!supervisor->stopping || alive(supervisor) > 0)
         return;
-    if (supervisor->duties == NULL || supervisor->duties_ended)
+    if (supervisor->maintenance == NULL || supervisor->maintenance_ended)
         close_all(supervisor);
     else
-        duties_stop(supervisor->duties);
+        maintenance_stop(supervisor->maintenance);
 }
 
-static void on_duties_ended(void *arg)
+static void on_maintenance_ended(void *arg)
 {
     struct supervisor *supervisor = arg;
 
-    supervisor->duties_ended = true;
+    supervisor->maintenance_ended = true;
     end_when_alone(supervisor);
 }
 
@@ -159,11 +159,12 @@ static void log_running(struct supervisor *supervisor,
 
 /* What it applied when it died is its failure, unless the host killed it for
  * another reason. */
-static void bury(struct supervisor *supervisor, struct worker_process *worker)
+static void record_exit(struct supervisor *supervisor,
+                        struct worker_process *worker)
 {
     struct dead_worker dead = {.number = worker->number};
 
-    if (supervisor->duties == NULL || worker_process_ended_well(worker))
+    if (supervisor->maintenance == NULL || worker_process_ended_well(worker))
         return;
     memcpy(dead.instance, worker->instance, sizeof(dead.instance));
     dead.has_attempt = worker_process_attempt(worker, &dead.attempt,
@@ -173,7 +174,7 @@ static void bury(struct supervisor *supervisor, struct worker_process *worker)
     /* such deaths end with the message's budget: the next one need not wait */
     if (dead.has_attempt && dead.attempt.kind != ATTEMPT_RESET)
         backoff_reset(&worker->backoff);
-    duties_bury(supervisor->duties, &dead);
+    maintenance_record_exit(supervisor->maintenance, &dead);
 }
 
 static void on_moved(void *arg)
@@ -186,18 +187,18 @@ static void on_moved(void *arg)
     }
 }
 
-static void start_duties(struct supervisor *supervisor)
+static void start_maintenance(struct supervisor *supervisor)
 {
     const struct supervisor_options *options = supervisor->options;
-    const struct duties_events events = {
+    const struct maintenance_events events = {
         .moved = on_moved,
-        .ended = on_duties_ended,
+        .ended = on_maintenance_ended,
         .arg = supervisor,
     };
     struct diag diag;
 
-    if (duties_open(&supervisor->loop, options->settings, options->quiet,
-                    &events, &supervisor->duties, &diag) != STATUS_OK)
+    if (maintenance_open(&supervisor->loop, options->settings, options->quiet,
+                         &events, &supervisor->maintenance, &diag) != STATUS_OK)
         supervisor_stop(supervisor, &diag);
     else
         reloader_record_start(supervisor->reloader);
@@ -224,7 +225,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
         if (supervisor->workers[i].phase == WORKER_ABSENT)
             worker_process_start(&supervisor->workers[i]);
     }
-    start_duties(supervisor);
+    start_maintenance(supervisor);
 }
 
 /* Several workers may have the same trouble; it is told once. */
@@ -328,7 +329,7 @@ void supervisor_worker_gone(struct supervisor *supervisor,
         supervisor->outage = (struct outage){.now = 0};
     }
     worker->errord = false;
-    bury(supervisor, worker);
+    record_exit(supervisor, worker);
     reloader_worker_gone(supervisor->reloader, worker);
     if (supervisor->stopping) {
         note_end(supervisor, worker);
@@ -364,14 +365,14 @@ static void on_check(uv_timer_t *timer)
         struct worker_process *worker = &supervisor->workers[i];
 
         if (worker_process_check(worker, &limits))
-            supervisor->vouched[count++] = worker->instance;
+            supervisor->kept_alive[count++] = worker->instance;
     }
-    if (supervisor->duties == NULL || supervisor->duties_ended)
+    if (supervisor->maintenance == NULL || supervisor->maintenance_ended)
         return;
-    beaten_at = duties_vouch(supervisor->duties, supervisor->vouched,
-                             (size_t)count);
+    beaten_at = maintenance_keep_alive(supervisor->maintenance,
+                                       supervisor->kept_alive, (size_t)count);
     for (int i = 0; i < supervisor->nworkers; i++)
-        worker_process_vouched(&supervisor->workers[i], beaten_at);
+        worker_process_kept_alive(&supervisor->workers[i], beaten_at);
 }
 
 static void on_watchdog(uv_timer_t *timer)
@@ -488,8 +489,8 @@ enum status supervisor_run(const struct supervisor_options *options,
     }
     supervisor->workers = mem_alloc((size_t)options->workers *
                                     sizeof(*supervisor->workers));
-    supervisor->vouched = mem_alloc((size_t)options->workers *
-                                    sizeof(*supervisor->vouched));
+    supervisor->kept_alive = mem_alloc((size_t)options->workers *
+                                       sizeof(*supervisor->kept_alive));
     open_loop(supervisor);
     status = http_process_open(supervisor, end_when_alone, &supervisor->http,
                                diag);
@@ -503,8 +504,8 @@ enum status supervisor_run(const struct supervisor_options *options,
     (void)uv_loop_close(&supervisor->loop);
     http_process_free(supervisor->http);
     reloader_free(supervisor->reloader);
-    duties_close(supervisor->duties);
-    mem_free(supervisor->vouched);
+    maintenance_close(supervisor->maintenance);
+    mem_free(supervisor->kept_alive);
     mem_free(supervisor->workers);
 fail_loop:
     shared_memory_close(&supervisor->metrics);

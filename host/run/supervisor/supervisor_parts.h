@@ -6,8 +6,8 @@
 #define HOST_RUN_SUPERVISOR_SUPERVISOR_PARTS_H
 
 #include "base/log.h"
-#include "run/supervisor/duties.h"
 #include "run/supervisor/http_process.h"
+#include "run/supervisor/maintenance.h"
 #include "run/supervisor/notify_systemd.h"
 #include "run/supervisor/outage.h"
 #include "run/supervisor/reloader.h"
@@ -28,17 +28,17 @@ struct supervisor {
     struct notify_systemd notify;
     struct reloader *reloader;
     struct http_process *http;
-    struct duties *duties; /* from the first worker that is ready */
-    bool duties_ended;
+    struct maintenance *maintenance; /* from the first worker that is ready */
+    bool maintenance_ended;
     struct shared_memory config;  /* the configuration file as it was read */
     struct shared_memory metrics; /* only with an HTTP server */
     struct worker_process *workers;
     int nworkers;
-    const char **vouched; /* room for the ids of those that live */
-    bool started;         /* the first worker has been ready */
-    bool stopping;        /* no worker is started any more */
-    int signal;           /* that asked for the stop; 0: none */
-    int overdue;          /* workers killed as they did not stop in time */
+    const char **kept_alive; /* room for the ids of those that live */
+    bool started;            /* the first worker has been ready */
+    bool stopping;           /* no worker is started any more */
+    int signal;              /* that asked for the stop; 0: none */
+    int overdue;             /* workers killed as they did not stop in time */
     int crashes;     /* of the first worker in a row, before it was ready */
     struct diag end; /* how the run ends */
     struct outage outage;           /* what workers say of their database */

@@ -16,8 +16,8 @@
 #define SETTLED_US (10 * CLOCK_SECOND)
 
 /* How long a start waits for the last one's end to be recorded. */
-#define BURIAL_US      (2 * CLOCK_SECOND)
-#define BURIAL_POLL_MS 5
+#define EXIT_RECORD_US      (2 * CLOCK_SECOND)
+#define EXIT_RECORD_POLL_MS 5
 
 #define ARGUMENTS_MAX 16
 
@@ -127,14 +127,14 @@ bool worker_process_check(struct worker_process *worker,
     return life == LIFE_WELL;
 }
 
-void worker_process_vouched(struct worker_process *worker, int64_t beaten_at)
+void worker_process_kept_alive(struct worker_process *worker, int64_t beaten_at)
 {
     if (worker->phase != WORKER_RUNNING)
         return;
-    if (worker->vouched_at == 0)
-        worker->vouched_at = clock_monotonic();
-    else if (beaten_at > worker->vouched_at)
-        attempt_slot_vouch(worker->memory.at);
+    if (worker->kept_alive_at == 0)
+        worker->kept_alive_at = clock_monotonic();
+    else if (beaten_at > worker->kept_alive_at)
+        attempt_slot_keep_alive(worker->memory.at);
 }
 
 static void close_handles(struct worker_process *worker)
@@ -359,7 +359,7 @@ void worker_process_start(struct worker_process *worker)
 {
     int failure = 0;
 
-    worker->ready_at = worker->vouched_at = 0;
+    worker->ready_at = worker->kept_alive_at = 0;
     worker->errord = false;
     worker->stopped = worker->failed = worker->hung = false;
     worker->watch = (struct worker_watch){.polled_at = 0};
@@ -397,11 +397,11 @@ void worker_process_start(struct worker_process *worker)
 static void on_restart(uv_timer_t *timer)
 {
     struct worker_process *worker = timer->data;
-    struct duties *duties = worker->supervisor->duties;
+    struct maintenance *maintenance = worker->supervisor->maintenance;
 
-    if (duties != NULL && clock_monotonic() < worker->burial_until &&
-        duties_bury_pending(duties))
-        (void)uv_timer_start(timer, on_restart, BURIAL_POLL_MS, 0);
+    if (maintenance != NULL && clock_monotonic() < worker->exit_record_until &&
+        maintenance_exits_pending(maintenance))
+        (void)uv_timer_start(timer, on_restart, EXIT_RECORD_POLL_MS, 0);
     else
         worker_process_start(worker);
 }
@@ -414,7 +414,7 @@ void worker_process_restart(struct worker_process *worker)
         clock_monotonic() - worker->ready_at > SETTLED_US)
         backoff_reset(&worker->backoff);
     wait = backoff_next(&worker->backoff);
-    worker->burial_until = clock_monotonic() + wait + BURIAL_US;
+    worker->exit_record_until = clock_monotonic() + wait + EXIT_RECORD_US;
     (void)uv_timer_start(&worker->restart, on_restart, (uint64_t)wait / 1000,
                          0);
 }

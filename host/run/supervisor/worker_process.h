@@ -41,16 +41,16 @@ struct worker_process {
     struct worker_watch watch;
     uv_timer_t restart;
     struct backoff backoff;
-    int64_t burial_until; /* monotonic: starts by then although the last one's
-                             end is not recorded */
+    int64_t exit_record_until; /* monotonic: starts by then although the last
+                             one's end is not recorded */
     bool ever_ready;
-    int64_t ready_at;    /* monotonic; 0: not yet */
-    int64_t vouched_at;  /* monotonic: first time after that; 0: not yet */
-    bool errord;         /* it has said that its database is away */
-    bool stopped;        /* it has said that it ends in order */
-    bool hung;           /* it was killed: a handler ran past its time */
-    bool failed;         /* it has said why it ends: */
-    struct diag failure; /* ... its own, or what it is killed for */
+    int64_t ready_at;      /* monotonic; 0: not yet */
+    int64_t kept_alive_at; /* monotonic: first time after that; 0: not yet */
+    bool errord;           /* it has said that its database is away */
+    bool stopped;          /* it has said that it ends in order */
+    bool hung;             /* it was killed: a handler ran past its time */
+    bool failed;           /* it has said why it ends: */
+    struct diag failure;   /* ... its own, or what it is killed for */
     int64_t exit_code;
     int exit_signal;
 };
@@ -73,7 +73,8 @@ bool worker_process_check(struct worker_process *worker,
                           const struct worker_watch_limits *limits);
 /** Somebody vouches for it; the last heartbeat that was written began at
  * `beaten_at`. Once that has been one of its own it need not beat itself. */
-void worker_process_vouched(struct worker_process *worker, int64_t beaten_at);
+void worker_process_kept_alive(struct worker_process *worker,
+                               int64_t beaten_at);
 /** SIGKILL. `why` is for the log, NULL when the end needs no word. */
 void worker_process_kill(struct worker_process *worker, const char *why);
 /** Whether it has come to an end by itself, or as it was told. */

@@ -3,14 +3,14 @@
  * (app/script_record.h): the loop says what the host has taken or refused, the
  * thread with the database writes it down.
  */
-#ifndef HOST_RUN_SUPERVISOR_SCRIPT_DUTY_H
-#define HOST_RUN_SUPERVISOR_SCRIPT_DUTY_H
+#ifndef HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
+#define HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 
 #include "app/script_record.h"
 
 #include <pthread.h>
 
-struct script_duty {
+struct script_queue {
     pthread_mutex_t mutex;
     struct script_record *items; /* behind it: to be written, in this order */
     size_t count;
@@ -21,19 +21,21 @@ struct script_duty {
     int64_t seen_at;  /* monotonic: when that was last said */
 };
 
-void script_duty_open(struct script_duty *duty);
-void script_duty_close(struct script_duty *duty);
+void script_queue_open(struct script_queue *queue);
+void script_queue_close(struct script_queue *queue);
 
 /** The loop's side; takes the texts over. */
-void script_duty_add(struct script_duty *duty, struct script_record *record);
+void script_queue_add(struct script_queue *queue, struct script_record *record);
 
 /** Whether something waits to be written. Any thread. */
-bool script_duty_waits(struct script_duty *duty);
+bool script_queue_waits(struct script_queue *queue);
 /** The thread's side: writes what waits, and says that the host still runs. */
-enum status script_duty_step(struct script_duty *duty, struct application *app,
-                             struct diag *diag) MUST_CHECK;
+enum status script_queue_step(struct script_queue *queue,
+                              struct application *app,
+                              struct diag *diag) MUST_CHECK;
 /** The host ends. */
-enum status script_duty_end(struct script_duty *duty, struct application *app,
-                            struct diag *diag) MUST_CHECK;
+enum status script_queue_end(struct script_queue *queue,
+                             struct application *app,
+                             struct diag *diag) MUST_CHECK;
 
 #endif

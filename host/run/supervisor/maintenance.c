@@ -1,0 +1,572 @@
+#include "run/supervisor/maintenance.h"
+
+#include "app/application.h"
+#include "app/declared_consumer.h"
+#include "base/backoff.h"
+#include "base/memory.h"
+#include "partition/instance.h"
+#include "run/supervisor/script_queue.h"
+#include "run/upkeep/burden_watch.h"
+#include "run/upkeep/compactor.h"
+#include "run/upkeep/mark_watch.h"
+#include "run/upkeep/pace.h"
+#include "run/upkeep/retainer.h"
+#include "run/upkeep/saga_retainer.h"
+#include "run/upkeep/wake.h"
+#include "topic/message.h"
+#include "topic/notify.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <pthread.h>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+#define RETRY_FIRST_US (CLOCK_SECOND / 20)
+#define RETRY_CAP_US   (5 * CLOCK_SECOND)
+
+/* The topics whose marks are moved. */
+#define MAINTENANCE_TOPICS 3
+
+struct dead_list {
+    struct dead_worker *items;
+    size_t count;
+};
+
+struct maintenance {
+    const struct settings *settings; /* not changed while the thread runs */
+    bool quiet;                      /* neither is this */
+    struct maintenance_events events;
+    char id[UUID_TEXT_LEN + 1]; /* who moves the marks, of all hosts */
+    uv_async_t wake;            /* the thread's way into the loop */
+    uv_thread_t thread;
+
+    /* Behind the mutex: what the loop asks, and what it is told. */
+    int asked; /* an eventfd: there is something new here */
+    pthread_mutex_t mutex;
+    char (*kept_alive)[UUID_TEXT_LEN + 1];
+    size_t nkept_alive;
+    int64_t kept_alive_at; /* monotonic */
+    int64_t beaten_at;     /* monotonic: the last heartbeat that was written */
+    struct dead_list dead;
+    struct script_queue scripts; /* has a mutex of its own */
+    bool stop;
+    bool moved; /* not told yet */
+    bool ended;
+
+    /* Of the thread alone. */
+    struct application app;
+    struct wake *hearing; /* of what others have appended */
+    bool connected;
+    bool logged; /* that the database is away */
+    struct backoff backoff;
+    struct mark_watch watches[MAINTENANCE_TOPICS];
+    struct burden_watch burden;
+    struct retainer retainer;
+    struct saga_retainer sagas;
+    struct compactor compactor;
+    struct pace pace;   /* of the looks at the marks */
+    int64_t mark_at;    /* monotonic: when that is */
+    int64_t beat_at;    /* monotonic: when the next heartbeat is due */
+    int64_t blocked_at; /* monotonic: nothing is tried before; 0: at once */
+};
+
+/* --- what the loop asks -------------------------------------------------- */
+
+int64_t maintenance_keep_alive(struct maintenance *maintenance,
+                               const char *const *ids, size_t count)
+{
+    int64_t beaten_at;
+
+    pthread_mutex_lock(&maintenance->mutex);
+    if (count > maintenance->nkept_alive)
+        maintenance->kept_alive = mem_grow(maintenance->kept_alive, count,
+                                           sizeof(*maintenance->kept_alive));
+    for (size_t i = 0; i < count; i++)
+        memcpy(maintenance->kept_alive[i], ids[i],
+               sizeof(maintenance->kept_alive[i]));
+    maintenance->nkept_alive = count;
+    maintenance->kept_alive_at = clock_monotonic();
+    beaten_at = maintenance->beaten_at;
+    pthread_mutex_unlock(&maintenance->mutex);
+    return beaten_at;
+}
+
+static void ask(struct maintenance *maintenance)
+{
+    const uint64_t one = 1;
+    ssize_t written = write(maintenance->asked, &one, sizeof(one));
+
+    (void)written; /* it can only be full, and then it is set */
+}
+
+void maintenance_record_exit(struct maintenance *maintenance,
+                             const struct dead_worker *dead)
+{
+    struct dead_list *list = &maintenance->dead;
+
+    pthread_mutex_lock(&maintenance->mutex);
+    list->items = mem_grow(list->items, list->count + 1, sizeof(*list->items));
+    list->items[list->count++] = *dead;
+    pthread_mutex_unlock(&maintenance->mutex);
+    ask(maintenance);
+}
+
+bool maintenance_exits_pending(struct maintenance *maintenance)
+{
+    bool pending;
+
+    pthread_mutex_lock(&maintenance->mutex);
+    pending = maintenance->dead.count > 0;
+    pthread_mutex_unlock(&maintenance->mutex);
+    return pending;
+}
+
+void maintenance_record(struct maintenance *maintenance,
+                        struct script_record *record)
+{
+    script_queue_add(&maintenance->scripts, record);
+    ask(maintenance);
+}
+
+void maintenance_stop(struct maintenance *maintenance)
+{
+    pthread_mutex_lock(&maintenance->mutex);
+    maintenance->stop = true;
+    pthread_mutex_unlock(&maintenance->mutex);
+    ask(maintenance);
+}
+
+/* --- what the loop hears ------------------------------------------------- */
+
+static void on_closed(uv_handle_t *handle)
+{
+    struct maintenance *maintenance = handle->data;
+
+    maintenance->events.ended(maintenance->events.arg);
+}
+
+static void on_wake(uv_async_t *wake)
+{
+    struct maintenance *maintenance = wake->data;
+    bool moved, ended;
+
+    pthread_mutex_lock(&maintenance->mutex);
+    moved = maintenance->moved;
+    ended = maintenance->ended;
+    maintenance->moved = false;
+    pthread_mutex_unlock(&maintenance->mutex);
+    if (moved)
+        maintenance->events.moved(maintenance->events.arg);
+    if (!ended)
+        return;
+    (void)uv_thread_join(&maintenance->thread);
+    uv_close((uv_handle_t *)wake, on_closed);
+}
+
+static void log_loop(struct maintenance *maintenance, bool moved, bool ended)
+{
+    pthread_mutex_lock(&maintenance->mutex);
+    maintenance->moved |= moved;
+    maintenance->ended |= ended;
+    pthread_mutex_unlock(&maintenance->mutex);
+    (void)uv_async_send(&maintenance->wake);
+}
+
+/* --- the thread's work --------------------------------------------------- */
+
+/* Another file lies where the database was: what is known is known of the old
+ * one, and workers have begun anew with this one. */
+static void forget(struct maintenance *maintenance)
+{
+    for (size_t i = 0; i < MAINTENANCE_TOPICS; i++)
+        maintenance->watches[i].mark = (struct high_water_mark){.mark = 0};
+    compactor_free(&maintenance->compactor);
+    maintenance->compactor = (struct compactor){.phase = COMPACTOR_RESTS};
+    maintenance->retainer = (struct retainer){.polled = false};
+    maintenance->sagas = (struct saga_retainer){.polled = false};
+    application_close(&maintenance->app);
+}
+
+static enum status connect_now(struct maintenance *maintenance,
+                               struct diag *diag)
+{
+    struct application *app = &maintenance->app;
+    enum status status;
+
+    if (app->db != NULL) {
+        status = db_reopen(app->db, diag);
+        if (status == STATUS_OK || backoff_helps(status))
+            return status;
+        forget(maintenance);
+    }
+    return application_open(maintenance->settings, APPLICATION_ROWS, app, diag);
+}
+
+static enum status connect_once(struct maintenance *maintenance,
+                                struct diag *diag)
+{
+    struct application *app = &maintenance->app;
+    enum status status;
+
+    if (maintenance->connected)
+        return STATUS_OK;
+    status = connect_now(maintenance, diag);
+    if (maintenance->quiet && app->log.level < LOG_WARN)
+        app->log.level = LOG_WARN;
+    maintenance->connected = status == STATUS_OK;
+    if (status == STATUS_OK && maintenance->hearing == NULL)
+        maintenance->hearing = wake_open(maintenance->settings,
+                                         notify_channel(app->db, app->catalog),
+                                         &app->log);
+    return status;
+}
+
+static enum status beat(struct maintenance *maintenance, struct diag *diag)
+{
+    int64_t heartbeat = maintenance->settings->lease_heartbeat_us;
+    int64_t refreshed;
+    const char **ids;
+    char(*copy)[UUID_TEXT_LEN + 1];
+    size_t count;
+    int64_t began = clock_monotonic();
+    enum status status = STATUS_OK;
+
+    pthread_mutex_lock(&maintenance->mutex);
+    count = maintenance->nkept_alive;
+    if (clock_monotonic() - maintenance->kept_alive_at > heartbeat)
+        count = 0;
+    copy = mem_alloc(count * sizeof(*copy) + 1);
+    if (count > 0)
+        memcpy(copy, maintenance->kept_alive, count * sizeof(*copy));
+    pthread_mutex_unlock(&maintenance->mutex);
+
+    ids = mem_alloc(count * sizeof(*ids) + 1);
+    for (size_t i = 0; i < count; i++)
+        ids[i] = copy[i];
+    if (count > 0)
+        status = instance_refresh(
+            maintenance->app.db, maintenance->app.catalog, ids, count,
+            maintenance->settings->lease_duration_us, &refreshed, diag);
+    mem_free(ids);
+    mem_free(copy);
+    if (status != STATUS_OK)
+        return status;
+    maintenance->beat_at = clock_monotonic() + heartbeat;
+    pthread_mutex_lock(&maintenance->mutex);
+    maintenance->beaten_at = began;
+    pthread_mutex_unlock(&maintenance->mutex);
+    return STATUS_OK;
+}
+
+static enum status poll_marks(struct maintenance *maintenance,
+                              struct diag *diag)
+{
+    bool held = false;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < MAINTENANCE_TOPICS && status == STATUS_OK; i++) {
+        struct mark_watch *watch = &maintenance->watches[i];
+        int64_t before = watch->mark.mark;
+
+        status = mark_watch_poll(watch, &maintenance->app, diag);
+        held |= watch->mark.mark < watch->mark.end;
+        if (watch->mark.mark == before)
+            continue;
+        log_loop(maintenance, true, false); /* who waits for it, at once */
+        pace_begin(&maintenance->pace);
+    }
+    if (status == STATUS_OK)
+        maintenance->mark_at = clock_monotonic() +
+                               pace_next(&maintenance->pace, held);
+    return status;
+}
+
+/* First: as long as the dead one's leases are its own nobody else makes the
+ * attempt again. What cannot be done for a reason that does not pass must not
+ * keep the others from it: the lease lapses by itself. */
+static enum status count_attempt(struct maintenance *maintenance,
+                                 const struct dead_worker *dead,
+                                 struct diag *diag)
+{
+    const struct consumer_env env = declared_consumer_env(&maintenance->app);
+    bool recorded;
+    enum status status;
+
+    if (!dead->has_attempt)
+        return STATUS_OK;
+    status = crash_record_attempt(&env, dead->instance, &dead->attempt,
+                                  &dead->end, &recorded, diag);
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    log_write(&maintenance->app.log, LOG_ERROR,
+              &(struct log_about){.consumer = dead->attempt.name,
+                                  .topic = dead->attempt.source,
+                                  .position = dead->attempt.position},
+              "the attempt of worker %d could not be counted: %s", dead->number,
+              diag->message);
+    return STATUS_OK;
+}
+
+static enum status record_exit(struct maintenance *maintenance,
+                               const struct dead_worker *dead,
+                               struct diag *diag)
+{
+    const char *id = dead->instance;
+    enum status status = count_attempt(maintenance, dead, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    return instance_end(maintenance->app.db, maintenance->app.catalog, &id, 1,
+                        diag);
+}
+
+static enum status record_exits(struct maintenance *maintenance,
+                                struct diag *diag)
+{
+    struct dead_worker dead;
+    enum status status = STATUS_OK;
+    bool found = true;
+
+    while (found && status == STATUS_OK) {
+        pthread_mutex_lock(&maintenance->mutex);
+        found = maintenance->dead.count > 0;
+        if (found)
+            dead = maintenance->dead.items[0];
+        pthread_mutex_unlock(&maintenance->mutex);
+        if (!found)
+            break;
+        status = record_exit(maintenance, &dead, diag);
+        if (backoff_helps(status))
+            break;
+        if (status != STATUS_OK)
+            log_write(&maintenance->app.log, LOG_ERROR, NULL,
+                      "the end of worker %d could not be recorded: %s",
+                      dead.number, diag->message);
+        status = STATUS_OK;
+        pthread_mutex_lock(&maintenance->mutex);
+        maintenance->dead.count--;
+        memmove(maintenance->dead.items, maintenance->dead.items + 1,
+                maintenance->dead.count * sizeof(*maintenance->dead.items));
+        pthread_mutex_unlock(&maintenance->mutex);
+    }
+    return status;
+}
+
+static enum status work(struct maintenance *maintenance, struct diag *diag)
+{
+    int64_t now = clock_monotonic();
+    enum status status = connect_once(maintenance, diag);
+
+    if (status == STATUS_OK && now >= maintenance->beat_at)
+        status = beat(maintenance, diag);
+    if (status == STATUS_OK)
+        status = record_exits(maintenance, diag);
+    if (status == STATUS_OK)
+        status = script_queue_step(&maintenance->scripts, &maintenance->app,
+                                   diag);
+    if (status == STATUS_OK && now >= maintenance->mark_at)
+        status = poll_marks(maintenance, diag);
+    if (status == STATUS_OK)
+        burden_watch_poll(&maintenance->burden, &maintenance->app);
+    if (status == STATUS_OK &&
+        retainer_is_due(&maintenance->retainer, &maintenance->app, now, false))
+        status = retainer_step(&maintenance->retainer, &maintenance->app, now,
+                               diag);
+    if (status == STATUS_OK && saga_retainer_is_due(&maintenance->sagas, now))
+        status = saga_retainer_step(&maintenance->sagas, &maintenance->app, now,
+                                    diag);
+    if (status == STATUS_OK &&
+        now >= compactor_due(&maintenance->compactor, &maintenance->app, now))
+        status = compactor_step(&maintenance->compactor, &maintenance->app, now,
+                                diag);
+    return status;
+}
+
+/* Told once; the next try comes after a while. */
+static void note_error(struct maintenance *maintenance, const struct diag *diag)
+{
+    if (!maintenance->logged && diag->status != STATUS_CONFLICT)
+        log_write(&maintenance->app.log, LOG_ERROR, NULL,
+                  "heartbeats and the high-water mark: %s; trying again",
+                  diag->message);
+    maintenance->logged |= diag->status != STATUS_CONFLICT;
+    if (diag->status == STATUS_LOST || diag->status == STATUS_UNAVAILABLE)
+        maintenance->connected = false;
+    maintenance->blocked_at = clock_monotonic() +
+                              backoff_next(&maintenance->backoff);
+}
+
+static void note_success(struct maintenance *maintenance)
+{
+    if (maintenance->logged)
+        log_write(&maintenance->app.log, LOG_INFO, NULL,
+                  "heartbeats and the high-water mark work again");
+    maintenance->logged = false;
+    maintenance->blocked_at = 0;
+    backoff_reset(&maintenance->backoff);
+}
+
+/* When there is something to do that nobody asks for. */
+static int64_t next_due(struct maintenance *maintenance)
+{
+    int64_t due = maintenance->beat_at < maintenance->mark_at
+                      ? maintenance->beat_at
+                      : maintenance->mark_at;
+    int64_t compaction;
+
+    if (maintenance->blocked_at != 0)
+        return maintenance->blocked_at;
+    if (maintenance->retainer.more || maintenance->sagas.more)
+        return 0;
+    if (!maintenance->connected)
+        return due;
+    compaction = compactor_due(&maintenance->compactor, &maintenance->app,
+                               clock_monotonic());
+    return compaction < due ? compaction : due;
+}
+
+/* What others have appended may be there a moment later only, so the looks at
+ * the mark begin anew. */
+static void wait_until(struct maintenance *maintenance, int64_t until)
+{
+    struct pollfd asked = {.fd = maintenance->asked, .events = POLLIN};
+    int64_t left = until - clock_monotonic();
+    uint64_t times;
+
+    if (maintenance->hearing == NULL)
+        (void)poll(&asked, 1, left > 0 ? (int)(left / 1000) + 1 : 0);
+    else if (wake_wait(maintenance->hearing, maintenance->asked, left)) {
+        pace_begin(&maintenance->pace);
+        maintenance->mark_at = 0;
+    }
+    (void)!read(maintenance->asked, &times, sizeof(times));
+}
+
+/* Until something is due or asked for; false when the thread is to end. */
+static bool wait_for_work(struct maintenance *maintenance)
+{
+    for (;;) {
+        int64_t until = next_due(maintenance);
+        bool stop, due, over;
+
+        pthread_mutex_lock(&maintenance->mutex);
+        stop = maintenance->stop;
+        due = (maintenance->dead.count > 0 ||
+               script_queue_waits(&maintenance->scripts)) &&
+              maintenance->blocked_at == 0;
+        pthread_mutex_unlock(&maintenance->mutex);
+        if (stop || due)
+            return !stop;
+        /* also without a wait: what is told is taken */
+        over = clock_monotonic() >= until;
+        wait_until(maintenance, until);
+        if (over)
+            return true;
+    }
+}
+
+static void run(void *arg)
+{
+    struct maintenance *maintenance = arg;
+    struct diag diag;
+
+    while (wait_for_work(maintenance)) {
+        if (work(maintenance, &diag) != STATUS_OK)
+            note_error(maintenance, &diag);
+        else
+            note_success(maintenance);
+        log_report(&maintenance->app.log, false);
+    }
+    /* once: nobody waits here for a database that is away */
+    if (connect_once(maintenance, &diag) == STATUS_OK &&
+        record_exits(maintenance, &diag) != STATUS_OK)
+        log_write(&maintenance->app.log, LOG_WARN, NULL,
+                  "the end of a worker could not be recorded, so its leases "
+                  "are left to expire: %s",
+                  diag.message);
+    if (maintenance->connected &&
+        script_queue_end(&maintenance->scripts, &maintenance->app, &diag) !=
+            STATUS_OK)
+        log_write(&maintenance->app.log, LOG_WARN, NULL,
+                  "the end of the host could not be recorded: %s",
+                  diag.message);
+    if (maintenance->connected)
+        (void)!high_water_mark_leave(maintenance->app.db,
+                                     maintenance->app.catalog, maintenance->id,
+                                     NULL);
+    wake_close(maintenance->hearing);
+    compactor_free(&maintenance->compactor);
+    application_close(&maintenance->app);
+    log_loop(maintenance, false, true);
+}
+
+/* --- open and close ------------------------------------------------------ */
+
+static void on_abandoned(uv_handle_t *handle)
+{
+    maintenance_close(handle->data);
+}
+
+enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
+                             bool quiet,
+                             const struct maintenance_events *events,
+                             struct maintenance **maintenance_out,
+                             struct diag *diag)
+{
+    struct maintenance *maintenance = mem_alloc(sizeof(*maintenance));
+    int failure;
+
+    maintenance->settings = settings;
+    maintenance->quiet = quiet;
+    maintenance->events = *events;
+    maintenance->backoff = backoff_make(RETRY_FIRST_US, RETRY_CAP_US);
+    maintenance->watches[0].topic = TOPIC_EVENT_STORE;
+    maintenance->watches[1].topic = TOPIC_EVENT_CAPTURE;
+    maintenance->watches[2].topic = HIGH_WATER_MARK_READ_MODELS;
+    instance_new_id(&(struct uuid_source){.left = 0}, maintenance->id);
+    for (size_t i = 0; i < MAINTENANCE_TOPICS; i++)
+        maintenance->watches[i].detector = (struct mark_detector){
+            .may_repair = settings->schema_create,
+            .owner = maintenance->id,
+            .lease_us = settings->lease_heartbeat_us,
+        };
+    maintenance->pace = pace_make(settings->poll_min_us, settings->poll_max_us);
+    pthread_mutex_init(&maintenance->mutex, NULL);
+    script_queue_open(&maintenance->scripts);
+    maintenance->asked = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+    failure = maintenance->asked < 0 ? uv_translate_sys_error(errno) : 0;
+    if (failure != 0)
+        goto fail_wake;
+    failure = uv_async_init(loop, &maintenance->wake, on_wake);
+    if (failure != 0)
+        goto fail_wake;
+    maintenance->wake.data = maintenance;
+    failure = uv_thread_create(&maintenance->thread, run, maintenance);
+    if (failure == 0) {
+        *maintenance_out = maintenance;
+        return STATUS_OK;
+    }
+    /* the handle is closed by the loop only, and this is memory of its own */
+    uv_close((uv_handle_t *)&maintenance->wake, on_abandoned);
+    return diag_set(diag, STATUS_FAILED, "cannot start a thread: %s",
+                    uv_strerror(failure));
+fail_wake:
+    maintenance_close(maintenance);
+    return diag_set(diag, STATUS_FAILED,
+                    "cannot monitor the supervisor's thread: %s",
+                    uv_strerror(failure));
+}
+
+void maintenance_close(struct maintenance *maintenance)
+{
+    if (maintenance == NULL)
+        return;
+    if (maintenance->asked >= 0)
+        (void)close(maintenance->asked);
+    pthread_mutex_destroy(&maintenance->mutex);
+    mem_free(maintenance->dead.items);
+    script_queue_close(&maintenance->scripts);
+    mem_free(maintenance->kept_alive);
+    mem_free(maintenance);
+}
