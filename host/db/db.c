@@ -103,10 +103,10 @@ unsigned db_abilities(const struct db *db)
     return db->dialect->can;
 }
 
-void db_burden(struct db *db, struct buffer *out)
+void db_wal_growth(struct db *db, struct buffer *out)
 {
-    if (db->session != NULL && db->driver->burden != NULL)
-        db->driver->burden(db->session, out);
+    if (db->session != NULL && db->driver->wal_growth != NULL)
+        db->driver->wal_growth(db->session, out);
 }
 
 const char *db_url_shown(const struct db *db)

@@ -102,7 +102,7 @@ enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag) MUST_CHECK;
 
 /** Of a log that has grown far beyond its limit, and of who keeps it so. */
-void sqlite_file_burden(struct db_session *session, struct buffer *out);
+void sqlite_file_wal_growth(struct db_session *session, struct buffer *out);
 
 /* --- sqlite_error.c ------------------------------------------------------ */
 

@@ -269,7 +269,7 @@ static void cut_log(struct db_session *session)
     (void)sqlite3_busy_handler(session->handle, wait_for_lock, session);
 }
 
-void sqlite_file_burden(struct db_session *session, struct buffer *out)
+void sqlite_file_wal_growth(struct db_session *session, struct buffer *out)
 {
     struct stat info;
 

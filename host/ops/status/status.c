@@ -82,14 +82,14 @@ static enum status read_topics(struct status_reading *reading,
     return status;
 }
 
-static void read_burden(struct status_reading *reading)
+static void read_wal_growth(struct status_reading *reading)
 {
     struct buffer sentence = BUFFER_EMPTY;
 
-    db_burden(reading->app->db, &sentence);
+    db_wal_growth(reading->app->db, &sentence);
     if (sentence.len > 0)
-        reading->report->burden = arena_string(&reading->report->arena,
-                                               buffer_text(&sentence));
+        reading->report->wal_growth = arena_string(&reading->report->arena,
+                                                   buffer_text(&sentence));
     buffer_free(&sentence);
 }
 
@@ -155,7 +155,7 @@ enum status status_read(struct application *app,
         status = status_inbox_read(app, request, report, diag);
     if (status == STATUS_OK && request->before != NULL)
         status = status_rate_read(&reading, request->before, diag);
-    read_burden(&reading);
+    read_wal_growth(&reading);
     db_rollback(app->db);
     if (status == STATUS_OK && request->consumer != NULL &&
         report->nconsumers == 0)

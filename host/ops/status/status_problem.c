@@ -490,8 +490,8 @@ void status_problem_find(const struct status_request *request,
         buffer_append_string(&sentence, report->topics[i].blocked);
         add_problem(report, &sentence);
     }
-    if (report->burden != NULL) {
-        buffer_append_string(&sentence, report->burden);
+    if (report->wal_growth != NULL) {
+        buffer_append_string(&sentence, report->wal_growth);
         add_problem(report, &sentence);
     }
     for (int grade = 0; grade < GRADES; grade++) {

@@ -143,6 +143,6 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
                               topic->name);
     }
     if (!host->options.supervised)
-        burden_watch_poll(&host->burden, host->app);
+        wal_growth_watch_poll(&host->wal_growth, host->app);
     return status;
 }

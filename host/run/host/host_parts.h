@@ -16,13 +16,13 @@
 #include "run/host/host_lease.h"
 #include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
-#include "run/upkeep/burden_watch.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
 #include "run/upkeep/pace.h"
 #include "run/upkeep/retainer.h"
 #include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
+#include "run/upkeep/wal_growth_watch.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 
@@ -68,7 +68,7 @@ struct host_fill {
 
 struct host {
     struct application *app;
-    struct burden_watch burden; /* not when it is supervised */
+    struct wal_growth_watch wal_growth; /* not when it is supervised */
     struct host_options options;
     struct consumer_env env;
     struct page_cache pages;

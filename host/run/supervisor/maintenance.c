@@ -6,13 +6,13 @@
 #include "base/memory.h"
 #include "partition/instance.h"
 #include "run/supervisor/script_queue.h"
-#include "run/upkeep/burden_watch.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
 #include "run/upkeep/pace.h"
 #include "run/upkeep/retainer.h"
 #include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
+#include "run/upkeep/wal_growth_watch.h"
 #include "topic/message.h"
 #include "topic/notify.h"
 
@@ -61,7 +61,7 @@ struct maintenance {
     bool logged; /* that the database is away */
     struct backoff backoff;
     struct mark_watch watches[MAINTENANCE_TOPICS];
-    struct burden_watch burden;
+    struct wal_growth_watch wal_growth;
     struct retainer retainer;
     struct saga_retainer sagas;
     struct compactor compactor;
@@ -368,7 +368,7 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
     if (status == STATUS_OK && now >= maintenance->mark_at)
         status = poll_marks(maintenance, diag);
     if (status == STATUS_OK)
-        burden_watch_poll(&maintenance->burden, &maintenance->app);
+        wal_growth_watch_poll(&maintenance->wal_growth, &maintenance->app);
     if (status == STATUS_OK &&
         retainer_is_due(&maintenance->retainer, &maintenance->app, now, false))
         status = retainer_step(&maintenance->retainer, &maintenance->app, now,

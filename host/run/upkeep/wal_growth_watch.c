@@ -1,9 +1,10 @@
-#include "run/upkeep/burden_watch.h"
+#include "run/upkeep/wal_growth_watch.h"
 
 #define POLL_PAUSE_US (2 * CLOCK_SECOND)
 #define LOG_AGAIN_US  (300 * CLOCK_SECOND)
 
-void burden_watch_poll(struct burden_watch *watch, struct application *app)
+void wal_growth_watch_poll(struct wal_growth_watch *watch,
+                           struct application *app)
 {
     struct buffer sentence = BUFFER_EMPTY;
     int64_t now = clock_monotonic();
@@ -12,7 +13,7 @@ void burden_watch_poll(struct burden_watch *watch, struct application *app)
     if (watch->polled_at != 0 && now - watch->polled_at < POLL_PAUSE_US)
         return;
     watch->polled_at = now;
-    db_burden(app->db, &sentence);
+    db_wal_growth(app->db, &sentence);
     seen = sentence.len > 0;
     if (!seen)
         watch->logged_at = 0;
