@@ -51,7 +51,7 @@ static void host_free(struct host *host)
 {
     host_inbox_close(host);
     publishing_close(&host->outbox.publishing);
-    host_bell_close(host);
+    host_wakeup_close(host);
     host_free_consumers(host);
     host_shadow_free(host);
     host_lease_free(host);
@@ -230,7 +230,7 @@ enum status host_open(struct application *app,
     enum status status = STATUS_OK;
 
     host->app = app;
-    host->bell = -1;
+    host->wakeup = -1;
     if (options != NULL)
         host->options = *options;
     host->env = declared_consumer_env(app);

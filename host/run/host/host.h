@@ -57,7 +57,7 @@ enum status host_close(struct host *host, struct diag *diag);
 
 /** host_options.wait must also end when this descriptor is readable. -1: none
  * at the moment. */
-int host_bell_fd(const struct host *host);
+int host_wakeup_fd(const struct host *host);
 
 struct host_progress {
     int64_t applied; /* messages applied since the host was opened */

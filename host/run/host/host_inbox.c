@@ -21,11 +21,11 @@ static enum status add_lane(struct host *host,
         .connectors = &settings->connectors,
         .batch = (size_t)settings->inbox_batch,
         .partitions = settings->partitions,
-        .wake = host_bell_ring,
+        .wake = host_wakeup_send,
         .wake_data = host,
     };
     struct host_inbox_lane lane = {.name = declaration->name};
-    enum status status = host_bell_open(host, diag);
+    enum status status = host_wakeup_open(host, diag);
 
     if (status == STATUS_OK)
         status = inbox_reader_open(&options, &lane.reader, diag);

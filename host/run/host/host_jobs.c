@@ -57,9 +57,9 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
     if (host->jobs != NULL)
         return STATUS_OK;
     if (allow != NULL && *allow != NULL &&
-        host_bell_open(host, diag) != STATUS_OK)
+        host_wakeup_open(host, diag) != STATUS_OK)
         return STATUS_FAILED;
-    http_client_set_wake(app->http, host_bell_ring, host);
+    http_client_set_wake(app->http, host_wakeup_send, host);
     host->jobs = jobs = mem_alloc(sizeof(*jobs));
     jobs->env = typed_events_env(app, app->script, &jobs->arena);
     jobs->due_at = JOB_NEVER;

@@ -33,9 +33,9 @@ enum status host_outbox_open(struct host *host, struct diag *diag)
 
     if (host->outbox.open)
         return STATUS_OK;
-    status = publishing_open(app, host_bell_ring, host, publishing, diag);
+    status = publishing_open(app, host_wakeup_send, host, publishing, diag);
     if (status == STATUS_OK && publishing->count > 0)
-        status = host_bell_open(host, diag);
+        status = host_wakeup_open(host, diag);
     if (status != STATUS_OK) {
         publishing_close(publishing);
         return status;

@@ -79,7 +79,7 @@ struct host {
     struct host_jobs *jobs;
     struct host_shadow *shadow;
     struct host_outbox outbox;
-    int bell; /* an eventfd; -1 until a background thread needs it */
+    int wakeup; /* an eventfd; -1 until a background thread needs it */
     struct host_consumer *consumers;
     size_t nconsumers;
     struct host_topic **topics; /* the event store first; they stay */
@@ -144,12 +144,12 @@ enum status host_save(struct host *host, struct diag *diag) MUST_CHECK;
 
 /** The bell lets background threads end the host's wait. Open it before they
  * start; opening it again does nothing. */
-enum status host_bell_open(struct host *host, struct diag *diag) MUST_CHECK;
-void host_bell_close(struct host *host);
+enum status host_wakeup_open(struct host *host, struct diag *diag) MUST_CHECK;
+void host_wakeup_close(struct host *host);
 /** For any thread; takes the struct host. */
-void host_bell_ring(void *host);
+void host_wakeup_send(void *host);
 /** Whether it has rung since the last call. */
-bool host_bell_take(struct host *host);
+bool host_wakeup_take(struct host *host);
 
 /** Waits so long, whatever is told meanwhile; a signal ends it early. */
 void host_pause(struct host *host, int64_t us);

@@ -28,16 +28,16 @@ static bool wait_us(struct host *host, int64_t us)
         .tv_sec = us / CLOCK_SECOND,
         .tv_nsec = us % CLOCK_SECOND * 1000,
     };
-    struct pollfd bell = {.fd = host->bell, .events = POLLIN};
+    struct pollfd wakeup = {.fd = host->wakeup, .events = POLLIN};
     bool woken = false;
 
     if (host->options.wait != NULL)
         woken = host->options.wait(host->options.wait_arg, us);
     else if (host->wake != NULL)
-        woken = wake_wait(host->wake, host->bell, us);
+        woken = wake_wait(host->wake, host->wakeup, us);
     else if (us > 0) /* a signal ends it early, as it should */
-        (void)ppoll(&bell, 1, &time, NULL);
-    return host_bell_take(host) || woken;
+        (void)ppoll(&wakeup, 1, &time, NULL);
+    return host_wakeup_take(host) || woken;
 }
 
 void host_pause(struct host *host, int64_t us)

@@ -4,7 +4,7 @@
 #include "config/config_change.h"
 #include "ipc/control.h"
 #include "run/supervisor/reload_folders.h"
-#include "run/supervisor/reload_wish.h"
+#include "run/supervisor/reload_request.h"
 #include "run/supervisor/script_child.h"
 #include "run/supervisor/supervisor_parts.h"
 
@@ -35,9 +35,9 @@ struct reloader {
     struct script_store store;
     enum reloader_phase phase;
     bool stopped;
-    bool refused;             /* what was saved last */
-    struct reload_wish wish;  /* for the next round */
-    struct reload_wish round; /* in hand */
+    bool refused;                  /* what was saved last */
+    struct reload_request request; /* for the next round */
+    struct reload_request round;   /* in hand */
     struct script_version live, next;
     struct script_place live_place, next_place;
     struct script_place old_place; /* while some worker may still read it */
@@ -69,17 +69,17 @@ static struct log_about about_save(struct reloader *reloader)
 
 static void begin_round(struct reloader *reloader);
 
-static void answer(struct reloader *reloader, struct reload_wish *wish,
+static void answer(struct reloader *reloader, struct reload_request *request,
                    enum status status, bool changed, const char *changes,
                    const char *message)
 {
-    reload_wish_answer(wish, &(struct reload_answer){
-                                 .status = status,
-                                 .version = reloader->live.hash,
-                                 .changed = changed,
-                                 .changes = changes,
-                                 .message = message,
-                             });
+    reload_request_answer(request, &(struct reload_answer){
+                                       .status = status,
+                                       .version = reloader->live.hash,
+                                       .changed = changed,
+                                       .changes = changes,
+                                       .message = message,
+                                   });
 }
 
 /* Looks where the live version and a save of it would lie. */
@@ -130,10 +130,10 @@ static void end_round(struct reloader *reloader)
     reloader->phase = RELOADER_IDLE;
     reloader->first = NULL;
     script_version_free(&reloader->next);
-    reloader->round = (struct reload_wish){.wanted = false};
+    reloader->round = (struct reload_request){.wanted = false};
     if (reloader->supervisor->started) /* the start itself is no reload */
         notify_systemd_send(&reloader->supervisor->notify, "READY=1");
-    if (reloader->wish.wanted && !reloader->stopped)
+    if (reloader->request.wanted && !reloader->stopped)
         begin_round(reloader);
 }
 
@@ -391,7 +391,7 @@ static bool is_outdated(struct reloader *reloader)
 {
     return !is_first_check(reloader) && !reloader->round.reported &&
            reloader->watch != NULL &&
-           (reloader->wish.wanted || watch_is_settling(reloader->watch));
+           (reloader->request.wanted || watch_is_settling(reloader->watch));
 }
 
 static void on_checked(void *arg, const struct diag *failure,
@@ -433,8 +433,8 @@ static void on_checked(void *arg, const struct diag *failure,
 
 static void begin_round(struct reloader *reloader)
 {
-    reloader->round = reloader->wish;
-    reloader->wish = (struct reload_wish){.wanted = false};
+    reloader->round = reloader->request;
+    reloader->request = (struct reload_request){.wanted = false};
     reloader->phase = RELOADER_CHECKING;
     reloader->began = clock_monotonic();
     if (reloader->supervisor->started)
@@ -447,9 +447,9 @@ static void begin_round(struct reloader *reloader)
     script_child_start(&reloader->child);
 }
 
-static void wish_for(struct reloader *reloader)
+static void request_reload(struct reloader *reloader)
 {
-    reloader->wish.wanted = true;
+    reloader->request.wanted = true;
     if (reloader->phase == RELOADER_IDLE && !reloader->stopped &&
         !is_first_check(reloader))
         begin_round(reloader);
@@ -463,8 +463,8 @@ static void on_hangup(uv_signal_t *handle, int number)
     struct reloader *reloader = handle->data;
 
     (void)number;
-    reloader->wish.reported = true;
-    wish_for(reloader);
+    reloader->request.reported = true;
+    request_reload(reloader);
 }
 
 static bool is_wanted(void *arg, const char *folder, const char *name)
@@ -477,7 +477,7 @@ static bool is_wanted(void *arg, const char *folder, const char *name)
 
 static void on_saved(void *arg)
 {
-    wish_for(arg);
+    request_reload(arg);
 }
 
 static void on_folder_added(void *arg)
@@ -494,10 +494,10 @@ static void on_asked(void *arg, struct control_asker *asker, const char *line)
         control_answer(asker, TEXT_LITERAL("{\"status\":\"usage\"}"));
         return;
     }
-    reload_wish_wait(&reloader->wish, asker);
-    reloader->wish.accept |= accept;
-    reloader->wish.reported = true;
-    wish_for(reloader);
+    reload_request_wait(&reloader->request, asker);
+    reloader->request.accept |= accept;
+    reloader->request.reported = true;
+    request_reload(reloader);
 }
 
 /* --- its life --------------------------------------------------------------
@@ -556,7 +556,7 @@ void reloader_stop(struct reloader *reloader)
     reloader->stopped = true;
     answer(reloader, &reloader->round, STATUS_STOPPED, false, "",
            "the host is stopping");
-    answer(reloader, &reloader->wish, STATUS_STOPPED, false, "",
+    answer(reloader, &reloader->request, STATUS_STOPPED, false, "",
            "the host is stopping");
     script_child_close(&reloader->child);
     watch_close(reloader->watch);

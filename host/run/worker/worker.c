@@ -175,7 +175,7 @@ static bool wait_for_work(void *arg, int64_t us)
     do {
         struct pollfd ask[] = {
             {.fd = WORKER_CHANNEL_FD, .events = POLLIN},
-            {.fd = worker->host != NULL ? host_bell_fd(worker->host) : -1,
+            {.fd = worker->host != NULL ? host_wakeup_fd(worker->host) : -1,
              .events = POLLIN},
         };
         int64_t part = left < TICK_US ? left : TICK_US;

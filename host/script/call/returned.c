@@ -52,7 +52,7 @@ int returned_nothing(lua_State *L, struct handler_job *job, int function,
 }
 
 /* Something that another kind of handler returns to have it done. */
-static bool is_wish(lua_State *L, int index)
+static bool is_request(lua_State *L, int index)
 {
     int top = lua_gettop(L);
     bool is = lua_type(L, index) == LUA_TUSERDATA ||
@@ -77,7 +77,7 @@ int returned_by_ctx(lua_State *L, struct handler_job *job, int function,
         return 0;
     if (lua_isnil(L, first))
         return returned_nothing(L, job, function, first, rule);
-    if (lua_toboolean(L, first) && !is_wish(L, first))
+    if (lua_toboolean(L, first) && !is_request(L, first))
         return 0;
     return fail_with(L, job, function, first, top > first, rule);
 }

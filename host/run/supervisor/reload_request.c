@@ -1,4 +1,4 @@
-#include "run/supervisor/reload_wish.h"
+#include "run/supervisor/reload_request.h"
 
 #include "base/json_member.h"
 #include "base/memory.h"
@@ -9,29 +9,31 @@ struct reload_waiting {
     struct reload_waiting *next;
 };
 
-void reload_wish_wait(struct reload_wish *wish, struct control_asker *asker)
+void reload_request_wait(struct reload_request *request,
+                         struct control_asker *asker)
 {
     struct reload_waiting *waiting = mem_alloc(sizeof(*waiting));
 
     waiting->asker = asker;
-    waiting->next = wish->waiting;
-    wish->waiting = waiting;
+    waiting->next = request->waiting;
+    request->waiting = waiting;
 }
 
-static void answer_all(struct reload_wish *wish, const struct buffer *line)
+static void answer_all(struct reload_request *request,
+                       const struct buffer *line)
 {
-    while (wish->waiting != NULL) {
-        struct reload_waiting *waiting = wish->waiting;
+    while (request->waiting != NULL) {
+        struct reload_waiting *waiting = request->waiting;
 
-        wish->waiting = waiting->next;
+        request->waiting = waiting->next;
         control_answer(waiting->asker, buffer_text(line));
         mem_free(waiting);
     }
 }
 
 /* {"status":"ok","version":...,"changed":...,"changes":...,"message":...} */
-void reload_wish_answer(struct reload_wish *wish,
-                        const struct reload_answer *answer)
+void reload_request_answer(struct reload_request *request,
+                           const struct reload_answer *answer)
 {
     struct buffer line = BUFFER_EMPTY;
     bool first = true;
@@ -43,6 +45,6 @@ void reload_wish_answer(struct reload_wish *wish,
     json_member_string(&line, &first, "changes", answer->changes);
     json_member_string(&line, &first, "message", answer->message);
     buffer_append_char(&line, '}');
-    answer_all(wish, &line);
+    answer_all(request, &line);
     buffer_free(&line);
 }

@@ -3,18 +3,18 @@
  * operator, and who waits to hear what became of it. What is done about it is
  * run/supervisor/reloader.h's.
  */
-#ifndef HOST_RUN_SUPERVISOR_RELOAD_WISH_H
-#define HOST_RUN_SUPERVISOR_RELOAD_WISH_H
+#ifndef HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
+#define HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 
 #include "base/status.h"
 
 #include <stdbool.h>
 
 struct control_asker;  /* ipc/control.h */
-struct reload_waiting; /* run/supervisor/reload_wish.c */
+struct reload_waiting; /* run/supervisor/reload_request.c */
 
 /** All zero: nobody has asked. */
-struct reload_wish {
+struct reload_request {
     bool wanted;
     bool accept;
     bool reported; /* somebody asked who wants to know, even if nothing changed
@@ -32,10 +32,11 @@ struct reload_answer {
 };
 
 /** The asker waits for the answer, which comes in any case. */
-void reload_wish_wait(struct reload_wish *wish, struct control_asker *asker);
+void reload_request_wait(struct reload_request *request,
+                         struct control_asker *asker);
 
 /** Answers all who wait. */
-void reload_wish_answer(struct reload_wish *wish,
-                        const struct reload_answer *answer);
+void reload_request_answer(struct reload_request *request,
+                           const struct reload_answer *answer);
 
 #endif
