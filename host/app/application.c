@@ -177,13 +177,13 @@ static enum status prepare_query_table(struct application *app,
                                        const struct declaration *declaration,
                                        struct diag *diag)
 {
-    bool anew;
-    enum status status = declared_table_on_change(app, declaration, &anew,
+    bool recreate;
+    enum status status = declared_table_on_change(app, declaration, &recreate,
                                                   diag);
 
-    if (status == STATUS_OK && !anew)
-        status = side_by_side_read_defers(app, declaration, &anew, diag);
-    if (status != STATUS_OK || anew)
+    if (status == STATUS_OK && !recreate)
+        status = side_by_side_read_defers(app, declaration, &recreate, diag);
+    if (status != STATUS_OK || recreate)
         return status;
     return declared_table_prepare(app, declaration, diag);
 }

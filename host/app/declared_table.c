@@ -129,7 +129,7 @@ static bool would_run(const struct consumer_row *row)
 
 enum status declared_table_on_change(struct application *app,
                                      const struct declaration *declaration,
-                                     bool *anew, struct diag *diag)
+                                     bool *recreate, struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION,
                                        declaration->name};
@@ -137,7 +137,7 @@ enum status declared_table_on_change(struct application *app,
     struct consumer_row row;
     enum status status;
 
-    *anew = false;
+    *recreate = false;
     if (!declaration->rebuild_on_change || !app->settings->schema_create ||
         declaration->kind != DECLARATION_PROJECTION)
         return STATUS_OK;
@@ -152,7 +152,7 @@ enum status declared_table_on_change(struct application *app,
                                  &declaration->fingerprint);
     if (!change.part[FINGERPRINT_SHAPE])
         return STATUS_OK;
-    return declared_table_unfit(app, declaration, anew, diag);
+    return declared_table_unfit(app, declaration, recreate, diag);
 }
 
 enum status declared_table_script(struct application *app,

@@ -41,7 +41,8 @@ enum status declared_table_drop(struct application *app,
  * consumer from running. */
 enum status declared_table_on_change(struct application *app,
                                      const struct declaration *declaration,
-                                     bool *anew, struct diag *diag) MUST_CHECK;
+                                     bool *recreate,
+                                     struct diag *diag) MUST_CHECK;
 
 /** Runs the SQL of `tables`, while schema.create is on. CONFIG, with the file
  * and what is wrong with it, when it cannot be run. */

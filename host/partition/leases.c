@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 
-static void list_anew(struct leases *leases)
+static void list_again(struct leases *leases)
 {
     leases->count = 0;
     for (int p = 0; p < leases->partitions; p++) {
@@ -42,7 +42,7 @@ void leases_set(struct leases *leases, int partition, int64_t generation)
         leases->generation[partition] = generation;
         leases->taken_over[partition] = false;
         leases->changed = true;
-        list_anew(leases);
+        list_again(leases);
     }
 }
 

@@ -95,7 +95,7 @@ static enum status begin_with_snapshot(struct dispatch *d,
     return STATUS_OK;
 }
 
-static enum status begin_anew(struct dispatch *d)
+static enum status restart(struct dispatch *d)
 {
     const struct handler *handler = &d->aggregates->options.handler;
     const struct message message = aggregate_command_message(d);
@@ -202,7 +202,7 @@ enum status aggregate_load(struct dispatch *d, struct diag *diag)
     d->outcome->snapshot = snapshot.found ? snapshot.sequence : -1;
     if (status != STATUS_OK || snapshot.found)
         return status;
-    status = begin_anew(d);
+    status = restart(d);
     if (status == STATUS_OK)
         status = apply_stream(d, 0, &snapshot, &ahead, diag);
     return status;

@@ -272,7 +272,7 @@ static enum status slot_row(struct projection *p, size_t number,
         .key = slot->key,
         .read_id = slot->read_id,
         .epoch = p->replay_epoch,
-        .made_anew = slot->stale,
+        .rebuilt_keys = slot->stale,
         .changed = UINT64_MAX,
     };
     if (!slot->present)
@@ -285,7 +285,7 @@ static enum status slot_row(struct projection *p, size_t number,
                           ? projection_topic_id(&p->topic, slot->entry)
                           : uuid_v7(p->ids, clock_now(p->clock));
     if (p->replay_epoch > 0)
-        made_anew_remember(&p->slots.made, slot->key, &row->message_id);
+        rebuilt_keys_remember(&p->slots.made, slot->key, &row->message_id);
     if (p->topic.on && slot->entry == PROJECTION_TOPIC_NONE)
         (void)projection_topic_add(&p->topic, cause, p->units[cause].message,
                                    row->message_id, slot->key, row->state,

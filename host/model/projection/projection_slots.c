@@ -28,7 +28,7 @@ void projection_slots_trim(struct projection_slots *slots)
 void projection_slots_free(struct projection_slots *slots)
 {
     projection_slots_trim(slots);
-    made_anew_free(&slots->made);
+    rebuilt_keys_free(&slots->made);
     state_cache_clear(&slots->cache);
     mem_free(slots->asked);
 }
@@ -85,7 +85,7 @@ static void slot_epoch(void *arg, size_t index, int64_t epoch)
     slot->stale = epoch < reading->replay_epoch;
     slot->present = !slot->stale;
     if (epoch == reading->replay_epoch)
-        made_anew_remember(&slots->made, slot->key, &slot->read_id);
+        rebuilt_keys_remember(&slots->made, slot->key, &slot->read_id);
 }
 
 /* Asks for the epochs of the stored slots that are not known to be new. */
@@ -97,12 +97,12 @@ static enum status read_epochs(struct reading *reading, struct db *db,
                                     slots->count * sizeof(*keys) + 1);
     size_t count = 0;
 
-    made_anew_begin(&slots->made, reading->replay_epoch);
+    rebuilt_keys_begin(&slots->made, reading->replay_epoch);
     for (size_t i = 0; i < slots->count; i++) {
         const struct projection_slot *slot = &slots->slots[i];
 
         if (!slot->stored || slot->predicted ||
-            made_anew_has(&slots->made, slot->key, &slot->read_id))
+            rebuilt_keys_has(&slots->made, slot->key, &slot->read_id))
             continue;
         slots->asked[count] = i;
         keys[count++] = slot->key;

@@ -7,9 +7,9 @@
 #define HOST_MODEL_PROJECTION_PROJECTION_SLOTS_H
 
 #include "base/map.h"
-#include "model/projection/made_anew.h"
 #include "model/projection/projection_topic.h"
 #include "model/projection/read_model_table.h"
+#include "model/projection/rebuilt_keys.h"
 #include "model/projection/state_cache.h"
 
 /** A chain of a slot's applied units ends here. */
@@ -40,7 +40,7 @@ struct projection_slot {
 struct projection_slots {
     struct projection_slot *slots;
     size_t count;
-    struct made_anew made; /* by the replay under way */
+    struct rebuilt_keys made; /* by the replay under way */
     struct state_cache cache;
     bool any_predicted;
 

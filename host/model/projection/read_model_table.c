@@ -305,18 +305,21 @@ enum status read_model_table_forget(const struct read_model_table *table,
 }
 
 /* Those that counted as absent and were made anew belong to this rebuild. */
-static enum status write_anew(const struct read_model_table *table,
-                              struct db *db, const struct read_model_row *rows,
-                              size_t count, struct arena *arena,
-                              struct diag *diag)
+static enum status write_recreated(const struct read_model_table *table,
+                                   struct db *db,
+                                   const struct read_model_row *rows,
+                                   size_t count, struct arena *arena,
+                                   struct diag *diag)
 {
-    struct read_model_row *anew = arena_alloc(arena, count * sizeof(*anew));
+    struct read_model_row *recreated = arena_alloc(arena,
+                                                   count * sizeof(*recreated));
     size_t n = 0;
 
     for (size_t i = 0; i < count; i++)
-        if (rows[i].made_anew)
-            anew[n++] = rows[i];
-    return n > 0 ? write_epochs(table, db, anew, n, arena, diag) : STATUS_OK;
+        if (rows[i].rebuilt_keys)
+            recreated[n++] = rows[i];
+    return n > 0 ? write_epochs(table, db, recreated, n, arena, diag)
+                 : STATUS_OK;
 }
 
 static enum status delete_epochs(const struct read_model_table *table,
@@ -368,7 +371,7 @@ enum status read_model_table_write(struct read_model_table *table,
     case READ_MODEL_UPDATE:
         status = write_updates(table, db, rows, count, arena, diag);
         return status == STATUS_OK
-                   ? write_anew(table, db, rows, count, arena, diag)
+                   ? write_recreated(table, db, rows, count, arena, diag)
                    : status;
     case READ_MODEL_INSERT:
         break;

@@ -42,7 +42,7 @@ struct read_model_row {
     struct text state;             /* JSON */
     const struct db_value *fields; /* one per declared field */
     int64_t epoch;                 /* of a read model that is created */
-    bool made_anew;                /* UPDATE: of one that counted as absent */
+    bool rebuilt_keys;             /* UPDATE: of one that counted as absent */
     bool found;                    /* for the caller's own use */
 };
 

@@ -145,27 +145,27 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
 {
     struct declared_consumer *declared = &hosted->declared;
     struct rebuild_report report;
-    bool anew, ready = true;
+    bool recreate, ready = true;
     enum status status;
 
     if (!host_shadow_allows(hosted))
         return STATUS_OK;
-    status = declared_table_on_change(host->app, declared->declaration, &anew,
-                                      diag);
+    status = declared_table_on_change(host->app, declared->declaration,
+                                      &recreate, diag);
 
     if (status == STATUS_OK)
         status = host_switch_source(host, declared->declaration, &ready, diag);
     if (status != STATUS_OK || !ready)
         return status;
-    if (anew)
+    if (recreate)
         status = sources_subscribe(&declared->consumer, diag);
-    if (status == STATUS_OK && anew)
+    if (status == STATUS_OK && recreate)
         status = start_open(&declared->consumer, diag);
-    if (status == STATUS_OK && anew)
+    if (status == STATUS_OK && recreate)
         status = rebuild_changed(host->app, declared, &report, diag);
     if (status != STATUS_OK)
         return status;
-    if (anew)
+    if (recreate)
         log_write(&host->app->log, LOG_INFO,
                   &(struct log_about){.consumer = declared->declaration->name},
                   "is being rebuilt because of on_change: its table had a "

@@ -25,7 +25,7 @@ static void waits_stay_between_half_and_all_of_what_doubled(void **state)
     }
 }
 
-static void a_reset_begins_anew(void **state)
+static void a_reset_restarts(void **state)
 {
     struct backoff backoff = backoff_make(1000, 1000000);
 
@@ -64,7 +64,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(waits_stay_between_half_and_all_of_what_doubled),
-        cmocka_unit_test(a_reset_begins_anew),
+        cmocka_unit_test(a_reset_restarts),
         cmocka_unit_test(waits_of_two_made_at_one_moment_are_not_the_same),
         cmocka_unit_test(a_cap_below_the_first_wait_is_none),
     };

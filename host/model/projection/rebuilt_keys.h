@@ -4,8 +4,8 @@
  * it belongs to the replay, whatever became of the batch that wrote it; of
  * others their epoch is asked for (model/projection/projection.c).
  */
-#ifndef HOST_MODEL_PROJECTION_MADE_ANEW_H
-#define HOST_MODEL_PROJECTION_MADE_ANEW_H
+#ifndef HOST_MODEL_PROJECTION_REBUILT_KEYS_H
+#define HOST_MODEL_PROJECTION_REBUILT_KEYS_H
 
 #include "base/arena.h"
 #include "base/map.h"
@@ -14,7 +14,7 @@
 #include <stdbool.h>
 
 /** All zero at first. Fields are for made_anew.c. */
-struct made_anew {
+struct rebuilt_keys {
     struct map keys; /* key -> place in ids */
     struct uuid *ids;
     size_t capacity;
@@ -23,12 +23,12 @@ struct made_anew {
 };
 
 /** Forgets all when the replay is another one than before. */
-void made_anew_begin(struct made_anew *made, int64_t epoch);
+void rebuilt_keys_begin(struct rebuilt_keys *made, int64_t epoch);
 /** Of very many keys only the first ones are remembered. */
-void made_anew_remember(struct made_anew *made, struct text key,
-                        const struct uuid *message_id);
-bool made_anew_has(const struct made_anew *made, struct text key,
-                   const struct uuid *message_id);
-void made_anew_free(struct made_anew *made);
+void rebuilt_keys_remember(struct rebuilt_keys *made, struct text key,
+                           const struct uuid *message_id);
+bool rebuilt_keys_has(const struct rebuilt_keys *made, struct text key,
+                      const struct uuid *message_id);
+void rebuilt_keys_free(struct rebuilt_keys *made);
 
 #endif

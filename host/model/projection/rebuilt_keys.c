@@ -1,11 +1,11 @@
-#include "model/projection/made_anew.h"
+#include "model/projection/rebuilt_keys.h"
 
 #include "base/memory.h"
 
 /* So many keys are remembered. */
 #define MADE_MAX 200000
 
-void made_anew_begin(struct made_anew *made, int64_t epoch)
+void rebuilt_keys_begin(struct rebuilt_keys *made, int64_t epoch)
 {
     if (made->epoch == epoch)
         return;
@@ -14,7 +14,7 @@ void made_anew_begin(struct made_anew *made, int64_t epoch)
     made->epoch = epoch;
 }
 
-static int64_t new_place(struct made_anew *made, struct text key)
+static int64_t new_place(struct rebuilt_keys *made, struct text key)
 {
     int64_t place = (int64_t)made->keys.count;
     bool added;
@@ -26,8 +26,8 @@ static int64_t new_place(struct made_anew *made, struct text key)
     return map_put(&made->keys, arena_copy(&made->arena, key), place, &added);
 }
 
-void made_anew_remember(struct made_anew *made, struct text key,
-                        const struct uuid *message_id)
+void rebuilt_keys_remember(struct rebuilt_keys *made, struct text key,
+                           const struct uuid *message_id)
 {
     int64_t place = map_get(&made->keys, key);
 
@@ -37,15 +37,15 @@ void made_anew_remember(struct made_anew *made, struct text key,
         made->ids[place] = *message_id;
 }
 
-bool made_anew_has(const struct made_anew *made, struct text key,
-                   const struct uuid *message_id)
+bool rebuilt_keys_has(const struct rebuilt_keys *made, struct text key,
+                      const struct uuid *message_id)
 {
     int64_t place = map_get(&made->keys, key);
 
     return place != MAP_ABSENT && uuid_equal(&made->ids[place], message_id);
 }
 
-void made_anew_free(struct made_anew *made)
+void rebuilt_keys_free(struct rebuilt_keys *made)
 {
     map_free(&made->keys);
     mem_free(made->ids);
