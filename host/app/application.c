@@ -25,7 +25,7 @@
 #define BUSY_LEASE_SHARE 2
 
 /* How long a start waits at most: managers of services give up after 90 s. */
-#define PATIENCE_CAP (60 * CLOCK_SECOND)
+#define TIMEOUT_CAP (60 * CLOCK_SECOND)
 
 /* What a handler may take beyond its limit until it is ended. */
 #define HANDLER_GRACE_US (5 * CLOCK_SECOND)
@@ -321,11 +321,11 @@ enum status application_open(const struct settings *settings, unsigned needs,
     return status;
 }
 
-int64_t application_patience(const struct settings *settings)
+int64_t application_timeout(const struct settings *settings)
 {
-    int64_t patience = host_silence(settings) + BUSY_TIMEOUT;
+    int64_t wait_timeout = host_silence(settings) + BUSY_TIMEOUT;
 
-    return patience < PATIENCE_CAP ? patience : PATIENCE_CAP;
+    return wait_timeout < TIMEOUT_CAP ? wait_timeout : TIMEOUT_CAP;
 }
 
 void application_close(struct application *app)

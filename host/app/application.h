@@ -67,7 +67,7 @@ enum status application_reach(struct application *app, unsigned needs,
                               struct diag *diag) MUST_CHECK;
 /** How long the start of a host waits, in microseconds, for what others hold
  * (run/host/start.h): a host that stands still has lost its locks by then. */
-int64_t application_patience(const struct settings *settings);
+int64_t application_timeout(const struct settings *settings);
 /** Loads the scripts of a bundle, or (TEXT_NONE) as they lie there now, into a
  * state of their own; script_close is owed. CONFIG as of script_open. */
 enum status application_script(struct application *app, struct text bundle,

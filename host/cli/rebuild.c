@@ -12,7 +12,7 @@
 /* How often --wait looks how far the replay has come. */
 #define POLL_EVERY_US (CLOCK_SECOND / 5)
 /* After so long without a move it says so. */
-#define PATIENCE_US (5 * CLOCK_SECOND)
+#define WAIT_TIMEOUT_US (5 * CLOCK_SECOND)
 
 static const char *side_by_side_sentence(const struct rebuild_order *order,
                                          bool changed)
@@ -139,14 +139,15 @@ static void report_no_move(struct cli *cli, struct waiting *waiting,
         waiting->moved_at = at;
     }
     if (waiting->reported || now->hosts == 0 ||
-        at - waiting->moved_at < PATIENCE_US)
+        at - waiting->moved_at < WAIT_TIMEOUT_US)
         return;
     waiting->reported = true;
     progress_end(shown);
     fprintf(cli->err,
             "projection '%s' has not moved from position %" PRId64
             " for %d s; `moontide status %s` shows its state; still waiting\n",
-            consumer, now->done, (int)(PATIENCE_US / CLOCK_SECOND), consumer);
+            consumer, now->done, (int)(WAIT_TIMEOUT_US / CLOCK_SECOND),
+            consumer);
 }
 
 static enum status read_progress(struct cli *cli, struct application *app,

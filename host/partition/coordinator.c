@@ -17,7 +17,7 @@
 #define POLL_PAUSE_MIN (CLOCK_SECOND / 100)
 
 /* One that is about to lapse is looked at a moment later. */
-#define LAPSE_GRACE (CLOCK_SECOND / 200)
+#define EXPIRY_GRACE (CLOCK_SECOND / 200)
 
 void coordinator_init(struct coordinator *k, struct db *db,
                       const struct catalog *catalog,
@@ -41,8 +41,8 @@ void coordinator_free(struct coordinator *k)
 {
     arena_free(&k->arena);
     k->changes = NULL;
-    k->lapsed = NULL;
-    k->nchanges = k->nlapsed = 0;
+    k->expired = NULL;
+    k->nchanges = k->nexpired = 0;
 }
 
 /* --- joining -------------------------------------------------------------- */
@@ -76,7 +76,7 @@ enum status coordinator_join(struct coordinator *k, struct diag *diag)
     enum status status = db_begin(k->db, diag);
 
     arena_reset(&k->arena);
-    k->nchanges = k->nlapsed = 0;
+    k->nchanges = k->nexpired = 0;
     if (status == STATUS_OK)
         status = write_rows(k, diag);
     if (status == STATUS_OK)
@@ -148,14 +148,14 @@ int64_t coordinator_left(const struct coordinator *k)
     return left > 0 ? left : 0;
 }
 
-void coordinator_poll_again(struct coordinator *k, int64_t lapses)
+void coordinator_poll_again(struct coordinator *k, int64_t expires_in)
 {
     int64_t pause = k->times.rebalance;
 
     if (k->awaits && k->times.heartbeat / POLLS_PER_BEAT < pause)
         pause = k->times.heartbeat / POLLS_PER_BEAT;
-    if (lapses + LAPSE_GRACE < pause)
-        pause = lapses + LAPSE_GRACE;
+    if (expires_in + EXPIRY_GRACE < pause)
+        pause = expires_in + EXPIRY_GRACE;
     if (pause < POLL_PAUSE_MIN)
         pause = POLL_PAUSE_MIN;
     k->poll_at = clock_monotonic() + pause;
@@ -228,7 +228,7 @@ static void decide_lease(struct coordinator *k,
                           .partition = partition,
                           .takes = true,
                           .generation = lease->generation,
-                          .lapsed = lease->instance.data != NULL,
+                          .expired = lease->instance.data != NULL,
                       });
     } else if (!mine && wanted) {
         k->awaits = true;
@@ -278,8 +278,8 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
     *acts = false;
     arena_reset(&k->arena);
     k->changes = NULL;
-    k->lapsed = NULL;
-    k->nchanges = k->nlapsed = 0;
+    k->expired = NULL;
+    k->nchanges = k->nexpired = 0;
     k->awaits = k->lacks_rows = false;
     for (size_t i = 0; i < k->count; i++)
         k->consumers[i].changing = k->consumers[i].deferred = false;
@@ -296,8 +296,8 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
     for (size_t i = 0; i < k->count; i++)
         if (!k->consumers[i].away)
             decide(k, &k->consumers[i], &view.consumers[i]);
-    coordinator_poll_again(k, view.lapses);
-    *acts = k->nchanges > 0 || k->nlapsed > 0;
+    coordinator_poll_again(k, view.expires_in);
+    *acts = k->nchanges > 0 || k->nexpired > 0;
     return STATUS_OK;
 }
 

@@ -58,8 +58,8 @@ struct coordinator {
     struct arena arena;
     struct coordinator_change *changes; /* what the last look decided */
     size_t nchanges;
-    struct text *lapsed; /* instances */
-    size_t nlapsed;
+    struct text *expired; /* instances */
+    size_t nexpired;
     bool lacks_rows; /* leases of some consumer were never written */
 };
 

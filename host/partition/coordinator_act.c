@@ -73,10 +73,10 @@ static enum status lock(struct coordinator *k, const struct lease_list *wanted,
 
 /* Locks those that have lapsed still. Whose row is locked is left for the next
  * time: it may hold that for as long as its session lasts. */
-static enum status lock_lapsed(struct coordinator *k, struct text *ids,
-                               size_t *count, struct diag *diag)
+static enum status lock_expired(struct coordinator *k, struct text *ids,
+                                size_t *count, struct diag *diag)
 {
-    const struct db_value param = db_texts(k->lapsed, k->nlapsed);
+    const struct db_value param = db_texts(k->expired, k->nexpired);
     struct db_rows *rows;
     bool more = false;
     enum status status = db_query(k->db,
@@ -87,7 +87,7 @@ static enum status lock_lapsed(struct coordinator *k, struct text *ids,
     if (status != STATUS_OK)
         return status;
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more &&
-           *count < k->nlapsed)
+           *count < k->nexpired)
         ids[(*count)++] = arena_copy(&k->arena, db_get_text(rows, 0));
     db_rows_close(rows);
     return status;
@@ -100,10 +100,10 @@ static enum status delete_expired(struct coordinator *k, struct diag *diag)
     size_t count;
     enum status status;
 
-    if (k->nlapsed == 0)
+    if (k->nexpired == 0)
         return STATUS_OK;
-    ids = arena_alloc(&k->arena, k->nlapsed * sizeof(*ids));
-    status = lock_lapsed(k, ids, &count, diag);
+    ids = arena_alloc(&k->arena, k->nexpired * sizeof(*ids));
+    status = lock_expired(k, ids, &count, diag);
     if (status != STATUS_OK || count == 0)
         return status;
     const struct db_value param = db_texts(ids, count);
@@ -153,7 +153,7 @@ static void acted(struct coordinator *k, const bool *locked)
             continue;
         }
         leases_set(leases, change->partition, change->generation + 1);
-        leases_set_taken_over(leases, change->partition, change->lapsed);
+        leases_set_taken_over(leases, change->partition, change->expired);
     }
     if (k->awaits)
         coordinator_poll_again(k, INT64_MAX / 2);
@@ -185,6 +185,6 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
         acted(k, locked);
     else
         k->poll_at = 0; /* what became of it is read */
-    k->nchanges = k->nlapsed = 0;
+    k->nchanges = k->nexpired = 0;
     return status;
 }

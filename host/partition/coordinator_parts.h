@@ -12,10 +12,10 @@ struct coordinator_change {
     int partition;
     bool takes;         /* else it is handed over */
     int64_t generation; /* as it was seen */
-    bool lapsed;        /* who held it has not let go of it */
+    bool expired;       /* who held it has not let go of it */
 };
 
 /** Says when the next look is; the first of others lapses in so long. */
-void coordinator_poll_again(struct coordinator *k, int64_t lapses);
+void coordinator_poll_again(struct coordinator *k, int64_t expires_in);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "sql_statements.h"
 
-enum view_kind { VIEW_MEMBER, VIEW_LEASE, VIEW_LAPSED };
+enum view_kind { VIEW_MEMBER, VIEW_LEASE, VIEW_EXPIRED };
 
 enum view_column {
     COLUMN_KIND,
@@ -42,8 +42,8 @@ static void take_member(const struct reading *reading,
     seen->members[seen->nmembers++] = arena_copy(&k->arena, id);
     if (text_equal(id, text_of(k->id)))
         seen->mine = true;
-    else if (db_get_int64(row, COLUMN_LEFT) < view->lapses)
-        view->lapses = db_get_int64(row, COLUMN_LEFT);
+    else if (db_get_int64(row, COLUMN_LEFT) < view->expires_in)
+        view->expires_in = db_get_int64(row, COLUMN_LEFT);
 }
 
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -57,11 +57,11 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     size_t at;
 
     (void)diag;
-    if (kind == VIEW_LAPSED) {
-        k->lapsed = arena_grow(&k->arena, k->lapsed, k->nlapsed,
-                               sizeof(*k->lapsed));
-        k->lapsed[k->nlapsed++] = arena_copy(&k->arena,
-                                             db_get_text(row, COLUMN_INSTANCE));
+    if (kind == VIEW_EXPIRED) {
+        k->expired = arena_grow(&k->arena, k->expired, k->nexpired,
+                                sizeof(*k->expired));
+        k->expired[k->nexpired++] = arena_copy(
+            &k->arena, db_get_text(row, COLUMN_INSTANCE));
         return STATUS_OK;
     }
     at = find(k, db_get_text(row, COLUMN_TYPE), db_get_text(row, COLUMN_NAME));
@@ -91,7 +91,7 @@ enum status coordinator_view_read(struct coordinator *k,
     const struct db_value param = db_string(k->id);
     enum status status;
 
-    view->lapses = INT64_MAX / 2;
+    view->expires_in = INT64_MAX / 2;
     view->consumers = arena_alloc_zero(&k->arena, (k->count + 1) *
                                                       sizeof(*view->consumers));
     for (size_t i = 0; i < k->count; i++)

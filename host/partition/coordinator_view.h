@@ -28,7 +28,7 @@ struct coordinator_seen {
 /** All of it lives in the coordinator's arena. */
 struct coordinator_view {
     struct coordinator_seen *consumers; /* in the coordinator's order */
-    int64_t lapses; /* microseconds until the first of others does */
+    int64_t expires_in; /* microseconds until the first of others does */
 };
 
 /** In a transaction of its own; those that have lapsed go into

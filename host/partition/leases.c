@@ -46,10 +46,10 @@ void leases_set(struct leases *leases, int partition, int64_t generation)
     }
 }
 
-void leases_set_taken_over(struct leases *leases, int partition, bool lapsed)
+void leases_set_taken_over(struct leases *leases, int partition, bool expired)
 {
     for (; leases != NULL; leases = leases->mirror)
-        leases->taken_over[partition] = lapsed;
+        leases->taken_over[partition] = expired;
 }
 
 void leases_drop_all(struct leases *leases)

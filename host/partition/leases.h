@@ -40,7 +40,7 @@ static inline bool leases_hold_all(const struct leases *leases)
 
 /** Sets or, with LEASE_NONE, drops a lease. */
 void leases_set(struct leases *leases, int partition, int64_t generation);
-void leases_set_taken_over(struct leases *leases, int partition, bool lapsed);
+void leases_set_taken_over(struct leases *leases, int partition, bool expired);
 void leases_drop_all(struct leases *leases);
 
 #endif

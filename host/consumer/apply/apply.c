@@ -261,7 +261,8 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     for (size_t i = 0; i < c->page.count; i++)
         applied += c->page.messages[i].position <= through;
     observe_applied(c, applied);
-    c->singly -= c->page.count < c->singly ? c->page.count : c->singly;
+    c->one_by_one -= c->page.count < c->one_by_one ? c->page.count
+                                                   : c->one_by_one;
     c->conflicts = 0;
     recovery_passed(c, poll, through);
     keep_holds(c);
@@ -362,7 +363,7 @@ static enum status page_apply_locked(struct consumer *c,
         status = apply_search_on(c, &search, status, c->page.count <= 1,
                                  &c->conflicts, diag);
         if (search.split)
-            c->singly = c->page.count;
+            c->one_by_one = c->page.count;
         if (status != STATUS_OK || search.split)
             return status;
     }

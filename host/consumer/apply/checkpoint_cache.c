@@ -80,7 +80,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
-        .singly = c->retries.singly,
+        .one_by_one = c->retries.one_by_one,
         .conflicts = c->retries.conflicts,
     };
     return take_holds(c, diag);

@@ -275,8 +275,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         upto = c->replay_through;
     recovery_settle(c, mark->mark);
     recovering = recovery_take_turn(c, upto);
-    if (recovering && c->recovery_singly && c->singly == 0)
-        c->singly = 1;
+    if (recovering && c->recovery_one_by_one && c->one_by_one == 0)
+        c->one_by_one = 1;
     status = poll_page(c, upto, &poll, &found, diag);
     if (status == STATUS_OK && pending_commit_is_of(c) &&
         (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll))) {
@@ -315,7 +315,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     checkpoint_cache_begin_page(c);
     began = clock_monotonic();
     status = apply_page(c, &poll, diag);
-    if (status == STATUS_OK && c->singly == 0 && !recovering &&
+    if (status == STATUS_OK && c->one_by_one == 0 && !recovering &&
         !pending_commit_is_of(c))
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
                        upto - c->page.through);

@@ -54,7 +54,7 @@ struct consumer_retries {
     bool doubtful;      /* some were recorded behind what was held before: an
                            operator may have let go of it */
     bool cut;           /* not all that was due was read at once */
-    size_t singly;      /* so many are tried one by one */
+    size_t one_by_one;  /* so many are tried one by one */
     int conflicts;      /* in a row */
 };
 
@@ -69,7 +69,7 @@ struct consumer_fire {
                         due was not noticed yet */
     int64_t noticed_at; /* clock_monotonic */
     size_t limit;       /* adapts so that a transaction stays short */
-    size_t singly;      /* so many are fired one by one */
+    size_t one_by_one;  /* so many are fired one by one */
     int conflicts;      /* in a row */
     /* so many of what comes first were perhaps in the hand of one that died */
     size_t recovering;
@@ -139,8 +139,8 @@ struct consumer {
     struct leases leases;
     struct recovery_partition *recovery_at; /* by partition */
     size_t recovery_retries; /* so many of what is due to be tried again, too */
-    bool recovery_turn;   /* the page in hand is of these, not of the others */
-    bool recovery_singly; /* one message at a time: two have died there */
+    bool recovery_turn; /* the page in hand is of these, not of the others */
+    bool recovery_one_by_one; /* one message at a time: two have died there */
     bool recovery_logged;
     struct consumer_counted counted;
     struct checkpoints stored;  /* as committed */
@@ -158,7 +158,7 @@ struct consumer {
     struct event_page page;
     size_t limit; /* messages: adapts so that a transaction stays short */
     struct batch_target target;
-    size_t singly; /* so many are read one by one, each its own commit */
+    size_t one_by_one; /* so many are read one by one, each its own commit */
     struct unit *units;
     size_t nunits, units_capacity;
     struct undelivered_entry *entries;

@@ -385,7 +385,7 @@ static size_t limit_of(const struct consumer *c)
     const struct consumer_fire *f = &c->fire;
     size_t most = c->env->batch;
 
-    if (f->singly > 0 || f->recovering > 0)
+    if (f->one_by_one > 0 || f->recovering > 0)
         return 1;
     if (f->limit == 0)
         return most < FIRST_LIMIT ? most : FIRST_LIMIT;
@@ -463,13 +463,14 @@ static void adapt(struct consumer *c, size_t count, int64_t took_us)
 static void batch_committed(struct consumer *c, const struct batch *batch)
 {
     struct consumer_fire *f = &c->fire;
-    bool single = f->singly > 0 || f->recovering > 0;
+    bool single = f->one_by_one > 0 || f->recovering > 0;
 
     f->conflicts = 0;
     f->counted_attempts = 0;
     if (!single)
         adapt(c, batch->count, clock_monotonic() - c->began);
-    f->singly -= batch->count < f->singly ? batch->count : f->singly;
+    f->one_by_one -= batch->count < f->one_by_one ? batch->count
+                                                  : f->one_by_one;
     f->recovering -= batch->count < f->recovering ? batch->count
                                                   : f->recovering;
     f->next_at = INT64_MIN; /* there may be more of them */
@@ -533,7 +534,7 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
         status = apply_search_on(c, &search, status, batch.count <= 1,
                                  &c->fire.conflicts, diag);
         if (search.split) {
-            c->fire.singly = batch.count;
+            c->fire.one_by_one = batch.count;
             *worked = status == STATUS_OK;
         }
         if (status != STATUS_OK || search.split)

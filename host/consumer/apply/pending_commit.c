@@ -31,7 +31,7 @@ bool pending_commit_allowed(const struct consumer *c, const struct poll *poll)
 {
     return c->env->pending_commit != NULL && !c->applier.ops->has_effects &&
            (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->may_pipeline &&
-           !c->per_unit && c->singly == 0 && c->conflicts == 0 &&
+           !c->per_unit && c->one_by_one == 0 && c->conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);
 }
 

@@ -36,7 +36,7 @@ static struct event_range range_of(const struct consumer *consumer,
     return (struct event_range){
         .after = after,
         .upto = upto,
-        .limit = consumer->singly > 0 ? 1 : consumer->limit,
+        .limit = consumer->one_by_one > 0 ? 1 : consumer->limit,
         .byte_limit = consumer->env->batch_bytes,
     };
 }
@@ -70,7 +70,7 @@ void poll_announce(struct consumer *consumer, const struct poll *poll,
     struct event_filter filter = filter_of(consumer, leases->mine,
                                            leases->count);
 
-    if (is_of_all(consumer, poll) && consumer->singly == 0 &&
+    if (is_of_all(consumer, poll) && consumer->one_by_one == 0 &&
         !page_cache_has(consumer->env->pages, consumer->topic, &filter,
                         through))
         event_page_announce(consumer->topic, consumer->env->db, &filter, &range,

@@ -62,7 +62,7 @@ void recovery_settle(struct consumer *c, int64_t mark)
             c->reached.position[p] >= c->recovery_at[p].through)
             c->recovery_at[p].through = CHECKPOINT_NONE;
     if (!is_on(c))
-        c->recovery_logged = c->recovery_singly = false;
+        c->recovery_logged = c->recovery_one_by_one = false;
 }
 
 bool recovery_is_of(const struct consumer *c, const struct poll *poll)
@@ -115,7 +115,7 @@ static void log_recovery(struct consumer *c, const struct poll *poll)
     c->recovery_logged = true;
     for (size_t i = 0; i < c->leases.count; i++)
         count += c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
-    if (c->recovery_singly)
+    if (c->recovery_one_by_one)
         log_write(c->env->log, LOG_INFO, &about,
                   "took %zu partitions from a crashed instance after two "
                   "consecutive crashes: applying one message at a time up to "
@@ -209,9 +209,9 @@ static enum status count_first(struct consumer *c, const struct poll *poll,
  * message at a time the one behind it, too. */
 static size_t page_limit(const struct consumer *c)
 {
-    if (c->recovery_singly)
+    if (c->recovery_one_by_one)
         return 2;
-    if (c->singly > 0)
+    if (c->one_by_one > 0)
         return 1;
     return c->limit < most(c) ? c->limit : most(c);
 }
@@ -221,7 +221,7 @@ static enum status read_page(struct consumer *c, const struct poll *poll,
 {
     struct poll here = *poll;
 
-    if (!c->recovery_singly)
+    if (!c->recovery_one_by_one)
         here.mark = poll->upto;
     return poll_read(c, &here, page_limit(c), diag);
 }
@@ -241,14 +241,14 @@ static int64_t read_to(const struct consumer *c, const struct poll *poll)
 static enum status count_page(struct consumer *c, const struct poll *poll,
                               struct recorded *recorded, struct diag *diag)
 {
-    if (!c->recovery_singly && is_second_death(c, poll, recorded)) {
-        c->recovery_singly = true;
+    if (!c->recovery_one_by_one && is_second_death(c, poll, recorded)) {
+        c->recovery_one_by_one = true;
         c->recovery_logged = false;
     }
     log_recovery(c, poll);
-    if (!c->recovery_singly)
+    if (!c->recovery_one_by_one)
         return recovery_page_count(c, poll, recorded, diag);
-    c->singly = 1;
+    c->one_by_one = 1;
     take_one(c, poll);
     return count_first(c, poll, recorded, diag);
 }
@@ -293,7 +293,7 @@ enum status recovery_next(struct consumer *c, const struct poll *poll, bool *go,
         c->page.messages[0].position != c->counted.position)
         return status;
     take_one(c, poll);
-    c->singly = 1;
+    c->one_by_one = 1;
     *go = true;
     return STATUS_OK;
 }

@@ -335,7 +335,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         .arg = batch,
     };
     const struct consumer_env *env = c->env;
-    size_t limit = c->retries.singly > 0 ? 1 : env->batch;
+    size_t limit = c->retries.one_by_one > 0 ? 1 : env->batch;
     size_t units;
     int64_t now;
     enum status status;
@@ -419,8 +419,9 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
 {
     c->retries.conflicts = 0;
     recovery_retried(c);
-    c->retries.singly -= batch->count < c->retries.singly ? batch->count
-                                                          : c->retries.singly;
+    c->retries.one_by_one -= batch->count < c->retries.one_by_one
+                                 ? batch->count
+                                 : c->retries.one_by_one;
     let_go(c, batch);
     if (batch->count > 0)
         c->retries.next_at = 0; /* there may be more of them */
@@ -474,7 +475,7 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
         status = apply_search_on(c, &search, status, batch.count <= 1,
                                  &c->retries.conflicts, diag);
         if (search.split) {
-            c->retries.singly = batch.count;
+            c->retries.one_by_one = batch.count;
             *worked = status == STATUS_OK;
         }
         if (status != STATUS_OK || search.split)

@@ -94,7 +94,7 @@ void postgres_wait_cancel(struct db_session *session)
 }
 
 /* Microseconds until the deadline, or the end of the grace behind it. */
-static int64_t patience(const struct db_session *session)
+static int64_t wait_timeout(const struct db_session *session)
 {
     return session->deadline - clock_monotonic() +
            (session->cancelled ? CANCEL_GRACE : 0);
@@ -141,14 +141,14 @@ enum status postgres_wait(struct db_session *session, bool write,
         int64_t left = next_poll - clock_monotonic();
         int ready;
 
-        if (session->deadline != 0 && patience(session) < left)
-            left = patience(session);
+        if (session->deadline != 0 && wait_timeout(session) < left)
+            left = wait_timeout(session);
         ready = poll(&fd, 1, to_ms(left));
         if (ready > 0)
             return STATUS_OK;
         if (ready < 0 && errno != EINTR)
             return diag_set(diag, STATUS_LOST, "poll: %s", strerror(errno));
-        if (session->deadline != 0 && patience(session) <= 0)
+        if (session->deadline != 0 && wait_timeout(session) <= 0)
             status = meet_deadline(session, &fd, diag);
         if (status == STATUS_OK && clock_monotonic() >= next_poll) {
             status = check_server(session, &fd, false, diag);

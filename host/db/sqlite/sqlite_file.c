@@ -14,8 +14,8 @@
 #define BUSY_RETRY_MS 1
 /* A lock that is held for longer than so many tries is no other's short
  * transaction: whoever waits for it shall cost little. */
-#define BUSY_QUICK_TRIES 100
-#define BUSY_PATIENT_MS  10
+#define BUSY_QUICK_TRIES     100
+#define BUSY_LONG_TIMEOUT_MS 10
 
 /*
  * The log may grow to 64 MB before it is copied back: against SQLite's own 4 MB
@@ -246,7 +246,7 @@ static int wait_for_lock(void *arg, int tries)
     if (now >= session->busy_until)
         return 0;
     (void)sqlite3_sleep(tries < BUSY_QUICK_TRIES ? BUSY_RETRY_MS
-                                                 : BUSY_PATIENT_MS);
+                                                 : BUSY_LONG_TIMEOUT_MS);
     return 1;
 }
 

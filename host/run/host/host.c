@@ -23,7 +23,7 @@
 #define RECOVER_FIRST_US (CLOCK_SECOND / 200)
 
 /* So long a stop that has no limit waits for what others hold. */
-#define CLOSE_PATIENCE_US (5 * CLOCK_SECOND)
+#define CLOSE_TIMEOUT_US (5 * CLOCK_SECOND)
 
 /* --- open and close ------------------------------------------------------- */
 
@@ -305,11 +305,11 @@ static enum status leave(struct host *host, struct diag *diag)
 }
 
 /* Half of the time for a stop: the other one is for what was in hand. */
-static int64_t close_patience(const struct host *host)
+static int64_t close_timeout(const struct host *host)
 {
     int64_t limit = host->app->settings->stop_timeout_us;
 
-    return limit > 0 ? limit / 2 : CLOSE_PATIENCE_US;
+    return limit > 0 ? limit / 2 : CLOSE_TIMEOUT_US;
 }
 
 /* What became of the last commit is not known before it is read back. */
@@ -334,13 +334,13 @@ static enum status leave_again(struct host *host, bool *lost, struct diag *diag)
  * for. A server that is away is. */
 enum status host_close(struct host *host, struct diag *diag)
 {
-    int64_t until = clock_monotonic() + close_patience(host);
+    int64_t until = clock_monotonic() + close_timeout(host);
     bool lost = false;
     enum status status;
 
     host_inbox_close(host);
-    host_jobs_close(host, close_patience(host) / 2);
-    host_outbox_close(host, close_patience(host) / 2);
+    host_jobs_close(host, close_timeout(host) / 2);
+    host_outbox_close(host, close_timeout(host) / 2);
     status = leave_again(host, &lost, diag);
     while ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
            clock_monotonic() < until) {

@@ -104,10 +104,10 @@ static bool drain(struct host *host)
     return waits;
 }
 
-void host_jobs_close(struct host *host, int64_t patience_us)
+void host_jobs_close(struct host *host, int64_t timeout_us)
 {
     struct host_jobs *jobs = host->jobs;
-    int64_t until = clock_monotonic() + patience_us;
+    int64_t until = clock_monotonic() + timeout_us;
     struct diag ignored;
 
     if (jobs == NULL)

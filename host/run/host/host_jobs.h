@@ -12,7 +12,7 @@ struct host_jobs;
 /** Both follow the host's current script. Closing waits that long for HTTP
  * responses. */
 enum status host_jobs_open(struct host *host, struct diag *diag) MUST_CHECK;
-void host_jobs_close(struct host *host, int64_t patience_us);
+void host_jobs_close(struct host *host, int64_t timeout_us);
 
 /** On entry, *worked says whether the round has done other work. */
 enum status host_jobs_step(struct host *host, bool *worked,

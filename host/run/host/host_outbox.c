@@ -89,10 +89,10 @@ static void settle_lane(struct host *host, const struct publishing_lane *lane)
     route_attach(hosted->declared.route, NULL);
 }
 
-void host_outbox_close(struct host *host, int64_t patience_us)
+void host_outbox_close(struct host *host, int64_t timeout_us)
 {
     struct publishing *publishing = &host->outbox.publishing;
-    int64_t until = clock_monotonic() + patience_us;
+    int64_t until = clock_monotonic() + timeout_us;
 
     host->outbox.open = false;
     if (publishing->count == 0)

@@ -21,9 +21,9 @@ struct host_outbox {
 /** Opens the lanes of the current scripts unless they are open. */
 enum status host_outbox_open(struct host *host, struct diag *diag) MUST_CHECK;
 
-/** Waits up to `patience_us` for the sends in progress, interrupts the rest,
+/** Waits up to `timeout_us` for the sends in progress, interrupts the rest,
  * stores the outcomes if it can, and closes the lanes. */
-void host_outbox_close(struct host *host, int64_t patience_us);
+void host_outbox_close(struct host *host, int64_t timeout_us);
 
 /** Fills in the relays' leases, at most one per lane; returns their number. */
 size_t host_outbox_leases(struct host *host, struct coordinator_consumer *out);

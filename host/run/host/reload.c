@@ -161,7 +161,7 @@ static void follow(struct host_consumer *hosted,
         c->limit = former->declared.consumer.limit;
     memcpy(c->recovery_at, former->declared.consumer.recovery_at,
            (size_t)c->leases.partitions * sizeof(*c->recovery_at));
-    c->recovery_singly = former->declared.consumer.recovery_singly;
+    c->recovery_one_by_one = former->declared.consumer.recovery_one_by_one;
     c->keeps_halt = same_declaration(former->declared.declaration,
                                      hosted->declared.declaration);
 }

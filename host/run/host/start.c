@@ -46,19 +46,19 @@ static enum status wait_for_others(struct start *start,
                                    const struct application *app,
                                    enum status status, struct diag *diag)
 {
-    int64_t patience = application_patience(app->settings);
+    int64_t wait_timeout = application_timeout(app->settings);
     int64_t waited = clock_monotonic() - start->began;
 
     if (!is_passing(start, status))
         return status;
-    if (waited >= patience && !*start->stop)
+    if (waited >= wait_timeout && !*start->stop)
         return diag_wrap(diag, "startup has waited for %lld s",
                          (long long)(waited / CLOCK_SECOND));
     if (waited >= QUIET_US && !start->logged) {
         start->logged = true;
         log_write(&app->log, LOG_WARN, NULL,
                   "%s; startup will wait up to %lld s", diag->message,
-                  (long long)(patience / CLOCK_SECOND));
+                  (long long)(wait_timeout / CLOCK_SECOND));
     }
     if (!*start->stop)
         pause_for(start, backoff_next(&start->backoff));

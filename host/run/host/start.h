@@ -27,7 +27,7 @@ struct start {
 
 /**
  * application_load and application_reach, the latter again and again for
- * application_patience; that is told once in the application's log. STOPPED
+ * application_timeout; that is told once in the application's log. STOPPED
  * when *stop was set while it waited; else as of these, after as long as they
  * may take CONFLICT, BUSY, LOST, or UNAVAILABLE behind that. application_close
  * is owed on OK only.

@@ -5,7 +5,7 @@
 #include <stddef.h>
 
 #define POLL_PAUSE_US (60 * CLOCK_SECOND)
-#define BUSY_PATIENCE 2
+#define BUSY_WAIT_US  2
 #define BATCH         1000
 
 /* Deletes up to `limit` rows that are older than `before_us`; how many. */
@@ -35,7 +35,7 @@ bool expiry_is_due(const struct expiry *expiry, int64_t now, bool busy)
     int64_t age = now - expiry->polled_at;
 
     if (busy)
-        return age >= BUSY_PATIENCE * POLL_PAUSE_US;
+        return age >= BUSY_WAIT_US * POLL_PAUSE_US;
     return expiry->more || !expiry->polled || age >= POLL_PAUSE_US;
 }
 

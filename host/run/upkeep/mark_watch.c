@@ -1,8 +1,8 @@
 #include "run/upkeep/mark_watch.h"
 
 /* The log names who keeps the mark back after a while, and then this often. */
-#define BLOCKED_PATIENCE_US CLOCK_SECOND
-#define BLOCKED_AGAIN_US    (30 * CLOCK_SECOND)
+#define BLOCKED_TIMEOUT_US CLOCK_SECOND
+#define BLOCKED_AGAIN_US   (30 * CLOCK_SECOND)
 
 static void log_blocked(struct mark_watch *watch, const struct log *log)
 {
@@ -21,7 +21,7 @@ static void log_blocked(struct mark_watch *watch, const struct log *log)
     }
     if (watch->blocked_since == 0)
         watch->blocked_since = now;
-    if (now - watch->blocked_since < BLOCKED_PATIENCE_US ||
+    if (now - watch->blocked_since < BLOCKED_TIMEOUT_US ||
         (watch->blocked_logged != 0 &&
          now - watch->blocked_logged < BLOCKED_AGAIN_US))
         return;

@@ -5,7 +5,7 @@
 /* How often the age and number of captured events are looked at, and how late
  * that may be while consumers are busy. */
 #define POLL_PAUSE_US (10 * CLOCK_SECOND)
-#define BUSY_PATIENCE 2
+#define BUSY_WAIT_US  2
 #define FORCED_LOG_US (30 * CLOCK_SECOND)
 
 static bool events_are_due(const struct retainer *retainer,
@@ -18,7 +18,7 @@ static bool events_are_due(const struct retainer *retainer,
     if (policy->max_age_us == 0 && policy->max_rows == 0)
         return false;
     if (busy)
-        return age >= BUSY_PATIENCE * POLL_PAUSE_US;
+        return age >= BUSY_WAIT_US * POLL_PAUSE_US;
     return retainer->more_events || !retainer->polled || age >= POLL_PAUSE_US;
 }
 

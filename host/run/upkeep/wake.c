@@ -10,7 +10,7 @@
 #define DEAF_US CLOCK_SECOND
 
 /* A listener that does not hear by then is begun anew. */
-#define PATIENCE_US (10 * CLOCK_SECOND)
+#define WAIT_TIMEOUT_US (10 * CLOCK_SECOND)
 
 #define RETRY_FIRST_US (CLOCK_SECOND / 10)
 #define RETRY_LAST_US  (10 * CLOCK_SECOND)
@@ -110,9 +110,10 @@ static bool hear(struct wake *wake, int64_t now)
         settle(wake);
         return heard;
     }
-    if (status == STATUS_OK && now - wake->opened_at >= PATIENCE_US && !heard) {
+    if (status == STATUS_OK && now - wake->opened_at >= WAIT_TIMEOUT_US &&
+        !heard) {
         status = diag_set(&diag, STATUS_UNAVAILABLE, "no response within %d s",
-                          (int)(PATIENCE_US / CLOCK_SECOND));
+                          (int)(WAIT_TIMEOUT_US / CLOCK_SECOND));
         heard = false;
     }
     if (status == STATUS_OK)
@@ -132,7 +133,7 @@ static int64_t wait_until(const struct wake *wake, int64_t until, int64_t now)
 }
 
 /* How long poll(2) may take: the listener may have to be opened before. */
-static int patience_ms(const struct wake *wake, int64_t until, int64_t now)
+static int timeout_ms(const struct wake *wake, int64_t until, int64_t now)
 {
     int64_t us = until - now;
 
@@ -159,7 +160,7 @@ bool wake_wait(struct wake *wake, int other_fd, int64_t us)
 
         if (wake->listener != NULL)
             fds[0].fd = listener_fd(wake->listener, &fds[0].events);
-        ready = poll(fds, 2, patience_ms(wake, until, now));
+        ready = poll(fds, 2, timeout_ms(wake, until, now));
         if (ready < 0 || fds[1].revents != 0)
             return false;
         now = clock_monotonic();

@@ -10,7 +10,7 @@
 #include <signal.h>
 #include <sys/wait.h>
 
-#define PATIENCE (60 * CLOCK_SECOND)
+#define TIMEOUT (60 * CLOCK_SECOND)
 
 struct proxied {
     struct fixture f; /* f.db is the connection through the proxy */
@@ -145,7 +145,7 @@ static void find(struct proxied *p, int64_t rows)
 
     assert_false(db_in_transaction(f->db));
     ok(f, db_reopen(f->db, &f->diag));
-    for (int64_t end = clock_monotonic() + PATIENCE;
+    for (int64_t end = clock_monotonic() + TIMEOUT;
          number(f, "SELECT count(*) FROM t") != rows;)
         assert_true(clock_monotonic() < end);
     run(f, "INSERT INTO t VALUES (77)");

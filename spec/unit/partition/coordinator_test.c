@@ -83,7 +83,7 @@ static void what_a_lapsed_one_holds_is_taken_over(void **state)
 
     settle(g);
     assert_int_equal(b->leases[0].count, PARTITIONS / 2);
-    lapse(g, a);
+    expire(g, a);
     balance(g, b);
     assert_int_equal(b->leases[0].count, PARTITIONS);
     for (int p = 0; p < PARTITIONS; p++)
@@ -109,7 +109,7 @@ static void a_lapsed_one_that_nobody_replaced_keeps_what_it_holds(void **state)
     struct instance *a = arrive(g);
 
     balance(g, a);
-    lapse(g, a);
+    expire(g, a);
     (void)poll_leases(g, a);
     assert_int_equal(a->leases[0].count, PARTITIONS);
     assert_false(poll_leases(g, a));
@@ -161,8 +161,8 @@ static void a_heartbeat_carries_several_instances(void **state)
     bool acts;
 
     settle(g);
-    lapse(g, a);
-    lapse(g, b);
+    expire(g, a);
+    expire(g, b);
     ok(g->f, instance_refresh(g->f->db, g->catalog, ids, 3, LONG_LIFE,
                               &refreshed, &g->f->diag));
     assert_int_equal(refreshed, 2);
@@ -227,7 +227,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
     if ((db_abilities(g->f->db) & DB_CAN_MANY_HOSTS) == 0)
         return; /* such a transaction keeps everybody from writing */
     settle(g);
-    lapse(g, a);
+    expire(g, a);
     begin(g->f);
     snprintf(text, sizeof(text),
              "UPDATE PARTITION_INSTANCES SET host_name = 'stopped'"
@@ -259,7 +259,7 @@ static void what_lives_again_is_not_taken(void **state)
     int64_t refreshed;
 
     settle(g);
-    lapse(g, a);
+    expire(g, a);
     assert_true(poll_leases(g, b));
     ok(g->f, instance_refresh(g->f->db, g->catalog, &id, 1, LONG_LIFE,
                               &refreshed, &g->f->diag));
@@ -279,11 +279,11 @@ static void what_was_held_meanwhile_is_not_taken(void **state)
     struct instance *a = arrive(g), *b, *c;
 
     settle(g);
-    lapse(g, a);
+    expire(g, a);
     c = arrive(g);
     assert_true(poll_leases(g, c));
     b = arrive(g);
-    lapse(g, c); /* so that all of it is the other one's */
+    expire(g, c); /* so that all of it is the other one's */
     balance(g, b);
     assert_int_equal(b->leases[0].count, PARTITIONS);
     ok(g->f, coordinator_leave(&b->coordinator, &g->f->diag));

@@ -19,7 +19,7 @@
 enum { ACTORS = 2, LINES = 1 + ACTORS * PARTITIONS };
 
 enum step {
-    LAPSE,   /* the other's row says that it has lapsed */
+    EXPIRE,  /* the other's row says that it has lapsed */
     SET_OUT, /* look and act; on a server it stands still before its commit */
     GO_ON,
     BALANCE, /* look and act: hands over what is another's now */
@@ -143,7 +143,7 @@ static enum status take_step(struct actor *a, enum step step)
         return write_lines(a);
     case COMMIT:
         return commit_lines(a);
-    case LAPSE:
+    case EXPIRE:
     case GO_ON:
         break; /* the test's own */
     }
@@ -333,7 +333,7 @@ static void hold_back(struct play *p)
 }
 
 /* On SQLite a transaction of the other keeps the row as it is. */
-static void lapse_first(struct play *p)
+static void expire_first(struct play *p)
 {
     char text[160];
     enum status status;
@@ -351,8 +351,8 @@ static void grant(struct play *p, struct actor *a)
 {
     enum step step = a->steps[a->granted];
 
-    if (step == LAPSE)
-        lapse_first(p);
+    if (step == EXPIRE)
+        expire_first(p);
     else if (step == SET_OUT && p->servers)
         hold_back(p);
     else if (step == GO_ON && p->servers)
@@ -494,8 +494,8 @@ static void play_all(struct play *p, const enum step *first, int nfirst,
 static void no_order_of_a_take_over_is_wrong(void **state)
 {
     static const enum step first[] = {CHECK, WRITE, COMMIT, BALANCE};
-    static const enum step second[] = {LAPSE, SET_OUT, GO_ON,
-                                       CHECK, WRITE,   COMMIT};
+    static const enum step second[] = {EXPIRE, SET_OUT, GO_ON,
+                                       CHECK,  WRITE,   COMMIT};
     struct play p = {.g = *state};
 
     play_all(&p, first, COUNT(first), second, COUNT(second), 210);

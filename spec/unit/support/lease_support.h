@@ -178,7 +178,7 @@ static inline void settle(struct ground *g)
 }
 
 /* The instance's row says that it has lapsed, as after a silence. */
-static inline void lapse(struct ground *g, const struct instance *i)
+static inline void expire(struct ground *g, const struct instance *i)
 {
     char text[256];
 
