@@ -3,6 +3,7 @@
 #include "app/declared_table.h"
 #include "app/side_by_side.h"
 #include "base/memory.h"
+#include "consumer/apply/rebuild.h"
 #include "consumer/apply/rebuild_key.h"
 #include "consumer/apply/sources.h"
 #include "consumer/apply/start.h"

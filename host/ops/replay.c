@@ -1,6 +1,7 @@
 #include "ops/replay.h"
 
 #include "base/hash.h"
+#include "consumer/apply/apply_units.h"
 #include "consumer/apply/recorded.h"
 #include "model/handler_unit.h"
 #include "sql_statements.h"

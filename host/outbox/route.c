@@ -4,6 +4,7 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "consumer/apply/pending_commit.h"
+#include "consumer/apply/step.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,7 @@
 #include "consumer/apply/apply.h"
 
-#include "consumer/apply/checkpoint_cache.h"
+#include "consumer/apply/apply_units.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
@@ -9,70 +10,7 @@
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_page.h"
 #include "consumer/apply/retry_turn.h"
-
-/* --- the transaction ------------------------------------------------------ */
-
-enum status apply_begin(struct consumer *c, bool *run,
-                        struct checkpoint_lock *lock, struct diag *diag)
-{
-    const struct consumer_env *env = c->env;
-    bool undone, own = pending_commit_is_of(c);
-    struct checkpoints stored;
-    enum status status;
-    int lost;
-
-    *run = false;
-    c->ended = NULL;
-    if (c->leases.count == 0)
-        return STATUS_OK;
-    status = pending_commit_wait(env->pending_commit, &undone, diag);
-    if (status != STATUS_OK || (own && undone))
-        return status;
-    status = db_begin(env->db, diag);
-    if (status != STATUS_OK)
-        return status;
-    checkpoints_init(&stored, c->stored.partitions);
-    status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
-                             &c->leases, env->instance, &stored, lock, &lost,
-                             diag);
-    if (status == STATUS_OK && lost >= 0)
-        status = diag_set(diag, STATUS_FENCED,
-                          "partition %d was taken over by another instance",
-                          lost);
-    else if (status == STATUS_OK && (lock->epoch != c->row.epoch ||
-                                     !checkpoint_cache_is_at(c, &stored)))
-        status = diag_set(diag, STATUS_FENCED,
-                          "the checkpoints were moved by another process");
-    checkpoints_free(&stored);
-    if (status != STATUS_OK) {
-        db_rollback(env->db);
-        return status;
-    }
-    c->row.state = lock->state;
-    c->row.halt_reason = lock->halt_reason;
-    c->topic_on = lock->topic_on;
-    if (lock->state != CONSUMER_RUNNING) {
-        db_rollback(env->db);
-        return STATUS_OK;
-    }
-    *run = true;
-    return STATUS_OK;
-}
-
-void apply_committed(struct consumer *c)
-{
-    c->saved_at = consumer_time(c->env);
-    if (c->row.state == CONSUMER_HALTED)
-        log_write(
-            c->env->log, LOG_ERROR,
-            &(struct log_about){.consumer = c->name.name, .topic = c->source},
-            "halted with %s: fix the handler; the message is retried when you "
-            "save it, restart the host or run `moontide resume %s`",
-            halt_reason_word(c->row.halt_reason), c->name.name);
-}
-
-/* --- a page ----------------------------------------------------------------
- */
+#include "consumer/apply/transaction.h"
 
 /* Later messages of a held key wait behind it, in position order. */
 static void page_unit_waits(struct consumer *c, void *arg, size_t unit,

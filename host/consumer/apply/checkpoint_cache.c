@@ -1,9 +1,11 @@
 #include "consumer/apply/checkpoint_cache.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/declared.h"
 #include "consumer/apply/fire.h"
 #include "consumer/apply/pending_commit.h"
 #include "consumer/apply/recovery.h"
+#include "consumer/apply/transaction.h"
+#include "db/traits.h"
 
 /* Over empty stretches a checkpoint is saved no more often than this. */
 #define SAVE_EVERY_US (60 * CLOCK_SECOND)
@@ -13,18 +15,6 @@ static void copy_positions(struct checkpoints *to,
 {
     memcpy(to->position, from->position,
            (size_t)from->partitions * sizeof(*from->position));
-}
-
-bool checkpoint_cache_is_at(const struct consumer *c,
-                            const struct checkpoints *other)
-{
-    for (size_t i = 0; i < c->leases.count; i++) {
-        int64_t p = c->leases.mine[i];
-
-        if (other->position[p] != c->stored.position[p])
-            return false;
-    }
-    return true;
 }
 
 void checkpoint_cache_begin_page(struct consumer *c)
@@ -84,6 +74,54 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
         .conflicts = c->retries.conflicts,
     };
     return take_holds(c, diag);
+}
+
+/* What was taken over from one that had lapsed begins carefully; what was lost
+ * is somebody else's to be careful with. */
+static void take_leases(struct consumer *c)
+{
+    for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
+        if (!leases_hold(&c->leases, p))
+            c->recovery_at[p] = (struct recovery_partition){CHECKPOINT_NONE,
+                                                            false};
+        else
+            c->unchecked |= c->applier.ops->fits != NULL;
+        if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
+            recovery_begin(c, p);
+            fire_begin_recovery(c);
+        }
+        c->leases.taken_over[p] = false;
+    }
+    if (!leases_hold(&c->leases, c->counted.partition))
+        c->counted.position = 0; /* it is as it is */
+    c->leases.changed = false;
+}
+
+enum status consumer_reload(struct consumer *c, struct diag *diag)
+{
+    bool ran = consumer_runs(c);
+    int64_t epoch = c->row.epoch;
+    enum status status;
+    bool undone;
+
+    /* what became of it is read from the database in any case */
+    if (pending_commit_is_of(c))
+        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
+    status = db_begin(c->env->db, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = checkpoint_cache_load(c, diag);
+    db_rollback(c->env->db);
+    if (status != STATUS_OK)
+        return status;
+    take_leases(c);
+    if (ran)
+        declared_log_halted(c);
+    if (!ran || c->row.epoch != epoch) {
+        c->unchecked = true;
+        traits_expire(c->env->db); /* a rebuild may recreate tables */
+    }
+    return STATUS_OK;
 }
 
 enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)

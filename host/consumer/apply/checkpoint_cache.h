@@ -19,10 +19,6 @@ enum status checkpoint_cache_load(struct consumer *consumer,
 enum status checkpoint_cache_read_holds(struct consumer *consumer,
                                         struct diag *diag) MUST_CHECK;
 
-/** Whether `other` has the partitions that are held where memory has them. */
-bool checkpoint_cache_is_at(const struct consumer *consumer,
-                            const struct checkpoints *other);
-
 /** A batch begins: where it stands now is where it stood before that one. */
 void checkpoint_cache_begin_page(struct consumer *consumer);
 
@@ -40,5 +36,10 @@ bool checkpoint_cache_save_is_due(const struct consumer *consumer,
  * consumer_step. */
 enum status checkpoint_cache_save(struct consumer *consumer,
                                   struct diag *diag) MUST_CHECK;
+
+/** Reads state and checkpoints again, after another owner moved them, the
+ * leases have changed, or a connection was lost. */
+enum status consumer_reload(struct consumer *consumer,
+                            struct diag *diag) MUST_CHECK;
 
 #endif

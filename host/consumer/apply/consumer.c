@@ -1,17 +1,7 @@
 #include "consumer/apply/consumer.h"
 
 #include "base/memory.h"
-#include "consumer/apply/apply.h"
-#include "consumer/apply/checkpoint_cache.h"
-#include "consumer/apply/declared.h"
-#include "consumer/apply/fire.h"
-#include "consumer/apply/gap.h"
-#include "consumer/apply/pending_commit.h"
-#include "consumer/apply/poll.h"
-#include "consumer/apply/rebuild.h"
-#include "consumer/apply/recovery.h"
-#include "consumer/apply/retry_turn.h"
-#include "db/traits.h"
+#include "consumer/apply/batch_target.h"
 
 #include <assert.h>
 
@@ -109,54 +99,6 @@ void consumer_declare(struct consumer *c, const struct fingerprint *declared,
     c->rebuild_on_change = rebuild_on_change;
 }
 
-/* What was taken over from one that had lapsed begins carefully; what was lost
- * is somebody else's to be careful with. */
-static void take_leases(struct consumer *c)
-{
-    for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
-        if (!leases_hold(&c->leases, p))
-            c->recovery_at[p] = (struct recovery_partition){CHECKPOINT_NONE,
-                                                            false};
-        else
-            c->unchecked |= c->applier.ops->fits != NULL;
-        if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
-            recovery_begin(c, p);
-            fire_begin_recovery(c);
-        }
-        c->leases.taken_over[p] = false;
-    }
-    if (!leases_hold(&c->leases, c->counted.partition))
-        c->counted.position = 0; /* it is as it is */
-    c->leases.changed = false;
-}
-
-enum status consumer_reload(struct consumer *c, struct diag *diag)
-{
-    bool ran = consumer_runs(c);
-    int64_t epoch = c->row.epoch;
-    enum status status;
-    bool undone;
-
-    /* what became of it is read from the database in any case */
-    if (pending_commit_is_of(c))
-        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
-    status = db_begin(c->env->db, diag);
-    if (status != STATUS_OK)
-        return status;
-    status = checkpoint_cache_load(c, diag);
-    db_rollback(c->env->db);
-    if (status != STATUS_OK)
-        return status;
-    take_leases(c);
-    if (ran)
-        declared_log_halted(c);
-    if (!ran || c->row.epoch != epoch) {
-        c->unchecked = true;
-        traits_expire(c->env->db); /* a rebuild may recreate tables */
-    }
-    return STATUS_OK;
-}
-
 static int64_t target_us(const struct consumer *c, int64_t backlog)
 {
     if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
@@ -189,149 +131,36 @@ bool consumer_is_behind(const struct consumer *c, int64_t mark)
     return consumer_runs(c) && rebuild_is_read(c);
 }
 
-enum status consumer_check(struct consumer *c, struct diag *diag)
+void apply_committed(struct consumer *c)
 {
-    return c->unchecked ? declared_check_again(c, diag) : STATUS_OK;
+    c->saved_at = consumer_time(c->env);
+    if (c->row.state == CONSUMER_HALTED)
+        log_write(
+            c->env->log, LOG_ERROR,
+            &(struct log_about){.consumer = c->name.name, .topic = c->source},
+            "halted with %s: fix the handler; the message is retried when you "
+            "save it, restart the host or run `moontide resume %s`",
+            halt_reason_word(c->row.halt_reason), c->name.name);
 }
 
-/* Deadlines and pages take turns. */
-static enum status fire_turn(struct consumer *c,
-                             const struct high_water_mark *mark, bool *worked,
-                             struct diag *diag)
+bool rebuild_is_read(const struct consumer *c)
 {
-    bool waits;
-    enum status status = STATUS_OK;
-
-    if (!c->fire.yields && fire_may(c, mark, &waits))
-        status = fire_due(c, worked, diag);
-    c->fire.yields = *worked;
-    return status;
+    if (c->replay_through == CHECKPOINT_NONE)
+        return false;
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->reached.position[c->leases.mine[i]] < c->replay_through)
+            return false;
+    return true;
 }
 
-/* A worker's consumers take turns, so they need the memory of only one batch.
- */
-static void trim(struct consumer *c)
+bool checkpoint_cache_is_at(const struct consumer *c,
+                            const struct checkpoints *other)
 {
-    if (c->applier.ops->trim == NULL || c->env->pages == NULL ||
-        !c->env->pages->enabled)
-        return;
-    c->applier.ops->trim(c->applier.self);
-    event_page_trim(&c->page);
-    arena_free(&c->arena);
-    mem_free(c->units);
-    c->units = NULL;
-    c->nunits = c->units_capacity = c->nentries = c->nskipping = 0;
-}
+    for (size_t i = 0; i < c->leases.count; i++) {
+        int64_t p = c->leases.mine[i];
 
-static enum status step(struct consumer *c, const struct high_water_mark *mark,
-                        bool *worked, struct diag *diag)
-{
-    struct poll poll;
-    int64_t upto = mark->mark;
-    int64_t began;
-    bool found, undone, recovering;
-    enum status status;
-
-    *worked = false;
-    if (!consumer_runs(c) || c->leases.count == 0) {
-        applier_drop_cache(&c->applier);
-        return STATUS_OK;
+        if (other->position[p] != c->stored.position[p])
+            return false;
     }
-    if (c->unchecked) {
-        status = declared_check_again(c, diag);
-        if (status != STATUS_OK)
-            return status;
-        *worked = !consumer_runs(c);
-        if (*worked)
-            return STATUS_OK;
-    }
-    if (!c->held_known) {
-        status = checkpoint_cache_read_holds(c, diag);
-        if (status != STATUS_OK)
-            return status;
-    }
-    if (retry_turn_comes(c)) {
-        status = retry_turn_take(c, worked, diag);
-        if (status != STATUS_OK || *worked || !consumer_runs(c))
-            return status;
-    }
-    c->retries.yields = false;
-    status = fire_turn(c, mark, worked, diag);
-    if (status != STATUS_OK || *worked || !consumer_runs(c))
-        return status;
-    if (pending_commit_is_of(c) && rebuild_is_read(c)) {
-        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
-        *worked = undone;
-        if (status != STATUS_OK || undone)
-            return status;
-    }
-    if (rebuild_is_read(c))
-        return rebuild_finish(c, worked, diag);
-    if (gap_is_met(c, mark->start)) {
-        *worked = true;
-        return gap_settle(c, mark->start, diag);
-    }
-    if (c->replay_through != CHECKPOINT_NONE && c->replay_through < upto)
-        upto = c->replay_through;
-    recovery_settle(c, mark->mark);
-    recovering = recovery_take_turn(c, upto);
-    if (recovering && c->recovery_one_by_one && c->one_by_one == 0)
-        c->one_by_one = 1;
-    status = poll_page(c, upto, &poll, &found, diag);
-    if (status == STATUS_OK && pending_commit_is_of(c) &&
-        (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll))) {
-        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
-        *worked = undone;
-        if (undone) /* the page begins elsewhere now */
-            return status;
-    }
-    if (status != STATUS_OK)
-        return status;
-    if (found && gap_is_met(c, c->page.start)) {
-        *worked = true;
-        return gap_settle(c, c->page.start, diag);
-    }
-    if (!found)
-        applier_drop_cache(&c->applier);
-    if (!found && c->retries.doubtful)
-        return retry_turn_take(c, worked, diag);
-    if (!found) {
-        /* nothing may come behind the stretch for long */
-        if (checkpoint_cache_save_is_due(c, mark->start))
-            return checkpoint_cache_save(c, diag);
-        /* its turn was the page's */
-        c->retries.gathers = 0;
-        *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
-        return STATUS_OK;
-    }
-    *worked = true;
-    if (c->page.count == 0) {
-        for (size_t i = 0; i < poll.npartitions; i++)
-            c->reached.position[poll.partitions[i]] = c->page.through;
-        return checkpoint_cache_save_is_due(c, mark->start)
-                   ? checkpoint_cache_save(c, diag)
-                   : STATUS_OK;
-    }
-    checkpoint_cache_begin_page(c);
-    began = clock_monotonic();
-    status = apply_page(c, &poll, diag);
-    if (status == STATUS_OK && c->one_by_one == 0 && !recovering &&
-        !pending_commit_is_of(c))
-        consumer_adapt(c, c->page.count, clock_monotonic() - began,
-                       upto - c->page.through);
-    /* before anything else wants the connection */
-    if (status == STATUS_OK && pending_commit_is_of(c))
-        poll_fetch(c, &poll);
-    trim(c);
-    return status;
-}
-
-enum status consumer_step(struct consumer *c,
-                          const struct high_water_mark *mark, bool *worked,
-                          struct diag *diag)
-{
-    enum status status = step(c, mark, worked, diag);
-
-    fire_note(c);
-    return status;
+    return true;
 }

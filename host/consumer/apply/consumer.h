@@ -218,30 +218,6 @@ void consumer_declare(struct consumer *consumer,
                       const struct fingerprint *declared,
                       bool rebuild_on_change);
 
-/** Reads state and checkpoints again, after another owner moved them, the
- * leases have changed, or a connection was lost. */
-enum status consumer_reload(struct consumer *consumer,
-                            struct diag *diag) MUST_CHECK;
-
-/**
- * Whether it may go on by what this process has loaded, where somebody has let
- * it run or rebuilt it since that was last looked at. Statuses as
- * consumer_step, which does the same.
- */
-enum status consumer_check(struct consumer *consumer,
-                           struct diag *diag) MUST_CHECK;
-
-/**
- * Applies at most one batch up to mark->mark. A consumer that stands below
- * mark->start has missed history: it is halted, or goes on behind the gap and
- * is marked for that. *worked is false when there was
- * nothing to do (or it is paused or halted). CONFLICT and LOST leave it as
- * before the batch: the caller backs off, or reconnects and reloads.
- */
-enum status consumer_step(struct consumer *consumer,
-                          const struct high_water_mark *mark, bool *worked,
-                          struct diag *diag) MUST_CHECK;
-
 /** Shrinks or grows the page after one of `count` messages took so long.
  * `backlog` is the number of positions left to read. */
 void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
@@ -249,5 +225,16 @@ void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
 
 /** Whether it runs and has something to read below `mark`. */
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);
+
+/** Takes what a commit decided into memory. */
+void apply_committed(struct consumer *consumer);
+
+/** Whether the replay has been read to its end in the partitions that are held,
+ * and rebuild_finish has to follow. */
+bool rebuild_is_read(const struct consumer *consumer);
+
+/** Whether `other` has the partitions that are held where memory has them. */
+bool checkpoint_cache_is_at(const struct consumer *consumer,
+                            const struct checkpoints *other);
 
 #endif

@@ -1,9 +1,12 @@
 #include "consumer/apply/fire.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/apply_units.h"
 #include "consumer/apply/attempt_slot.h"
+#include "consumer/apply/batch_target.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
+#include "consumer/apply/transaction.h"
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
 

@@ -1,6 +1,6 @@
 #include "consumer/apply/keyless.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/entries.h"
 
 /* What is tried again by this instance. */
 static bool is_tried_here(const struct consumer *c,

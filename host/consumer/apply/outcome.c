@@ -1,7 +1,7 @@
 #include "consumer/apply/outcome.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply.h"
+#include "consumer/apply/entries.h"
 
 /* The same failure of the same message waits as long wherever it is met. */
 static uint64_t jitter_of(const struct message *message, int failures)

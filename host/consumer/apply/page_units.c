@@ -1,8 +1,10 @@
 #include "consumer/apply/page_units.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply.h"
+#include "consumer/apply/apply_units.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/outcome.h"
+#include "consumer/apply/recorded.h"
 
 /* Units that a page may have for each of its messages, on average, before it
  * is cut short. */

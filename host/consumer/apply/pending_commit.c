@@ -1,6 +1,5 @@
 #include "consumer/apply/pending_commit.h"
 
-#include "consumer/apply/apply.h"
 #include "consumer/apply/observe.h"
 #include "sql_statements.h"
 

@@ -1,7 +1,6 @@
 #include "consumer/apply/rebuild.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply.h"
 #include "consumer/apply/checkpoint_cache.h"
 #include "consumer/apply/sources.h"
 #include "consumer/store/transition.h"
@@ -422,16 +421,6 @@ enum status rebuild_reset_changed(struct consumer *c,
 }
 
 /* --- the end of a replay -------------------------------------------------- */
-
-bool rebuild_is_read(const struct consumer *c)
-{
-    if (c->replay_through == CHECKPOINT_NONE)
-        return false;
-    for (size_t i = 0; i < c->leases.count; i++)
-        if (c->reached.position[c->leases.mine[i]] < c->replay_through)
-            return false;
-    return true;
-}
 
 /* The same of every source and partition, as stored; else somebody reads on, or
  * has ended the replay, or has begun another. */

@@ -1,7 +1,7 @@
 #include "consumer/apply/rebuild_key.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply.h"
+#include "consumer/apply/apply_units.h"
 #include "consumer/apply/recorded.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"

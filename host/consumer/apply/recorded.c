@@ -101,3 +101,9 @@ bool recorded_in(const struct recorded *recorded, const struct message *message,
             return true;
     return false;
 }
+
+bool recovery_page_counts(const struct undelivered_recorded *row)
+{
+    return row->status == UNDELIVERED_FAILED &&
+           text_equal(row->reason, text_of(FAILURE_UNFINISHED_PAGE));
+}

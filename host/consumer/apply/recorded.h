@@ -44,4 +44,7 @@ recorded_without_key(const struct recorded *recorded,
 bool recorded_in(const struct recorded *recorded, const struct message *message,
                  int partition);
 
+/** Whether the row counts a page, of whatever partitions. */
+bool recovery_page_counts(const struct undelivered_recorded *row);
+
 #endif

@@ -1,8 +1,9 @@
 #include "consumer/apply/recovery.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/recorded.h"
 #include "consumer/apply/recovery_count.h"
 #include "consumer/apply/recovery_page.h"
+#include "consumer/apply/transaction.h"
 
 /* So many messages behind its checkpoint the dead one's page is taken to have
  * had. Pages have more only where a message takes less than 0.4 ms

@@ -1,9 +1,9 @@
 #include "consumer/apply/recovery_count.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/page_units.h"
-#include "consumer/apply/recovery_page.h"
+#include "consumer/apply/recorded.h"
 
 #include <limits.h>
 

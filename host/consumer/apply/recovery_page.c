@@ -1,15 +1,11 @@
 #include "consumer/apply/recovery_page.h"
 
-#include "consumer/apply/apply.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/page_units.h"
+#include "consumer/apply/recorded.h"
 #include "consumer/apply/recovery_count.h"
+#include "consumer/apply/transaction.h"
 #include "consumer/store/failure.h"
-
-bool recovery_page_counts(const struct undelivered_recorded *row)
-{
-    return row->status == UNDELIVERED_FAILED &&
-           text_equal(row->reason, text_of(FAILURE_UNFINISHED_PAGE));
-}
 
 /* Behind its partition's checkpoint it is all that is left of its message: a
  * program that does not know what it counts has passed it. */

@@ -17,9 +17,6 @@
 #include "consumer/apply/poll.h"
 #include "consumer/apply/recorded.h"
 
-/** Whether the row counts a page, of whatever partitions. */
-bool recovery_page_counts(const struct undelivered_recorded *row);
-
 /** Whether the row counts a page that the polled partitions have not passed. */
 bool recovery_page_is_row(const struct consumer *consumer,
                           const struct poll *poll,

@@ -1,13 +1,15 @@
 #include "consumer/apply/retry.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply.h"
+#include "consumer/apply/apply_units.h"
 #include "consumer/apply/attempt_slot.h"
+#include "consumer/apply/entries.h"
 #include "consumer/apply/keyless.h"
 #include "consumer/apply/observe.h"
 #include "consumer/apply/outcome.h"
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_count.h"
+#include "consumer/apply/transaction.h"
 #include "consumer/store/deadline.h"
 
 #include <limits.h>

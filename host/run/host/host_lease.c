@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "consumer/apply/attempt_slot.h"
 #include "consumer/apply/checkpoint_cache.h"
+#include "consumer/apply/pending_commit.h"
 #include "outbox/route.h"
 #include "run/host/host_parts.h"
 

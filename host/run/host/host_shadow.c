@@ -3,6 +3,7 @@
 #include "app/side_by_side.h"
 #include "base/memory.h"
 #include "consumer/apply/checkpoint_cache.h"
+#include "consumer/apply/pending_commit.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 

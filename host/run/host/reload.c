@@ -4,6 +4,7 @@
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/apply/declared.h"
+#include "consumer/apply/pending_commit.h"
 #include "db/traits.h"
 #include "model/saga/saga_declared.h"
 #include "ops/status/status_declaration.h"

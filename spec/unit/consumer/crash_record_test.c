@@ -7,6 +7,7 @@
 
 #include "base/hash.h"
 #include "consumer/apply/crash_record.h"
+#include "consumer/apply/recorded.h"
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/recovery_page.h"
 #include "consumer/store/registry.h"
