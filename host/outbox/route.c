@@ -476,7 +476,7 @@ enum status route_step(struct route *route, struct consumer *consumer,
     route->sending = route->applied = false;
     consumer->may_pipeline =
         false; /* check the lease first, and wait for commits */
-    status = consumer_step(consumer, &upto, worked, diag);
+    status = step_consumer(consumer, &upto, worked, diag);
     if (status == STATUS_BUSY && route->queued > 0) {
         route->mark = upto.mark;
         *worked = route->sending = sender_delay(route->sender) == 0;

@@ -25,7 +25,7 @@ struct applier route_applier(struct route *route);
 /** Borrows the sender that route_step needs. */
 void route_attach(struct route *route, struct sender *sender);
 
-/** Replaces consumer_step. *worked is false while the sender is busy. */
+/** Replaces step_consumer. *worked is false while the sender is busy. */
 enum status route_step(struct route *route, struct consumer *consumer,
                        const struct high_water_mark *mark, bool *worked,
                        struct diag *diag) MUST_CHECK;

@@ -174,7 +174,7 @@ enum status caller_step(struct caller *c, struct consumer *consumer,
         return STATUS_OK;
     c->admitted = 0;
     c->closed = c->suspended = false;
-    status = consumer_step(consumer, mark, worked, diag);
+    status = step_consumer(consumer, mark, worked, diag);
     if (status == STATUS_BUSY && c->suspended) {
         /* The batch must commit before it takes further messages. */
         if (c->admitted < consumer->limit)

@@ -16,7 +16,7 @@ struct caller *caller_new(struct listener *listener,
                           const struct declaration *declaration);
 void caller_free(struct caller *caller); /* NULL is allowed */
 
-/** Replaces consumer_step. */
+/** Replaces step_consumer. */
 enum status caller_step(struct caller *caller, struct consumer *consumer,
                         const struct high_water_mark *mark, bool *worked,
                         struct diag *diag) MUST_CHECK;

@@ -17,7 +17,7 @@ static void page_unit_waits(struct consumer *c, void *arg, size_t unit,
                             enum key_hold hold)
 {
     (void)arg;
-    apply_wait_add(c, &c->units[unit], hold);
+    entries_add_waiting(c, &c->units[unit], hold);
 }
 
 static enum key_hold page_unit_fails(struct consumer *c, void *arg, size_t unit,
@@ -28,9 +28,9 @@ static enum key_hold page_unit_fails(struct consumer *c, void *arg, size_t unit,
 
     (void)arg;
     if (outcome.skip)
-        apply_skip_add(c, u, false, outcome.entry.failure);
+        entries_add_skip(c, u, false, outcome.entry.failure);
     else
-        apply_entry_add(c, &outcome.entry);
+        entries_add(c, &outcome.entry);
     return outcome.hold;
 }
 
@@ -83,7 +83,7 @@ static void end_early(struct consumer *c, const struct page_end *end,
 /* Only a page that is applied as a whole uses cached states. Another source
  * would outdate them. */
 static void offer_cache(struct consumer *c, const struct poll *poll,
-                        const struct apply_search *search)
+                        const struct transaction_search *search)
 {
     const struct applier_ops *ops = c->applier.ops;
 
@@ -99,14 +99,14 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
  * is NULL when it passes without a look. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
                             const struct checkpoint_lock *locked,
-                            const struct apply_search *search, bool *repeat,
-                            int64_t *through, struct diag *diag)
+                            const struct transaction_search *search,
+                            bool *repeat, int64_t *through, struct diag *diag)
 {
     const struct checkpoint_lock assumed = {.epoch = c->row.epoch,
                                             .undelivered = c->retries.any};
     const struct checkpoint_lock *lock = locked != NULL ? locked : &assumed;
     const struct consumer_env *env = c->env;
-    const struct apply_run run = {
+    const struct units_run run = {
         .per_unit = search->per_unit,
         .refused = search->refused,
         .held = &c->held,
@@ -118,7 +118,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     enum status status = STATUS_OK;
 
     c->began = clock_monotonic();
-    apply_set_slot(c, poll->after);
+    units_set_slot(c, poll->after);
     c->nunits = c->nentries = c->nskipping = 0;
     c->met_recorded = false;
     undelivered_keys_clear(&c->newly);
@@ -146,7 +146,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     end = (struct page_end){c->nunits, c->nentries, c->nskipping};
     if (status == STATUS_OK) {
         offer_cache(c, poll, search);
-        status = apply_units(c, &run, repeat, diag);
+        status = units_apply(c, &run, repeat, diag);
     }
     if (status != STATUS_OK || *repeat)
         return status;
@@ -161,7 +161,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
-        status = apply_record(c, false, diag);
+        status = entries_record(c, false, diag);
     if (status == STATUS_OK)
         status = recovery_count_next(c, poll, recorded.rows, recorded.count,
                                      diag);
@@ -204,8 +204,8 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     c->conflicts = 0;
     recovery_passed(c, poll, through);
     keep_holds(c);
-    apply_report_entries(c);
-    apply_committed(c);
+    entries_report(c);
+    consumer_committed(c);
     if (c->met_recorded) { /* what it holds counts from now on */
         c->held_known = false;
         retry_turn_now(c);
@@ -231,7 +231,7 @@ static bool is_plain(const struct consumer *c)
  */
 static enum status page_apply_pipelined(struct consumer *c,
                                         const struct poll *poll,
-                                        struct apply_search *search,
+                                        struct transaction_search *search,
                                         bool *again, bool *repeat,
                                         struct diag *diag)
 {
@@ -257,7 +257,7 @@ static enum status page_apply_pipelined(struct consumer *c,
             c->retries.doubtful |= c->nentries > 0;
             status = pending_commit_send(c, poll, through, diag);
         } else {
-            status = apply_commit(c, false, diag);
+            status = transaction_commit(c, false, diag);
             if (status == STATUS_OK)
                 page_committed(c, poll, through);
             c->may_pipeline = status == STATUS_OK && c->nskipping == 0;
@@ -274,23 +274,23 @@ static enum status page_apply_pipelined(struct consumer *c,
 /* The page with a look before, as often as its search asks for it. */
 static enum status page_apply_locked(struct consumer *c,
                                      const struct poll *poll,
-                                     struct apply_search search,
+                                     struct transaction_search search,
                                      struct diag *diag)
 {
     c->per_unit = false;
-    apply_search_resume(&search, c->conflicts);
+    transaction_search_resume(&search, c->conflicts);
     for (;;) {
         struct checkpoint_lock lock = {.epoch = 0};
         int64_t through = c->page.through;
         bool run, repeat;
-        enum status status = apply_begin(c, &run, &lock, diag);
+        enum status status = transaction_begin(c, &run, &lock, diag);
 
         if (status != STATUS_OK || !run)
             return status;
         status = page_run(c, poll, &lock, &search, &repeat, &through, diag);
         if (status == STATUS_OK && !repeat) {
             poll_announce(c, poll, through);
-            status = apply_commit(c, search.per_unit, diag);
+            status = transaction_commit(c, search.per_unit, diag);
         }
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && !repeat) {
@@ -298,8 +298,8 @@ static enum status page_apply_locked(struct consumer *c,
             c->may_pipeline = c->nskipping == 0 && !lock.skipped;
             return STATUS_OK;
         }
-        status = apply_search_on(c, &search, status, c->page.count <= 1,
-                                 &c->conflicts, diag);
+        status = transaction_search_on(c, &search, status, c->page.count <= 1,
+                                       &c->conflicts, diag);
         if (search.split)
             c->one_by_one = c->page.count;
         if (status != STATUS_OK || search.split)
@@ -317,7 +317,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     enum status status = recovery_begin_page(c, &here, &go, diag);
 
     while (status == STATUS_OK && go) {
-        struct apply_search search = {.per_unit = c->per_unit};
+        struct transaction_search search = {.per_unit = c->per_unit};
 
         status = page_apply_locked(c, &here, search, diag);
         here.after = c->page.through;
@@ -329,10 +329,10 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     return status;
 }
 
-enum status apply_page(struct consumer *c, const struct poll *poll,
+enum status page_apply(struct consumer *c, const struct poll *poll,
                        struct diag *diag)
 {
-    struct apply_search search = {.per_unit = c->per_unit};
+    struct transaction_search search = {.per_unit = c->per_unit};
 
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);

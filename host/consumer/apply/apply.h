@@ -20,7 +20,7 @@
  * its checkpoints were moved by somebody else. On anything but OK nothing was
  * applied (LOST: or all of it was).
  */
-enum status apply_page(struct consumer *consumer, const struct poll *poll,
+enum status page_apply(struct consumer *consumer, const struct poll *poll,
                        struct diag *diag) MUST_CHECK;
 
 #endif

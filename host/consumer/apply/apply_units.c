@@ -5,7 +5,7 @@
 #include "consumer/apply/entries.h"
 #include "consumer/apply/observe.h"
 
-void apply_unit_add(struct consumer *c, const struct unit *unit)
+void units_add(struct consumer *c, const struct unit *unit)
 {
     if (c->nunits == c->units_capacity) {
         c->units_capacity = c->units_capacity == 0 ? 512 : 2 * c->nunits;
@@ -14,7 +14,7 @@ void apply_unit_add(struct consumer *c, const struct unit *unit)
     c->units[c->nunits++] = *unit;
 }
 
-void apply_set_slot(const struct consumer *c, int64_t after)
+void units_set_slot(const struct consumer *c, int64_t after)
 {
     attempt_slot_consumer(c->env->slot, &(struct attempt_consumer){
                                             .type = c->name.type,
@@ -30,7 +30,7 @@ void apply_set_slot(const struct consumer *c, int64_t after)
 /* A batch that has run so long takes no further message. */
 #define LONGEST_US CLOCK_SECOND
 
-bool apply_is_long(const struct consumer *c)
+bool units_time_is_up(const struct consumer *c)
 {
     return clock_monotonic() - c->began >= LONGEST_US;
 }
@@ -39,15 +39,15 @@ bool apply_is_long(const struct consumer *c)
 static bool ends_before(struct consumer *c, size_t unit)
 {
     if (unit == 0 || c->units[unit].message == c->units[unit - 1].message ||
-        !apply_is_long(c))
+        !units_time_is_up(c))
         return false;
     c->nunits = unit;
     return true;
 }
 
 /* Why a refused statement (by its tag) or commit (tag -1) fails a unit. */
-void refused_because(struct consumer *c, int64_t tag, const struct diag *diag,
-                     struct failure *failure)
+void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
+                   struct failure *failure)
 {
     const char *where = tag >= 0 ? c->applier.ops->where(c->applier.self, tag)
                                  : "";
@@ -59,7 +59,7 @@ void refused_because(struct consumer *c, int64_t tag, const struct diag *diag,
                 where[0] != '\0' ? ": " : "", diag->message);
 }
 
-static void unit_failed(struct consumer *c, const struct apply_run *run,
+static void unit_failed(struct consumer *c, const struct units_run *run,
                         size_t unit, const struct failure *failure)
 {
     enum key_hold hold = run->fails(c, run->arg, unit, failure);
@@ -68,7 +68,7 @@ static void unit_failed(struct consumer *c, const struct apply_run *run,
         undelivered_keys_hold(&c->newly, c->units[unit].key, hold);
 }
 
-static void unit_done(struct consumer *c, const struct apply_run *run,
+static void unit_done(struct consumer *c, const struct units_run *run,
                       size_t unit)
 {
     if (run->done != NULL)
@@ -77,7 +77,7 @@ static void unit_done(struct consumer *c, const struct apply_run *run,
 
 /* True when the unit has to wait, and was told so; or it waits in its row, and
  * those behind it wait with it. */
-static bool unit_waits(struct consumer *c, const struct apply_run *run,
+static bool unit_waits(struct consumer *c, const struct units_run *run,
                        size_t unit)
 {
     const struct undelivered_recorded *row = c->units[unit].recorded;
@@ -141,7 +141,7 @@ static enum status table_is_there(const struct consumer *c,
 }
 
 /* The batch as a whole: one load, one write. Undoes nothing itself. */
-static enum status run_together(struct consumer *c, const struct apply_run *run,
+static enum status run_together(struct consumer *c, const struct units_run *run,
                                 bool *repeat, struct diag *diag)
 {
     const struct applier_ops *ops = c->applier.ops;
@@ -226,7 +226,7 @@ static enum status run_alone(struct consumer *c, size_t unit,
     }
     if (applier_is_fault(status)) {
         if (!has_failure)
-            refused_because(c, tag, diag, failure);
+            units_refusal(c, tag, diag, failure);
         *verdict = APPLY_FAILED;
         status = STATUS_OK;
     }
@@ -240,11 +240,11 @@ static enum status run_alone(struct consumer *c, size_t unit,
     *verdict = APPLY_FAILED;
     status = db_rollback_to_depth(db, outside, diag);
     if (applier_is_fault(status))
-        c->ended = apply_keep_failure(c, failure);
+        c->ended = entries_keep_failure(c, failure);
     return status;
 }
 
-enum status apply_units(struct consumer *c, const struct apply_run *run,
+enum status units_apply(struct consumer *c, const struct units_run *run,
                         bool *repeat, struct diag *diag)
 {
     enum status status = STATUS_OK;

@@ -14,7 +14,7 @@
  * `careful`. When the batch has run for too long, the units of the messages
  * that are left are taken off consumer->units.
  */
-struct apply_run {
+struct units_run {
     bool per_unit;
     const struct failure *refused; /* not NULL: their commit was refused, so
                                       none is applied and each fails of this */
@@ -30,21 +30,21 @@ struct apply_run {
     void *arg; /* for the four; `done` and `ran` may be NULL */
 };
 
-enum status apply_units(struct consumer *consumer, const struct apply_run *run,
+enum status units_apply(struct consumer *consumer, const struct units_run *run,
                         bool *repeat, struct diag *diag) MUST_CHECK;
 
 /** Whether the batch, which began at consumer->began, has run so long that it
  * ends behind the message in hand: others wait for what it has locked. */
-bool apply_is_long(const struct consumer *consumer);
+bool units_time_is_up(const struct consumer *consumer);
 
 /** Says in the worker's slot that the calls to come are this consumer's, for
  * messages behind `after` (ATTEMPT_RETRY: for undelivered ones). */
-void apply_set_slot(const struct consumer *consumer, int64_t after);
+void units_set_slot(const struct consumer *consumer, int64_t after);
 
 /** Adds a unit to the batch. */
-void apply_unit_add(struct consumer *consumer, const struct unit *unit);
+void units_add(struct consumer *consumer, const struct unit *unit);
 
-void refused_because(struct consumer *consumer, int64_t tag,
-                     const struct diag *diag, struct failure *failure);
+void units_refusal(struct consumer *consumer, int64_t tag,
+                   const struct diag *diag, struct failure *failure);
 
 #endif

@@ -63,7 +63,7 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     applier_drop_cache(&c->applier);
     /* where it has not moved on, it met its conflicts over the same messages:
      * they count, also when one of them has cost the connection */
-    if (!checkpoint_cache_is_at(c, &c->before))
+    if (!consumer_is_at(c, &c->before))
         c->conflicts = 0;
     copy_positions(&c->before, &c->stored);
     c->may_pipeline = c->per_unit = false;
@@ -97,7 +97,7 @@ static void take_leases(struct consumer *c)
     c->leases.changed = false;
 }
 
-enum status consumer_reload(struct consumer *c, struct diag *diag)
+enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
 {
     bool ran = consumer_runs(c);
     int64_t epoch = c->row.epoch;
@@ -189,14 +189,14 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK)
         status = fire_end(c, diag);
     if (status == STATUS_FENCED)
-        return consumer_reload(c, diag);
+        return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK)
         return status;
     if (!has_unsaved(c) || !consumer_runs(c))
         return STATUS_OK;
-    status = apply_begin(c, &run, &lock, diag);
+    status = transaction_begin(c, &run, &lock, diag);
     if (status == STATUS_FENCED) /* whoever moved them saves them, too */
-        return consumer_reload(c, diag);
+        return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);

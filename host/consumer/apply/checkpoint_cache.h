@@ -33,13 +33,13 @@ bool checkpoint_cache_save_is_due(const struct consumer *consumer,
 
 /** Saves positions that were reached over empty stretches, and ends what is in
  * flight or counted for an attempt that will not be made. Statuses as
- * consumer_step. */
+ * step_consumer. */
 enum status checkpoint_cache_save(struct consumer *consumer,
                                   struct diag *diag) MUST_CHECK;
 
 /** Reads state and checkpoints again, after another owner moved them, the
  * leases have changed, or a connection was lost. */
-enum status consumer_reload(struct consumer *consumer,
-                            struct diag *diag) MUST_CHECK;
+enum status checkpoint_cache_reload(struct consumer *consumer,
+                                    struct diag *diag) MUST_CHECK;
 
 #endif

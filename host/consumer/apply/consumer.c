@@ -128,10 +128,10 @@ bool consumer_is_behind(const struct consumer *c, int64_t mark)
         if (leases_hold(&c->leases, p) && c->reached.position[p] < mark &&
             !c->held.blocked[p])
             return true;
-    return consumer_runs(c) && rebuild_is_read(c);
+    return consumer_runs(c) && consumer_has_replayed(c);
 }
 
-void apply_committed(struct consumer *c)
+void consumer_committed(struct consumer *c)
 {
     c->saved_at = consumer_time(c->env);
     if (c->row.state == CONSUMER_HALTED)
@@ -143,7 +143,7 @@ void apply_committed(struct consumer *c)
             halt_reason_word(c->row.halt_reason), c->name.name);
 }
 
-bool rebuild_is_read(const struct consumer *c)
+bool consumer_has_replayed(const struct consumer *c)
 {
     if (c->replay_through == CHECKPOINT_NONE)
         return false;
@@ -153,8 +153,7 @@ bool rebuild_is_read(const struct consumer *c)
     return true;
 }
 
-bool checkpoint_cache_is_at(const struct consumer *c,
-                            const struct checkpoints *other)
+bool consumer_is_at(const struct consumer *c, const struct checkpoints *other)
 {
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];

@@ -227,14 +227,14 @@ void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);
 
 /** Takes what a commit decided into memory. */
-void apply_committed(struct consumer *consumer);
+void consumer_committed(struct consumer *consumer);
 
 /** Whether the replay has been read to its end in the partitions that are held,
  * and rebuild_finish has to follow. */
-bool rebuild_is_read(const struct consumer *consumer);
+bool consumer_has_replayed(const struct consumer *consumer);
 
 /** Whether `other` has the partitions that are held where memory has them. */
-bool checkpoint_cache_is_at(const struct consumer *consumer,
-                            const struct checkpoints *other);
+bool consumer_is_at(const struct consumer *consumer,
+                    const struct checkpoints *other);
 
 #endif

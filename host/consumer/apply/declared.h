@@ -61,7 +61,7 @@ enum status declared_overtaken(const struct consumer *consumer,
  * In a transaction of its own: whether the consumer may go on by what this
  * process has loaded, after an operator let it run, it was rebuilt, or another
  * process has worked in its partitions. Takes the row as it is now, and
- * clears consumer->unchecked. Statuses as consumer_step.
+ * clears consumer->unchecked. Statuses as step_consumer.
  */
 enum status declared_check_again(struct consumer *consumer,
                                  struct diag *diag) MUST_CHECK;

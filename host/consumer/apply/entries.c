@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-void apply_entry_add(struct consumer *c, const struct undelivered_entry *entry)
+void entries_add(struct consumer *c, const struct undelivered_entry *entry)
 {
     if (c->nentries == c->entries_capacity) {
         c->entries_capacity = c->entries_capacity == 0 ? 16 : 2 * c->nentries;
@@ -15,8 +15,8 @@ void apply_entry_add(struct consumer *c, const struct undelivered_entry *entry)
     c->entries[c->nentries++] = *entry;
 }
 
-const struct failure *apply_keep_failure(struct consumer *c,
-                                         const struct failure *failure)
+const struct failure *entries_keep_failure(struct consumer *c,
+                                           const struct failure *failure)
 {
     struct failure *copy = arena_alloc(&c->arena, sizeof(*copy));
 
@@ -24,9 +24,9 @@ const struct failure *apply_keep_failure(struct consumer *c,
     return copy;
 }
 
-void apply_log_failure(const struct consumer *c, const struct message *message,
-                       enum log_level level, const struct failure *failure,
-                       const char *follows)
+void entries_log_failure(const struct consumer *c,
+                         const struct message *message, enum log_level level,
+                         const struct failure *failure, const char *follows)
 {
     char id[UUID_TEXT_LEN + 1], cause[FAILURE_CAUSE_SIZE];
     const struct log_about about = {
@@ -79,10 +79,10 @@ static void log_entry(const struct consumer *c,
                  e->failure_count);
         break;
     }
-    apply_log_failure(c, e->message, level, e->failure, follows);
+    entries_log_failure(c, e->message, level, e->failure, follows);
 }
 
-void apply_report_entry(struct consumer *c, const struct undelivered_entry *e)
+void entries_report_one(struct consumer *c, const struct undelivered_entry *e)
 {
     observe_failed(c, e->failure);
     if (e->status == UNDELIVERED_FAILED &&
@@ -91,7 +91,7 @@ void apply_report_entry(struct consumer *c, const struct undelivered_entry *e)
     log_entry(c, e);
 }
 
-void apply_report_entries(struct consumer *c)
+void entries_report(struct consumer *c)
 {
     if (c->nentries > 0)
         c->retries.any = true;
@@ -106,32 +106,31 @@ void apply_report_entries(struct consumer *c)
         if (e->failure == NULL ||
             (i > 0 && e->unresolved && e->message == e[-1].message))
             continue;
-        apply_report_entry(c, e);
+        entries_report_one(c, e);
     }
     for (size_t i = 0; i < c->nskipping; i++) {
         const struct skip *skip = &c->skipping[i];
 
         observe_failed(c, skip->failure);
-        apply_log_failure(c, skip->message, LOG_WARN, skip->failure,
-                          "it is skipped");
+        entries_log_failure(c, skip->message, LOG_WARN, skip->failure,
+                            "it is skipped");
     }
 }
 
-void apply_wait_add(struct consumer *c, const struct unit *unit,
-                    enum key_hold hold)
+void entries_add_waiting(struct consumer *c, const struct unit *unit,
+                         enum key_hold hold)
 {
-    apply_entry_add(c,
-                    &(struct undelivered_entry){
-                        .message = unit->message,
-                        .key = unit->key,
-                        .partition = unit->partition,
-                        .status = hold == KEY_DEAD ? UNDELIVERED_DEAD_LETTER_KEY
-                                                   : UNDELIVERED_WAITING,
-                    });
+    entries_add(c, &(struct undelivered_entry){
+                       .message = unit->message,
+                       .key = unit->key,
+                       .partition = unit->partition,
+                       .status = hold == KEY_DEAD ? UNDELIVERED_DEAD_LETTER_KEY
+                                                  : UNDELIVERED_WAITING,
+                   });
 }
 
-void apply_skip_add(struct consumer *c, const struct unit *unit, bool every_key,
-                    const struct failure *failure)
+void entries_add_skip(struct consumer *c, const struct unit *unit,
+                      bool every_key, const struct failure *failure)
 {
     if (c->nskipping == c->skipping_capacity) {
         c->skipping_capacity = c->skipping_capacity == 0 ? 16
@@ -149,7 +148,7 @@ void apply_skip_add(struct consumer *c, const struct unit *unit, bool every_key,
     };
 }
 
-enum status apply_record(struct consumer *c, bool halt, struct diag *diag)
+enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     enum status status;

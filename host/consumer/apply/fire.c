@@ -153,7 +153,7 @@ static void fails(struct consumer *c, struct batch *batch, size_t i,
         .deadline = row,
         .status = again ? DEADLINE_FAILED : DEADLINE_DEAD_LETTER,
         .attempts = attempts,
-        .failure = apply_keep_failure(c, failure),
+        .failure = entries_keep_failure(c, failure),
         .next_at = outcome_retry_at(retry, &row->message, attempts, batch->now),
     };
 }
@@ -282,7 +282,7 @@ static enum status count_attempt(struct consumer *c, struct batch *batch,
     struct failure unknown_cause;
 
     failure_recorded(&unknown_cause, text_of(FAILURE_UNFINISHED));
-    counted.failure = apply_keep_failure(c, &unknown_cause);
+    counted.failure = entries_keep_failure(c, &unknown_cause);
     c->fire.counted = row->id;
     c->fire.counted_attempts = counted.attempts;
     return deadline_fail(c->env->db, c->env->names, &counted, 1, &c->arena,
@@ -314,14 +314,14 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
             fails(c, batch, i, row->attempts, &recorded);
             continue;
         }
-        apply_unit_add(c, &(struct unit){
-                              .message = &row->message,
-                              .key = row->saga_id,
-                              .partition = row->partition,
-                              .attempt = attempt_of(batch, row),
-                              .origin = i,
-                              .deadline = row,
-                          });
+        units_add(c, &(struct unit){
+                         .message = &row->message,
+                         .key = row->saga_id,
+                         .partition = row->partition,
+                         .attempt = attempt_of(batch, row),
+                         .origin = i,
+                         .deadline = row,
+                     });
     }
 }
 
@@ -336,7 +336,7 @@ static enum status record_failed(struct consumer *c, void *arg,
 
     /* what it has run too long for stays due */
     if (c->nunits > 0 && c->units[c->nunits - 1].origin + 1 < batch->count &&
-        apply_is_long(c)) {
+        units_time_is_up(c)) {
         batch->count = c->units[c->nunits - 1].origin + 1;
         batch->whole = false;
     }
@@ -350,11 +350,11 @@ static enum status record_failed(struct consumer *c, void *arg,
 }
 
 static enum status run_units(struct consumer *c, struct batch *batch,
-                             const struct apply_search *search, bool *repeat,
-                             struct diag *diag)
+                             const struct transaction_search *search,
+                             bool *repeat, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    const struct apply_run run = {
+    const struct units_run run = {
         .per_unit = search->per_unit,
         .refused = search->refused,
         .held = &c->held,
@@ -369,10 +369,10 @@ static enum status run_units(struct consumer *c, struct batch *batch,
                                 batch->count * sizeof(*batch->failed));
     batch->fails = arena_alloc(&c->arena, batch->count);
     c->began = clock_monotonic();
-    apply_set_slot(c, ATTEMPT_RETRY);
+    units_set_slot(c, ATTEMPT_RETRY);
     undelivered_keys_clear(&c->newly);
     rows_to_units(c, batch);
-    status = apply_units(c, &run, repeat, diag);
+    status = units_apply(c, &run, repeat, diag);
     if (status != STATUS_OK || *repeat)
         return status;
     if (!batch->recorded)
@@ -396,8 +396,8 @@ static size_t limit_of(const struct consumer *c)
 }
 
 static enum status batch_run(struct consumer *c, struct batch *batch,
-                             const struct apply_search *search, bool *repeat,
-                             struct diag *diag)
+                             const struct transaction_search *search,
+                             bool *repeat, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     enum status status = deadline_clock(env->db, env->clock, &batch->now, diag);
@@ -505,16 +505,16 @@ static void found_none(struct consumer *c, int64_t began)
 
 enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct apply_search search = {.per_unit = false};
+    struct transaction_search search = {.per_unit = false};
 
     *worked = false;
-    apply_search_resume(&search, c->fire.conflicts);
+    transaction_search_resume(&search, c->fire.conflicts);
     for (;;) {
         struct checkpoint_lock lock = {.epoch = 0};
         struct batch batch = {.count = 0};
         int64_t began = consumer_time(c->env);
         bool run, repeat;
-        enum status status = apply_begin(c, &run, &lock, diag);
+        enum status status = transaction_begin(c, &run, &lock, diag);
 
         if (status != STATUS_OK || !run)
             return status;
@@ -524,7 +524,7 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
             return STATUS_OK;
         }
         if (status == STATUS_OK && !repeat)
-            status = apply_commit(c, search.per_unit, diag);
+            status = transaction_commit(c, search.per_unit, diag);
         if (!batch.counts)
             c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && batch.counts)
@@ -534,8 +534,8 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
             batch_committed(c, &batch);
             return STATUS_OK;
         }
-        status = apply_search_on(c, &search, status, batch.count <= 1,
-                                 &c->fire.conflicts, diag);
+        status = transaction_search_on(c, &search, status, batch.count <= 1,
+                                       &c->fire.conflicts, diag);
         if (search.split) {
             c->fire.one_by_one = batch.count;
             *worked = status == STATUS_OK;
@@ -557,7 +557,7 @@ enum status fire_end(struct consumer *c, struct diag *diag)
     if (c->fire.counted_attempts == 0)
         return STATUS_OK;
     uuid_format(&c->fire.counted, id);
-    status = apply_begin(c, &run, &lock, diag);
+    status = transaction_begin(c, &run, &lock, diag);
     if (status != STATUS_OK || !run)
         return status;
     status = db_execute(env->db,

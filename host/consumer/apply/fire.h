@@ -48,7 +48,7 @@ bool fire_may(struct consumer *consumer, const struct high_water_mark *mark,
               bool *waits);
 
 /** One transaction. *worked is false when nothing was due. Statuses as
- * consumer_step. */
+ * step_consumer. */
 enum status fire_due(struct consumer *consumer, bool *worked,
                      struct diag *diag) MUST_CHECK;
 

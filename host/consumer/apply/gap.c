@@ -64,7 +64,7 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
                              &stored, &lock, diag);
     /* otherwise somebody else has settled it, or has done something else */
     *settled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&
-               lock.epoch == c->row.epoch && checkpoint_cache_is_at(c, &stored);
+               lock.epoch == c->row.epoch && consumer_is_at(c, &stored);
     checkpoints_free(&stored);
     if (!*settled)
         return status;
@@ -89,5 +89,5 @@ enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)
         return status;
     if (settled)
         log_gap(c, start);
-    return consumer_reload(c, diag);
+    return checkpoint_cache_reload(c, diag);
 }

@@ -52,7 +52,7 @@ static void align_message(struct consumer *c,
     *entry = (struct undelivered_entry){
         .status = UNDELIVERED_FAILED,
         .failure_count = first->failure_count,
-        .failure = apply_keep_failure(c, &failure),
+        .failure = entries_keep_failure(c, &failure),
         .next_retry_at = first->next_retry_at,
     };
     for (size_t i = 0; i < count; i++)

@@ -37,7 +37,7 @@ static enum error_policy decide(struct consumer *c, const struct unit *unit,
     if (ops->on_error(c->applier.self, unit, failures, failure, &policy,
                       &refused) == STATUS_OK)
         return policy;
-    apply_log_failure(
+    entries_log_failure(
         c, unit->message, LOG_ERROR, &refused,
         "on_error returned no valid policy, so the consumer halts");
     return ON_ERROR_HALT;
@@ -61,7 +61,7 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
                 .partition = unit->partition,
                 /* what was not tried costs no attempt */
                 .failure_count = failure->waits ? failures - 1 : failures,
-                .failure = apply_keep_failure(c, failure),
+                .failure = entries_keep_failure(c, failure),
                 .unresolved = unresolved,
             },
     };

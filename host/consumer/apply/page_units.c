@@ -29,14 +29,14 @@ static void take_key(void *arg, struct text key)
     if (sink->lock->skipped &&
         skips_hold(&c->skips, sink->message->position, key))
         return;
-    apply_unit_add(c, &(struct unit){
-                          .message = sink->message,
-                          .key = arena_copy(&c->arena, key),
-                          .partition = partition,
-                          .attempt = 1,
-                          .recorded = recorded_of(sink->recorded, sink->message,
-                                                  key, partition),
-                      });
+    units_add(c, &(struct unit){
+                     .message = sink->message,
+                     .key = arena_copy(&c->arena, key),
+                     .partition = partition,
+                     .attempt = 1,
+                     .recorded = recorded_of(sink->recorded, sink->message, key,
+                                             partition),
+                 });
 }
 
 /* A message whose keys cannot be told: recorded in every partition that met
@@ -53,12 +53,12 @@ static void unresolved(struct consumer *c, const struct message *message,
     struct outcome outcome = outcome_of(c, &unit, 1, true, failure);
 
     if (outcome.skip) {
-        apply_skip_add(c, &unit, true, outcome.entry.failure);
+        entries_add_skip(c, &unit, true, outcome.entry.failure);
         return;
     }
     for (size_t i = 0; i < poll->npartitions; i++) {
         outcome.entry.partition = (int)poll->partitions[i];
-        apply_entry_add(c, &outcome.entry);
+        entries_add(c, &outcome.entry);
     }
 }
 
@@ -84,8 +84,8 @@ static void recorded_before(struct consumer *c, const struct message *message,
 
         if (recorded_in(recorded, message, entry.partition))
             continue;
-        entry.failure = apply_keep_failure(c, &failure);
-        apply_entry_add(c, &entry);
+        entry.failure = entries_keep_failure(c, &failure);
+        entries_add(c, &entry);
     }
 }
 
@@ -134,14 +134,14 @@ enum status page_units(struct consumer *c, const struct poll *poll,
 
             if (key.data != NULL &&
                 (!lock->skipped || !skips_hold(&c->skips, m->position, key)))
-                apply_unit_add(c, &(struct unit){
-                                      .message = m,
-                                      .key = key,
-                                      .partition = m->partition,
-                                      .attempt = 1,
-                                      .recorded = recorded_of(recorded, m, key,
-                                                              m->partition),
-                                  });
+                units_add(c, &(struct unit){
+                                 .message = m,
+                                 .key = key,
+                                 .partition = m->partition,
+                                 .attempt = 1,
+                                 .recorded = recorded_of(recorded, m, key,
+                                                         m->partition),
+                             });
             continue;
         }
         sink.message = m;
@@ -156,7 +156,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
             return diag_set(diag, status, "%s", failure.reason);
         /* a key function may make many of one, or take its time: the
          * transaction stays short */
-        if (c->nunits >= UNITS_PER_MESSAGE * c->limit || apply_is_long(c)) {
+        if (c->nunits >= UNITS_PER_MESSAGE * c->limit || units_time_is_up(c)) {
             *through = m->position;
             return STATUS_OK;
         }

@@ -114,7 +114,7 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     status = db_commit_end(c->env->db, NULL, diag);
     if (status == STATUS_OK) {
         observe_applied(c, (int64_t)pending_commit->messages);
-        apply_committed(c);
+        consumer_committed(c);
         consumer_adapt(c, pending_commit->page,
                        clock_monotonic() - pending_commit->sent_at,
                        pending_commit->backlog);

@@ -397,7 +397,7 @@ static enum status run_reset(struct consumer *c, locked_fn fn,
 
     c->applier.ops->end(c->applier.self);
     if (status == STATUS_OK)
-        status = consumer_reload(c, diag);
+        status = checkpoint_cache_reload(c, diag);
     return status;
 }
 
@@ -511,7 +511,7 @@ static enum status await_others(struct consumer *c, bool *read,
     if (status != STATUS_OK || *read)
         return status;
     if (lock.epoch != c->row.epoch || lock.replay_through != c->replay_through)
-        return consumer_reload(c, diag);
+        return checkpoint_cache_reload(c, diag);
     c->finish_at = consumer_time(env) + FINISH_PAUSE_US;
     return STATUS_OK;
 }
@@ -533,7 +533,7 @@ static enum status finish_step(struct consumer *c, bool *more,
         return status;
     if (!read) {
         *more = true;
-        return consumer_reload(c, diag);
+        return checkpoint_cache_reload(c, diag);
     }
     return STATUS_OK;
 }
@@ -546,7 +546,7 @@ enum status rebuild_finish(struct consumer *c, bool *worked, struct diag *diag)
 
     *worked = false;
     if (status != STATUS_OK || c->row.state != CONSUMER_RUNNING ||
-        !rebuild_is_read(c))
+        !consumer_has_replayed(c))
         return status;
     status = await_others(c, &read, diag);
     if (status != STATUS_OK || !read)

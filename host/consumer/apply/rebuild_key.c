@@ -18,12 +18,12 @@ static void take_key(void *arg, struct text key)
     const struct key_search *search = arg;
 
     if (text_equal(key, search->key))
-        apply_unit_add(search->consumer, &(struct unit){
-                                             .message = search->message,
-                                             .key = search->key,
-                                             .partition = search->partition,
-                                             .attempt = 1,
-                                         });
+        units_add(search->consumer, &(struct unit){
+                                        .message = search->message,
+                                        .key = search->key,
+                                        .partition = search->partition,
+                                        .attempt = 1,
+                                    });
 }
 
 /* What of the page waits until its keys can be told, in the order of positions:

@@ -102,7 +102,7 @@ bool recorded_in(const struct recorded *recorded, const struct message *message,
     return false;
 }
 
-bool recovery_page_counts(const struct undelivered_recorded *row)
+bool recorded_counts_page(const struct undelivered_recorded *row)
 {
     return row->status == UNDELIVERED_FAILED &&
            text_equal(row->reason, text_of(FAILURE_UNFINISHED_PAGE));

@@ -45,6 +45,6 @@ bool recorded_in(const struct recorded *recorded, const struct message *message,
                  int partition);
 
 /** Whether the row counts a page, of whatever partitions. */
-bool recovery_page_counts(const struct undelivered_recorded *row);
+bool recorded_counts_page(const struct undelivered_recorded *row);
 
 #endif

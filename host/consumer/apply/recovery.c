@@ -267,7 +267,7 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
         status = read_page(c, poll, diag);
     if (status != STATUS_OK || c->page.count == 0) /* it is gone meanwhile */
         return status;
-    status = apply_begin(c, go, &lock, diag);
+    status = transaction_begin(c, go, &lock, diag);
     if (status != STATUS_OK || !*go)
         return status;
     if (lock.undelivered)
@@ -378,7 +378,7 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
         c->counted.position = 0;
     if (status != STATUS_OK || c->counted.position == 0)
         return status;
-    status = apply_begin(c, &run, &lock, diag);
+    status = transaction_begin(c, &run, &lock, diag);
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);

@@ -36,7 +36,7 @@ bool recovery_is_of(const struct consumer *consumer, const struct poll *poll);
 /**
  * Before a page of `poll`: takes of it what is to be applied now, all of it or
  * one message, and counts that in a transaction of its own. *go is false when
- * nothing is to be applied now (paused or halted). Statuses as apply_page.
+ * nothing is to be applied now (paused or halted). Statuses as page_apply.
  */
 enum status recovery_begin_page(struct consumer *consumer,
                                 const struct poll *poll, bool *go,

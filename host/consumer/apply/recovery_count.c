@@ -84,7 +84,7 @@ bool recovery_count_tries(struct consumer *c, const struct message *m,
 
     for (size_t i = 0; i < recorded->count; i++)
         if (recorded->rows[i].position == m->position &&
-            !recovery_page_counts(&recorded->rows[i]))
+            !recorded_counts_page(&recorded->rows[i]))
             return false;
     return c->own_key || (key.data != NULL &&
                           undelivered_keys_held(&c->held, key) == KEY_FREE);
@@ -107,7 +107,7 @@ enum status recovery_count_queue(struct consumer *c, const struct poll *poll,
         .partition = counted_partition(c, poll, m),
         .status = UNDELIVERED_FAILED,
         .failure_count = 1,
-        .failure = apply_keep_failure(c, &failure),
+        .failure = entries_keep_failure(c, &failure),
         .next_retry_at = outcome_retry_at(&c->policy.retry, m, 1, now),
         .unresolved = c->own_key,
     };
@@ -162,7 +162,7 @@ enum status recovery_count_row(struct consumer *c,
     *entry = (struct undelivered_entry){
         .status = UNDELIVERED_FAILED, /* and due at once */
         .failure_count = failures,
-        .failure = apply_keep_failure(c, &failure),
+        .failure = entries_keep_failure(c, &failure),
     };
     failed = arena_alloc(&c->arena, (count + 1) * sizeof(*failed));
     for (size_t i = 0; i < count; i++)

@@ -12,7 +12,7 @@
 bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
                           const struct undelivered_recorded *row)
 {
-    return recovery_page_counts(row) && poll_has(poll, row->partition) &&
+    return recorded_counts_page(row) && poll_has(poll, row->partition) &&
            row->position > c->stored.position[row->partition];
 }
 
@@ -74,7 +74,7 @@ static void begin(struct count *count, const struct poll *poll,
     struct failure failure;
 
     failure_recorded(&failure, text_of(FAILURE_UNFINISHED_PAGE));
-    count->failure = apply_keep_failure(c, &failure);
+    count->failure = entries_keep_failure(c, &failure);
     count->done = arena_alloc_zero(&c->arena,
                                    partitions * sizeof(*count->done));
     count->entries = arena_alloc(&c->arena,
@@ -127,7 +127,7 @@ enum status recovery_page_undo_count(struct consumer *c,
 
         if (recovery_page_is_row(c, poll, row))
             ids[nids++] = arena_copy(&c->arena, text_of(row->id));
-        else if (!recovery_page_counts(row) || poll_has(poll, row->partition))
+        else if (!recorded_counts_page(row) || poll_has(poll, row->partition))
             recorded->rows[left++] = *row;
     }
     recorded->count = left;
@@ -171,7 +171,7 @@ enum status recovery_page_end(struct consumer *c, struct diag *diag)
 
     if (c->counted.page_through == 0)
         return STATUS_OK;
-    status = apply_begin(c, &run, &lock, diag);
+    status = transaction_begin(c, &run, &lock, diag);
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);

@@ -51,13 +51,13 @@ static int attempt_of(const struct undelivered_row *row)
 static void add_unit(struct consumer *c, struct retry *attempt, size_t origin,
                      struct text key)
 {
-    apply_unit_add(c, &(struct unit){
-                          .message = &attempt->row->message,
-                          .key = key,
-                          .partition = attempt->row->partition,
-                          .attempt = attempt_of(attempt->row),
-                          .origin = origin,
-                      });
+    units_add(c, &(struct unit){
+                     .message = &attempt->row->message,
+                     .key = key,
+                     .partition = attempt->row->partition,
+                     .attempt = attempt_of(attempt->row),
+                     .origin = origin,
+                 });
     attempt->units++;
 }
 
@@ -94,8 +94,8 @@ static enum key_hold row_fails(struct consumer *c, struct retry *attempt,
     attempt->failed = true;
     attempt->outcome = outcome_of(c, &unit, failures, row->unresolved, failure);
     if (attempt->outcome.skip)
-        apply_skip_add(c, &unit, row->unresolved,
-                       attempt->outcome.entry.failure);
+        entries_add_skip(c, &unit, row->unresolved,
+                         attempt->outcome.entry.failure);
     return attempt->outcome.hold;
 }
 
@@ -108,9 +108,9 @@ static enum key_hold key_fails(struct consumer *c, struct retry *attempt,
     struct outcome outcome = outcome_of(c, u, u->attempt, false, failure);
 
     if (outcome.skip)
-        apply_skip_add(c, u, false, outcome.entry.failure);
+        entries_add_skip(c, u, false, outcome.entry.failure);
     else
-        apply_entry_add(c, &outcome.entry);
+        entries_add(c, &outcome.entry);
     attempt->apart = true;
     attempt->done++;
     return outcome.hold;
@@ -136,7 +136,7 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
 
     if (!attempt->row->unresolved)
         return; /* its row stays as it is */
-    apply_wait_add(c, u, hold);
+    entries_add_waiting(c, u, hold);
     attempt->apart = true;
     attempt->done++;
 }
@@ -233,7 +233,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             (void)row_fails(c, attempt, attempt_of(row), &failure);
         else if (status != STATUS_OK)
             return diag_set(diag, status, "%s", failure.reason);
-        if (apply_is_long(c)) { /* the rows behind it stay due */
+        if (units_time_is_up(c)) { /* the rows behind it stay due */
             batch->whole = batch->whole && i + 1 == batch->count;
             batch->count = i + 1;
         }
@@ -279,7 +279,7 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
         status = checkpoint_still(env->db, env->catalog, c->row.id,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
-        status = apply_record(c, halt, diag);
+        status = entries_record(c, halt, diag);
     return status;
 }
 
@@ -325,10 +325,10 @@ static bool counts_first(const struct consumer *c, struct batch *batch)
 
 static enum status batch_run(struct consumer *c, struct batch *batch,
                              const struct checkpoint_lock *lock,
-                             const struct apply_search *search, bool *repeat,
-                             struct diag *diag)
+                             const struct transaction_search *search,
+                             bool *repeat, struct diag *diag)
 {
-    const struct apply_run run = {
+    const struct units_run run = {
         .per_unit = search->per_unit,
         .refused = search->refused,
         .done = unit_done,
@@ -344,7 +344,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
 
     *repeat = false;
     c->began = clock_monotonic();
-    apply_set_slot(c, ATTEMPT_RETRY);
+    units_set_slot(c, ATTEMPT_RETRY);
     batch->count = 0;
     c->retries.any = lock->undelivered;
     c->retries.next_at = INT64_MAX;
@@ -376,7 +376,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     status = rows_to_units(c, batch, diag);
     units = c->nunits;
     if (status == STATUS_OK)
-        status = apply_units(c, &run, repeat, diag);
+        status = units_apply(c, &run, repeat, diag);
     batch->whole = batch->whole && c->nunits == units;
     if (status == STATUS_OK && !*repeat)
         status = settle_rows(c, batch, diag);
@@ -436,23 +436,23 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
             (i > 0 && a->row->unresolved && a[-1].failed &&
              a[-1].row->message.position == a->row->message.position))
             continue;
-        apply_report_entry(c, &a->outcome.entry);
+        entries_report_one(c, &a->outcome.entry);
     }
-    apply_report_entries(c);
-    apply_committed(c);
+    entries_report(c);
+    consumer_committed(c);
 }
 
 enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct apply_search search = {.per_unit = false};
+    struct transaction_search search = {.per_unit = false};
 
     *worked = false;
-    apply_search_resume(&search, c->retries.conflicts);
+    transaction_search_resume(&search, c->retries.conflicts);
     for (;;) {
         struct checkpoint_lock lock = {.epoch = 0};
         struct batch batch = {.count = 0};
         bool run, repeat;
-        enum status status = apply_begin(c, &run, &lock, diag);
+        enum status status = transaction_begin(c, &run, &lock, diag);
 
         if (status != STATUS_OK || !run)
             return status;
@@ -465,7 +465,7 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
             return STATUS_OK;
         }
         if (status == STATUS_OK && !repeat)
-            status = apply_commit(c, search.per_unit, diag);
+            status = transaction_commit(c, search.per_unit, diag);
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && batch.prepares)
             continue;
@@ -474,8 +474,8 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
             batch_committed(c, &batch);
             return STATUS_OK;
         }
-        status = apply_search_on(c, &search, status, batch.count <= 1,
-                                 &c->retries.conflicts, diag);
+        status = transaction_search_on(c, &search, status, batch.count <= 1,
+                                       &c->retries.conflicts, diag);
         if (search.split) {
             c->retries.one_by_one = batch.count;
             *worked = status == STATUS_OK;

@@ -7,7 +7,7 @@
 
 #include "consumer/apply/consumer.h"
 
-/** *worked says whether there was anything due. Statuses as consumer_step. */
+/** *worked says whether there was anything due. Statuses as step_consumer. */
 enum status retry_due(struct consumer *consumer, bool *worked,
                       struct diag *diag) MUST_CHECK;
 

@@ -11,7 +11,7 @@
 #include "consumer/apply/recovery.h"
 #include "consumer/apply/retry_turn.h"
 
-enum status consumer_check(struct consumer *c, struct diag *diag)
+enum status step_check(struct consumer *c, struct diag *diag)
 {
     return c->unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
@@ -81,13 +81,13 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     status = fire_turn(c, mark, worked, diag);
     if (status != STATUS_OK || *worked || !consumer_runs(c))
         return status;
-    if (pending_commit_is_of(c) && rebuild_is_read(c)) {
+    if (pending_commit_is_of(c) && consumer_has_replayed(c)) {
         status = pending_commit_wait(c->env->pending_commit, &undone, diag);
         *worked = undone;
         if (status != STATUS_OK || undone)
             return status;
     }
-    if (rebuild_is_read(c))
+    if (consumer_has_replayed(c))
         return rebuild_finish(c, worked, diag);
     if (gap_is_met(c, mark->start)) {
         *worked = true;
@@ -136,7 +136,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     }
     checkpoint_cache_begin_page(c);
     began = clock_monotonic();
-    status = apply_page(c, &poll, diag);
+    status = page_apply(c, &poll, diag);
     if (status == STATUS_OK && c->one_by_one == 0 && !recovering &&
         !pending_commit_is_of(c))
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
@@ -148,7 +148,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     return status;
 }
 
-enum status consumer_step(struct consumer *c,
+enum status step_consumer(struct consumer *c,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag)
 {

@@ -9,10 +9,9 @@
 /**
  * Whether it may go on by what this process has loaded, where somebody has let
  * it run or rebuilt it since that was last looked at. Statuses as
- * consumer_step, which does the same.
+ * step_consumer, which does the same.
  */
-enum status consumer_check(struct consumer *consumer,
-                           struct diag *diag) MUST_CHECK;
+enum status step_check(struct consumer *consumer, struct diag *diag) MUST_CHECK;
 
 /**
  * Applies at most one batch up to mark->mark. A consumer that stands below
@@ -21,7 +20,7 @@ enum status consumer_check(struct consumer *consumer,
  * nothing to do (or it is paused or halted). CONFLICT and LOST leave it as
  * before the batch: the caller backs off, or reconnects and reloads.
  */
-enum status consumer_step(struct consumer *consumer,
+enum status step_consumer(struct consumer *consumer,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag) MUST_CHECK;
 

@@ -5,8 +5,8 @@
 
 #include <assert.h>
 
-enum status apply_begin(struct consumer *c, bool *run,
-                        struct checkpoint_lock *lock, struct diag *diag)
+enum status transaction_begin(struct consumer *c, bool *run,
+                              struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     bool undone, own = pending_commit_is_of(c);
@@ -32,8 +32,8 @@ enum status apply_begin(struct consumer *c, bool *run,
         status = diag_set(diag, STATUS_FENCED,
                           "partition %d was taken over by another instance",
                           lost);
-    else if (status == STATUS_OK && (lock->epoch != c->row.epoch ||
-                                     !checkpoint_cache_is_at(c, &stored)))
+    else if (status == STATUS_OK &&
+             (lock->epoch != c->row.epoch || !consumer_is_at(c, &stored)))
         status = diag_set(diag, STATUS_FENCED,
                           "the checkpoints were moved by another process");
     checkpoints_free(&stored);
@@ -52,7 +52,8 @@ enum status apply_begin(struct consumer *c, bool *run,
     return STATUS_OK;
 }
 
-enum status apply_commit(struct consumer *c, bool per_unit, struct diag *diag)
+enum status transaction_commit(struct consumer *c, bool per_unit,
+                               struct diag *diag)
 {
     struct db *db = c->env->db;
     enum status status;
@@ -89,14 +90,14 @@ static bool may_pass(enum status status)
     return status == STATUS_CONFLICT || status == STATUS_LOST;
 }
 
-static void refuse_spent(struct apply_search *search, const char *why)
+static void refuse_spent(struct transaction_search *search, const char *why)
 {
     failure_set(&search->failure, false, "conflict", "%d times in a row: %s",
                 CONFLICTS_ALONE, why);
     search->refused = &search->failure;
 }
 
-void apply_search_resume(struct apply_search *search, int conflicts)
+void transaction_search_resume(struct transaction_search *search, int conflicts)
 {
     if (search->refused == NULL &&
         conflicts >= CONFLICTS_WHOLE + CONFLICTS_ALONE)
@@ -104,9 +105,10 @@ void apply_search_resume(struct apply_search *search, int conflicts)
                              "it was applied");
 }
 
-enum status apply_search_on(struct consumer *c, struct apply_search *search,
-                            enum status status, bool single, int *conflicts,
-                            const struct diag *diag)
+enum status transaction_search_on(struct consumer *c,
+                                  struct transaction_search *search,
+                                  enum status status, bool single,
+                                  int *conflicts, const struct diag *diag)
 {
     db_rollback(c->env->db);
     c->row.state = CONSUMER_RUNNING;
@@ -140,7 +142,7 @@ enum status apply_search_on(struct consumer *c, struct apply_search *search,
     if (c->ended != NULL)
         search->failure = *c->ended;
     else
-        refused_because(c, -1, diag, &search->failure);
+        units_refusal(c, -1, diag, &search->failure);
     search->refused = &search->failure;
     return STATUS_OK;
 }

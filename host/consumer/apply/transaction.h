@@ -8,20 +8,20 @@
 
 /** Begins, locks and compares. *run is false when the consumer is paused or
  * halted, or no partition is held; the transaction is then over. */
-enum status apply_begin(struct consumer *consumer, bool *run,
-                        struct checkpoint_lock *lock,
-                        struct diag *diag) MUST_CHECK;
+enum status transaction_begin(struct consumer *consumer, bool *run,
+                              struct checkpoint_lock *lock,
+                              struct diag *diag) MUST_CHECK;
 
 /** Sends what is queued, within the time of a handler call unless it went out
  * unit by unit, and commits. */
-enum status apply_commit(struct consumer *consumer, bool per_unit,
-                         struct diag *diag) MUST_CHECK;
+enum status transaction_commit(struct consumer *consumer, bool per_unit,
+                               struct diag *diag) MUST_CHECK;
 
 /** How far the search for what is refused has come; all zero at first. */
-struct apply_search {
+struct transaction_search {
     bool per_unit;                 /* unit by unit now */
     bool split;                    /* good one by one, refused together */
-    const struct failure *refused; /* see struct apply_run */
+    const struct failure *refused; /* see struct units_run */
     struct failure failure;        /* that one */
 };
 
@@ -32,13 +32,15 @@ struct apply_search {
  * batch that met some comes back with its status and is to be split, a message
  * that met ten alone counts as failed (design 3). The caller sets it to 0 after
  * a commit. */
-enum status apply_search_on(struct consumer *consumer,
-                            struct apply_search *search, enum status status,
-                            bool single, int *conflicts,
-                            const struct diag *diag) MUST_CHECK;
+enum status transaction_search_on(struct consumer *consumer,
+                                  struct transaction_search *search,
+                                  enum status status, bool single,
+                                  int *conflicts,
+                                  const struct diag *diag) MUST_CHECK;
 
 /** Before an attempt: after as many lost connections as a message may cost, it
  * has failed, and is not run again. */
-void apply_search_resume(struct apply_search *search, int conflicts);
+void transaction_search_resume(struct transaction_search *search,
+                               int conflicts);
 
 #endif

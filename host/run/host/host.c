@@ -138,7 +138,7 @@ static enum status move_saga(struct application *app, struct consumer *c,
                   &(struct log_about){.consumer = c->name.name},
                   "moved %lld instances to table %s", (long long)moved,
                   names_saga_table(names, c->name.name));
-    return consumer_reload(c, diag);
+    return checkpoint_cache_reload(c, diag);
 }
 
 /* A table that on_change lets be made anew comes first: nothing else can. */
@@ -365,7 +365,8 @@ enum status host_reload_all(struct host *host, struct diag *diag)
 
         if (!hosted->started)
             continue;
-        status = consumer_reload(&hosted->declared.consumer, &hosted->error);
+        status = checkpoint_cache_reload(&hosted->declared.consumer,
+                                         &hosted->error);
         status = host_handle_error(host, hosted, status, diag);
     }
     return status;
@@ -426,9 +427,8 @@ static enum status reset_if_asked(struct consumer *consumer, bool *worked,
     return rebuild_reset(consumer, &result, diag);
 }
 
-static enum status step_consumer(struct host *host,
-                                 struct host_consumer *hosted, bool *worked,
-                                 struct diag *diag)
+static enum status run_consumer(struct host *host, struct host_consumer *hosted,
+                                bool *worked, struct diag *diag)
 {
     struct consumer *consumer = &hosted->declared.consumer;
     enum status status = reset_if_asked(consumer, worked, diag);
@@ -445,7 +445,7 @@ static enum status step_consumer(struct host *host,
         status = caller_step(hosted->declared.caller, consumer,
                              &hosted->topic->watch.mark, worked, diag);
     else
-        status = consumer_step(consumer, &hosted->topic->watch.mark, worked,
+        status = step_consumer(consumer, &hosted->topic->watch.mark, worked,
                                diag);
 
     if (status == STATUS_OK && *worked && host->lose_answer)
@@ -455,7 +455,7 @@ static enum status step_consumer(struct host *host,
             log_fenced(host, hosted, diag);
         host_lease_poll_soon(host);
         *worked = true; /* there is more to look at from where it stands */
-        return consumer_reload(consumer, diag);
+        return checkpoint_cache_reload(consumer, diag);
     }
     return status;
 }
@@ -526,12 +526,13 @@ enum status host_step(struct host *host, struct host_progress *progress,
             own = switch_own(host, hosted, &hosted->error);
         hosted->reload |= hosted->declared.consumer.leases.changed;
         if (own == STATUS_OK && hosted->reload) {
-            own = consumer_reload(&hosted->declared.consumer, &hosted->error);
+            own = checkpoint_cache_reload(&hosted->declared.consumer,
+                                          &hosted->error);
             hosted->reload = own != STATUS_OK;
         }
         if (own == STATUS_OK && host_shadow_allows(hosted) &&
             host_sources_allow(host, hosted, &any))
-            own = step_consumer(host, hosted, &worked, &hosted->error);
+            own = run_consumer(host, hosted, &worked, &hosted->error);
         any |= worked;
         if (own == STATUS_OK && worked) {
             hosted->stall_logged = hosted->failed_in_rebuild = false;

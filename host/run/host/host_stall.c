@@ -58,10 +58,11 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
 
     if (!hosted->started)
         return host_start_late(host, hosted, &hosted->error);
-    status = consumer_reload(&hosted->declared.consumer, &hosted->error);
+    status = checkpoint_cache_reload(&hosted->declared.consumer,
+                                     &hosted->error);
     hosted->reload = status != STATUS_OK;
     if (status == STATUS_OK)
-        status = consumer_check(&hosted->declared.consumer, &hosted->error);
+        status = step_check(&hosted->declared.consumer, &hosted->error);
     return status;
 }
 
