@@ -1,7 +1,7 @@
 #include "admin/pool.h"
 
 #include "base/memory.h"
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>

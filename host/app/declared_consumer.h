@@ -7,7 +7,7 @@
 #define HOST_APP_DECLARED_CONSUMER_H
 
 #include "app/application.h"
-#include "consumer/apply/consumer.h"
+#include "consumer/core/consumer.h"
 #include "model/effect/effects.h"
 
 struct listener;

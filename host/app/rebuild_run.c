@@ -3,10 +3,10 @@
 #include "app/declared_table.h"
 #include "app/side_by_side.h"
 #include "base/memory.h"
-#include "consumer/apply/rebuild.h"
-#include "consumer/apply/rebuild_key.h"
-#include "consumer/apply/sources.h"
-#include "consumer/apply/start.h"
+#include "consumer/core/sources.h"
+#include "consumer/run/rebuild.h"
+#include "consumer/run/rebuild_key.h"
+#include "consumer/run/start.h"
 #include "sql_statements.h"
 
 /* How long a rebuild that met another transaction is tried again. */

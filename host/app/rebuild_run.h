@@ -7,7 +7,7 @@
 
 #include "app/application.h"
 #include "app/declared_consumer.h"
-#include "consumer/apply/rebuild.h"
+#include "consumer/run/rebuild.h"
 
 struct rebuild_order {
     const char *consumer; /* its name */

@@ -6,7 +6,7 @@
 #ifndef HOST_JOB_JOB_LANE_H
 #define HOST_JOB_JOB_LANE_H
 
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 #include "model/effect/listener.h"
 #include "model/typed/job_store.h"
 

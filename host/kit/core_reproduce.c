@@ -2,7 +2,7 @@
 
 #include "app/declared_consumer.h"
 #include "base/hash.h"
-#include "consumer/apply/trial.h"
+#include "consumer/core/trial.h"
 #include "db/table_rows.h"
 #include "kit/core_module.h"
 #include "kit/test_host.h"

@@ -5,7 +5,7 @@
 #ifndef HOST_MODEL_HANDLER_UNIT_H
 #define HOST_MODEL_HANDLER_UNIT_H
 
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "model/handler.h"
 
 /** As applier_ops.keys. */

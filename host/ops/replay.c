@@ -1,8 +1,8 @@
 #include "ops/replay.h"
 
 #include "base/hash.h"
-#include "consumer/apply/apply_units.h"
-#include "consumer/apply/recorded.h"
+#include "consumer/batch/units.h"
+#include "consumer/core/recorded.h"
 #include "model/handler_unit.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"

@@ -2,7 +2,7 @@
 
 #include "app/declared_table.h"
 #include "base/memory.h"
-#include "consumer/apply/trial.h"
+#include "consumer/core/trial.h"
 #include "db/table_rows.h"
 #include "db/url.h"
 #include "model/projection/projection.h"

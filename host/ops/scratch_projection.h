@@ -7,7 +7,7 @@
 #define HOST_OPS_SCRATCH_PROJECTION_H
 
 #include "app/application.h"
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 
 struct scratch_projection;
 

@@ -3,8 +3,8 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/memory.h"
-#include "consumer/apply/pending_commit.h"
-#include "consumer/apply/step.h"
+#include "consumer/batch/pending_commit.h"
+#include "consumer/run/step.h"
 
 #include <stdio.h>
 

@@ -10,7 +10,7 @@
 #ifndef HOST_OUTBOX_ROUTE_H
 #define HOST_OUTBOX_ROUTE_H
 
-#include "consumer/apply/consumer.h"
+#include "consumer/core/consumer.h"
 #include "model/handler.h"
 #include "outbox/sender.h"
 

@@ -1,7 +1,7 @@
 #include "outcall/caller.h"
 
 #include "base/memory.h"
-#include "consumer/apply/step.h"
+#include "consumer/run/step.h"
 #include "outcall/journal.h"
 #include "outcall/rate.h"
 

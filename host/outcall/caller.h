@@ -6,7 +6,7 @@
 #ifndef HOST_OUTCALL_CALLER_H
 #define HOST_OUTCALL_CALLER_H
 
-#include "consumer/apply/consumer.h"
+#include "consumer/core/consumer.h"
 #include "model/effect/listener.h"
 
 struct caller;

@@ -19,7 +19,7 @@
 #include "script/vm/source_set.h"
 #include "topic/append.h"
 
-struct attempt_slot; /* consumer/apply/attempt_slot.h */
+struct attempt_slot; /* consumer/core/attempt_slot.h */
 struct script;       /* script/script.c */
 
 struct script_limits {

@@ -4,7 +4,7 @@
  * next retry has a time.
  */
 #include "base/clock.h"
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 
 #include <stdlib.h>
 #include <string.h>

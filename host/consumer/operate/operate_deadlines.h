@@ -1,7 +1,7 @@
 /*
  * Operate deadlines -- what an operator sees of the deadlines of sagas and does
  * to them, whether a host runs or not: who holds the saga's partition fires
- * what was made due, when it looks (consumer/apply/fire.h). The numbers of the
+ * what was made due, when it looks (consumer/run/fire.h). The numbers of the
  * verbs stand in the statements deadlines_last and deadlines_page_end.
  */
 #ifndef HOST_CONSUMER_OPERATE_OPERATE_DEADLINES_H

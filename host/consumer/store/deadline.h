@@ -2,7 +2,7 @@
  * Deadline -- rows of SAGA_DEADLINES as the consumer of a saga fires them: what
  * is due in the partitions it holds, when the next one is, and what becomes of
  * those that failed. What handlers set and cancel is
- * model/saga/saga_deadline.h; when to fire is decided in consumer/apply/fire.c.
+ * model/saga/saga_deadline.h; when to fire is decided in consumer/run/fire.c.
  *
  * Times are the database's clock plus the clock_offset (deadline_clock): hosts
  * whose clocks differ, or step, fire at the same moment.

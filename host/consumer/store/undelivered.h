@@ -2,7 +2,7 @@
  * Undelivered messages -- what a consumer could not apply yet, one row per
  * message and key with a copy of the message, so that the topic may forget
  * it. How a message enters and leaves each status is decided in
- * consumer/apply/apply.c and consumer/apply/retry.c.
+ * consumer/run/page.c and consumer/run/retry.c.
  */
 #ifndef HOST_CONSUMER_STORE_UNDELIVERED_H
 #define HOST_CONSUMER_STORE_UNDELIVERED_H

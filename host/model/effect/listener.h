@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_EFFECT_LISTENER_H
 #define HOST_MODEL_EFFECT_LISTENER_H
 
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "model/effect/effects.h"
 #include "model/handler.h"
 

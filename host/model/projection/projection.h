@@ -10,7 +10,7 @@
 #define HOST_MODEL_PROJECTION_PROJECTION_H
 
 #include "base/clock.h"
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "model/handler.h"
 #include "schema/names.h"
 

@@ -6,7 +6,7 @@
 #define HOST_MODEL_PROJECTION_READ_MODEL_TABLE_H
 
 #include "base/arena.h"
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "db/db.h"
 #include "model/declaration.h"
 #include "schema/names.h"

@@ -7,7 +7,7 @@
 #ifndef HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 #define HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "model/handler.h"
 
 struct sql_projection; /* model/projection/sql_projection.c */

@@ -15,7 +15,7 @@
 
 #include "base/log.h"
 #include "base/map.h"
-#include "consumer/apply/applier.h"
+#include "consumer/core/applier.h"
 #include "model/effect/effects.h"
 #include "model/handler.h"
 #include "model/saga/saga_deadline.h"

@@ -1,9 +1,9 @@
 #include "run/host/host_lease.h"
 
 #include "base/memory.h"
-#include "consumer/apply/attempt_slot.h"
-#include "consumer/apply/checkpoint_cache.h"
-#include "consumer/apply/pending_commit.h"
+#include "consumer/batch/pending_commit.h"
+#include "consumer/core/attempt_slot.h"
+#include "consumer/run/checkpoint_cache.h"
 #include "outbox/route.h"
 #include "run/host/host_parts.h"
 

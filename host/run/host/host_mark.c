@@ -1,6 +1,6 @@
 #include "base/memory.h"
-#include "consumer/apply/fire.h"
-#include "consumer/apply/pending_commit.h"
+#include "consumer/batch/pending_commit.h"
+#include "consumer/run/fire.h"
 #include "run/host/host_parts.h"
 
 /* How old a mark may be while some consumers have a backlog and others wait. */

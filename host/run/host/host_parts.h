@@ -9,7 +9,7 @@
 
 #include "app/declared_consumer.h"
 #include "base/backoff.h"
-#include "consumer/apply/pending_commit.h"
+#include "consumer/batch/pending_commit.h"
 #include "run/host/host.h"
 #include "run/host/host_inbox.h"
 #include "run/host/host_jobs.h"

@@ -1,5 +1,5 @@
 #include "base/buffer.h"
-#include "consumer/apply/retry_turn.h"
+#include "consumer/run/retry_turn.h"
 #include "consumer/store/undelivered.h"
 #include "run/host/host_parts.h"
 

@@ -1,5 +1,5 @@
-#include "consumer/apply/fire.h"
-#include "consumer/apply/retry_turn.h"
+#include "consumer/run/fire.h"
+#include "consumer/run/retry_turn.h"
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 

@@ -2,8 +2,8 @@
 
 #include "app/side_by_side.h"
 #include "base/memory.h"
-#include "consumer/apply/checkpoint_cache.h"
-#include "consumer/apply/pending_commit.h"
+#include "consumer/batch/pending_commit.h"
+#include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
 

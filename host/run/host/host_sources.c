@@ -1,6 +1,6 @@
-/* The workers of a consumer, one per source: see consumer/apply/sources.h. */
+/* The workers of a consumer, one per source: see consumer/core/sources.h. */
 #include "base/memory.h"
-#include "consumer/apply/sources.h"
+#include "consumer/core/sources.h"
 #include "run/host/host_parts.h"
 
 struct host_consumer *host_make_consumers(struct host *host,

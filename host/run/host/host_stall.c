@@ -1,5 +1,5 @@
-#include "consumer/apply/checkpoint_cache.h"
-#include "consumer/apply/step.h"
+#include "consumer/run/checkpoint_cache.h"
+#include "consumer/run/step.h"
 #include "run/host/host_parts.h"
 #include "run/host/host_shadow.h"
 

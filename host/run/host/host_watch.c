@@ -1,8 +1,8 @@
 #include "base/arena.h"
 #include "base/hash.h"
-#include "consumer/apply/fire.h"
-#include "consumer/apply/pending_commit.h"
-#include "consumer/apply/retry_turn.h"
+#include "consumer/batch/pending_commit.h"
+#include "consumer/run/fire.h"
+#include "consumer/run/retry_turn.h"
 #include "consumer/store/deadline.h"
 #include "run/host/host_parts.h"
 

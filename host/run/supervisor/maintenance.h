@@ -13,7 +13,7 @@
 #include "app/script_record.h"
 #include "base/uuid.h"
 #include "config/settings.h"
-#include "consumer/apply/crash_record.h"
+#include "consumer/recovery/crash_record.h"
 
 #include <uv.h>
 

@@ -8,7 +8,7 @@
 #include "base/backoff.h"
 #include "base/digest.h"
 #include "base/uuid.h"
-#include "consumer/apply/crash_record.h"
+#include "consumer/recovery/crash_record.h"
 #include "ipc/channel.h"
 #include "ipc/shared_memory.h"
 #include "run/supervisor/worker_watch.h"

@@ -1,7 +1,7 @@
 #include "run/worker/worker.h"
 
 #include "app/application.h"
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 #include "ipc/channel.h"
 #include "ipc/shared_memory.h"
 #include "run/host/host.h"

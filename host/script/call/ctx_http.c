@@ -1,6 +1,6 @@
 #include "script/call/ctx_http.h"
 
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 #include "outcall/journal.h"
 #include "script/call/ctx_effect.h"
 #include "script/call/ctx_internal.h"

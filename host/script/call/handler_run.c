@@ -1,6 +1,6 @@
 #include "script/call/handler_run.h"
 
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"
 #include "script/call/returned.h"

@@ -2,7 +2,7 @@
  * Attempt slot: what a worker says of its call comes across whole or not at
  * all, and what no worker writes is refused.
  */
-#include "consumer/apply/attempt_slot.h"
+#include "consumer/core/attempt_slot.h"
 
 #include "base/clock.h"
 

@@ -1,4 +1,4 @@
-#include "consumer/apply/batch_target.h"
+#include "consumer/core/batch_target.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -6,10 +6,10 @@
 #include "topic_fixture.h"
 
 #include "base/hash.h"
-#include "consumer/apply/crash_record.h"
-#include "consumer/apply/recorded.h"
-#include "consumer/apply/recovery.h"
-#include "consumer/apply/recovery_page.h"
+#include "consumer/core/recorded.h"
+#include "consumer/recovery/crash_record.h"
+#include "consumer/recovery/recovery.h"
+#include "consumer/recovery/recovery_page.h"
 #include "consumer/store/registry.h"
 #include "topic/event_page.h"
 

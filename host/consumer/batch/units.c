@@ -1,0 +1,276 @@
+#include "consumer/batch/units.h"
+
+#include "base/memory.h"
+#include "consumer/batch/entries.h"
+#include "consumer/core/attempt_slot.h"
+#include "consumer/core/observe.h"
+
+void units_add(struct consumer *c, const struct unit *unit)
+{
+    if (c->nunits == c->units_capacity) {
+        c->units_capacity = c->units_capacity == 0 ? 512 : 2 * c->nunits;
+        c->units = mem_grow(c->units, c->units_capacity, sizeof(*c->units));
+    }
+    c->units[c->nunits++] = *unit;
+}
+
+void units_set_slot(const struct consumer *c, int64_t after)
+{
+    attempt_slot_consumer(c->env->slot, &(struct attempt_consumer){
+                                            .type = c->name.type,
+                                            .name = c->name.name,
+                                            .source = c->source,
+                                            .id = c->row.id,
+                                            .epoch = c->row.epoch,
+                                            .after = after,
+                                            .retry = c->policy.retry,
+                                        });
+}
+
+/* A batch that has run so long takes no further message. */
+#define LONGEST_US CLOCK_SECOND
+
+bool units_time_is_up(const struct consumer *c)
+{
+    return clock_monotonic() - c->began >= LONGEST_US;
+}
+
+/* True when the batch ends before the unit, the first one of its message. */
+static bool ends_before(struct consumer *c, size_t unit)
+{
+    if (unit == 0 || c->units[unit].message == c->units[unit - 1].message ||
+        !units_time_is_up(c))
+        return false;
+    c->nunits = unit;
+    return true;
+}
+
+/* Why a refused statement (by its tag) or commit (tag -1) fails a unit. */
+void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
+                   struct failure *failure)
+{
+    const char *where = tag >= 0 ? c->applier.ops->where(c->applier.self, tag)
+                                 : "";
+    const char *class = diag->status == STATUS_UNIQUE   ? "unique"
+                        : diag->status == STATUS_FAILED ? "timeout"
+                                                        : "sql";
+
+    failure_set(failure, false, class, "%s%s%s", where,
+                where[0] != '\0' ? ": " : "", diag->message);
+}
+
+static void unit_failed(struct consumer *c, const struct units_run *run,
+                        size_t unit, const struct failure *failure)
+{
+    enum key_hold hold = run->fails(c, run->arg, unit, failure);
+
+    if (hold != KEY_FREE)
+        undelivered_keys_hold(&c->newly, c->units[unit].key, hold);
+}
+
+static void unit_done(struct consumer *c, const struct units_run *run,
+                      size_t unit)
+{
+    if (run->done != NULL)
+        run->done(c, run->arg, unit);
+}
+
+/* True when the unit has to wait, and was told so; or it waits in its row, and
+ * those behind it wait with it. */
+static bool unit_waits(struct consumer *c, const struct units_run *run,
+                       size_t unit)
+{
+    const struct undelivered_recorded *row = c->units[unit].recorded;
+    struct text key = c->units[unit].key;
+    enum key_hold hold = undelivered_keys_held(&c->newly, key);
+
+    if (hold == KEY_FREE && run->held != NULL)
+        hold = undelivered_keys_held(run->held, key);
+    if (row != NULL) {
+        c->met_recorded = true;
+        if (hold == KEY_FREE)
+            undelivered_keys_hold(&c->newly, key,
+                                  undelivered_hold(row->status));
+        return true;
+    }
+    if (hold == KEY_FREE)
+        return false;
+    run->waits(c, run->arg, unit, hold);
+    return true;
+}
+
+static int64_t replay_epoch(const struct consumer *c)
+{
+    return c->replay_through != CHECKPOINT_NONE ? c->row.epoch : 0;
+}
+
+/* What is loaded for a batch is the host's own: when the database refuses
+ * that, a table is gone or changed, and no message is to blame. */
+static enum status begin(struct consumer *c, const struct unit *units,
+                         size_t count, struct diag *diag)
+{
+    const struct applier_ops *ops = c->applier.ops;
+    struct diag refused;
+    enum status status;
+
+    if (ops->topic != NULL)
+        ops->topic(c->applier.self, c->topic_on);
+    status = ops->begin(c->applier.self, c->env->db, units, count,
+                        replay_epoch(c), diag);
+    if (status != STATUS_PERMANENT)
+        return status;
+    refused = *diag;
+    return diag_set(diag, STATUS_CONFIG, "its read models cannot be read: %s",
+                    refused.message);
+}
+
+/* Whether a unit failed because a table of its consumer is gone: CONFIG then,
+ * as for the tables that the host itself writes. */
+static enum status table_is_there(const struct consumer *c,
+                                  const struct failure *failure,
+                                  struct diag *diag)
+{
+    const struct applier_ops *ops = c->applier.ops;
+    const char *missing = db_missing_table(c->env->db);
+
+    if (missing[0] == '\0' || ops->owns == NULL ||
+        !ops->owns(c->applier.self, missing))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_CONFIG, "its table '%s' is missing: %s",
+                    missing, failure->reason);
+}
+
+/* The batch as a whole: one load, one write. Undoes nothing itself. */
+static enum status run_together(struct consumer *c, const struct units_run *run,
+                                bool *repeat, struct diag *diag)
+{
+    const struct applier_ops *ops = c->applier.ops;
+    void *self = c->applier.self;
+    struct failure failure;
+    enum status status;
+
+    status = begin(c, c->units, c->nunits, diag);
+    for (size_t i = 0; status == STATUS_OK && i < c->nunits; i++) {
+        enum apply_verdict verdict = APPLY_DONE;
+
+        if (ends_before(c, i))
+            break;
+        if (unit_waits(c, run, i))
+            continue;
+        status = observe_apply(c, &c->units[i], i, &verdict, &failure, diag);
+        if (status == STATUS_OK && verdict == APPLY_STUCK) {
+            *repeat = true;
+            return STATUS_OK;
+        }
+        if (status == STATUS_OK && verdict == APPLY_FAILED) {
+            status = table_is_there(c, &failure, diag);
+            if (status == STATUS_OK)
+                unit_failed(c, run, i, &failure);
+        } else if (status == STATUS_OK) {
+            unit_done(c, run, i);
+        }
+    }
+    observe_flush(c);
+    if (status == STATUS_OK && run->ran != NULL)
+        status = run->ran(c, run->arg, diag);
+    if (status == STATUS_OK)
+        status = ops->finish(self, c->env->db, &failure, diag);
+    if (applier_is_fault(status)) {
+        *repeat = true; /* some unit's doing: find out which */
+        return STATUS_OK;
+    }
+    return status;
+}
+
+/* Queued statements are part of the handler's time: in SQL, too, nothing may
+ * run for ever while it holds the database. */
+static enum status flush_in_time(struct consumer *c, int64_t *tag,
+                                 struct diag *diag)
+{
+    struct db *db = c->env->db;
+    enum status status;
+
+    db_deadline(db, clock_monotonic() + c->env->time_limit);
+    status = db_flush(db, tag, diag);
+    db_deadline(db, 0);
+    return status;
+}
+
+/* One unit under its own savepoint: its failure is certainly its own. */
+static enum status run_alone(struct consumer *c, size_t unit,
+                             enum apply_verdict *verdict,
+                             struct failure *failure, struct diag *diag)
+{
+    const struct applier_ops *ops = c->applier.ops;
+    void *self = c->applier.self;
+    struct db *db = c->env->db;
+    int outside = db_savepoints(db);
+    int64_t tag = -1;
+    bool has_failure = false; /* *failure is set */
+    enum status status;
+
+    *verdict = APPLY_DONE;
+    status = db_savepoint(db, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = begin(c, &c->units[unit], 1, diag);
+    if (status == STATUS_OK)
+        status = observe_apply(c, &c->units[unit], 0, verdict, failure, diag);
+    observe_flush(c);
+    has_failure = status == STATUS_OK && *verdict != APPLY_DONE;
+    if (status == STATUS_OK && *verdict == APPLY_DONE) {
+        status = ops->finish(self, db, failure, diag);
+        has_failure = status == STATUS_FAILED;
+        if (status == STATUS_OK)
+            status = flush_in_time(c, &tag, diag);
+    }
+    if (applier_is_fault(status)) {
+        if (!has_failure)
+            units_refusal(c, tag, diag, failure);
+        *verdict = APPLY_FAILED;
+        status = STATUS_OK;
+    }
+    ops->end(self);
+    if (status == STATUS_OK && *verdict != APPLY_DONE)
+        status = table_is_there(c, failure, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (*verdict == APPLY_DONE)
+        return db_release_to_depth(db, outside, diag);
+    *verdict = APPLY_FAILED;
+    status = db_rollback_to_depth(db, outside, diag);
+    if (applier_is_fault(status))
+        c->ended = entries_keep_failure(c, failure);
+    return status;
+}
+
+enum status units_apply(struct consumer *c, const struct units_run *run,
+                        bool *repeat, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    *repeat = false;
+    if (c->nunits == 0)
+        return STATUS_OK;
+    if (!run->per_unit && run->refused == NULL)
+        return run_together(c, run, repeat, diag);
+    for (size_t i = 0; status == STATUS_OK && i < c->nunits; i++) {
+        enum apply_verdict verdict;
+        struct failure failure;
+
+        if (ends_before(c, i))
+            break;
+        if (unit_waits(c, run, i))
+            continue;
+        if (run->refused != NULL) {
+            unit_failed(c, run, i, run->refused);
+            continue;
+        }
+        status = run_alone(c, i, &verdict, &failure, diag);
+        if (status == STATUS_OK && verdict == APPLY_FAILED)
+            unit_failed(c, run, i, &failure);
+        else if (status == STATUS_OK)
+            unit_done(c, run, i);
+    }
+    return status;
+}

@@ -1,0 +1,165 @@
+#include "consumer/core/consumer.h"
+
+#include "base/memory.h"
+#include "consumer/core/batch_target.h"
+
+#include <assert.h>
+
+/* A processing transaction holds locks, so it is kept below 50 ms: pages grow
+ * as long as they take no longer than this. */
+#define TARGET_US (40 * CLOCK_SECOND / 1000)
+
+/* A replay locks rows that no other work waits for, unless the database lets
+ * one program write at a time: the more of its messages go together, the fewer
+ * times a read model is written. */
+#define REPLAY_TARGET_US (100 * CLOCK_SECOND / 1000)
+
+/* With more than a full batch waiting, a projection's throughput matters most:
+ * a larger batch writes each read model less often. */
+#define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
+
+/* Messages of the first page, when nothing is known of what they cost. */
+#define FIRST_LIMIT 500
+
+/* More than any clock_offset, so that no interval begins below zero. */
+#define TIME_ORIGIN_US (200 * INT64_C(365) * 24 * 3600 * CLOCK_SECOND)
+
+int64_t consumer_time(const struct consumer_env *env)
+{
+    return TIME_ORIGIN_US + clock_monotonic() +
+           (env->clock != NULL ? env->clock->offset_us : 0);
+}
+
+int64_t consumer_clock(const struct consumer_env *env)
+{
+    int64_t now;
+
+    if (!db_clock_known(env->db, &now))
+        return clock_now(env->clock);
+    return clock_shift(env->clock, now);
+}
+
+void consumer_init(struct consumer *c, const struct consumer_env *env,
+                   const struct consumer_name *name, struct topic *topic,
+                   const struct event_filter *filter, bool own_key,
+                   const struct failure_policy *policy,
+                   const struct applier *applier)
+{
+    assert(!policy->decides || applier->ops->on_error != NULL);
+    *c = (struct consumer){
+        .env = env,
+        .name = *name,
+        .topic = topic,
+        .source = topic_name(topic),
+        .sources = &c->source,
+        .nsources = 1,
+        .filter = *filter,
+        .own_key = own_key,
+        .policy = *policy,
+        .applier = *applier,
+        .limit = env->batch < FIRST_LIMIT ? env->batch : FIRST_LIMIT,
+        .saved_at = consumer_time(env),
+        .replay_through = CHECKPOINT_NONE,
+    };
+    leases_init(&c->leases, env->partitions);
+    c->recovery_at = mem_grow(NULL, (size_t)env->partitions,
+                              sizeof(*c->recovery_at));
+    for (int i = 0; i < env->partitions; i++)
+        c->recovery_at[i] = (struct recovery_partition){CHECKPOINT_NONE, false};
+    checkpoints_init(&c->stored, env->partitions);
+    checkpoints_init(&c->reached, env->partitions);
+    checkpoints_init(&c->before, env->partitions);
+    undelivered_keys_init(&c->held, env->partitions);
+    undelivered_keys_init(&c->newly, env->partitions);
+}
+
+void consumer_free(struct consumer *c)
+{
+    leases_free(&c->leases);
+    mem_free(c->recovery_at);
+    buffer_free(&c->counted.key);
+    checkpoints_free(&c->stored);
+    checkpoints_free(&c->reached);
+    checkpoints_free(&c->before);
+    event_page_free(&c->page);
+    mem_free(c->units);
+    mem_free(c->entries);
+    mem_free(c->skipping);
+    buffer_free(&c->swept);
+    undelivered_keys_free(&c->held);
+    undelivered_keys_free(&c->newly);
+    skips_free(&c->skips);
+    arena_free(&c->arena);
+}
+
+void consumer_declare(struct consumer *c, const struct fingerprint *declared,
+                      bool rebuild_on_change)
+{
+    c->declared = declared;
+    c->rebuild_on_change = rebuild_on_change;
+}
+
+static int64_t target_us(const struct consumer *c, int64_t backlog)
+{
+    if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
+        return TARGET_US;
+    if (!c->applier.ops->has_effects && backlog > (int64_t)c->env->batch)
+        return BACKLOG_TARGET_US;
+    return c->replay_through != CHECKPOINT_NONE ? REPLAY_TARGET_US : TARGET_US;
+}
+
+void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
+                    int64_t backlog)
+{
+    int64_t target = target_us(c, backlog);
+    size_t fits;
+
+    if (count == 0)
+        return;
+    fits = batch_target_size(&c->target, target, c->limit, count, took_us);
+    c->limit = fits < c->env->batch ? fits : c->env->batch;
+}
+
+bool consumer_is_behind(const struct consumer *c, int64_t mark)
+{
+    /* positions start at 1: there is nothing to read in an empty topic */
+    for (int p = 0; mark > 0 && consumer_runs(c) && p < c->reached.partitions;
+         p++)
+        if (leases_hold(&c->leases, p) && c->reached.position[p] < mark &&
+            !c->held.blocked[p])
+            return true;
+    return consumer_runs(c) && consumer_has_replayed(c);
+}
+
+void consumer_committed(struct consumer *c)
+{
+    c->saved_at = consumer_time(c->env);
+    if (c->row.state == CONSUMER_HALTED)
+        log_write(
+            c->env->log, LOG_ERROR,
+            &(struct log_about){.consumer = c->name.name, .topic = c->source},
+            "halted with %s: fix the handler; the message is retried when you "
+            "save it, restart the host or run `moontide resume %s`",
+            halt_reason_word(c->row.halt_reason), c->name.name);
+}
+
+bool consumer_has_replayed(const struct consumer *c)
+{
+    if (c->replay_through == CHECKPOINT_NONE)
+        return false;
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->reached.position[c->leases.mine[i]] < c->replay_through)
+            return false;
+    return true;
+}
+
+bool consumer_is_at(const struct consumer *c, const struct checkpoints *other)
+{
+    for (size_t i = 0; i < c->leases.count; i++) {
+        int64_t p = c->leases.mine[i];
+
+        if (other->position[p] != c->stored.position[p])
+            return false;
+    }
+    return true;
+}

@@ -1,0 +1,68 @@
+#include "consumer/core/sources.h"
+
+void sources_link(struct consumer *first, struct consumer *other)
+{
+    struct consumer *last = first;
+
+    while (last->next != NULL)
+        last = last->next;
+    last->next = other;
+    last->leases.mirror = &other->leases;
+    other->first = first;
+}
+
+static void add_replay(struct sources_replay *sum,
+                       const struct checkpoints *stored, int64_t through)
+{
+    int64_t lowest = through;
+
+    for (int p = 0; p < stored->partitions; p++)
+        if (stored->position[p] < lowest)
+            lowest = stored->position[p];
+    sum->done += lowest > 0 ? lowest : 0;
+    sum->through = through + (sum->through > 0 ? sum->through : 0);
+}
+
+enum status sources_read_replay(const struct consumer *c,
+                                struct sources_replay *replay,
+                                struct diag *diag)
+{
+    struct checkpoints stored;
+    enum status status = STATUS_OK;
+
+    *replay = (struct sources_replay){.through = CHECKPOINT_NONE};
+    checkpoints_init(&stored, c->stored.partitions);
+    for (size_t i = 0; status == STATUS_OK && i < c->nsources; i++) {
+        struct checkpoint_lock lock = {.epoch = 0};
+
+        status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
+                                 c->sources[i], &stored, &lock, diag);
+        replay->incomplete |= lock.incomplete;
+        if (lock.replay_through != CHECKPOINT_NONE)
+            add_replay(replay, &stored, lock.replay_through);
+    }
+    checkpoints_free(&stored);
+    return status;
+}
+
+enum status sources_subscribe(const struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct consumer_row row = {.exists = false};
+    enum status status = db_begin(env->db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
+    if (status == STATUS_OK && row.exists)
+        status = checkpoint_lock_all(env->db, env->catalog, row.id, diag);
+    for (size_t i = 0; status == STATUS_OK && row.exists && i < c->nsources;
+         i++)
+        status = registry_subscribe(env->db, env->catalog, &c->name,
+                                    c->sources[i], env->partitions, env->ids,
+                                    clock_now(env->clock), &row, diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    db_rollback(env->db);
+    return status;
+}

@@ -1,0 +1,31 @@
+/*
+ * Sources -- a declaration with several sources runs as one struct consumer per
+ * source. They share the consumer's row and its leases, so one process writes a
+ * key. Checkpoints and undelivered messages belong to one source.
+ */
+#ifndef HOST_CONSUMER_CORE_SOURCES_H
+#define HOST_CONSUMER_CORE_SOURCES_H
+
+#include "consumer/core/consumer.h"
+
+/** A replay, summed over all sources. */
+struct sources_replay {
+    int64_t through; /* CHECKPOINT_NONE: no source is replayed */
+    int64_t done;
+    bool incomplete;
+};
+
+/** Appends `other` to the list that begins with `first`. Both are borrowed. */
+void sources_link(struct consumer *first, struct consumer *other);
+
+/** Reads the stored progress of a replay. */
+enum status sources_read_replay(const struct consumer *consumer,
+                                struct sources_replay *replay,
+                                struct diag *diag) MUST_CHECK;
+
+/** Adds the missing checkpoints of a registered consumer, in a transaction of
+ * its own, so that a rebuild can include a new source. */
+enum status sources_subscribe(const struct consumer *consumer,
+                              struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,420 @@
+#include "consumer/recovery/recovery.h"
+
+#include "consumer/batch/transaction.h"
+#include "consumer/core/recorded.h"
+#include "consumer/recovery/recovery_count.h"
+#include "consumer/recovery/recovery_page.h"
+
+/* So many messages behind its checkpoint the dead one's page is taken to have
+ * had. Pages have more only where a message takes less than 0.4 ms
+ * (consumer_adapt), and never the first one of a process. What lies further
+ * behind may end another process; whoever takes over then begins where that
+ * page began, so it is found all the same. */
+#define MOST_MESSAGES 500
+
+/* So long one step goes on from message to message. */
+#define STEP_US (CLOCK_SECOND / 5)
+
+/* How many messages the dead one can have had in hand. */
+static size_t most(const struct consumer *c)
+{
+    return c->env->batch < MOST_MESSAGES ? c->env->batch : MOST_MESSAGES;
+}
+
+static bool is_on(const struct consumer *c)
+{
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE)
+            return true;
+    return false;
+}
+
+bool recovery_take_turn(struct consumer *c, int64_t upto)
+{
+    bool recovering = false, others = false;
+
+    if (c->own_key)
+        return is_on(c);
+    for (size_t i = 0; i < c->leases.count; i++) {
+        int64_t p = c->leases.mine[i];
+
+        if (c->held.blocked[p] || c->reached.position[p] >= upto)
+            continue;
+        if (c->recovery_at[p].through != CHECKPOINT_NONE)
+            recovering = true;
+        else
+            others = true;
+    }
+    c->recovery_turn = recovering && !(others && c->recovery_turn);
+    return c->recovery_turn;
+}
+
+void recovery_begin(struct consumer *c, int partition)
+{
+    c->recovery_at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
+                                                            false};
+    c->recovery_retries = most(c);
+}
+
+void recovery_settle(struct consumer *c, int64_t mark)
+{
+    for (int p = 0; p < c->reached.partitions; p++)
+        if (c->reached.position[p] >= mark ||
+            c->reached.position[p] >= c->recovery_at[p].through)
+            c->recovery_at[p].through = CHECKPOINT_NONE;
+    if (!is_on(c))
+        c->recovery_logged = c->recovery_one_by_one = false;
+}
+
+bool recovery_is_of(const struct consumer *c, const struct poll *poll)
+{
+    for (size_t i = 0; i < poll->npartitions; i++)
+        if (c->recovery_at[poll->partitions[i]].through != CHECKPOINT_NONE)
+            return true;
+    return false;
+}
+
+void recovery_passed(struct consumer *c, const struct poll *poll,
+                     int64_t through)
+{
+    if (!recovery_is_of(c, poll))
+        return;
+    c->counted.position = 0;
+    for (size_t i = 0; i < poll->npartitions; i++) {
+        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
+
+        if (*end <= through)
+            *end = CHECKPOINT_NONE;
+    }
+    recovery_page_passed(c, poll);
+    if (c->counted.rides)
+        recovery_count_keep(c, poll, c->counted.next);
+}
+
+/* --- pages ---------------------------------------------------------------- */
+
+/* How far these partitions are read with care. */
+static int64_t furthest(const struct consumer *c, const struct poll *poll)
+{
+    int64_t through = CHECKPOINT_NONE;
+
+    for (size_t i = 0; i < poll->npartitions; i++)
+        if (c->recovery_at[poll->partitions[i]].through > through)
+            through = c->recovery_at[poll->partitions[i]].through;
+    return through;
+}
+
+static void log_recovery(struct consumer *c, const struct poll *poll)
+{
+    const struct log_about about = {.consumer = c->name.name,
+                                    .topic = c->source};
+    long long through = (long long)furthest(c, poll);
+    size_t count = 0;
+
+    if (c->recovery_logged)
+        return;
+    c->recovery_logged = true;
+    for (size_t i = 0; i < c->leases.count; i++)
+        count += c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
+    if (c->recovery_one_by_one)
+        log_write(c->env->log, LOG_INFO, &about,
+                  "took %zu partitions from a crashed instance after two "
+                  "consecutive crashes: applying one message at a time up to "
+                  "position %lld, in case a message caused them",
+                  count, through);
+    else
+        log_write(c->env->log, LOG_INFO, &about,
+                  "took %zu partitions from a crashed instance: each batch up "
+                  "to position %lld is recorded before it is applied, in case "
+                  "a message caused the crash",
+                  count, through);
+}
+
+/* How far the dead one's page can have reached that began here. */
+static enum status find_end(struct consumer *c, const struct poll *poll,
+                            struct diag *diag)
+{
+    struct poll ahead = *poll;
+    bool unknown = false;
+    size_t left = most(c);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; i < poll->npartitions; i++)
+        unknown |= c->recovery_at[poll->partitions[i]].through ==
+                   RECOVERY_UNKNOWN;
+    if (!unknown)
+        return STATUS_OK;
+    while (status == STATUS_OK && left > 0 && ahead.after < poll->mark) {
+        status = poll_read(c, &ahead, left, diag);
+        left -= c->page.count < left ? c->page.count : left;
+        ahead.after = c->page.through;
+    }
+    if (status != STATUS_OK)
+        return status;
+    for (size_t i = 0; i < poll->npartitions; i++) {
+        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
+
+        if (*end == RECOVERY_UNKNOWN)
+            *end = ahead.after;
+    }
+    return STATUS_OK;
+}
+
+/* The first message of what was read, and perhaps the one behind it. Of one
+ * whose keys are not known nobody can say whether it is tried. */
+static void take_one(struct consumer *c, const struct poll *poll)
+{
+    const struct message *m = c->page.messages;
+
+    c->counted.next = NULL;
+    c->counted.rides = false;
+    if (c->page.count > 1 && !c->own_key && m[1].key.data != NULL &&
+        m[1].position <= poll->upto)
+        c->counted.next = &m[1];
+    c->page.count = 1;
+    c->page.through = m[0].position;
+}
+
+/* Whether a second instance has died here: what it had counted is there, and
+ * was not counted by this one. */
+static bool is_second_death(const struct consumer *c, const struct poll *poll,
+                            const struct recorded *recorded)
+{
+    for (size_t i = 0; i < recorded->count; i++) {
+        const struct undelivered_recorded *row = &recorded->rows[i];
+        int p = row->partition;
+
+        if (recovery_page_is_row(c, poll, row) && !c->recovery_at[p].counted)
+            return true;
+        if (poll_has(poll, p) && row->position > c->stored.position[p] &&
+            text_equal(row->reason, text_of(FAILURE_UNFINISHED)) &&
+            !recovery_count_is_own(c, row))
+            return true;
+    }
+    return false;
+}
+
+/* The count of the page that the first message was of ends with it. */
+static enum status count_first(struct consumer *c, const struct poll *poll,
+                               struct recorded *recorded, struct diag *diag)
+{
+    const struct message *m = &c->page.messages[0];
+    enum status status = recovery_page_undo_count(c, poll, recorded, diag);
+
+    if (status != STATUS_OK || !recovery_count_tries(c, m, recorded))
+        return status;
+    return recovery_count_message(c, poll, m, diag);
+}
+
+/* No more than the next one will take for what this one had in hand; of one
+ * message at a time the one behind it, too. */
+static size_t page_limit(const struct consumer *c)
+{
+    if (c->recovery_one_by_one)
+        return 2;
+    if (c->one_by_one > 0)
+        return 1;
+    return c->limit < most(c) ? c->limit : most(c);
+}
+
+static enum status read_page(struct consumer *c, const struct poll *poll,
+                             struct diag *diag)
+{
+    struct poll here = *poll;
+
+    if (!c->recovery_one_by_one)
+        here.mark = poll->upto;
+    return poll_read(c, &here, page_limit(c), diag);
+}
+
+/* What may be recorded of these partitions and matters here lies so far ahead.
+ */
+static int64_t read_to(const struct consumer *c, const struct poll *poll)
+{
+    int64_t upto = furthest(c, poll);
+
+    if (upto < c->page.through)
+        upto = c->page.through;
+    return upto < c->counted.page_through ? c->counted.page_through : upto;
+}
+
+/* Counts what is to be applied: one message where a second one has died. */
+static enum status count_page(struct consumer *c, const struct poll *poll,
+                              struct recorded *recorded, struct diag *diag)
+{
+    if (!c->recovery_one_by_one && is_second_death(c, poll, recorded)) {
+        c->recovery_one_by_one = true;
+        c->recovery_logged = false;
+    }
+    log_recovery(c, poll);
+    if (!c->recovery_one_by_one)
+        return recovery_page_count(c, poll, recorded, diag);
+    c->one_by_one = 1;
+    take_one(c, poll);
+    return count_first(c, poll, recorded, diag);
+}
+
+enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
+                                bool *go, struct diag *diag)
+{
+    struct checkpoint_lock lock = {.epoch = 0};
+    struct recorded recorded = {.count = 0};
+    enum status status = find_end(c, poll, diag);
+
+    *go = false;
+    c->counted.began = clock_monotonic();
+    if (status == STATUS_OK)
+        status = read_page(c, poll, diag);
+    if (status != STATUS_OK || c->page.count == 0) /* it is gone meanwhile */
+        return status;
+    status = transaction_begin(c, go, &lock, diag);
+    if (status != STATUS_OK || !*go)
+        return status;
+    if (lock.undelivered)
+        status = recorded_read(c, poll, read_to(c, poll), &recorded, diag);
+    if (status == STATUS_OK)
+        status = count_page(c, poll, &recorded, diag);
+    db_rollback(c->env->db);
+    return status;
+}
+
+enum status recovery_next(struct consumer *c, const struct poll *poll, bool *go,
+                          struct diag *diag)
+{
+    bool rode = c->counted.rides;
+    enum status status = STATUS_OK;
+
+    *go = false;
+    c->counted.rides = false;
+    c->counted.next = NULL;
+    if (!rode)
+        return STATUS_OK;
+    status = poll_read(c, poll, 2, diag);
+    if (status != STATUS_OK || c->page.count == 0 ||
+        c->page.messages[0].position != c->counted.position)
+        return status;
+    take_one(c, poll);
+    c->one_by_one = 1;
+    *go = true;
+    return STATUS_OK;
+}
+
+int64_t recovery_reads_to(const struct consumer *c)
+{
+    const struct message *next = c->counted.next;
+
+    if (next != NULL)
+        return next->position;
+    return c->counted.page_through > c->page.through ? c->counted.page_through
+                                                     : c->page.through;
+}
+
+/* Whether nothing holds the next one back. */
+static bool is_free(const struct consumer *c, const struct message *next)
+{
+    return undelivered_keys_held(&c->held, next->key) == KEY_FREE &&
+           undelivered_keys_held(&c->newly, next->key) == KEY_FREE;
+}
+
+/* Somebody must be careful with the next one still, and what the one in hand
+ * has led to must leave it to be tried. */
+static bool may_ride(const struct consumer *c, const struct poll *poll,
+                     const struct undelivered_recorded *rows, size_t count)
+{
+    const struct message *next = c->counted.next;
+    bool recovering = false;
+
+    if (next == NULL || c->row.state != CONSUMER_RUNNING || c->met_recorded ||
+        !c->held_known || clock_monotonic() - c->counted.began >= STEP_US)
+        return false;
+    for (size_t i = 0; i < poll->npartitions; i++)
+        recovering |= c->recovery_at[poll->partitions[i]].through >
+                      c->page.through;
+    for (size_t i = 0; i < count; i++)
+        recovering = recovering && rows[i].position != next->position;
+    return recovering && is_free(c, next);
+}
+
+enum status recovery_count_next(struct consumer *c, const struct poll *poll,
+                                const struct undelivered_recorded *rows,
+                                size_t count, struct diag *diag)
+{
+    c->counted.rides = may_ride(c, poll, rows, count);
+    if (!c->counted.rides)
+        return STATUS_OK;
+    return recovery_count_queue(c, poll, c->counted.next, diag);
+}
+
+enum status recovery_undo_count(struct consumer *c,
+                                struct undelivered_recorded *rows,
+                                size_t *count, struct diag *diag)
+{
+    struct text *ids;
+    size_t nids = 0, left = 0;
+
+    if (c->counted.position == 0 || c->counted.retried)
+        return STATUS_OK;
+    ids = arena_alloc(&c->arena, (*count + 1) * sizeof(*ids));
+    for (size_t i = 0; i < *count; i++) {
+        if (recovery_count_is_own(c, &rows[i]))
+            ids[nids++] = arena_copy(&c->arena, text_of(rows[i].id));
+        else
+            rows[left++] = rows[i];
+    }
+    *count = left;
+    return undelivered_delete(c->env->db, c->env->catalog, ids, nids, diag);
+}
+
+enum status recovery_end(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct checkpoint_lock lock = {.epoch = 0};
+    struct undelivered_recorded *rows;
+    size_t count = 0;
+    bool run;
+    enum status status = recovery_page_end(c, diag);
+
+    if (c->counted.retried)
+        c->counted.position = 0;
+    if (status != STATUS_OK || c->counted.position == 0)
+        return status;
+    status = transaction_begin(c, &run, &lock, diag);
+    if (status != STATUS_OK || !run)
+        return status;
+    arena_reset(&c->arena);
+    status = undelivered_recorded(env->db, env->catalog, c->row.id, c->source,
+                                  c->counted.position - 1, c->counted.position,
+                                  &c->arena, &rows, &count, diag);
+    if (status == STATUS_OK)
+        status = recovery_undo_count(c, rows, &count, diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    db_rollback(env->db);
+    if (status == STATUS_OK)
+        c->counted.position = 0;
+    return status;
+}
+
+/* --- retries -------------------------------------------------------------- */
+
+void recovery_saw_due(struct consumer *c, size_t count)
+{
+    if (count == 0 && !is_on(c))
+        c->recovery_retries = 0;
+}
+
+void recovery_retried(struct consumer *c)
+{
+    if (!c->counted.retried)
+        return;
+    /* its rows in other partitions stand for the same attempt */
+    if (!c->counted.unresolved)
+        c->counted.position = 0;
+    c->recovery_retries -= c->recovery_retries > 0;
+}
+
+bool recovery_is_of_row(const struct consumer *c,
+                        const struct undelivered_row *row)
+{
+    return c->recovery_retries > 0 || failure_is_crash(row->reason);
+}

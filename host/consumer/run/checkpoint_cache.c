@@ -1,0 +1,226 @@
+#include "consumer/run/checkpoint_cache.h"
+
+#include "consumer/batch/pending_commit.h"
+#include "consumer/batch/transaction.h"
+#include "consumer/core/declared.h"
+#include "consumer/recovery/recovery.h"
+#include "consumer/run/fire.h"
+#include "db/traits.h"
+
+/* Over empty stretches a checkpoint is saved no more often than this. */
+#define SAVE_EVERY_US (60 * CLOCK_SECOND)
+
+static void copy_positions(struct checkpoints *to,
+                           const struct checkpoints *from)
+{
+    memcpy(to->position, from->position,
+           (size_t)from->partitions * sizeof(*from->position));
+}
+
+void checkpoint_cache_begin_page(struct consumer *c)
+{
+    copy_positions(&c->before, &c->stored);
+}
+
+void checkpoint_cache_forget_last_batch(struct consumer *c)
+{
+    copy_positions(&c->stored, &c->before);
+    copy_positions(&c->reached, &c->before);
+}
+
+/* Takes what undelivered messages hold into memory; needs a transaction. */
+static enum status take_holds(struct consumer *c, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    undelivered_keys_clear(&c->held);
+    if (c->retries.any)
+        status = undelivered_keys_read(c->env->db, c->env->catalog, c->row.id,
+                                       c->source, &c->held, diag);
+    c->held_known = status == STATUS_OK;
+    return status;
+}
+
+enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct checkpoint_lock lock = {.epoch = 0};
+    enum status status = checkpoint_read(env->db, env->catalog, c->row.id,
+                                         c->source, &c->stored, &lock, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    copy_positions(&c->reached, &c->stored);
+    c->row.state = lock.state;
+    c->row.halt_reason = lock.halt_reason;
+    c->row.epoch = lock.epoch;
+    c->replay_through = lock.replay_through;
+    c->incomplete = lock.incomplete;
+    buffer_clear(&c->swept);
+    c->finish_at = 0;
+    event_page_forget(&c->page);
+    page_cache_clear(env->pages);
+    applier_drop_cache(&c->applier);
+    /* where it has not moved on, it met its conflicts over the same messages:
+     * they count, also when one of them has cost the connection */
+    if (!consumer_is_at(c, &c->before))
+        c->conflicts = 0;
+    copy_positions(&c->before, &c->stored);
+    c->may_pipeline = c->per_unit = false;
+    fire_poll_now(c);
+    c->retries = (struct consumer_retries){
+        .any = lock.undelivered,
+        .one_by_one = c->retries.one_by_one,
+        .conflicts = c->retries.conflicts,
+    };
+    return take_holds(c, diag);
+}
+
+/* What was taken over from one that had lapsed begins carefully; what was lost
+ * is somebody else's to be careful with. */
+static void take_leases(struct consumer *c)
+{
+    for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
+        if (!leases_hold(&c->leases, p))
+            c->recovery_at[p] = (struct recovery_partition){CHECKPOINT_NONE,
+                                                            false};
+        else
+            c->unchecked |= c->applier.ops->fits != NULL;
+        if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
+            recovery_begin(c, p);
+            fire_begin_recovery(c);
+        }
+        c->leases.taken_over[p] = false;
+    }
+    if (!leases_hold(&c->leases, c->counted.partition))
+        c->counted.position = 0; /* it is as it is */
+    c->leases.changed = false;
+}
+
+enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
+{
+    bool ran = consumer_runs(c);
+    int64_t epoch = c->row.epoch;
+    enum status status;
+    bool undone;
+
+    /* what became of it is read from the database in any case */
+    if (pending_commit_is_of(c))
+        (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
+    status = db_begin(c->env->db, diag);
+    if (status != STATUS_OK)
+        return status;
+    status = checkpoint_cache_load(c, diag);
+    db_rollback(c->env->db);
+    if (status != STATUS_OK)
+        return status;
+    take_leases(c);
+    if (ran)
+        declared_log_halted(c);
+    if (!ran || c->row.epoch != epoch) {
+        c->unchecked = true;
+        traits_expire(c->env->db); /* a rebuild may recreate tables */
+    }
+    return STATUS_OK;
+}
+
+enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)
+{
+    enum status status = db_begin(c->env->db, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = take_holds(c, diag);
+    db_rollback(c->env->db);
+    return status;
+}
+
+/* Whether some position was reached over an empty stretch and not saved, where
+ * it is stored below this one. */
+static bool has_unsaved_below(const struct consumer *c, int64_t position)
+{
+    for (int p = 0; p < c->reached.partitions; p++)
+        if (leases_hold(&c->leases, p) &&
+            c->stored.position[p] < c->reached.position[p] &&
+            c->stored.position[p] < position)
+            return true;
+    return false;
+}
+
+static bool has_unsaved(const struct consumer *c)
+{
+    return has_unsaved_below(c, INT64_MAX);
+}
+
+bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
+{
+    if (consumer_time(c->env) - c->saved_at >= SAVE_EVERY_US)
+        return has_unsaved(c);
+    /* a topic that has lost nothing begins behind one that never saved */
+    return topic_start > 0 && has_unsaved_below(c, topic_start);
+}
+
+/* Partitions of this process that were reached at `position` but not saved
+ * there. */
+static size_t unsaved_at(const struct consumer *c, int64_t position,
+                         int64_t *partitions)
+{
+    size_t count = 0;
+
+    for (int p = 0; p < c->reached.partitions; p++)
+        if (leases_hold(&c->leases, p) && c->reached.position[p] == position &&
+            c->stored.position[p] < position)
+            partitions[count++] = p;
+    return count;
+}
+
+enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    int64_t *partitions;
+    struct checkpoint_lock lock = {.epoch = 0};
+    bool run, undone;
+    enum status status = STATUS_OK;
+
+    if (pending_commit_is_of(c))
+        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
+    if (status == STATUS_OK)
+        status = recovery_end(c, diag);
+    if (status == STATUS_OK)
+        status = fire_end(c, diag);
+    if (status == STATUS_FENCED)
+        return checkpoint_cache_reload(c, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (!has_unsaved(c) || !consumer_runs(c))
+        return STATUS_OK;
+    status = transaction_begin(c, &run, &lock, diag);
+    if (status == STATUS_FENCED) /* whoever moved them saves them, too */
+        return checkpoint_cache_reload(c, diag);
+    if (status != STATUS_OK || !run)
+        return status;
+    arena_reset(&c->arena);
+    partitions = arena_alloc(&c->arena, (size_t)c->reached.partitions *
+                                            sizeof(*partitions));
+    for (int p = 0; status == STATUS_OK && p < c->reached.partitions; p++) {
+        size_t count = unsaved_at(c, c->reached.position[p], partitions);
+
+        /* each group once: by its lowest partition */
+        if (count > 0 && partitions[0] == p)
+            status = checkpoint_advance(env->db, env->catalog, c->row.id,
+                                        c->source, partitions, count,
+                                        c->reached.position[p], diag);
+    }
+    if (status == STATUS_OK)
+        status = checkpoint_still(env->db, env->catalog, c->row.id,
+                                  c->row.epoch, c->topic_on, diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    if (status != STATUS_OK) {
+        db_rollback(env->db);
+        return status;
+    }
+    copy_positions(&c->stored, &c->reached);
+    c->saved_at = consumer_time(c->env);
+    return STATUS_OK;
+}
