@@ -61,7 +61,7 @@ struct cli_subcommand {
 extern const struct cli_subcommand cli_subcommands[];
 extern const struct cli_option cli_global_options[];
 
-struct cli_given; /* one option that was given: cli/parse.c */
+struct cli_given; /* cli/parse.h */
 
 struct cli {
     const struct cli_subcommand *subcommand;

@@ -2,7 +2,6 @@
  * Main -- one call of the program: parse, run the verb, print what went wrong,
  * turn the status into an exit code.
  */
-#include "app/application.h"
 #include "cli/cli.h"
 #include "cli/help.h"
 #include "cli/output.h"
@@ -75,67 +74,6 @@ static void print_error(const struct cli *cli, struct diag *diag)
     fwrite(line.data, 1, line.len, cli->err);
     fflush(cli->err);
     buffer_free(&line);
-}
-
-int cli_exit_code(enum status status)
-{
-    switch (status) {
-    case STATUS_OK:
-        return 0;
-    case STATUS_REFUSED:
-        return 3;
-    case STATUS_USAGE:
-        return 64;
-    case STATUS_UNAVAILABLE:
-    case STATUS_LOST:
-        return 69;
-    case STATUS_BUSY:
-    case STATUS_CONFLICT:
-        return 75;
-    case STATUS_CONFIG:
-        return 78;
-    default:
-        return 1;
-    }
-}
-
-enum status cli_flush(struct cli *cli, struct diag *diag)
-{
-    errno = 0;
-    if (fflush(cli->out) != 0 || ferror(cli->out) != 0)
-        return diag_set(diag, STATUS_FAILED,
-                        "cannot write to standard output: %s",
-                        errno != 0 ? strerror(errno) : "write error");
-    return STATUS_OK;
-}
-
-enum status cli_settings(struct cli *cli, const struct settings **settings,
-                         struct diag *diag)
-{
-    if (!cli->settings_loaded) {
-        struct settings_source source = {
-            .config_path = cli->config,
-            .database = cli->database,
-        };
-        enum status status = settings_load(&source, &cli->settings, diag);
-
-        if (status != STATUS_OK)
-            return status;
-        cli->settings_loaded = true;
-    }
-    *settings = &cli->settings;
-    return STATUS_OK;
-}
-
-enum status cli_open(struct cli *cli, unsigned needs, struct application *app,
-                     struct diag *diag)
-{
-    const struct settings *settings;
-    enum status status = cli_settings(cli, &settings, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    return application_open(settings, needs, app, diag);
 }
 
 /* An error in the command line may stand before options that come later and

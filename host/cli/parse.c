@@ -3,17 +3,11 @@
 #include "base/memory.h"
 #include "cli/operator.h"
 
-#include <errno.h>
 #include <getopt.h>
 #include <stdlib.h>
 
 #define OPTIONS_MAX     32 /* global options and those of one verb */
 #define SUBCOMMANDS_MAX 64
-
-struct cli_given {
-    char name[OP_OPTION_SIZE];
-    const char *value; /* NULL for a flag */
-};
 
 /* The two option lists of a call as getopt_long wants them. */
 struct option_set {
@@ -404,56 +398,4 @@ void parse_free(struct cli *cli)
     cli->args = NULL;
     cli->ngiven = 0;
     cli->nargs = 0;
-}
-
-const char *cli_value_at(const struct cli *cli, const char *name, size_t n)
-{
-    for (size_t i = 0; i < cli->ngiven; i++) {
-        if (strcmp(cli->given[i].name, name) == 0 && n-- == 0)
-            return cli->given[i].value;
-    }
-    return NULL;
-}
-
-const char *cli_value(const struct cli *cli, const char *name)
-{
-    const char *value = NULL;
-
-    for (size_t i = 0; i < cli->ngiven; i++) {
-        if (strcmp(cli->given[i].name, name) == 0)
-            value = cli->given[i].value;
-    }
-    return value;
-}
-
-bool cli_given(const struct cli *cli, const char *name)
-{
-    for (size_t i = 0; i < cli->ngiven; i++) {
-        if (strcmp(cli->given[i].name, name) == 0)
-            return true;
-    }
-    return false;
-}
-
-enum status cli_integer(const struct cli *cli, const char *name,
-                        int64_t fallback, int64_t min, int64_t max,
-                        int64_t *value, struct diag *diag)
-{
-    const char *text = cli_value(cli, name);
-    char *end;
-    long long number;
-
-    *value = fallback;
-    if (text == NULL)
-        return STATUS_OK;
-    errno = 0;
-    number = strtoll(text, &end, 10);
-    if (text[0] == '\0' || strchr(" \t\n\v\f\r", text[0]) != NULL ||
-        *end != '\0' || errno != 0 || number < min || number > max)
-        return diag_set(diag, STATUS_USAGE,
-                        "--%s takes a whole number from %lld to %lld, not "
-                        "'%.100s'",
-                        name, (long long)min, (long long)max, text);
-    *value = number;
-    return STATUS_OK;
 }

@@ -6,6 +6,13 @@
 #define HOST_CLI_PARSE_H
 
 #include "cli/cli.h"
+#include "ops/ops.h"
+
+/** One option that was given. */
+struct cli_given {
+    char name[OP_OPTION_SIZE];
+    const char *value; /* NULL for a flag */
+};
 
 enum parse_outcome {
     PARSE_RUN,     /* cli->verb is to be run */

@@ -1,17 +1,10 @@
 #include "db/db.h"
 
-#include "base/hash.h"
 #include "base/memory.h"
 #include "db/db_core.h"
 #include "db/url.h"
 
 #include <assert.h>
-
-struct db_sql db_sql_make(struct text text, enum db_origin origin)
-{
-    return (struct db_sql){
-        .text = text, .hash = hash_fnv1a64(text), .origin = origin};
-}
 
 /* --- connection ---------------------------------------------------------- */
 

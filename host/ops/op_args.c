@@ -212,3 +212,26 @@ enum status op_check(struct op_call *call, struct diag *diag)
         rename_options(op, diag->message);
     return status;
 }
+
+const struct op_param op_no_params[] = {{.name = NULL}};
+
+const struct declaration *op_declaration(const struct op_call *call,
+                                         const char *name)
+{
+    size_t count = 0;
+    const struct declaration *list = script_declarations(
+        call->context.app->script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, name) == 0)
+            return &list[i];
+    return NULL;
+}
+
+void *op_data(struct op_call *call, size_t size)
+{
+    void *data = arena_alloc_zero(&call->arena, size);
+
+    call->data = data;
+    return data;
+}

@@ -42,8 +42,6 @@ static const struct op *const subjects[] = {
 };
 /* clang-format on */
 
-const struct op_param op_no_params[] = {{.name = NULL}};
-
 const struct op *op_at(size_t index)
 {
     for (size_t i = 0; subjects[i] != NULL; i++)
@@ -110,27 +108,6 @@ enum status op_run(struct op_call *call, const struct op_context *context,
         add_declarations(call, app->script);
     buffer_clear(&call->json);
     return call->op->run(call, diag);
-}
-
-const struct declaration *op_declaration(const struct op_call *call,
-                                         const char *name)
-{
-    size_t count = 0;
-    const struct declaration *list = script_declarations(
-        call->context.app->script, &count);
-
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(list[i].name, name) == 0)
-            return &list[i];
-    return NULL;
-}
-
-void *op_data(struct op_call *call, size_t size)
-{
-    void *data = arena_alloc_zero(&call->arena, size);
-
-    call->data = data;
-    return data;
 }
 
 void op_end(struct op_call *call)
