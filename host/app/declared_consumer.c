@@ -130,13 +130,14 @@ void declared_consumer_init(struct declared_consumer *declared,
     if (declaration_is_projection(declaration))
         consumer_declare(&declared->consumer, &declaration->fingerprint,
                          declaration->rebuild_on_change);
-    declared->consumer.sources = declaration->sources;
-    declared->consumer.nsources = declaration->nsources;
-    declared->consumer.passes_gaps = declaration->passes_gaps;
-    declared->consumer.starts_now = declaration->starts_now;
-    declared->consumer.takes_keyless = declaration->kind ==
-                                           DECLARATION_LISTENER ||
-                                       declaration->kind == DECLARATION_ROUTE;
+    declared->consumer.sources.names = declaration->sources;
+    declared->consumer.sources.count = declaration->nsources;
+    declared->consumer.options.passes_gaps = declaration->passes_gaps;
+    declared->consumer.options.starts_now = declaration->starts_now;
+    declared->consumer.options.takes_keyless = declaration->kind ==
+                                                   DECLARATION_LISTENER ||
+                                               declaration->kind ==
+                                                   DECLARATION_ROUTE;
 }
 
 void declared_consumer_free(struct declared_consumer *declared)

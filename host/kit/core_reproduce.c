@@ -115,7 +115,7 @@ static enum status find_units(struct attempt *a, const struct consumer *c,
     const struct message *m = a->unit.message;
     enum status status = STATUS_OK;
 
-    if (c->own_key)
+    if (c->options.own_key)
         status = c->applier.ops->keys(c->applier.self, m, a->unit.attempt,
                                       take_key, a, failure);
     else if (m->key.data != NULL || a->unit.key.data != NULL)

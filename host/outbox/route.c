@@ -444,9 +444,9 @@ static void adapt(const struct route *route, struct consumer *consumer)
             return;
         sent += route->queue[i]->result.outcome == CONNECTOR_SENT;
     }
-    if (sent > 0 && sent < consumer->limit &&
+    if (sent > 0 && sent < consumer->batch.limit &&
         (sent < route->queued || route->mapped_bytes > QUEUE_BYTES))
-        consumer->limit = sent;
+        consumer->batch.limit = sent;
 }
 
 enum status route_step(struct route *route, struct consumer *consumer,
@@ -474,8 +474,8 @@ enum status route_step(struct route *route, struct consumer *consumer,
     route->step++;
     route->queued = 0;
     route->sending = route->applied = false;
-    consumer->may_pipeline =
-        false; /* check the lease first, and wait for commits */
+    consumer->batch
+        .may_pipeline = false; /* check the lease first, and wait for commits */
     status = step_consumer(consumer, &upto, worked, diag);
     if (status == STATUS_BUSY && route->queued > 0) {
         route->mark = upto.mark;

@@ -7,12 +7,14 @@
 
 void entries_add(struct consumer *c, const struct undelivered_entry *entry)
 {
-    if (c->nentries == c->entries_capacity) {
-        c->entries_capacity = c->entries_capacity == 0 ? 16 : 2 * c->nentries;
-        c->entries = mem_grow(c->entries, c->entries_capacity,
-                              sizeof(*c->entries));
+    if (c->batch.nentries == c->batch.entries_capacity) {
+        c->batch.entries_capacity = c->batch.entries_capacity == 0
+                                        ? 16
+                                        : 2 * c->batch.nentries;
+        c->batch.entries = mem_grow(c->batch.entries, c->batch.entries_capacity,
+                                    sizeof(*c->batch.entries));
     }
-    c->entries[c->nentries++] = *entry;
+    c->batch.entries[c->batch.nentries++] = *entry;
 }
 
 const struct failure *entries_keep_failure(struct consumer *c,
@@ -62,7 +64,7 @@ static void log_entry(const struct consumer *c,
         else
             snprintf(follows, sizeof(follows),
                      "attempt %d of %d, retrying in %.3f s", e->failure_count,
-                     c->policy.retry.attempts, seconds);
+                     c->options.policy.retry.attempts, seconds);
         break;
     case UNDELIVERED_HALTED:
         snprintf(follows, sizeof(follows), "it halts the consumer (attempt %d)",
@@ -93,10 +95,10 @@ void entries_report_one(struct consumer *c, const struct undelivered_entry *e)
 
 void entries_report(struct consumer *c)
 {
-    if (c->nentries > 0)
+    if (c->batch.nentries > 0)
         c->retries.any = true;
-    for (size_t i = 0; i < c->nentries; i++) {
-        const struct undelivered_entry *e = &c->entries[i];
+    for (size_t i = 0; i < c->batch.nentries; i++) {
+        const struct undelivered_entry *e = &c->batch.entries[i];
 
         if (e->failure == NULL)
             c->retries.doubtful = true;
@@ -108,8 +110,8 @@ void entries_report(struct consumer *c)
             continue;
         entries_report_one(c, e);
     }
-    for (size_t i = 0; i < c->nskipping; i++) {
-        const struct skip *skip = &c->skipping[i];
+    for (size_t i = 0; i < c->batch.nskipping; i++) {
+        const struct skip *skip = &c->batch.skipping[i];
 
         observe_failed(c, skip->failure);
         entries_log_failure(c, skip->message, LOG_WARN, skip->failure,
@@ -132,13 +134,15 @@ void entries_add_waiting(struct consumer *c, const struct unit *unit,
 void entries_add_skip(struct consumer *c, const struct unit *unit,
                       bool every_key, const struct failure *failure)
 {
-    if (c->nskipping == c->skipping_capacity) {
-        c->skipping_capacity = c->skipping_capacity == 0 ? 16
-                                                         : 2 * c->nskipping;
-        c->skipping = mem_grow(c->skipping, c->skipping_capacity,
-                               sizeof(*c->skipping));
+    if (c->batch.nskipping == c->batch.skipping_capacity) {
+        c->batch.skipping_capacity = c->batch.skipping_capacity == 0
+                                         ? 16
+                                         : 2 * c->batch.nskipping;
+        c->batch.skipping = mem_grow(c->batch.skipping,
+                                     c->batch.skipping_capacity,
+                                     sizeof(*c->batch.skipping));
     }
-    c->skipping[c->nskipping++] = (struct skip){
+    c->batch.skipping[c->batch.nskipping++] = (struct skip){
         .position = unit->message->position,
         .partition = unit->partition,
         .key = unit->key,
@@ -154,13 +158,13 @@ enum status entries_record(struct consumer *c, bool halt, struct diag *diag)
     enum status status;
 
     status = undelivered_record(env->db, env->names, c->row.id, c->source,
-                                c->entries, c->nentries, env->ids,
+                                c->batch.entries, c->batch.nentries, env->ids,
                                 clock_now(env->clock), &c->arena, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->nskipping; i++)
+    for (size_t i = 0; status == STATUS_OK && i < c->batch.nskipping; i++)
         status = skips_record(env->db, env->catalog, c->row.id, c->source,
-                              &c->skipping[i], diag);
-    for (size_t i = 0; i < c->nentries; i++)
-        halt |= c->entries[i].status == UNDELIVERED_HALTED;
+                              &c->batch.skipping[i], diag);
+    for (size_t i = 0; i < c->batch.nentries; i++)
+        halt |= c->batch.entries[i].status == UNDELIVERED_HALTED;
     if (status != STATUS_OK || !halt)
         return status;
     c->row.state = CONSUMER_HALTED;

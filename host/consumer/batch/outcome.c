@@ -32,8 +32,8 @@ static enum error_policy decide(struct consumer *c, const struct unit *unit,
 
     if (failure->dead_letter)
         return ON_ERROR_DEAD_LETTER;
-    if (!c->policy.decides)
-        return c->policy.on_error;
+    if (!c->options.policy.decides)
+        return c->options.policy.on_error;
     if (ops->on_error(c->applier.self, unit, failures, failure, &policy,
                       &refused) == STATUS_OK)
         return policy;
@@ -52,7 +52,7 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
         [ON_ERROR_DEAD_LETTER_KEY] = UNDELIVERED_DEAD_LETTER_KEY,
         [ON_ERROR_DEAD_LETTER] = UNDELIVERED_DEAD_LETTER,
     };
-    const struct retry_policy *retry = &c->policy.retry;
+    const struct retry_policy *retry = &c->options.policy.retry;
     struct outcome outcome = {
         .entry =
             {

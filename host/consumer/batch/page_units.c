@@ -27,7 +27,7 @@ static void take_key(void *arg, struct text key)
     if (!poll_has(sink->poll, partition))
         return;
     if (sink->lock->skipped &&
-        skips_hold(&c->skips, sink->message->position, key))
+        skips_hold(&c->batch.skips, sink->message->position, key))
         return;
     units_add(c, &(struct unit){
                      .message = sink->message,
@@ -95,7 +95,7 @@ struct text page_units_key(struct consumer *c, const struct message *m)
 {
     char id[UUID_TEXT_LEN + 1];
 
-    if (m->key.data != NULL || !c->takes_keyless)
+    if (m->key.data != NULL || !c->options.takes_keyless)
         return m->key;
     uuid_format(&m->id, id);
     return arena_copy(&c->page.arena, text_of(id));
@@ -120,20 +120,22 @@ enum status page_units(struct consumer *c, const struct poll *poll,
         const struct message *m = &c->page.messages[i];
         const struct undelivered_recorded *row;
 
-        if (lock->skipped && skips_hold(&c->skips, m->position, TEXT_NONE))
+        if (lock->skipped &&
+            skips_hold(&c->batch.skips, m->position, TEXT_NONE))
             continue;
         row = recorded_without_key(recorded, m, poll);
         if (row != NULL) {
             recorded_before(c, m, poll, recorded, row);
-            c->met_recorded = true;
+            c->batch.met_recorded = true;
             *through = m->position;
             return STATUS_OK;
         }
-        if (!c->own_key) {
+        if (!c->options.own_key) {
             struct text key = page_units_key(c, m);
 
             if (key.data != NULL &&
-                (!lock->skipped || !skips_hold(&c->skips, m->position, key)))
+                (!lock->skipped ||
+                 !skips_hold(&c->batch.skips, m->position, key)))
                 units_add(c, &(struct unit){
                                  .message = m,
                                  .key = key,
@@ -156,7 +158,8 @@ enum status page_units(struct consumer *c, const struct poll *poll,
             return diag_set(diag, status, "%s", failure.reason);
         /* a key function may make many of one, or take its time: the
          * transaction stays short */
-        if (c->nunits >= UNITS_PER_MESSAGE * c->limit || units_time_is_up(c)) {
+        if (c->batch.nunits >= UNITS_PER_MESSAGE * c->batch.limit ||
+            units_time_is_up(c)) {
             *through = m->position;
             return STATUS_OK;
         }

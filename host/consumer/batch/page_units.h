@@ -10,11 +10,11 @@
 #include "consumer/core/recorded.h"
 
 /**
- * Turns consumer->page into consumer->units, and adds to the batch what is
- * recorded or skipped for want of keys. What is known of skips is in
- * consumer->skips, if `lock` says that there are any. *through is where the
- * checkpoints may go. Anything but OK is what the key function gave, other than
- * a failure of the message.
+ * Turns consumer->page into consumer->batch.units, and adds to the batch what
+ * is recorded or skipped for want of keys. What is known of skips is in
+ * consumer->batch.skips, if `lock` says that there are any. *through is where
+ * the checkpoints may go. Anything but OK is what the key function gave, other
+ * than a failure of the message.
  */
 enum status page_units(struct consumer *consumer, const struct poll *poll,
                        const struct checkpoint_lock *lock,

@@ -13,7 +13,7 @@ bool pending_commit_is_of(const struct consumer *c)
 /* Where the first stored checkpoint stands; not where each does. */
 static int64_t stored_at(const struct consumer *c)
 {
-    return c->stored.position[c->leases.mine[0]];
+    return c->checkpoints.stored.position[c->leases.mine[0]];
 }
 
 /* What was read over without a message for this process is not stored, but as
@@ -21,7 +21,7 @@ static int64_t stored_at(const struct consumer *c)
 static bool all_stand_together(const struct consumer *c)
 {
     for (size_t i = 1; i < c->leases.count; i++)
-        if (c->stored.position[c->leases.mine[i]] != stored_at(c))
+        if (c->checkpoints.stored.position[c->leases.mine[i]] != stored_at(c))
             return false;
     return c->leases.count > 0;
 }
@@ -29,8 +29,9 @@ static bool all_stand_together(const struct consumer *c)
 bool pending_commit_allowed(const struct consumer *c, const struct poll *poll)
 {
     return c->env->pending_commit != NULL && !c->applier.ops->has_effects &&
-           (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 && c->may_pipeline &&
-           !c->per_unit && c->one_by_one == 0 && c->conflicts == 0 &&
+           (db_abilities(c->env->db) & DB_CAN_LEAVE) != 0 &&
+           c->batch.may_pipeline && !c->batch.per_unit &&
+           c->batch.one_by_one == 0 && c->batch.conflicts == 0 &&
            poll->npartitions == c->leases.count && all_stand_together(c);
 }
 
@@ -67,8 +68,8 @@ static void move_to(struct consumer *c, int64_t stored, int64_t reached)
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];
 
-        c->stored.position[p] = stored;
-        c->reached.position[p] = reached;
+        c->checkpoints.stored.position[p] = stored;
+        c->checkpoints.reached.position[p] = reached;
     }
 }
 
@@ -123,8 +124,8 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     *undone = true;
     applier_drop_cache(&c->applier);
     move_to(c, pending_commit->stored, pending_commit->after);
-    c->may_pipeline = false;
+    c->batch.may_pipeline = false;
     /* somebody's doing: find out whose, or whether it was moved or stopped */
-    c->per_unit = applier_is_fault(status);
-    return c->per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;
+    c->batch.per_unit = applier_is_fault(status);
+    return c->batch.per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;
 }

@@ -15,7 +15,7 @@ enum status transaction_begin(struct consumer *c, bool *run,
     int lost;
 
     *run = false;
-    c->ended = NULL;
+    c->batch.ended = NULL;
     if (c->leases.count == 0)
         return STATUS_OK;
     status = pending_commit_wait(env->pending_commit, &undone, diag);
@@ -24,7 +24,7 @@ enum status transaction_begin(struct consumer *c, bool *run,
     status = db_begin(env->db, diag);
     if (status != STATUS_OK)
         return status;
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
                              &c->leases, env->instance, &stored, lock, &lost,
                              diag);
@@ -139,8 +139,8 @@ enum status transaction_search_on(struct consumer *c,
     search->split = !single;
     if (!single)
         return STATUS_OK;
-    if (c->ended != NULL)
-        search->failure = *c->ended;
+    if (c->batch.ended != NULL)
+        search->failure = *c->batch.ended;
     else
         units_refusal(c, -1, diag, &search->failure);
     search->refused = &search->failure;

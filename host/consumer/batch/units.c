@@ -7,11 +7,14 @@
 
 void units_add(struct consumer *c, const struct unit *unit)
 {
-    if (c->nunits == c->units_capacity) {
-        c->units_capacity = c->units_capacity == 0 ? 512 : 2 * c->nunits;
-        c->units = mem_grow(c->units, c->units_capacity, sizeof(*c->units));
+    if (c->batch.nunits == c->batch.units_capacity) {
+        c->batch.units_capacity = c->batch.units_capacity == 0
+                                      ? 512
+                                      : 2 * c->batch.nunits;
+        c->batch.units = mem_grow(c->batch.units, c->batch.units_capacity,
+                                  sizeof(*c->batch.units));
     }
-    c->units[c->nunits++] = *unit;
+    c->batch.units[c->batch.nunits++] = *unit;
 }
 
 void units_set_slot(const struct consumer *c, int64_t after)
@@ -23,7 +26,7 @@ void units_set_slot(const struct consumer *c, int64_t after)
                                             .id = c->row.id,
                                             .epoch = c->row.epoch,
                                             .after = after,
-                                            .retry = c->policy.retry,
+                                            .retry = c->options.policy.retry,
                                         });
 }
 
@@ -32,16 +35,17 @@ void units_set_slot(const struct consumer *c, int64_t after)
 
 bool units_time_is_up(const struct consumer *c)
 {
-    return clock_monotonic() - c->began >= LONGEST_US;
+    return clock_monotonic() - c->batch.began >= LONGEST_US;
 }
 
 /* True when the batch ends before the unit, the first one of its message. */
 static bool ends_before(struct consumer *c, size_t unit)
 {
-    if (unit == 0 || c->units[unit].message == c->units[unit - 1].message ||
+    if (unit == 0 ||
+        c->batch.units[unit].message == c->batch.units[unit - 1].message ||
         !units_time_is_up(c))
         return false;
-    c->nunits = unit;
+    c->batch.nunits = unit;
     return true;
 }
 
@@ -65,7 +69,7 @@ static void unit_failed(struct consumer *c, const struct units_run *run,
     enum key_hold hold = run->fails(c, run->arg, unit, failure);
 
     if (hold != KEY_FREE)
-        undelivered_keys_hold(&c->newly, c->units[unit].key, hold);
+        undelivered_keys_hold(&c->batch.newly, c->batch.units[unit].key, hold);
 }
 
 static void unit_done(struct consumer *c, const struct units_run *run,
@@ -80,16 +84,16 @@ static void unit_done(struct consumer *c, const struct units_run *run,
 static bool unit_waits(struct consumer *c, const struct units_run *run,
                        size_t unit)
 {
-    const struct undelivered_recorded *row = c->units[unit].recorded;
-    struct text key = c->units[unit].key;
-    enum key_hold hold = undelivered_keys_held(&c->newly, key);
+    const struct undelivered_recorded *row = c->batch.units[unit].recorded;
+    struct text key = c->batch.units[unit].key;
+    enum key_hold hold = undelivered_keys_held(&c->batch.newly, key);
 
     if (hold == KEY_FREE && run->held != NULL)
         hold = undelivered_keys_held(run->held, key);
     if (row != NULL) {
-        c->met_recorded = true;
+        c->batch.met_recorded = true;
         if (hold == KEY_FREE)
-            undelivered_keys_hold(&c->newly, key,
+            undelivered_keys_hold(&c->batch.newly, key,
                                   undelivered_hold(row->status));
         return true;
     }
@@ -101,7 +105,7 @@ static bool unit_waits(struct consumer *c, const struct units_run *run,
 
 static int64_t replay_epoch(const struct consumer *c)
 {
-    return c->replay_through != CHECKPOINT_NONE ? c->row.epoch : 0;
+    return c->replay.through != CHECKPOINT_NONE ? c->row.epoch : 0;
 }
 
 /* What is loaded for a batch is the host's own: when the database refuses
@@ -149,15 +153,16 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
     struct failure failure;
     enum status status;
 
-    status = begin(c, c->units, c->nunits, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->nunits; i++) {
+    status = begin(c, c->batch.units, c->batch.nunits, diag);
+    for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
         enum apply_verdict verdict = APPLY_DONE;
 
         if (ends_before(c, i))
             break;
         if (unit_waits(c, run, i))
             continue;
-        status = observe_apply(c, &c->units[i], i, &verdict, &failure, diag);
+        status = observe_apply(c, &c->batch.units[i], i, &verdict, &failure,
+                               diag);
         if (status == STATUS_OK && verdict == APPLY_STUCK) {
             *repeat = true;
             return STATUS_OK;
@@ -213,9 +218,10 @@ static enum status run_alone(struct consumer *c, size_t unit,
     status = db_savepoint(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = begin(c, &c->units[unit], 1, diag);
+    status = begin(c, &c->batch.units[unit], 1, diag);
     if (status == STATUS_OK)
-        status = observe_apply(c, &c->units[unit], 0, verdict, failure, diag);
+        status = observe_apply(c, &c->batch.units[unit], 0, verdict, failure,
+                               diag);
     observe_flush(c);
     has_failure = status == STATUS_OK && *verdict != APPLY_DONE;
     if (status == STATUS_OK && *verdict == APPLY_DONE) {
@@ -240,7 +246,7 @@ static enum status run_alone(struct consumer *c, size_t unit,
     *verdict = APPLY_FAILED;
     status = db_rollback_to_depth(db, outside, diag);
     if (applier_is_fault(status))
-        c->ended = entries_keep_failure(c, failure);
+        c->batch.ended = entries_keep_failure(c, failure);
     return status;
 }
 
@@ -250,11 +256,11 @@ enum status units_apply(struct consumer *c, const struct units_run *run,
     enum status status = STATUS_OK;
 
     *repeat = false;
-    if (c->nunits == 0)
+    if (c->batch.nunits == 0)
         return STATUS_OK;
     if (!run->per_unit && run->refused == NULL)
         return run_together(c, run, repeat, diag);
-    for (size_t i = 0; status == STATUS_OK && i < c->nunits; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < c->batch.nunits; i++) {
         enum apply_verdict verdict;
         struct failure failure;
 

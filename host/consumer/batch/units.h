@@ -7,12 +7,12 @@
 #include "consumer/core/consumer.h"
 
 /**
- * Runs consumer->units, all at once or each under a savepoint. A unit whose
- * key is held (in consumer->newly, or in `held`) is passed to `waits`; a
- * failed one to `fails`, which says how its key is held from then on; an
- * applied one to `done`. *repeat asks for a rollback and a repetition with
- * `careful`. When the batch has run for too long, the units of the messages
- * that are left are taken off consumer->units.
+ * Runs consumer->batch.units, all at once or each under a savepoint. A unit
+ * whose key is held (in consumer->batch.newly, or in `held`) is passed to
+ * `waits`; a failed one to `fails`, which says how its key is held from then
+ * on; an applied one to `done`. *repeat asks for a rollback and a repetition
+ * with `careful`. When the batch has run for too long, the units of the
+ * messages that are left are taken off consumer->batch.units.
  */
 struct units_run {
     bool per_unit;
@@ -33,8 +33,9 @@ struct units_run {
 enum status units_apply(struct consumer *consumer, const struct units_run *run,
                         bool *repeat, struct diag *diag) MUST_CHECK;
 
-/** Whether the batch, which began at consumer->began, has run so long that it
- * ends behind the message in hand: others wait for what it has locked. */
+/** Whether the batch, which began at consumer->batch.began, has run so long
+ * that it ends behind the message in hand: others wait for what it has locked.
+ */
 bool units_time_is_up(const struct consumer *consumer);
 
 /** Says in the worker's slot that the calls to come are this consumer's, for

@@ -51,52 +51,52 @@ void consumer_init(struct consumer *c, const struct consumer_env *env,
         .name = *name,
         .topic = topic,
         .source = topic_name(topic),
-        .sources = &c->source,
-        .nsources = 1,
-        .filter = *filter,
-        .own_key = own_key,
-        .policy = *policy,
+        .sources.names = &c->source,
+        .sources.count = 1,
+        .options.filter = *filter,
+        .options.own_key = own_key,
+        .options.policy = *policy,
         .applier = *applier,
-        .limit = env->batch < FIRST_LIMIT ? env->batch : FIRST_LIMIT,
-        .saved_at = consumer_time(env),
-        .replay_through = CHECKPOINT_NONE,
+        .batch.limit = env->batch < FIRST_LIMIT ? env->batch : FIRST_LIMIT,
+        .checkpoints.saved_at = consumer_time(env),
+        .replay.through = CHECKPOINT_NONE,
     };
     leases_init(&c->leases, env->partitions);
-    c->recovery_at = mem_grow(NULL, (size_t)env->partitions,
-                              sizeof(*c->recovery_at));
+    c->recovery.at = mem_grow(NULL, (size_t)env->partitions,
+                              sizeof(*c->recovery.at));
     for (int i = 0; i < env->partitions; i++)
-        c->recovery_at[i] = (struct recovery_partition){CHECKPOINT_NONE, false};
-    checkpoints_init(&c->stored, env->partitions);
-    checkpoints_init(&c->reached, env->partitions);
-    checkpoints_init(&c->before, env->partitions);
+        c->recovery.at[i] = (struct recovery_partition){CHECKPOINT_NONE, false};
+    checkpoints_init(&c->checkpoints.stored, env->partitions);
+    checkpoints_init(&c->checkpoints.reached, env->partitions);
+    checkpoints_init(&c->checkpoints.before, env->partitions);
     undelivered_keys_init(&c->held, env->partitions);
-    undelivered_keys_init(&c->newly, env->partitions);
+    undelivered_keys_init(&c->batch.newly, env->partitions);
 }
 
 void consumer_free(struct consumer *c)
 {
     leases_free(&c->leases);
-    mem_free(c->recovery_at);
-    buffer_free(&c->counted.key);
-    checkpoints_free(&c->stored);
-    checkpoints_free(&c->reached);
-    checkpoints_free(&c->before);
+    mem_free(c->recovery.at);
+    buffer_free(&c->recovery.counted.key);
+    checkpoints_free(&c->checkpoints.stored);
+    checkpoints_free(&c->checkpoints.reached);
+    checkpoints_free(&c->checkpoints.before);
     event_page_free(&c->page);
-    mem_free(c->units);
-    mem_free(c->entries);
-    mem_free(c->skipping);
-    buffer_free(&c->swept);
+    mem_free(c->batch.units);
+    mem_free(c->batch.entries);
+    mem_free(c->batch.skipping);
+    buffer_free(&c->replay.swept);
     undelivered_keys_free(&c->held);
-    undelivered_keys_free(&c->newly);
-    skips_free(&c->skips);
+    undelivered_keys_free(&c->batch.newly);
+    skips_free(&c->batch.skips);
     arena_free(&c->arena);
 }
 
 void consumer_declare(struct consumer *c, const struct fingerprint *declared,
                       bool rebuild_on_change)
 {
-    c->declared = declared;
-    c->rebuild_on_change = rebuild_on_change;
+    c->declaration.fingerprint = declared;
+    c->declaration.rebuild_on_change = rebuild_on_change;
 }
 
 static int64_t target_us(const struct consumer *c, int64_t backlog)
@@ -105,7 +105,7 @@ static int64_t target_us(const struct consumer *c, int64_t backlog)
         return TARGET_US;
     if (!c->applier.ops->has_effects && backlog > (int64_t)c->env->batch)
         return BACKLOG_TARGET_US;
-    return c->replay_through != CHECKPOINT_NONE ? REPLAY_TARGET_US : TARGET_US;
+    return c->replay.through != CHECKPOINT_NONE ? REPLAY_TARGET_US : TARGET_US;
 }
 
 void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
@@ -116,24 +116,26 @@ void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
 
     if (count == 0)
         return;
-    fits = batch_target_size(&c->target, target, c->limit, count, took_us);
-    c->limit = fits < c->env->batch ? fits : c->env->batch;
+    fits = batch_target_size(&c->batch.target, target, c->batch.limit, count,
+                             took_us);
+    c->batch.limit = fits < c->env->batch ? fits : c->env->batch;
 }
 
 bool consumer_is_behind(const struct consumer *c, int64_t mark)
 {
     /* positions start at 1: there is nothing to read in an empty topic */
-    for (int p = 0; mark > 0 && consumer_runs(c) && p < c->reached.partitions;
+    for (int p = 0;
+         mark > 0 && consumer_runs(c) && p < c->checkpoints.reached.partitions;
          p++)
-        if (leases_hold(&c->leases, p) && c->reached.position[p] < mark &&
-            !c->held.blocked[p])
+        if (leases_hold(&c->leases, p) &&
+            c->checkpoints.reached.position[p] < mark && !c->held.blocked[p])
             return true;
     return consumer_runs(c) && consumer_has_replayed(c);
 }
 
 void consumer_committed(struct consumer *c)
 {
-    c->saved_at = consumer_time(c->env);
+    c->checkpoints.saved_at = consumer_time(c->env);
     if (c->row.state == CONSUMER_HALTED)
         log_write(
             c->env->log, LOG_ERROR,
@@ -145,10 +147,11 @@ void consumer_committed(struct consumer *c)
 
 bool consumer_has_replayed(const struct consumer *c)
 {
-    if (c->replay_through == CHECKPOINT_NONE)
+    if (c->replay.through == CHECKPOINT_NONE)
         return false;
     for (size_t i = 0; i < c->leases.count; i++)
-        if (c->reached.position[c->leases.mine[i]] < c->replay_through)
+        if (c->checkpoints.reached.position[c->leases.mine[i]] <
+            c->replay.through)
             return false;
     return true;
 }
@@ -158,7 +161,7 @@ bool consumer_is_at(const struct consumer *c, const struct checkpoints *other)
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];
 
-        if (other->position[p] != c->stored.position[p])
+        if (other->position[p] != c->checkpoints.stored.position[p])
             return false;
     }
     return true;

@@ -106,90 +106,125 @@ struct consumer_counted {
     bool rides; /* that one's count is in the transaction under way */
 };
 
-/** Fields are for the files of this folder; the host reads counters only. */
+/** Fixed after consumer_init and consumer_set_options. */
+struct consumer_options {
+    struct failure_policy policy;
+    struct event_filter filter; /* the types and aggregates that it handles */
+    bool own_key;       /* has a key function, so it reads all partitions */
+    bool starts_now;    /* the first start begins at the end of the topic */
+    bool takes_keyless; /* applies messages without a key independently */
+    bool passes_gaps;   /* continues after missing history */
+};
+
+/** The sources of the declaration. Written by sources.c. */
+struct consumer_sources {
+    const char *const *names;
+    size_t count;
+    struct consumer *first; /* NULL in the first source's consumer */
+    struct consumer *next;
+    const struct high_water_mark *mark; /* of this source; owned by the host */
+};
+
+/** The loaded declaration. Written by declared.c, start.c, checkpoint_cache.c
+ * and rebuild.c. */
+struct consumer_declaration {
+    const struct fingerprint *fingerprint; /* NULL: nothing to compare */
+    bool rebuild_on_change;
+    bool asks_rebuild; /* halted for a rebuild that this process must start */
+    bool takes_over;   /* the next start accepts a changed declaration */
+    bool keeps_halt;   /* the next start does not retry a halted message */
+    bool unchecked;    /* must be compared with the stored declaration again */
+};
+
+/** Written by checkpoint_cache.c, page.c, pending_commit.c and step.c. */
+struct consumer_checkpoints {
+    struct checkpoints stored;  /* as committed */
+    struct checkpoints reached; /* `stored`, plus unsaved irrelevant messages */
+    struct checkpoints before;  /* `stored` before the latest batch */
+    int64_t saved_at;           /* consumer_time of the latest save */
+};
+
+/** The replay of a rebuild. Written by checkpoint_cache.c and rebuild.c. */
+struct consumer_replay {
+    int64_t through;     /* last position to replay, or CHECKPOINT_NONE */
+    int64_t finish_at;   /* consumer_time of the next poll of other owners */
+    bool incomplete;     /* missing history was skipped */
+    struct buffer swept; /* last key that the final deletion has examined */
+};
+
+/** The current batch, whose memory is reused. Written by consumer/batch, and by
+ * page.c, retry.c and fire.c. */
+struct consumer_batch {
+    size_t limit; /* messages per page; adapts to keep transactions short */
+    struct batch_target target;
+    size_t one_by_one; /* messages left to apply in a transaction each */
+    int conflicts;     /* consecutive conflicts of the current page */
+    int64_t began;     /* clock_monotonic before the first handler call */
+    /* The previous page met no skipped message and `retries.any` is known, so
+     * the next page need not read the checkpoints first. */
+    bool may_pipeline;
+    bool per_unit; /* the next page starts with one savepoint per unit */
+
+    struct unit *units;
+    size_t nunits, units_capacity;
+    struct undelivered_entry *entries; /* rows to record */
+    size_t nentries, entries_capacity;
+    struct skip *skipping; /* skips to record */
+    size_t nskipping, skipping_capacity;
+    struct skips skips;            /* stored skips within the page */
+    struct undelivered_keys newly; /* keys that this batch blocks */
+    bool met_recorded;             /* some message already had a row */
+    /* Failure of the handler whose statement ended the transaction, or NULL. */
+    const struct failure *ended;
+};
+
+/** Crash recovery. Written by consumer/recovery. */
+struct consumer_recovery {
+    struct recovery_partition *at; /* by partition */
+    size_t retries;                /* due retries that are still suspect */
+    bool turn;       /* the current page is for recovering partitions */
+    bool one_by_one; /* after a second crash: one message per transaction */
+    bool logged;
+    struct consumer_counted counted;
+};
+
+/** Totals since consumer_init. Written by observe.c, retry.c and fire.c. */
+struct consumer_counters {
+    struct metrics_histogram durations; /* of handler calls */
+    int64_t applied; /* messages passed by pages, and successful retries */
+    int64_t retried; /* position of the latest keyless retry in `applied` */
+    int64_t failed;  /* recorded failures */
+    int64_t fired;   /* deadlines */
+};
+
+/** Code outside host/consumer may read the fields, but does not assign them. */
 struct consumer {
     const struct consumer_env *env;
     struct consumer_name name;
     struct topic *topic;
-    const char *source; /* its name */
-    /* Of a declaration with several sources: see consumer/core/sources.h. */
-    const char *const *sources;
-    size_t nsources;
-    struct consumer *first; /* NULL in the first one */
-    struct consumer *next;
-    const struct high_water_mark *mark; /* the host's, of `topic` */
-    struct failure_policy policy;
-    struct event_filter filter; /* types and aggregates it wants */
-    bool own_key;               /* reads all partitions, keys its own way */
-    bool starts_now;    /* a first start begins at the end of the topic */
-    bool takes_keyless; /* messages without a key, each by itself */
+    const char *source; /* name of the topic */
     struct applier applier;
-    /* What the script declares, NULL: nothing to compare (consumer_declare). */
-    const struct fingerprint *declared;
-    bool rebuild_on_change;
-    bool asks_rebuild; /* it was held for a rebuild, which this process does */
-    bool takes_over;   /* a start takes another declaration over as it is */
-    bool keeps_halt;   /* a start gives no fresh budget: nothing changed */
-    bool unchecked;    /* it may have been let run by another declaration */
+    struct consumer_options options;
+    struct consumer_sources sources;
+    struct consumer_declaration declaration;
 
-    struct consumer_row row;
-    bool topic_on; /* when it last looked: its read models go to their topic */
-    /* The partitions that this process applies, filled by the coordinator.
-     * Of the others nothing below says more than when it was read. */
+    /* The partitions of this process, written by the coordinator. Cached values
+     * of other partitions may be outdated. */
     struct leases leases;
-    struct recovery_partition *recovery_at; /* by partition */
-    size_t recovery_retries; /* so many of what is due to be tried again, too */
-    bool recovery_turn; /* the page in hand is of these, not of the others */
-    bool recovery_one_by_one; /* one message at a time: two have died there */
-    bool recovery_logged;
-    struct consumer_counted counted;
-    struct checkpoints stored;  /* as committed */
-    struct checkpoints reached; /* stored, or further over empty stretches */
-    struct checkpoints before;  /* stored, before the newest batch */
-    int64_t saved_at;           /* consumer_time of the last save */
-    int64_t replay_through;     /* a rebuild replays so far, or NONE */
-    int64_t finish_at;          /* consumer_time: when to look again whether
-                                   others have read the replay to its end */
-    bool incomplete;            /* went past history that was missing */
-    bool passes_gaps;           /* as declared: goes on behind such a gap */
-    struct buffer swept;        /* key that the end of a replay has come to */
+    struct consumer_row row;
+    bool topic_on; /* its read models are also written to their topic */
+    struct consumer_checkpoints checkpoints;
+    struct undelivered_keys held; /* keys that committed failures block */
+    bool held_known;              /* false: `held` must be read again */
+    struct consumer_replay replay;
 
-    /* the batch in hand; memory is reused */
-    struct event_page page;
-    size_t limit; /* messages: adapts so that a transaction stays short */
-    struct batch_target target;
-    size_t one_by_one; /* so many are read one by one, each its own commit */
-    struct unit *units;
-    size_t nunits, units_capacity;
-    struct undelivered_entry *entries;
-    size_t nentries, entries_capacity;
-    struct skip *skipping; /* to be skipped from now on */
-    size_t nskipping, skipping_capacity;
-    bool met_recorded; /* it came by messages that had rows already */
-    struct undelivered_keys held;  /* as committed */
-    struct undelivered_keys newly; /* by the batch in hand */
-    bool held_known;               /* else `held` must be read again */
-    struct skips skips;
-    struct arena arena;
-    /* why the handler failed whose statement ended the transaction under way;
-     * NULL unless one did */
-    const struct failure *ended;
-
-    /* the newest batch found nothing skipped, and whether messages are
-     * undelivered is known: the next one need not look before it writes */
-    bool may_pipeline;
-    bool per_unit; /* the next batch goes unit by unit from the beginning */
-
+    struct event_page page; /* the messages that were read last */
+    struct arena arena;     /* reset for each batch */
+    struct consumer_batch batch;
+    struct consumer_recovery recovery;
     struct consumer_retries retries;
     struct consumer_fire fire;
-    int conflicts; /* in a row, of the page in hand */
-    int64_t began; /* the batch in hand: when its first handler was called */
-
-    struct metrics_histogram durations; /* of handlers; see observe.h */
-    int64_t applied; /* since the opening: messages passed, and retried well */
-    int64_t retried; /* position of the last one without keys among these */
-    int64_t failed;  /* failures of messages that were recorded */
-    int64_t fired;   /* deadlines */
+    struct consumer_counters counters;
 };
 
 static inline bool consumer_runs(const struct consumer *consumer)

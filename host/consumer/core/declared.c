@@ -8,7 +8,8 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
     enum status status = checkpoint_lock(env->db, env->catalog, c->row.id,
-                                         c->source, &c->stored, &lock, diag);
+                                         c->source, &c->checkpoints.stored,
+                                         &lock, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -32,9 +33,9 @@ static bool is_halted_by_change(const struct consumer *c)
 static enum status changed(struct consumer *c, struct declared_outcome *outcome,
                            struct diag *diag)
 {
-    c->asks_rebuild = c->rebuild_on_change;
-    outcome->kind = c->rebuild_on_change ? DECLARED_REBUILDING
-                                         : DECLARED_HALTED;
+    c->declaration.asks_rebuild = c->declaration.rebuild_on_change;
+    outcome->kind = c->declaration.rebuild_on_change ? DECLARED_REBUILDING
+                                                     : DECLARED_HALTED;
     if (is_halted_by_change(c))
         return STATUS_OK;
     return set_state(c, CONSUMER_HALTED, HALT_DECLARATION_CHANGED, diag);
@@ -47,25 +48,26 @@ enum status declared_check(struct consumer *c, bool starting,
     bool halted = is_halted_by_change(c);
 
     *outcome = (struct declared_outcome){.kind = DECLARED_NOTHING};
-    c->asks_rebuild = false;
-    if (c->declared == NULL)
+    c->declaration.asks_rebuild = false;
+    if (c->declaration.fingerprint == NULL)
         return STATUS_OK;
     outcome->change = fingerprint_compare(registry_fingerprint(&c->row),
-                                          c->declared);
+                                          c->declaration.fingerprint);
     if (outcome->change.verdict == FINGERPRINT_NEW)
         return registry_fingerprint_accept(env->db, env->catalog, &c->row,
-                                           c->declared, diag);
+                                           c->declaration.fingerprint, diag);
     if (c->row.state != CONSUMER_RUNNING && !(halted && starting))
         return STATUS_OK;
-    if (outcome->change.verdict == FINGERPRINT_CHANGED && c->takes_over &&
-        !c->rebuild_on_change && !halted) {
+    if (outcome->change.verdict == FINGERPRINT_CHANGED &&
+        c->declaration.takes_over && !c->declaration.rebuild_on_change &&
+        !halted) {
         outcome->kind = DECLARED_ACCEPTED;
         return registry_fingerprint_accept(env->db, env->catalog, &c->row,
-                                           c->declared, diag);
+                                           c->declaration.fingerprint, diag);
     }
     if (outcome->change.verdict == FINGERPRINT_CHANGED ||
         (outcome->change.verdict == FINGERPRINT_REBUILD_DUE &&
-         c->rebuild_on_change))
+         c->declaration.rebuild_on_change))
         return changed(c, outcome, diag);
     if (!halted)
         return STATUS_OK;
@@ -89,10 +91,11 @@ enum status declared_overtaken(const struct consumer *c,
     struct fingerprint_change change;
     struct buffer what = BUFFER_EMPTY;
 
-    if (c->declared == NULL ||
+    if (c->declaration.fingerprint == NULL ||
         text_equal(registry_fingerprint(&c->row), registry_fingerprint(row)))
         return STATUS_OK;
-    change = fingerprint_compare(registry_fingerprint(row), c->declared);
+    change = fingerprint_compare(registry_fingerprint(row),
+                                 c->declaration.fingerprint);
     if (change.verdict == FINGERPRINT_EQUAL ||
         change.verdict == FINGERPRINT_NEW)
         return STATUS_OK;
@@ -195,6 +198,6 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
         return status;
     }
     declared_log(c, &outcome);
-    c->unchecked = false;
+    c->declaration.unchecked = false;
     return STATUS_OK;
 }

@@ -9,13 +9,13 @@
  *   anything else differs HALTED with DECLARATION_CHANGED
  *   as before again       a consumer halted so runs on, from a start
  *
- * An operator's word (consumer->takes_over) lets one that runs go on with what
- * it has instead of being halted.
+ * An operator's word (consumer->declaration.takes_over) lets one that runs go
+ * on with what it has instead of being halted.
  *
  * With on_change = "rebuild" what differs, and a raised revision, halt it in
- * the same way, and consumer->asks_rebuild says that this process has to
- * rebuild it now. It is not REBUILDING, for a host with the former declaration
- * that meets that state would reset it.
+ * the same way, and consumer->declaration.asks_rebuild says that this process
+ * has to rebuild it now. It is not REBUILDING, for a host with the former
+ * declaration that meets that state would reset it.
  */
 #ifndef HOST_CONSUMER_CORE_DECLARED_H
 #define HOST_CONSUMER_CORE_DECLARED_H
@@ -61,7 +61,7 @@ enum status declared_overtaken(const struct consumer *consumer,
  * In a transaction of its own: whether the consumer may go on by what this
  * process has loaded, after an operator let it run, it was rebuilt, or another
  * process has worked in its partitions. Takes the row as it is now, and
- * clears consumer->unchecked. Statuses as step_consumer.
+ * clears consumer->declaration.unchecked. Statuses as step_consumer.
  */
 enum status declared_check_again(struct consumer *consumer,
                                  struct diag *diag) MUST_CHECK;

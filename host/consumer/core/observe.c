@@ -49,15 +49,15 @@ enum status observe_apply(struct consumer *c, const struct unit *unit,
 
     /* A rebuild would add a span to every old trace. */
     if (telemetry->tracer != NULL &&
-        (c->replay_through == CHECKPOINT_NONE ||
-         unit->message->position > c->replay_through))
+        (c->replay.through == CHECKPOINT_NONE ||
+         unit->message->position > c->replay.through))
         status = apply_traced(c, unit, index, verdict, failure, diag);
     else
         status = c->applier.ops->apply(c->applier.self, c->env->db, index,
                                        verdict, failure, diag);
     if (telemetry->metrics == NULL)
         return status;
-    metrics_observe(&c->durations, clock_monotonic() - began);
+    metrics_observe(&c->counters.durations, clock_monotonic() - began);
     if (unit->attempt > 1)
         metrics_add(telemetry->metrics, METRIC_HANDLER_RETRIES, c->name.name,
                     "", 1);
@@ -67,13 +67,13 @@ enum status observe_apply(struct consumer *c, const struct unit *unit,
 void observe_flush(struct consumer *c)
 {
     metrics_merge(c->env->telemetry.metrics, METRIC_HANDLER_DURATION,
-                  c->name.name, &c->durations);
-    c->durations = (struct metrics_histogram){.sum_us = 0};
+                  c->name.name, &c->counters.durations);
+    c->counters.durations = (struct metrics_histogram){.sum_us = 0};
 }
 
 void observe_applied(struct consumer *c, int64_t messages)
 {
-    c->applied += messages;
+    c->counters.applied += messages;
     metrics_add(c->env->telemetry.metrics, METRIC_EVENTS_HANDLED, c->name.name,
                 "", messages);
 }
@@ -87,7 +87,7 @@ void observe_failed(struct consumer *c, const struct failure *failure)
         memcpy(class, failure->reason, len);
         class[len] = '\0';
     }
-    c->failed++;
+    c->counters.failed++;
     metrics_add(c->env->telemetry.metrics, METRIC_HANDLER_FAILURES,
                 c->name.name, class, 1);
 }

@@ -15,7 +15,8 @@ enum status observe_apply(struct consumer *c, const struct unit *unit,
 /** Adds the handler durations of a batch to the host's metrics. */
 void observe_flush(struct consumer *c);
 
-/* After a commit: these add to c->applied or c->failed, and to the metrics. */
+/* After a commit: these add to c->counters.applied or c->counters.failed, and
+ * to the metrics. */
 void observe_applied(struct consumer *c, int64_t messages);
 void observe_failed(struct consumer *c, const struct failure *failure);
 

@@ -7,10 +7,10 @@
  * all of them, so there it is all the same. */
 static bool is_read(const struct consumer *c, int partition)
 {
-    bool recovering = c->recovery_at[partition].through != CHECKPOINT_NONE;
+    bool recovering = c->recovery.at[partition].through != CHECKPOINT_NONE;
 
     return leases_hold(&c->leases, partition) && !c->held.blocked[partition] &&
-           (c->own_key || recovering == c->recovery_turn);
+           (c->options.own_key || recovering == c->recovery.turn);
 }
 
 /* Of the partitions that are read: the lowest reached position, and the next
@@ -18,7 +18,7 @@ static bool is_read(const struct consumer *c, int partition)
 static void find_group(const struct consumer *c, int64_t mark, int64_t *lowest,
                        int64_t *next)
 {
-    const struct checkpoints *reached = &c->reached;
+    const struct checkpoints *reached = &c->checkpoints.reached;
 
     *lowest = *next = mark;
     for (int p = 0; p < reached->partitions; p++)
@@ -36,7 +36,7 @@ static struct event_range range_of(const struct consumer *consumer,
     return (struct event_range){
         .after = after,
         .upto = upto,
-        .limit = consumer->one_by_one > 0 ? 1 : consumer->limit,
+        .limit = consumer->batch.one_by_one > 0 ? 1 : consumer->batch.limit,
         .byte_limit = consumer->env->batch_bytes,
     };
 }
@@ -46,9 +46,10 @@ static struct event_range range_of(const struct consumer *consumer,
 static struct event_filter filter_of(const struct consumer *consumer,
                                      const int64_t *partitions, size_t count)
 {
-    struct event_filter filter = consumer->filter;
+    struct event_filter filter = consumer->options.filter;
 
-    if (!consumer->own_key && count < (size_t)consumer->reached.partitions) {
+    if (!consumer->options.own_key &&
+        count < (size_t)consumer->checkpoints.reached.partitions) {
         filter.partitions = partitions;
         filter.npartitions = count;
     }
@@ -70,7 +71,7 @@ void poll_announce(struct consumer *consumer, const struct poll *poll,
     struct event_filter filter = filter_of(consumer, leases->mine,
                                            leases->count);
 
-    if (is_of_all(consumer, poll) && consumer->one_by_one == 0 &&
+    if (is_of_all(consumer, poll) && consumer->batch.one_by_one == 0 &&
         !page_cache_has(consumer->env->pages, consumer->topic, &filter,
                         through))
         event_page_announce(consumer->topic, consumer->env->db, &filter, &range,
@@ -119,7 +120,7 @@ static enum status read_shared(struct consumer *c,
 enum status poll_page(struct consumer *consumer, int64_t mark,
                       struct poll *poll, bool *found, struct diag *diag)
 {
-    const struct checkpoints *reached = &consumer->reached;
+    const struct checkpoints *reached = &consumer->checkpoints.reached;
     struct event_range range = range_of(consumer, 0, 0);
     struct event_filter filter;
 

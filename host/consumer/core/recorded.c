@@ -9,8 +9,8 @@ static int64_t lowest_stored(const struct consumer *c, const struct poll *poll)
     int64_t lowest = poll->after;
 
     for (size_t i = 0; i < poll->npartitions; i++)
-        if (c->stored.position[poll->partitions[i]] < lowest)
-            lowest = c->stored.position[poll->partitions[i]];
+        if (c->checkpoints.stored.position[poll->partitions[i]] < lowest)
+            lowest = c->checkpoints.stored.position[poll->partitions[i]];
     return lowest;
 }
 
@@ -49,7 +49,7 @@ bool recorded_end_page(struct consumer *c, const struct poll *poll,
         if (row->position > c->page.through)
             return false;
         if (!poll_has(poll, row->partition) ||
-            row->position <= c->stored.position[row->partition] ||
+            row->position <= c->checkpoints.stored.position[row->partition] ||
             page_meets(c, row->position))
             continue;
         while (c->page.count > 0 &&

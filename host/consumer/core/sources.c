@@ -4,11 +4,11 @@ void sources_link(struct consumer *first, struct consumer *other)
 {
     struct consumer *last = first;
 
-    while (last->next != NULL)
-        last = last->next;
-    last->next = other;
+    while (last->sources.next != NULL)
+        last = last->sources.next;
+    last->sources.next = other;
     last->leases.mirror = &other->leases;
-    other->first = first;
+    other->sources.first = first;
 }
 
 static void add_replay(struct sources_replay *sum,
@@ -31,12 +31,12 @@ enum status sources_read_replay(const struct consumer *c,
     enum status status = STATUS_OK;
 
     *replay = (struct sources_replay){.through = CHECKPOINT_NONE};
-    checkpoints_init(&stored, c->stored.partitions);
-    for (size_t i = 0; status == STATUS_OK && i < c->nsources; i++) {
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
+    for (size_t i = 0; status == STATUS_OK && i < c->sources.count; i++) {
         struct checkpoint_lock lock = {.epoch = 0};
 
         status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
-                                 c->sources[i], &stored, &lock, diag);
+                                 c->sources.names[i], &stored, &lock, diag);
         replay->incomplete |= lock.incomplete;
         if (lock.replay_through != CHECKPOINT_NONE)
             add_replay(replay, &stored, lock.replay_through);
@@ -56,11 +56,11 @@ enum status sources_subscribe(const struct consumer *c, struct diag *diag)
     status = registry_read(env->db, env->catalog, &c->name, &row, diag);
     if (status == STATUS_OK && row.exists)
         status = checkpoint_lock_all(env->db, env->catalog, row.id, diag);
-    for (size_t i = 0; status == STATUS_OK && row.exists && i < c->nsources;
-         i++)
-        status = registry_subscribe(env->db, env->catalog, &c->name,
-                                    c->sources[i], env->partitions, env->ids,
-                                    clock_now(env->clock), &row, diag);
+    for (size_t i = 0;
+         status == STATUS_OK && row.exists && i < c->sources.count; i++)
+        status = registry_subscribe(
+            env->db, env->catalog, &c->name, c->sources.names[i],
+            env->partitions, env->ids, clock_now(env->clock), &row, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     db_rollback(env->db);

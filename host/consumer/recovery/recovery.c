@@ -24,7 +24,7 @@ static size_t most(const struct consumer *c)
 static bool is_on(const struct consumer *c)
 {
     for (size_t i = 0; i < c->leases.count; i++)
-        if (c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE)
+        if (c->recovery.at[c->leases.mine[i]].through != CHECKPOINT_NONE)
             return true;
     return false;
 }
@@ -33,43 +33,43 @@ bool recovery_take_turn(struct consumer *c, int64_t upto)
 {
     bool recovering = false, others = false;
 
-    if (c->own_key)
+    if (c->options.own_key)
         return is_on(c);
     for (size_t i = 0; i < c->leases.count; i++) {
         int64_t p = c->leases.mine[i];
 
-        if (c->held.blocked[p] || c->reached.position[p] >= upto)
+        if (c->held.blocked[p] || c->checkpoints.reached.position[p] >= upto)
             continue;
-        if (c->recovery_at[p].through != CHECKPOINT_NONE)
+        if (c->recovery.at[p].through != CHECKPOINT_NONE)
             recovering = true;
         else
             others = true;
     }
-    c->recovery_turn = recovering && !(others && c->recovery_turn);
-    return c->recovery_turn;
+    c->recovery.turn = recovering && !(others && c->recovery.turn);
+    return c->recovery.turn;
 }
 
 void recovery_begin(struct consumer *c, int partition)
 {
-    c->recovery_at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
+    c->recovery.at[partition] = (struct recovery_partition){RECOVERY_UNKNOWN,
                                                             false};
-    c->recovery_retries = most(c);
+    c->recovery.retries = most(c);
 }
 
 void recovery_settle(struct consumer *c, int64_t mark)
 {
-    for (int p = 0; p < c->reached.partitions; p++)
-        if (c->reached.position[p] >= mark ||
-            c->reached.position[p] >= c->recovery_at[p].through)
-            c->recovery_at[p].through = CHECKPOINT_NONE;
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++)
+        if (c->checkpoints.reached.position[p] >= mark ||
+            c->checkpoints.reached.position[p] >= c->recovery.at[p].through)
+            c->recovery.at[p].through = CHECKPOINT_NONE;
     if (!is_on(c))
-        c->recovery_logged = c->recovery_one_by_one = false;
+        c->recovery.logged = c->recovery.one_by_one = false;
 }
 
 bool recovery_is_of(const struct consumer *c, const struct poll *poll)
 {
     for (size_t i = 0; i < poll->npartitions; i++)
-        if (c->recovery_at[poll->partitions[i]].through != CHECKPOINT_NONE)
+        if (c->recovery.at[poll->partitions[i]].through != CHECKPOINT_NONE)
             return true;
     return false;
 }
@@ -79,16 +79,16 @@ void recovery_passed(struct consumer *c, const struct poll *poll,
 {
     if (!recovery_is_of(c, poll))
         return;
-    c->counted.position = 0;
+    c->recovery.counted.position = 0;
     for (size_t i = 0; i < poll->npartitions; i++) {
-        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
+        int64_t *end = &c->recovery.at[poll->partitions[i]].through;
 
         if (*end <= through)
             *end = CHECKPOINT_NONE;
     }
     recovery_page_passed(c, poll);
-    if (c->counted.rides)
-        recovery_count_keep(c, poll, c->counted.next);
+    if (c->recovery.counted.rides)
+        recovery_count_keep(c, poll, c->recovery.counted.next);
 }
 
 /* --- pages ---------------------------------------------------------------- */
@@ -99,8 +99,8 @@ static int64_t furthest(const struct consumer *c, const struct poll *poll)
     int64_t through = CHECKPOINT_NONE;
 
     for (size_t i = 0; i < poll->npartitions; i++)
-        if (c->recovery_at[poll->partitions[i]].through > through)
-            through = c->recovery_at[poll->partitions[i]].through;
+        if (c->recovery.at[poll->partitions[i]].through > through)
+            through = c->recovery.at[poll->partitions[i]].through;
     return through;
 }
 
@@ -111,12 +111,12 @@ static void log_recovery(struct consumer *c, const struct poll *poll)
     long long through = (long long)furthest(c, poll);
     size_t count = 0;
 
-    if (c->recovery_logged)
+    if (c->recovery.logged)
         return;
-    c->recovery_logged = true;
+    c->recovery.logged = true;
     for (size_t i = 0; i < c->leases.count; i++)
-        count += c->recovery_at[c->leases.mine[i]].through != CHECKPOINT_NONE;
-    if (c->recovery_one_by_one)
+        count += c->recovery.at[c->leases.mine[i]].through != CHECKPOINT_NONE;
+    if (c->recovery.one_by_one)
         log_write(c->env->log, LOG_INFO, &about,
                   "took %zu partitions from a crashed instance after two "
                   "consecutive crashes: applying one message at a time up to "
@@ -140,7 +140,7 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < poll->npartitions; i++)
-        unknown |= c->recovery_at[poll->partitions[i]].through ==
+        unknown |= c->recovery.at[poll->partitions[i]].through ==
                    RECOVERY_UNKNOWN;
     if (!unknown)
         return STATUS_OK;
@@ -152,7 +152,7 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < poll->npartitions; i++) {
-        int64_t *end = &c->recovery_at[poll->partitions[i]].through;
+        int64_t *end = &c->recovery.at[poll->partitions[i]].through;
 
         if (*end == RECOVERY_UNKNOWN)
             *end = ahead.after;
@@ -166,11 +166,11 @@ static void take_one(struct consumer *c, const struct poll *poll)
 {
     const struct message *m = c->page.messages;
 
-    c->counted.next = NULL;
-    c->counted.rides = false;
-    if (c->page.count > 1 && !c->own_key && m[1].key.data != NULL &&
+    c->recovery.counted.next = NULL;
+    c->recovery.counted.rides = false;
+    if (c->page.count > 1 && !c->options.own_key && m[1].key.data != NULL &&
         m[1].position <= poll->upto)
-        c->counted.next = &m[1];
+        c->recovery.counted.next = &m[1];
     c->page.count = 1;
     c->page.through = m[0].position;
 }
@@ -184,9 +184,10 @@ static bool is_second_death(const struct consumer *c, const struct poll *poll,
         const struct undelivered_recorded *row = &recorded->rows[i];
         int p = row->partition;
 
-        if (recovery_page_is_row(c, poll, row) && !c->recovery_at[p].counted)
+        if (recovery_page_is_row(c, poll, row) && !c->recovery.at[p].counted)
             return true;
-        if (poll_has(poll, p) && row->position > c->stored.position[p] &&
+        if (poll_has(poll, p) &&
+            row->position > c->checkpoints.stored.position[p] &&
             text_equal(row->reason, text_of(FAILURE_UNFINISHED)) &&
             !recovery_count_is_own(c, row))
             return true;
@@ -210,11 +211,11 @@ static enum status count_first(struct consumer *c, const struct poll *poll,
  * message at a time the one behind it, too. */
 static size_t page_limit(const struct consumer *c)
 {
-    if (c->recovery_one_by_one)
+    if (c->recovery.one_by_one)
         return 2;
-    if (c->one_by_one > 0)
+    if (c->batch.one_by_one > 0)
         return 1;
-    return c->limit < most(c) ? c->limit : most(c);
+    return c->batch.limit < most(c) ? c->batch.limit : most(c);
 }
 
 static enum status read_page(struct consumer *c, const struct poll *poll,
@@ -222,7 +223,7 @@ static enum status read_page(struct consumer *c, const struct poll *poll,
 {
     struct poll here = *poll;
 
-    if (!c->recovery_one_by_one)
+    if (!c->recovery.one_by_one)
         here.mark = poll->upto;
     return poll_read(c, &here, page_limit(c), diag);
 }
@@ -235,21 +236,23 @@ static int64_t read_to(const struct consumer *c, const struct poll *poll)
 
     if (upto < c->page.through)
         upto = c->page.through;
-    return upto < c->counted.page_through ? c->counted.page_through : upto;
+    return upto < c->recovery.counted.page_through
+               ? c->recovery.counted.page_through
+               : upto;
 }
 
 /* Counts what is to be applied: one message where a second one has died. */
 static enum status count_page(struct consumer *c, const struct poll *poll,
                               struct recorded *recorded, struct diag *diag)
 {
-    if (!c->recovery_one_by_one && is_second_death(c, poll, recorded)) {
-        c->recovery_one_by_one = true;
-        c->recovery_logged = false;
+    if (!c->recovery.one_by_one && is_second_death(c, poll, recorded)) {
+        c->recovery.one_by_one = true;
+        c->recovery.logged = false;
     }
     log_recovery(c, poll);
-    if (!c->recovery_one_by_one)
+    if (!c->recovery.one_by_one)
         return recovery_page_count(c, poll, recorded, diag);
-    c->one_by_one = 1;
+    c->batch.one_by_one = 1;
     take_one(c, poll);
     return count_first(c, poll, recorded, diag);
 }
@@ -262,7 +265,7 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
     enum status status = find_end(c, poll, diag);
 
     *go = false;
-    c->counted.began = clock_monotonic();
+    c->recovery.counted.began = clock_monotonic();
     if (status == STATUS_OK)
         status = read_page(c, poll, diag);
     if (status != STATUS_OK || c->page.count == 0) /* it is gone meanwhile */
@@ -281,39 +284,40 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
 enum status recovery_next(struct consumer *c, const struct poll *poll, bool *go,
                           struct diag *diag)
 {
-    bool rode = c->counted.rides;
+    bool rode = c->recovery.counted.rides;
     enum status status = STATUS_OK;
 
     *go = false;
-    c->counted.rides = false;
-    c->counted.next = NULL;
+    c->recovery.counted.rides = false;
+    c->recovery.counted.next = NULL;
     if (!rode)
         return STATUS_OK;
     status = poll_read(c, poll, 2, diag);
     if (status != STATUS_OK || c->page.count == 0 ||
-        c->page.messages[0].position != c->counted.position)
+        c->page.messages[0].position != c->recovery.counted.position)
         return status;
     take_one(c, poll);
-    c->one_by_one = 1;
+    c->batch.one_by_one = 1;
     *go = true;
     return STATUS_OK;
 }
 
 int64_t recovery_reads_to(const struct consumer *c)
 {
-    const struct message *next = c->counted.next;
+    const struct message *next = c->recovery.counted.next;
 
     if (next != NULL)
         return next->position;
-    return c->counted.page_through > c->page.through ? c->counted.page_through
-                                                     : c->page.through;
+    return c->recovery.counted.page_through > c->page.through
+               ? c->recovery.counted.page_through
+               : c->page.through;
 }
 
 /* Whether nothing holds the next one back. */
 static bool is_free(const struct consumer *c, const struct message *next)
 {
     return undelivered_keys_held(&c->held, next->key) == KEY_FREE &&
-           undelivered_keys_held(&c->newly, next->key) == KEY_FREE;
+           undelivered_keys_held(&c->batch.newly, next->key) == KEY_FREE;
 }
 
 /* Somebody must be careful with the next one still, and what the one in hand
@@ -321,14 +325,15 @@ static bool is_free(const struct consumer *c, const struct message *next)
 static bool may_ride(const struct consumer *c, const struct poll *poll,
                      const struct undelivered_recorded *rows, size_t count)
 {
-    const struct message *next = c->counted.next;
+    const struct message *next = c->recovery.counted.next;
     bool recovering = false;
 
-    if (next == NULL || c->row.state != CONSUMER_RUNNING || c->met_recorded ||
-        !c->held_known || clock_monotonic() - c->counted.began >= STEP_US)
+    if (next == NULL || c->row.state != CONSUMER_RUNNING ||
+        c->batch.met_recorded || !c->held_known ||
+        clock_monotonic() - c->recovery.counted.began >= STEP_US)
         return false;
     for (size_t i = 0; i < poll->npartitions; i++)
-        recovering |= c->recovery_at[poll->partitions[i]].through >
+        recovering |= c->recovery.at[poll->partitions[i]].through >
                       c->page.through;
     for (size_t i = 0; i < count; i++)
         recovering = recovering && rows[i].position != next->position;
@@ -339,10 +344,10 @@ enum status recovery_count_next(struct consumer *c, const struct poll *poll,
                                 const struct undelivered_recorded *rows,
                                 size_t count, struct diag *diag)
 {
-    c->counted.rides = may_ride(c, poll, rows, count);
-    if (!c->counted.rides)
+    c->recovery.counted.rides = may_ride(c, poll, rows, count);
+    if (!c->recovery.counted.rides)
         return STATUS_OK;
-    return recovery_count_queue(c, poll, c->counted.next, diag);
+    return recovery_count_queue(c, poll, c->recovery.counted.next, diag);
 }
 
 enum status recovery_undo_count(struct consumer *c,
@@ -352,7 +357,7 @@ enum status recovery_undo_count(struct consumer *c,
     struct text *ids;
     size_t nids = 0, left = 0;
 
-    if (c->counted.position == 0 || c->counted.retried)
+    if (c->recovery.counted.position == 0 || c->recovery.counted.retried)
         return STATUS_OK;
     ids = arena_alloc(&c->arena, (*count + 1) * sizeof(*ids));
     for (size_t i = 0; i < *count; i++) {
@@ -374,24 +379,25 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
     bool run;
     enum status status = recovery_page_end(c, diag);
 
-    if (c->counted.retried)
-        c->counted.position = 0;
-    if (status != STATUS_OK || c->counted.position == 0)
+    if (c->recovery.counted.retried)
+        c->recovery.counted.position = 0;
+    if (status != STATUS_OK || c->recovery.counted.position == 0)
         return status;
     status = transaction_begin(c, &run, &lock, diag);
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);
     status = undelivered_recorded(env->db, env->catalog, c->row.id, c->source,
-                                  c->counted.position - 1, c->counted.position,
-                                  &c->arena, &rows, &count, diag);
+                                  c->recovery.counted.position - 1,
+                                  c->recovery.counted.position, &c->arena,
+                                  &rows, &count, diag);
     if (status == STATUS_OK)
         status = recovery_undo_count(c, rows, &count, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     db_rollback(env->db);
     if (status == STATUS_OK)
-        c->counted.position = 0;
+        c->recovery.counted.position = 0;
     return status;
 }
 
@@ -400,21 +406,21 @@ enum status recovery_end(struct consumer *c, struct diag *diag)
 void recovery_saw_due(struct consumer *c, size_t count)
 {
     if (count == 0 && !is_on(c))
-        c->recovery_retries = 0;
+        c->recovery.retries = 0;
 }
 
 void recovery_retried(struct consumer *c)
 {
-    if (!c->counted.retried)
+    if (!c->recovery.counted.retried)
         return;
     /* its rows in other partitions stand for the same attempt */
-    if (!c->counted.unresolved)
-        c->counted.position = 0;
-    c->recovery_retries -= c->recovery_retries > 0;
+    if (!c->recovery.counted.unresolved)
+        c->recovery.counted.position = 0;
+    c->recovery.retries -= c->recovery.retries > 0;
 }
 
 bool recovery_is_of_row(const struct consumer *c,
                         const struct undelivered_row *row)
 {
-    return c->recovery_retries > 0 || failure_is_crash(row->reason);
+    return c->recovery.retries > 0 || failure_is_crash(row->reason);
 }

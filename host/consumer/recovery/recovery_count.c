@@ -10,7 +10,7 @@
 static void keep(struct consumer *c, int64_t position, int partition,
                  struct text key, bool unresolved, int failures)
 {
-    struct consumer_counted *own = &c->counted;
+    struct consumer_counted *own = &c->recovery.counted;
 
     own->position = position;
     own->partition = partition;
@@ -25,20 +25,20 @@ static void keep(struct consumer *c, int64_t position, int partition,
  * that meets it again records it for the others. */
 static struct text counted_key(struct consumer *c, const struct message *m)
 {
-    return c->own_key ? TEXT_NONE : page_units_key(c, m);
+    return c->options.own_key ? TEXT_NONE : page_units_key(c, m);
 }
 
 static int counted_partition(const struct consumer *c, const struct poll *poll,
                              const struct message *m)
 {
-    return c->own_key ? (int)poll->partitions[0] : m->partition;
+    return c->options.own_key ? (int)poll->partitions[0] : m->partition;
 }
 
 void recovery_count_keep(struct consumer *c, const struct poll *poll,
                          const struct message *m)
 {
     keep(c, m->position, counted_partition(c, poll, m), counted_key(c, m),
-         c->own_key, 1);
+         c->options.own_key, 1);
     c->retries.any = true;
 }
 
@@ -52,8 +52,8 @@ static void set_reason(struct failure *failure)
  * has passed it: that row is all that is left of it there. */
 static bool counts_for(const struct consumer *c, int partition)
 {
-    return c->counted.partition == partition ||
-           (c->counted.unresolved && c->counted.retried &&
+    return c->recovery.counted.partition == partition ||
+           (c->recovery.counted.unresolved && c->recovery.counted.retried &&
             leases_hold(&c->leases, partition));
 }
 
@@ -62,7 +62,7 @@ static bool counts_for(const struct consumer *c, int partition)
 static bool is_own(const struct consumer *c, int64_t position, int partition,
                    struct text key, bool unresolved, int failures)
 {
-    const struct consumer_counted *own = &c->counted;
+    const struct consumer_counted *own = &c->recovery.counted;
 
     return own->position == position && own->unresolved == unresolved &&
            own->failures == failures && counts_for(c, partition) &&
@@ -86,8 +86,9 @@ bool recovery_count_tries(struct consumer *c, const struct message *m,
         if (recorded->rows[i].position == m->position &&
             !recorded_counts_page(&recorded->rows[i]))
             return false;
-    return c->own_key || (key.data != NULL &&
-                          undelivered_keys_held(&c->held, key) == KEY_FREE);
+    return c->options.own_key ||
+           (key.data != NULL &&
+            undelivered_keys_held(&c->held, key) == KEY_FREE);
 }
 
 /* --- messages of a page --------------------------------------------------- */
@@ -108,8 +109,8 @@ enum status recovery_count_queue(struct consumer *c, const struct poll *poll,
         .status = UNDELIVERED_FAILED,
         .failure_count = 1,
         .failure = entries_keep_failure(c, &failure),
-        .next_retry_at = outcome_retry_at(&c->policy.retry, m, 1, now),
-        .unresolved = c->own_key,
+        .next_retry_at = outcome_retry_at(&c->options.policy.retry, m, 1, now),
+        .unresolved = c->options.own_key,
     };
     return undelivered_record(env->db, env->names, c->row.id, c->source, entry,
                               1, env->ids, now, &c->arena, diag);
@@ -173,7 +174,7 @@ enum status recovery_count_row(struct consumer *c,
                                  text_equal(rows[i].key, row->key))))
             failed[nfailed++] = (struct undelivered_failed){rows[i].id, entry};
     keep(c, position, row->partition, row->key, row->unresolved, failures);
-    c->counted.retried = true;
+    c->recovery.counted.retried = true;
     return undelivered_fail(env->db, env->names, failed, nfailed, &c->arena,
                             diag);
 }

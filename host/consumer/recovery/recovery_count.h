@@ -1,8 +1,8 @@
 /*
  * Careful count -- the attempt of one message that is counted before it is
  * made (consumer/recovery/recovery.h): in a row of its own, or in the one that
- * it has from an earlier failure. consumer->counted says which row that is;
- * whoever dies of the attempt leaves it behind. Taking it back is for
+ * it has from an earlier failure. consumer->recovery.counted says which row
+ * that is; whoever dies of the attempt leaves it behind. Taking it back is for
  * consumer/recovery/recovery.h.
  */
 #ifndef HOST_CONSUMER_RECOVERY_RECOVERY_COUNT_H

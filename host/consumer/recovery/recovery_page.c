@@ -13,7 +13,7 @@ bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
                           const struct undelivered_recorded *row)
 {
     return recorded_counts_page(row) && poll_has(poll, row->partition) &&
-           row->position > c->stored.position[row->partition];
+           row->position > c->checkpoints.stored.position[row->partition];
 }
 
 /* --- counting ------------------------------------------------------------- */
@@ -35,12 +35,12 @@ static void add(struct count *count, const struct message *m, int partition)
     count->done[partition] = true;
     count->entries[count->nentries++] = (struct undelivered_entry){
         .message = m,
-        .key = c->own_key ? TEXT_NONE : page_units_key(c, m),
+        .key = c->options.own_key ? TEXT_NONE : page_units_key(c, m),
         .partition = partition,
         .status = UNDELIVERED_FAILED,
         .failure_count = 0,
         .failure = count->failure,
-        .unresolved = c->own_key,
+        .unresolved = c->options.own_key,
     };
 }
 
@@ -56,9 +56,9 @@ static void add_page(struct count *count, const struct poll *poll,
 
         if (!recovery_count_tries(c, m, recorded))
             continue;
-        if (!c->own_key && poll_has(poll, m->partition))
+        if (!c->options.own_key && poll_has(poll, m->partition))
             add(count, m, m->partition);
-        if (!c->own_key)
+        if (!c->options.own_key)
             continue;
         for (size_t p = 0; p < poll->npartitions; p++)
             add(count, m, (int)poll->partitions[p]);
@@ -70,7 +70,7 @@ static void begin(struct count *count, const struct poll *poll,
                   const struct recorded *recorded)
 {
     struct consumer *c = count->consumer;
-    size_t partitions = (size_t)c->reached.partitions;
+    size_t partitions = (size_t)c->checkpoints.reached.partitions;
     struct failure failure;
 
     failure_recorded(&failure, text_of(FAILURE_UNFINISHED_PAGE));
@@ -104,9 +104,9 @@ enum status recovery_page_count(struct consumer *c, const struct poll *poll,
     /* also when nobody knows what became of the commit: what is found there
      * later is of nobody else, as long as the lease is held */
     for (size_t i = 0; i < count.nentries; i++)
-        c->recovery_at[count.entries[i].partition].counted = true;
-    if (c->counted.page_through < c->page.through)
-        c->counted.page_through = c->page.through;
+        c->recovery.at[count.entries[i].partition].counted = true;
+    if (c->recovery.counted.page_through < c->page.through)
+        c->recovery.counted.page_through = c->page.through;
     c->retries.any = true;
     return db_commit(env->db, NULL, diag);
 }
@@ -137,11 +137,11 @@ enum status recovery_page_undo_count(struct consumer *c,
 void recovery_page_passed(struct consumer *c, const struct poll *poll)
 {
     for (size_t i = 0; i < poll->npartitions; i++)
-        c->recovery_at[poll->partitions[i]].counted = false;
-    for (int p = 0; p < c->reached.partitions; p++)
-        if (c->recovery_at[p].counted)
+        c->recovery.at[poll->partitions[i]].counted = false;
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++)
+        if (c->recovery.at[p].counted)
             return;
-    c->counted.page_through = 0;
+    c->recovery.counted.page_through = 0;
 }
 
 /* The partitions in which something is left that this process has counted. */
@@ -149,14 +149,15 @@ static struct poll counted_partitions(struct consumer *c)
 {
     struct poll poll = {.after = INT64_MAX};
 
-    poll.partitions = arena_alloc(&c->arena, (size_t)c->reached.partitions *
-                                                 sizeof(*poll.partitions));
-    for (int p = 0; p < c->reached.partitions; p++) {
-        if (!c->recovery_at[p].counted || !leases_hold(&c->leases, p))
+    poll.partitions = arena_alloc(&c->arena,
+                                  (size_t)c->checkpoints.reached.partitions *
+                                      sizeof(*poll.partitions));
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++) {
+        if (!c->recovery.at[p].counted || !leases_hold(&c->leases, p))
             continue;
         poll.partitions[poll.npartitions++] = p;
-        if (c->stored.position[p] < poll.after)
-            poll.after = c->stored.position[p];
+        if (c->checkpoints.stored.position[p] < poll.after)
+            poll.after = c->checkpoints.stored.position[p];
     }
     return poll;
 }
@@ -169,7 +170,7 @@ enum status recovery_page_end(struct consumer *c, struct diag *diag)
     bool run;
     enum status status;
 
-    if (c->counted.page_through == 0)
+    if (c->recovery.counted.page_through == 0)
         return STATUS_OK;
     status = transaction_begin(c, &run, &lock, diag);
     if (status != STATUS_OK || !run)
@@ -177,8 +178,8 @@ enum status recovery_page_end(struct consumer *c, struct diag *diag)
     arena_reset(&c->arena);
     poll = counted_partitions(c);
     if (poll.npartitions > 0)
-        status = recorded_read(c, &poll, c->counted.page_through, &recorded,
-                               diag);
+        status = recorded_read(c, &poll, c->recovery.counted.page_through,
+                               &recorded, diag);
     if (status == STATUS_OK)
         status = recovery_page_undo_count(c, &poll, &recorded, diag);
     if (status == STATUS_OK)

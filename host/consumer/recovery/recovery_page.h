@@ -25,7 +25,8 @@ bool recovery_page_is_row(const struct consumer *consumer,
 /**
  * Counts consumer->page, and commits; nothing is committed when nothing of it
  * is tried, or all of it is counted already. `recorded` is what is there up to
- * the page's end and further, to consumer->counted.page_through at least.
+ * the page's end and further, to consumer->recovery.counted.page_through at
+ * least.
  */
 enum status recovery_page_count(struct consumer *consumer,
                                 const struct poll *poll,

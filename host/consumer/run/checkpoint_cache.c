@@ -19,13 +19,13 @@ static void copy_positions(struct checkpoints *to,
 
 void checkpoint_cache_begin_page(struct consumer *c)
 {
-    copy_positions(&c->before, &c->stored);
+    copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
 }
 
 void checkpoint_cache_forget_last_batch(struct consumer *c)
 {
-    copy_positions(&c->stored, &c->before);
-    copy_positions(&c->reached, &c->before);
+    copy_positions(&c->checkpoints.stored, &c->checkpoints.before);
+    copy_positions(&c->checkpoints.reached, &c->checkpoints.before);
 }
 
 /* Takes what undelivered messages hold into memory; needs a transaction. */
@@ -46,27 +46,28 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     const struct consumer_env *env = c->env;
     struct checkpoint_lock lock = {.epoch = 0};
     enum status status = checkpoint_read(env->db, env->catalog, c->row.id,
-                                         c->source, &c->stored, &lock, diag);
+                                         c->source, &c->checkpoints.stored,
+                                         &lock, diag);
 
     if (status != STATUS_OK)
         return status;
-    copy_positions(&c->reached, &c->stored);
+    copy_positions(&c->checkpoints.reached, &c->checkpoints.stored);
     c->row.state = lock.state;
     c->row.halt_reason = lock.halt_reason;
     c->row.epoch = lock.epoch;
-    c->replay_through = lock.replay_through;
-    c->incomplete = lock.incomplete;
-    buffer_clear(&c->swept);
-    c->finish_at = 0;
+    c->replay.through = lock.replay_through;
+    c->replay.incomplete = lock.incomplete;
+    buffer_clear(&c->replay.swept);
+    c->replay.finish_at = 0;
     event_page_forget(&c->page);
     page_cache_clear(env->pages);
     applier_drop_cache(&c->applier);
     /* where it has not moved on, it met its conflicts over the same messages:
      * they count, also when one of them has cost the connection */
-    if (!consumer_is_at(c, &c->before))
-        c->conflicts = 0;
-    copy_positions(&c->before, &c->stored);
-    c->may_pipeline = c->per_unit = false;
+    if (!consumer_is_at(c, &c->checkpoints.before))
+        c->batch.conflicts = 0;
+    copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
+    c->batch.may_pipeline = c->batch.per_unit = false;
     fire_poll_now(c);
     c->retries = (struct consumer_retries){
         .any = lock.undelivered,
@@ -82,18 +83,18 @@ static void take_leases(struct consumer *c)
 {
     for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
         if (!leases_hold(&c->leases, p))
-            c->recovery_at[p] = (struct recovery_partition){CHECKPOINT_NONE,
+            c->recovery.at[p] = (struct recovery_partition){CHECKPOINT_NONE,
                                                             false};
         else
-            c->unchecked |= c->applier.ops->fits != NULL;
+            c->declaration.unchecked |= c->applier.ops->fits != NULL;
         if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
             recovery_begin(c, p);
             fire_begin_recovery(c);
         }
         c->leases.taken_over[p] = false;
     }
-    if (!leases_hold(&c->leases, c->counted.partition))
-        c->counted.position = 0; /* it is as it is */
+    if (!leases_hold(&c->leases, c->recovery.counted.partition))
+        c->recovery.counted.position = 0; /* it is as it is */
     c->leases.changed = false;
 }
 
@@ -118,7 +119,7 @@ enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
     if (ran)
         declared_log_halted(c);
     if (!ran || c->row.epoch != epoch) {
-        c->unchecked = true;
+        c->declaration.unchecked = true;
         traits_expire(c->env->db); /* a rebuild may recreate tables */
     }
     return STATUS_OK;
@@ -139,10 +140,11 @@ enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)
  * it is stored below this one. */
 static bool has_unsaved_below(const struct consumer *c, int64_t position)
 {
-    for (int p = 0; p < c->reached.partitions; p++)
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++)
         if (leases_hold(&c->leases, p) &&
-            c->stored.position[p] < c->reached.position[p] &&
-            c->stored.position[p] < position)
+            c->checkpoints.stored.position[p] <
+                c->checkpoints.reached.position[p] &&
+            c->checkpoints.stored.position[p] < position)
             return true;
     return false;
 }
@@ -154,7 +156,7 @@ static bool has_unsaved(const struct consumer *c)
 
 bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
-    if (consumer_time(c->env) - c->saved_at >= SAVE_EVERY_US)
+    if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US)
         return has_unsaved(c);
     /* a topic that has lost nothing begins behind one that never saved */
     return topic_start > 0 && has_unsaved_below(c, topic_start);
@@ -167,9 +169,10 @@ static size_t unsaved_at(const struct consumer *c, int64_t position,
 {
     size_t count = 0;
 
-    for (int p = 0; p < c->reached.partitions; p++)
-        if (leases_hold(&c->leases, p) && c->reached.position[p] == position &&
-            c->stored.position[p] < position)
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++)
+        if (leases_hold(&c->leases, p) &&
+            c->checkpoints.reached.position[p] == position &&
+            c->checkpoints.stored.position[p] < position)
             partitions[count++] = p;
     return count;
 }
@@ -200,16 +203,19 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     if (status != STATUS_OK || !run)
         return status;
     arena_reset(&c->arena);
-    partitions = arena_alloc(&c->arena, (size_t)c->reached.partitions *
-                                            sizeof(*partitions));
-    for (int p = 0; status == STATUS_OK && p < c->reached.partitions; p++) {
-        size_t count = unsaved_at(c, c->reached.position[p], partitions);
+    partitions = arena_alloc(&c->arena,
+                             (size_t)c->checkpoints.reached.partitions *
+                                 sizeof(*partitions));
+    for (int p = 0;
+         status == STATUS_OK && p < c->checkpoints.reached.partitions; p++) {
+        size_t count = unsaved_at(c, c->checkpoints.reached.position[p],
+                                  partitions);
 
         /* each group once: by its lowest partition */
         if (count > 0 && partitions[0] == p)
-            status = checkpoint_advance(env->db, env->catalog, c->row.id,
-                                        c->source, partitions, count,
-                                        c->reached.position[p], diag);
+            status = checkpoint_advance(
+                env->db, env->catalog, c->row.id, c->source, partitions, count,
+                c->checkpoints.reached.position[p], diag);
     }
     if (status == STATUS_OK)
         status = checkpoint_still(env->db, env->catalog, c->row.id,
@@ -220,7 +226,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
         db_rollback(env->db);
         return status;
     }
-    copy_positions(&c->stored, &c->reached);
-    c->saved_at = consumer_time(c->env);
+    copy_positions(&c->checkpoints.stored, &c->checkpoints.reached);
+    c->checkpoints.saved_at = consumer_time(c->env);
     return STATUS_OK;
 }

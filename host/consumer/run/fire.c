@@ -73,8 +73,8 @@ void fire_note(struct consumer *c)
     if (c->applier.ops->earliest == NULL)
         return;
     due_at = c->applier.ops->earliest(c->applier.self);
-    if (c->first != NULL)
-        c = c->first;
+    if (c->sources.first != NULL)
+        c = c->sources.first;
     if (due_at < c->fire.next_at)
         c->fire.not_before = 0;
     fire_set_next(c, due_at);
@@ -121,10 +121,10 @@ bool fire_may(struct consumer *c, const struct high_water_mark *mark,
     if (fire_left(c) > 0)
         return false;
     may = has_caught_up(c, mark, waits);
-    for (struct consumer *s = c->next; s != NULL; s = s->next) {
+    for (struct consumer *s = c->sources.next; s != NULL; s = s->sources.next) {
         if (!noticed)
             s->fire.through = CHECKPOINT_NONE;
-        may &= has_caught_up(s, s->mark, &other_waits) && s->held_known;
+        may &= has_caught_up(s, s->sources.mark, &other_waits) && s->held_known;
         *waits |= other_waits;
     }
     return may;
@@ -142,7 +142,7 @@ static int attempt_of(const struct batch *batch, const struct deadline *row)
 static void fails(struct consumer *c, struct batch *batch, size_t i,
                   int attempts, const struct failure *failure)
 {
-    const struct retry_policy *retry = &c->policy.retry;
+    const struct retry_policy *retry = &c->options.policy.retry;
     const struct deadline *row = &batch->rows[i];
     struct deadline_failed *f = &batch->failed[i];
     bool again = !failure->permanent && !failure->dead_letter &&
@@ -162,7 +162,7 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
                                 const struct failure *failure)
 {
     struct batch *batch = arg;
-    const struct unit *u = &c->units[unit];
+    const struct unit *u = &c->batch.units[unit];
 
     fails(c, batch, u->origin, u->attempt, failure);
     return KEY_FREE; /* neither messages nor other deadlines wait for it */
@@ -188,7 +188,7 @@ static void waits(struct consumer *c, struct batch *batch, size_t i,
 static void unit_waits(struct consumer *c, void *arg, size_t unit,
                        enum key_hold hold)
 {
-    waits(c, arg, c->units[unit].origin,
+    waits(c, arg, c->batch.units[unit].origin,
           hold == KEY_DEAD
               ? "waiting for a dead letter of its saga to be retried or deleted"
               : "waiting for a failed message of its saga to be retried");
@@ -213,7 +213,7 @@ static bool is_counted(const struct consumer *c, const struct deadline *row)
  * deadline is the time-out of may be there. */
 static bool is_blocked(const struct consumer *c, const struct deadline *row)
 {
-    for (; c != NULL; c = c->next)
+    for (; c != NULL; c = c->sources.next)
         if (row->partition >= 0 && row->partition < c->held.partitions &&
             c->held.blocked[row->partition])
             return true;
@@ -223,7 +223,7 @@ static bool is_blocked(const struct consumer *c, const struct deadline *row)
 static bool is_held_in_other_source(const struct consumer *c,
                                     const struct deadline *row)
 {
-    for (c = c->next; c != NULL; c = c->next)
+    for (c = c->sources.next; c != NULL; c = c->sources.next)
         if (undelivered_keys_held(&c->held, row->saga_id) != KEY_FREE)
             return true;
     return false;
@@ -234,7 +234,7 @@ static bool is_held_in_other_source(const struct consumer *c,
 static bool is_spent(const struct consumer *c, const struct deadline *row)
 {
     return row->reason.data != NULL && row->attempts > 0 &&
-           !retry_policy_allows(&c->policy.retry, row->attempts);
+           !retry_policy_allows(&c->options.policy.retry, row->attempts);
 }
 
 /* Leaves a batch that needs no care, or the one row that does. */
@@ -291,7 +291,7 @@ static enum status count_attempt(struct consumer *c, struct batch *batch,
 
 static void rows_to_units(struct consumer *c, struct batch *batch)
 {
-    c->nunits = c->nentries = c->nskipping = 0;
+    c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     for (size_t i = 0; i < batch->count; i++) {
         const struct deadline *row = &batch->rows[i];
         struct failure recorded;
@@ -335,9 +335,10 @@ static enum status record_failed(struct consumer *c, void *arg,
     size_t count = 0;
 
     /* what it has run too long for stays due */
-    if (c->nunits > 0 && c->units[c->nunits - 1].origin + 1 < batch->count &&
+    if (c->batch.nunits > 0 &&
+        c->batch.units[c->batch.nunits - 1].origin + 1 < batch->count &&
         units_time_is_up(c)) {
-        batch->count = c->units[c->nunits - 1].origin + 1;
+        batch->count = c->batch.units[c->batch.nunits - 1].origin + 1;
         batch->whole = false;
     }
     failed = arena_alloc(&c->arena, batch->count * sizeof(*failed) + 1);
@@ -368,9 +369,9 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     batch->failed = arena_alloc(&c->arena,
                                 batch->count * sizeof(*batch->failed));
     batch->fails = arena_alloc(&c->arena, batch->count);
-    c->began = clock_monotonic();
+    c->batch.began = clock_monotonic();
     units_set_slot(c, ATTEMPT_RETRY);
-    undelivered_keys_clear(&c->newly);
+    undelivered_keys_clear(&c->batch.newly);
     rows_to_units(c, batch);
     status = units_apply(c, &run, repeat, diag);
     if (status != STATUS_OK || *repeat)
@@ -441,7 +442,7 @@ static void log_failure(const struct consumer *c,
     else
         snprintf(follows, sizeof(follows),
                  "attempt %d of %d, retrying in %.1f s", f->attempts,
-                 c->policy.retry.attempts,
+                 c->options.policy.retry.attempts,
                  (double)(wait > 0 ? wait : 0) / (double)CLOCK_SECOND);
     log_write(c->env->log,
               f->status == DEADLINE_DEAD_LETTER ? LOG_ERROR : LOG_WARN, &about,
@@ -456,7 +457,7 @@ static void adapt(struct consumer *c, size_t count, int64_t took_us)
 {
     struct consumer_fire *f = &c->fire;
     size_t limit = limit_of(c);
-    size_t fits = batch_target_size(&c->target, TARGET_US, limit, count,
+    size_t fits = batch_target_size(&c->batch.target, TARGET_US, limit, count,
                                     took_us);
 
     if (count >= limit || fits < limit)
@@ -471,7 +472,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
     f->conflicts = 0;
     f->counted_attempts = 0;
     if (!single)
-        adapt(c, batch->count, clock_monotonic() - c->began);
+        adapt(c, batch->count, clock_monotonic() - c->batch.began);
     f->one_by_one -= batch->count < f->one_by_one ? batch->count
                                                   : f->one_by_one;
     f->recovering -= batch->count < f->recovering ? batch->count
@@ -482,7 +483,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
         f->through = CHECKPOINT_NONE;
     for (size_t i = 0; i < batch->count; i++) {
         if (!batch->fails[i]) {
-            c->fired++;
+            c->counters.fired++;
             continue;
         }
         if (batch->failed[i].failure->waits)

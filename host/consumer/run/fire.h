@@ -16,7 +16,8 @@
 /** Whether it fires deadlines at all. Of several sources, the first does. */
 static inline bool fire_can(const struct consumer *consumer)
 {
-    return consumer->applier.ops->earliest != NULL && consumer->first == NULL;
+    return consumer->applier.ops->earliest != NULL &&
+           consumer->sources.first == NULL;
 }
 
 /** Looks with the next step: after a start, new leases, or a lost connection.

@@ -6,8 +6,9 @@
 
 bool gap_is_met(const struct consumer *c, int64_t start)
 {
-    for (int p = 0; start > 0 && p < c->reached.partitions; p++)
-        if (leases_hold(&c->leases, p) && c->reached.position[p] < start)
+    for (int p = 0; start > 0 && p < c->checkpoints.reached.partitions; p++)
+        if (leases_hold(&c->leases, p) &&
+            c->checkpoints.reached.position[p] < start)
             return true;
     return false;
 }
@@ -37,7 +38,7 @@ static void log_gap(const struct consumer *c, int64_t start)
         .position = start,
     };
 
-    if (c->passes_gaps)
+    if (c->options.passes_gaps)
         log_write(c->env->log, LOG_WARN, &about,
                   "unread messages up to position %lld were deleted from the "
                   "topic: continuing after them, marked as incomplete",
@@ -59,7 +60,7 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
     struct checkpoints stored;
     enum status status;
 
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = checkpoint_lock(env->db, env->catalog, c->row.id, c->source,
                              &stored, &lock, diag);
     /* otherwise somebody else has settled it, or has done something else */
@@ -68,7 +69,7 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
     checkpoints_free(&stored);
     if (!*settled)
         return status;
-    return c->passes_gaps ? pass(c, start, diag) : halt(c, diag);
+    return c->options.passes_gaps ? pass(c, start, diag) : halt(c, diag);
 }
 
 enum status gap_settle(struct consumer *c, int64_t start, struct diag *diag)

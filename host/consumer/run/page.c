@@ -17,13 +17,13 @@ static void page_unit_waits(struct consumer *c, void *arg, size_t unit,
                             enum key_hold hold)
 {
     (void)arg;
-    entries_add_waiting(c, &c->units[unit], hold);
+    entries_add_waiting(c, &c->batch.units[unit], hold);
 }
 
 static enum key_hold page_unit_fails(struct consumer *c, void *arg, size_t unit,
                                      const struct failure *failure)
 {
-    const struct unit *u = &c->units[unit];
+    const struct unit *u = &c->batch.units[unit];
     struct outcome outcome = outcome_of(c, u, u->attempt, false, failure);
 
     (void)arg;
@@ -44,8 +44,8 @@ static enum status forget_skips(struct consumer *c, const struct poll *poll,
     int64_t lowest = through;
     enum status status = STATUS_OK;
 
-    checkpoints_init(&now, c->stored.partitions);
-    memcpy(now.position, c->stored.position,
+    checkpoints_init(&now, c->checkpoints.stored.partitions);
+    memcpy(now.position, c->checkpoints.stored.position,
            (size_t)now.partitions * sizeof(*now.position));
     if (!leases_hold_all(&c->leases))
         status = checkpoint_read(c->env->db, c->env->catalog, c->row.id,
@@ -71,13 +71,13 @@ struct page_end {
 static void end_early(struct consumer *c, const struct page_end *end,
                       int64_t *through)
 {
-    c->nentries -= end->entries;
-    for (size_t i = 0; i < c->nentries; i++)
-        c->entries[i] = c->entries[i + end->entries];
-    c->nskipping -= end->skipping;
-    for (size_t i = 0; i < c->nskipping; i++)
-        c->skipping[i] = c->skipping[i + end->skipping];
-    *through = c->units[c->nunits - 1].message->position;
+    c->batch.nentries -= end->entries;
+    for (size_t i = 0; i < c->batch.nentries; i++)
+        c->batch.entries[i] = c->batch.entries[i + end->entries];
+    c->batch.nskipping -= end->skipping;
+    for (size_t i = 0; i < c->batch.nskipping; i++)
+        c->batch.skipping[i] = c->batch.skipping[i + end->skipping];
+    *through = c->batch.units[c->batch.nunits - 1].message->position;
 }
 
 /* Only a page that is applied as a whole uses cached states. Another source
@@ -87,9 +87,9 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
 {
     const struct applier_ops *ops = c->applier.ops;
 
-    if (ops->use_cache != NULL && c->nsources == 1 &&
-        c->env->cached_bytes != NULL && c->nunits > 0 && !search->per_unit &&
-        search->refused == NULL)
+    if (ops->use_cache != NULL && c->sources.count == 1 &&
+        c->env->cached_bytes != NULL && c->batch.nunits > 0 &&
+        !search->per_unit && search->refused == NULL)
         ops->use_cache(c->applier.self, c->env->cached_bytes,
                        poll->after <= 0 &&
                            poll->npartitions == c->leases.count);
@@ -117,11 +117,11 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     struct page_end end = {0};
     enum status status = STATUS_OK;
 
-    c->began = clock_monotonic();
+    c->batch.began = clock_monotonic();
     units_set_slot(c, poll->after);
-    c->nunits = c->nentries = c->nskipping = 0;
-    c->met_recorded = false;
-    undelivered_keys_clear(&c->newly);
+    c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
+    c->batch.met_recorded = false;
+    undelivered_keys_clear(&c->batch.newly);
     *repeat = false;
     /* somebody else may have settled them; of more rows than are known only
      * this host could be the writer */
@@ -130,7 +130,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         undelivered_keys_clear(&c->held);
     if (lock->skipped)
         status = skips_read(env->db, env->catalog, c->row.id, c->source,
-                            poll->after, c->page.through, &c->skips, diag);
+                            poll->after, c->page.through, &c->batch.skips,
+                            diag);
     if (status == STATUS_OK && locked != NULL && lock->undelivered)
         status = recorded_read(c, poll, recovery_reads_to(c), &recorded, diag);
     if (status == STATUS_OK && recovery_is_of(c, poll))
@@ -138,19 +139,20 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status == STATUS_OK)
         status = recovery_page_undo_count(c, poll, &recorded, diag);
     if (status == STATUS_OK)
-        c->met_recorded = recorded_end_page(c, poll, &recorded);
+        c->batch.met_recorded = recorded_end_page(c, poll, &recorded);
     if (status == STATUS_OK)
         status = page_units(c, poll, lock, &recorded, through, diag);
     if (status == STATUS_OK && locked == NULL)
         status = pending_commit_advance(c, *through, diag);
-    end = (struct page_end){c->nunits, c->nentries, c->nskipping};
+    end = (struct page_end){c->batch.nunits, c->batch.nentries,
+                            c->batch.nskipping};
     if (status == STATUS_OK) {
         offer_cache(c, poll, search);
         status = units_apply(c, &run, repeat, diag);
     }
     if (status != STATUS_OK || *repeat)
         return status;
-    if (c->nunits < end.units) {
+    if (c->batch.nunits < end.units) {
         *repeat = locked == NULL; /* it has said already how far it comes */
         if (*repeat)
             return STATUS_OK;
@@ -177,9 +179,9 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
 /* What the batch holds is held from now on. */
 static void keep_holds(struct consumer *c)
 {
-    for (size_t i = 0; i < c->nentries; i++) {
-        const struct undelivered_entry *e = &c->entries[i];
-        enum key_hold hold = undelivered_keys_held(&c->newly, e->key);
+    for (size_t i = 0; i < c->batch.nentries; i++) {
+        const struct undelivered_entry *e = &c->batch.entries[i];
+        enum key_hold hold = undelivered_keys_held(&c->batch.newly, e->key);
 
         if (!e->unresolved && hold != KEY_FREE)
             undelivered_keys_hold(&c->held, e->key, hold);
@@ -193,20 +195,21 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     int64_t applied = 0;
 
     for (size_t i = 0; i < poll->npartitions; i++) {
-        c->stored.position[poll->partitions[i]] = through;
-        c->reached.position[poll->partitions[i]] = through;
+        c->checkpoints.stored.position[poll->partitions[i]] = through;
+        c->checkpoints.reached.position[poll->partitions[i]] = through;
     }
     for (size_t i = 0; i < c->page.count; i++)
         applied += c->page.messages[i].position <= through;
     observe_applied(c, applied);
-    c->one_by_one -= c->page.count < c->one_by_one ? c->page.count
-                                                   : c->one_by_one;
-    c->conflicts = 0;
+    c->batch.one_by_one -= c->page.count < c->batch.one_by_one
+                               ? c->page.count
+                               : c->batch.one_by_one;
+    c->batch.conflicts = 0;
     recovery_passed(c, poll, through);
     keep_holds(c);
     entries_report(c);
     consumer_committed(c);
-    if (c->met_recorded) { /* what it holds counts from now on */
+    if (c->batch.met_recorded) { /* what it holds counts from now on */
         c->held_known = false;
         retry_turn_now(c);
     }
@@ -216,10 +219,10 @@ static void page_committed(struct consumer *c, const struct poll *poll,
  * on: what it records waits behind what is held already. */
 static bool is_plain(const struct consumer *c)
 {
-    if (c->nskipping > 0)
+    if (c->batch.nskipping > 0)
         return false;
-    for (size_t i = 0; i < c->nentries; i++)
-        if (c->entries[i].failure != NULL)
+    for (size_t i = 0; i < c->batch.nentries; i++)
+        if (c->batch.entries[i].failure != NULL)
             return false;
     return true;
 }
@@ -241,7 +244,7 @@ static enum status page_apply_pipelined(struct consumer *c,
     enum status before, status;
 
     *repeat = *again = false;
-    c->ended = NULL;
+    c->batch.ended = NULL;
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
@@ -254,13 +257,14 @@ static enum status page_apply_pipelined(struct consumer *c,
     if (status == STATUS_OK && !*again && !*repeat) {
         poll_announce(c, poll, through);
         if (is_plain(c)) {
-            c->retries.doubtful |= c->nentries > 0;
+            c->retries.doubtful |= c->batch.nentries > 0;
             status = pending_commit_send(c, poll, through, diag);
         } else {
             status = transaction_commit(c, false, diag);
             if (status == STATUS_OK)
                 page_committed(c, poll, through);
-            c->may_pipeline = status == STATUS_OK && c->nskipping == 0;
+            c->batch.may_pipeline = status == STATUS_OK &&
+                                    c->batch.nskipping == 0;
         }
     }
     c->applier.ops->end(c->applier.self);
@@ -277,8 +281,8 @@ static enum status page_apply_locked(struct consumer *c,
                                      struct transaction_search search,
                                      struct diag *diag)
 {
-    c->per_unit = false;
-    transaction_search_resume(&search, c->conflicts);
+    c->batch.per_unit = false;
+    transaction_search_resume(&search, c->batch.conflicts);
     for (;;) {
         struct checkpoint_lock lock = {.epoch = 0};
         int64_t through = c->page.through;
@@ -295,13 +299,13 @@ static enum status page_apply_locked(struct consumer *c,
         c->applier.ops->end(c->applier.self);
         if (status == STATUS_OK && !repeat) {
             page_committed(c, poll, through);
-            c->may_pipeline = c->nskipping == 0 && !lock.skipped;
+            c->batch.may_pipeline = c->batch.nskipping == 0 && !lock.skipped;
             return STATUS_OK;
         }
         status = transaction_search_on(c, &search, status, c->page.count <= 1,
-                                       &c->conflicts, diag);
+                                       &c->batch.conflicts, diag);
         if (search.split)
-            c->one_by_one = c->page.count;
+            c->batch.one_by_one = c->page.count;
         if (status != STATUS_OK || search.split)
             return status;
     }
@@ -317,22 +321,22 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     enum status status = recovery_begin_page(c, &here, &go, diag);
 
     while (status == STATUS_OK && go) {
-        struct transaction_search search = {.per_unit = c->per_unit};
+        struct transaction_search search = {.per_unit = c->batch.per_unit};
 
         status = page_apply_locked(c, &here, search, diag);
         here.after = c->page.through;
         if (status == STATUS_OK)
             status = recovery_next(c, &here, &go, diag);
     }
-    c->counted.rides = false;
-    c->counted.next = NULL;
+    c->recovery.counted.rides = false;
+    c->recovery.counted.next = NULL;
     return status;
 }
 
 enum status page_apply(struct consumer *c, const struct poll *poll,
                        struct diag *diag)
 {
-    struct transaction_search search = {.per_unit = c->per_unit};
+    struct transaction_search search = {.per_unit = c->batch.per_unit};
 
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
@@ -343,13 +347,13 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
 
         if (again || (status == STATUS_OK && !repeat))
             return status;
-        if (status == STATUS_LOST && c->conflicts == 0)
-            c->conflicts = 1; /* the next attempt looks, and counts */
+        if (status == STATUS_LOST && c->batch.conflicts == 0)
+            c->batch.conflicts = 1; /* the next attempt looks, and counts */
         if (status != STATUS_OK && status != STATUS_CONFLICT &&
             !applier_is_fault(status))
             return status;
         search.per_unit = repeat || status != STATUS_CONFLICT;
-        c->may_pipeline = false;
+        c->batch.may_pipeline = false;
     }
     return page_apply_locked(c, poll, search, diag);
 }

@@ -21,7 +21,7 @@ static enum status lock_rows(struct consumer *c, struct checkpoints *stored,
                              struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    enum status status = c->nsources > 1
+    enum status status = c->sources.count > 1
                              ? checkpoint_lock_all(env->db, env->catalog,
                                                    c->row.id, diag)
                              : STATUS_OK;
@@ -59,7 +59,7 @@ static enum status locked(struct consumer *c, locked_fn fn,
 
     if (status != STATUS_OK)
         return status;
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = lock_rows(c, &stored, &lock, diag);
     if (status == STATUS_OK)
         status = sources_read_replay(c, &replay, diag);
@@ -195,9 +195,9 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
     enum status status = STATUS_OK;
 
     *total = CHECKPOINT_NONE;
-    checkpoints_init(&stored, c->stored.partitions);
-    for (size_t i = 0; status == STATUS_OK && i < c->nsources; i++) {
-        const char *source = c->sources[i];
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
+    for (size_t i = 0; status == STATUS_OK && i < c->sources.count; i++) {
+        const char *source = c->sources.names[i];
         struct checkpoint_lock lock = {.epoch = 0};
         int64_t end = CHECKPOINT_NONE;
 
@@ -223,10 +223,10 @@ static enum status drop_all(struct consumer *c, int64_t epoch,
     enum status status = STATUS_OK;
     bool more = c->applier.ops->sweep != NULL;
 
-    buffer_clear(&c->swept);
+    buffer_clear(&c->replay.swept);
     while (status == STATUS_OK && more) {
         status = c->applier.ops->sweep(c->applier.self, c->env->db, &stale,
-                                       &c->swept, &more, diag);
+                                       &c->replay.swept, &more, diag);
         if (status == STATUS_OK)
             status = db_flush(c->env->db, NULL, diag);
     }
@@ -320,9 +320,9 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK)
         status = registry_rebuilt(env->db, env->catalog, &c->row, epoch,
                                   clock_now(env->clock), diag);
-    if (status == STATUS_OK && c->declared != NULL)
+    if (status == STATUS_OK && c->declaration.fingerprint != NULL)
         status = registry_fingerprint_rebuild(env->db, env->catalog, &c->row,
-                                              c->declared, diag);
+                                              c->declaration.fingerprint, diag);
     return status;
 }
 
@@ -337,7 +337,7 @@ static enum status reset(struct consumer *c, const struct checkpoint_lock *lock,
 bool rebuild_is_changed(const struct consumer *c)
 {
     struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&c->row), c->declared);
+        registry_fingerprint(&c->row), c->declaration.fingerprint);
 
     return change.verdict != FINGERPRINT_EQUAL &&
            change.verdict != FINGERPRINT_NEW;
@@ -433,7 +433,7 @@ static enum status all_have_read(const struct consumer *c,
 
     *read = status == STATUS_OK && lock->state == CONSUMER_RUNNING &&
             lock->epoch == c->row.epoch &&
-            lock->replay_through == c->replay_through &&
+            lock->replay_through == c->replay.through &&
             replay->done == replay->through;
     return status;
 }
@@ -451,12 +451,12 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
     /* What was derived from history that is gone cannot be made anew. Where the
      * replay has come to a read model its retry begins it anew, as always: the
      * old one holds that message already. */
-    if (c->incomplete) {
+    if (c->replay.incomplete) {
         stale.held_by = c->row.id;
-        stale.source = c->nsources > 1 ? NULL : c->source;
+        stale.source = c->sources.count > 1 ? NULL : c->source;
     }
-    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale, &c->swept,
-                                 more, diag);
+    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale,
+                                 &c->replay.swept, more, diag);
 }
 
 /* Under the lock of all partitions nobody is in a batch, and of several who see
@@ -471,18 +471,19 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
     enum status status;
 
     *read = *more = false;
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = lock_rows(c, &stored, &lock, diag);
     if (status == STATUS_OK)
         status = all_have_read(c, &lock, &replay, read, diag);
     checkpoints_free(&stored);
     if (!*read)
         return status;
-    c->incomplete = replay.incomplete; /* others may have met a gap */
+    c->replay.incomplete = replay.incomplete; /* others may have met a gap */
     status = sweep(c, more, diag);
-    for (size_t i = 0; status == STATUS_OK && !*more && i < c->nsources; i++)
+    for (size_t i = 0; status == STATUS_OK && !*more && i < c->sources.count;
+         i++)
         status = checkpoint_replayed(env->db, env->catalog, c->row.id,
-                                     c->sources[i], diag);
+                                     c->sources.names[i], diag);
     return status;
 }
 
@@ -496,10 +497,10 @@ static enum status await_others(struct consumer *c, bool *read,
     struct sources_replay replay;
     enum status status;
 
-    *read = c->nsources == 1 && leases_hold_all(&c->leases);
-    if (*read || consumer_time(env) < c->finish_at)
+    *read = c->sources.count == 1 && leases_hold_all(&c->leases);
+    if (*read || consumer_time(env) < c->replay.finish_at)
         return STATUS_OK;
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
@@ -510,9 +511,9 @@ static enum status await_others(struct consumer *c, bool *read,
     checkpoints_free(&stored);
     if (status != STATUS_OK || *read)
         return status;
-    if (lock.epoch != c->row.epoch || lock.replay_through != c->replay_through)
+    if (lock.epoch != c->row.epoch || lock.replay_through != c->replay.through)
         return checkpoint_cache_reload(c, diag);
-    c->finish_at = consumer_time(env) + FINISH_PAUSE_US;
+    c->replay.finish_at = consumer_time(env) + FINISH_PAUSE_US;
     return STATUS_OK;
 }
 
@@ -555,10 +556,10 @@ enum status rebuild_finish(struct consumer *c, bool *worked, struct diag *diag)
     status = finish_step(c, &more, diag);
     if (status != STATUS_OK || more)
         return status;
-    for (struct consumer *s = c->first != NULL ? c->first : c; s != NULL;
-         s = s->next)
-        s->replay_through = CHECKPOINT_NONE;
-    buffer_clear(&c->swept);
+    for (struct consumer *s = c->sources.first != NULL ? c->sources.first : c;
+         s != NULL; s = s->sources.next)
+        s->replay.through = CHECKPOINT_NONE;
+    buffer_clear(&c->replay.swept);
     log_write(env->log, LOG_INFO,
               &(struct log_about){.consumer = c->name.name, .topic = c->source},
               "rebuilt, epoch %lld", (long long)c->row.epoch);

@@ -50,16 +50,16 @@ static enum status key_units(struct consumer *c, struct text key, int partition,
 {
     struct key_search search = {c, NULL, key, partition};
 
-    c->nunits = 0;
+    c->batch.nunits = 0;
     for (size_t i = 0; i < c->page.count; i++) {
         enum status status;
 
         search.message = &c->page.messages[i];
-        if (skips_hold(&c->skips, search.message->position, TEXT_NONE) ||
-            skips_hold(&c->skips, search.message->position, key) ||
+        if (skips_hold(&c->batch.skips, search.message->position, TEXT_NONE) ||
+            skips_hold(&c->batch.skips, search.message->position, key) ||
             recorded_in(keyless, search.message, partition))
             continue;
-        if (!c->own_key) {
+        if (!c->options.own_key) {
             if (search.message->key.data != NULL)
                 take_key(&search, search.message->key);
             continue;
@@ -84,13 +84,13 @@ static enum status key_apply(struct consumer *c, bool resume,
     const struct applier_ops *ops = c->applier.ops;
     void *self = c->applier.self;
     size_t unit = 0;
-    enum status status = ops->begin(self, c->env->db, c->units, c->nunits, 0,
-                                    diag);
+    enum status status = ops->begin(self, c->env->db, c->batch.units,
+                                    c->batch.nunits, 0, diag);
 
     if (status == STATUS_OK && resume &&
         ops->resume(self, failure) != STATUS_OK)
         status = diag_set(diag, STATUS_FAILED, "%s", failure->reason);
-    for (; status == STATUS_OK && unit < c->nunits; unit++) {
+    for (; status == STATUS_OK && unit < c->batch.nunits; unit++) {
         enum apply_verdict verdict = APPLY_DONE;
 
         status = ops->apply(self, c->env->db, unit, &verdict, failure, diag);
@@ -98,7 +98,7 @@ static enum status key_apply(struct consumer *c, bool resume,
             continue;
         status = diag_set(diag, STATUS_FAILED,
                           "the message at position %lld cannot be applied: %s",
-                          (long long)c->units[unit].message->position,
+                          (long long)c->batch.units[unit].message->position,
                           failure->reason);
         break;
     }
@@ -131,32 +131,32 @@ static enum status key_pages(struct consumer *c, struct text key,
                              struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct event_filter filter = c->filter;
+    struct event_filter filter = c->options.filter;
     int partition = hash_partition(key, env->partitions);
     struct event_range range = {
         .after = 0,
-        .upto = c->stored.position[partition],
+        .upto = c->checkpoints.stored.position[partition],
         .limit = env->batch,
         .byte_limit = env->batch_bytes,
     };
     struct diag refused = {.status = STATUS_OK};
     enum status status = STATUS_OK;
 
-    if (!c->own_key)
+    if (!c->options.own_key)
         filter.key = key;
     while (status == STATUS_OK && range.after < range.upto) {
         struct recorded keyless = {.count = 0};
 
-        c->nunits = 0;
+        c->batch.nunits = 0;
         status = event_page_read(c->topic, env->db, &filter, &range, &c->page,
                                  diag);
         if (status == STATUS_OK)
             status = read_keyless(c, &keyless, diag);
         if (status == STATUS_OK)
             status = key_units(c, key, partition, &keyless, failure, diag);
-        if (status == STATUS_OK && c->nunits > 0)
+        if (status == STATUS_OK && c->batch.nunits > 0)
             status = key_page(c, &refused, failure, diag);
-        *applied += (int64_t)c->nunits;
+        *applied += (int64_t)c->batch.nunits;
         range.after = c->page.through;
     }
     if (status != STATUS_OK || refused.status == STATUS_OK)
@@ -170,7 +170,7 @@ static enum status key_pages(struct consumer *c, struct text key,
 static enum status refuse_change(const struct consumer *c, struct diag *diag)
 {
     struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&c->row), c->declared);
+        registry_fingerprint(&c->row), c->declaration.fingerprint);
     struct buffer what = BUFFER_EMPTY;
 
     if (change.verdict != FINGERPRINT_CHANGED)
@@ -211,7 +211,8 @@ static enum status prepare_source(struct consumer *c, struct text key,
                                       db_string(c->source), db_text_value(key)};
     struct checkpoint_lock lock = {.epoch = 0};
     enum status status = checkpoint_lock(env->db, env->catalog, c->row.id,
-                                         c->source, &c->stored, &lock, diag);
+                                         c->source, &c->checkpoints.stored,
+                                         &lock, diag);
 
     if (status != STATUS_OK)
         return status;
@@ -226,7 +227,7 @@ static enum status prepare_source(struct consumer *c, struct text key,
     if (status != STATUS_OK)
         return status;
     status = skips_read(env->db, env->catalog, c->row.id, c->source, 0,
-                        INT64_MAX, &c->skips, diag);
+                        INT64_MAX, &c->batch.skips, diag);
     if (status == STATUS_OK)
         status = db_queue(env->db,
                           catalog_sql(env->catalog, SQL_UNDELIVERED_CLEAR_KEY),
@@ -243,7 +244,7 @@ static enum status key_within(struct consumer *c, struct text key,
                                              diag);
 
     for (struct consumer *s = c; status == STATUS_OK && s != NULL;
-         s = s->next) {
+         s = s->sources.next) {
         s->row = c->row;
         status = prepare_source(s, key, diag);
     }
@@ -251,7 +252,8 @@ static enum status key_within(struct consumer *c, struct text key,
         status = c->applier.ops->remove(c->applier.self, env->db, key, diag);
     if (status == STATUS_OK)
         status = db_flush(env->db, NULL, diag);
-    for (struct consumer *s = c; status == STATUS_OK && s != NULL; s = s->next)
+    for (struct consumer *s = c; status == STATUS_OK && s != NULL;
+         s = s->sources.next)
         status = key_pages(s, key, applied, failure, diag);
     return status;
 }

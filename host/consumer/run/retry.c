@@ -76,7 +76,7 @@ static void unit_done(struct consumer *c, void *arg, size_t unit)
 {
     struct batch *batch = arg;
 
-    batch->attempts[c->units[unit].origin].done++;
+    batch->attempts[c->batch.units[unit].origin].done++;
 }
 
 /* The row as a whole has failed so many times now. */
@@ -104,7 +104,7 @@ static enum key_hold row_fails(struct consumer *c, struct retry *attempt,
 static enum key_hold key_fails(struct consumer *c, struct retry *attempt,
                                size_t unit, const struct failure *failure)
 {
-    const struct unit *u = &c->units[unit];
+    const struct unit *u = &c->batch.units[unit];
     struct outcome outcome = outcome_of(c, u, u->attempt, false, failure);
 
     if (outcome.skip)
@@ -120,7 +120,7 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
                                 const struct failure *failure)
 {
     struct batch *batch = arg;
-    struct retry *attempt = &batch->attempts[c->units[unit].origin];
+    struct retry *attempt = &batch->attempts[c->batch.units[unit].origin];
 
     return attempt->row->unresolved
                ? key_fails(c, attempt, unit, failure)
@@ -130,7 +130,7 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
 static void unit_waits(struct consumer *c, void *arg, size_t unit,
                        enum key_hold hold)
 {
-    const struct unit *u = &c->units[unit];
+    const struct unit *u = &c->batch.units[unit];
     struct batch *batch = arg;
     struct retry *attempt = &batch->attempts[u->origin];
 
@@ -145,8 +145,8 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
  * its key. */
 static bool is_behind(const struct consumer *c, struct text key)
 {
-    for (size_t i = 0; i < c->nunits; i++)
-        if (text_equal(c->units[i].key, key))
+    for (size_t i = 0; i < c->batch.nunits; i++)
+        if (text_equal(c->batch.units[i].key, key))
             return true;
     return false;
 }
@@ -157,7 +157,7 @@ static bool is_spent(const struct consumer *c,
                      const struct undelivered_row *row)
 {
     return row->reason.data != NULL && !row->counted &&
-           !retry_policy_allows(&c->policy.retry, row->failure_count);
+           !retry_policy_allows(&c->options.policy.retry, row->failure_count);
 }
 
 /* A row that cannot be tried, or must not be tried again. */
@@ -198,7 +198,7 @@ static bool fails_as_before(struct batch *batch, size_t i)
 static enum status rows_to_units(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
-    c->nunits = c->nentries = c->nskipping = 0;
+    c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     for (size_t i = 0; i < batch->count; i++) {
         struct retry *attempt = &batch->attempts[i];
         const struct undelivered_row *row = &batch->rows[i];
@@ -219,7 +219,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             }
             hold = row_is_not_tried(c, attempt);
             if (hold != KEY_FREE)
-                undelivered_keys_hold(&c->newly, row->key, hold);
+                undelivered_keys_hold(&c->batch.newly, row->key, hold);
             continue;
         }
         if (!row->unresolved) {
@@ -343,7 +343,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     enum status status;
 
     *repeat = false;
-    c->began = clock_monotonic();
+    c->batch.began = clock_monotonic();
     units_set_slot(c, ATTEMPT_RETRY);
     batch->count = 0;
     c->retries.any = lock->undelivered;
@@ -351,7 +351,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     if (!lock->undelivered)
         return STATUS_OK;
     arena_reset(&c->arena);
-    undelivered_keys_clear(&c->newly);
+    undelivered_keys_clear(&c->batch.newly);
     status = deadline_clock(env->db, env->clock, &now, diag);
     if (status == STATUS_OK)
         status = undelivered_due(env->db, env->catalog, c->row.id, c->source,
@@ -374,10 +374,10 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     batch->attempts = arena_alloc(&c->arena,
                                   batch->count * sizeof(*batch->attempts));
     status = rows_to_units(c, batch, diag);
-    units = c->nunits;
+    units = c->batch.nunits;
     if (status == STATUS_OK)
         status = units_apply(c, &run, repeat, diag);
-    batch->whole = batch->whole && c->nunits == units;
+    batch->whole = batch->whole && c->batch.nunits == units;
     if (status == STATUS_OK && !*repeat)
         status = settle_rows(c, batch, diag);
     return status;
@@ -390,11 +390,11 @@ static void count_applied(struct consumer *c, const struct retry *a)
     int64_t position = a->row->message.position;
 
     if (!a->row->has_copy || a->failed || a->done < a->units || a->apart ||
-        (a->row->unresolved && c->retried == position))
+        (a->row->unresolved && c->counters.retried == position))
         return;
     observe_applied(c, 1);
     if (a->row->unresolved)
-        c->retried = position;
+        c->counters.retried = position;
 }
 
 /* Keys of which no row is left, or another one holds, are known by now: when
@@ -408,7 +408,7 @@ static void let_go(struct consumer *c, const struct batch *batch)
     c->retries.cut = !batch->whole;
     for (size_t i = 0; i < batch->count; i++) {
         const struct undelivered_row *row = batch->attempts[i].row;
-        enum key_hold hold = undelivered_keys_held(&c->newly, row->key);
+        enum key_hold hold = undelivered_keys_held(&c->batch.newly, row->key);
 
         if (row->unresolved)
             c->held_known = false; /* its partition, and keys of its own */

@@ -54,7 +54,7 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
         return status;
     if (row.exists) {
         status = checkpoint_read(env->db, env->catalog, row.id, c->source,
-                                 &c->stored, &lock, diag);
+                                 &c->checkpoints.stored, &lock, diag);
         if (status != STATUS_REFUSED) /* REFUSED: no checkpoints */
             return status;
     }
@@ -68,7 +68,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     int64_t end = 0, now;
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
-    if (status == STATUS_OK && c->starts_now)
+    if (status == STATUS_OK && c->options.starts_now)
         status = high_water_mark_poll(env->db, env->catalog, c->source, &end,
                                       diag);
     else if (status == STATUS_OK)
@@ -81,10 +81,10 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     status = registry_subscribe(env->db, env->catalog, &c->name, c->source,
                                 env->partitions, env->ids,
                                 clock_now(env->clock), &c->row, diag);
-    if (status == STATUS_OK && c->starts_now)
+    if (status == STATUS_OK && c->options.starts_now)
         status = begin_at(c, end, diag);
     if (status == STATUS_OK && c->row.state == CONSUMER_HALTED &&
-        c->row.halt_reason == HALT_APPLY_ERROR && !c->keeps_halt)
+        c->row.halt_reason == HALT_APPLY_ERROR && !c->declaration.keeps_halt)
         status = revive(c, diag);
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
@@ -96,7 +96,7 @@ static enum status start_once(struct consumer *c, struct diag *diag)
         db_rollback(env->db);
     else
         declared_log(c, &outcome);
-    if (status == STATUS_OK && !c->starts_now && end > 0)
+    if (status == STATUS_OK && !c->options.starts_now && end > 0)
         log_write(env->log, LOG_WARN,
                   &(struct log_about){.consumer = c->name.name},
                   "this new saga will act on existing events of %s, up to "
@@ -119,8 +119,8 @@ enum status start_consumer(struct consumer *c, struct diag *diag)
     } while (status == STATUS_CONFLICT && clock_monotonic() < end);
     if (status != STATUS_OK)
         return status;
-    c->takes_over = false;
-    c->unchecked |= c->applier.ops->fits != NULL;
+    c->declaration.takes_over = false;
+    c->declaration.unchecked |= c->applier.ops->fits != NULL;
     return STATUS_OK;
 }
 

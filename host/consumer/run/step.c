@@ -13,7 +13,7 @@
 
 enum status step_check(struct consumer *c, struct diag *diag)
 {
-    return c->unchecked ? declared_check_again(c, diag) : STATUS_OK;
+    return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
 /* Deadlines and pages take turns. */
@@ -40,9 +40,10 @@ static void trim(struct consumer *c)
     c->applier.ops->trim(c->applier.self);
     event_page_trim(&c->page);
     arena_free(&c->arena);
-    mem_free(c->units);
-    c->units = NULL;
-    c->nunits = c->units_capacity = c->nentries = c->nskipping = 0;
+    mem_free(c->batch.units);
+    c->batch.units = NULL;
+    c->batch.nunits = c->batch.units_capacity = c->batch.nentries =
+        c->batch.nskipping = 0;
 }
 
 static enum status step(struct consumer *c, const struct high_water_mark *mark,
@@ -59,7 +60,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         applier_drop_cache(&c->applier);
         return STATUS_OK;
     }
-    if (c->unchecked) {
+    if (c->declaration.unchecked) {
         status = declared_check_again(c, diag);
         if (status != STATUS_OK)
             return status;
@@ -93,12 +94,12 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         *worked = true;
         return gap_settle(c, mark->start, diag);
     }
-    if (c->replay_through != CHECKPOINT_NONE && c->replay_through < upto)
-        upto = c->replay_through;
+    if (c->replay.through != CHECKPOINT_NONE && c->replay.through < upto)
+        upto = c->replay.through;
     recovery_settle(c, mark->mark);
     recovering = recovery_take_turn(c, upto);
-    if (recovering && c->recovery_one_by_one && c->one_by_one == 0)
-        c->one_by_one = 1;
+    if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
+        c->batch.one_by_one = 1;
     status = poll_page(c, upto, &poll, &found, diag);
     if (status == STATUS_OK && pending_commit_is_of(c) &&
         (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll))) {
@@ -129,7 +130,8 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     *worked = true;
     if (c->page.count == 0) {
         for (size_t i = 0; i < poll.npartitions; i++)
-            c->reached.position[poll.partitions[i]] = c->page.through;
+            c->checkpoints.reached.position[poll.partitions[i]] = c->page
+                                                                      .through;
         return checkpoint_cache_save_is_due(c, mark->start)
                    ? checkpoint_cache_save(c, diag)
                    : STATUS_OK;
@@ -137,7 +139,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     checkpoint_cache_begin_page(c);
     began = clock_monotonic();
     status = page_apply(c, &poll, diag);
-    if (status == STATUS_OK && c->one_by_one == 0 && !recovering &&
+    if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering &&
         !pending_commit_is_of(c))
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
                        upto - c->page.through);

@@ -33,9 +33,9 @@ void host_free_consumer(struct host *host, struct host_consumer *hosted)
 {
     struct declared_consumer *declared = &hosted->declared;
 
-    host->before.applied += declared->consumer.applied;
-    host->before.failed += declared->consumer.failed;
-    host->before.fired += declared->consumer.fired;
+    host->before.applied += declared->consumer.counters.applied;
+    host->before.failed += declared->consumer.counters.failed;
+    host->before.fired += declared->consumer.counters.fired;
     declared_consumer_free(declared);
 }
 
@@ -75,15 +75,16 @@ static enum status check_checkpoint(const struct host *host,
     /* a mark above the end is told by whoever moves the mark */
     if (mark->mark > mark->end)
         return STATUS_OK;
-    for (int p = 0; p < c->stored.partitions; p++)
-        if (c->stored.position[p] > mark->end)
+    for (int p = 0; p < c->checkpoints.stored.partitions; p++)
+        if (c->checkpoints.stored.position[p] > mark->end)
             return diag_set(
                 diag, STATUS_REFUSED,
                 "the checkpoint of %s '%s' in partition %d is at %lld (table "
                 "%s), and the topic '%s' ends at position %lld: the events "
                 "were restored from an older copy; restore both from one copy, "
                 "or reset the consumer",
-                c->name.type, c->name.name, p, (long long)c->stored.position[p],
+                c->name.type, c->name.name, p,
+                (long long)c->checkpoints.stored.position[p],
                 host->env.names->table[TABLE_CHECKPOINTS], c->source,
                 (long long)mark->end);
     return STATUS_OK;
@@ -256,8 +257,8 @@ enum status host_open(struct application *app,
     host_topics_init(host);
     host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
     for (size_t i = 0; i < host->nconsumers; i++)
-        host->consumers[i].declared.consumer.keeps_halt = host->options
-                                                              .replaces;
+        host->consumers[i]
+            .declared.consumer.declaration.keeps_halt = host->options.replaces;
     host_shadow_open(host, NULL);
     status = side_by_side_on_change(app, app->script, diag);
     if (status == STATUS_OK)
@@ -415,10 +416,10 @@ static enum status reset_if_asked(struct consumer *consumer, bool *worked,
     struct rebuild_result result;
     enum status status;
 
-    if (consumer->asks_rebuild) {
+    if (consumer->declaration.asks_rebuild) {
         *worked = true;
         status = rebuild_reset_held(consumer, &result, diag);
-        consumer->asks_rebuild = status != STATUS_OK;
+        consumer->declaration.asks_rebuild = status != STATUS_OK;
         return status;
     }
     if (consumer->row.state != CONSUMER_REBUILDING)
@@ -568,9 +569,11 @@ enum status host_step(struct host *host, struct host_progress *progress,
     progress->failed = host->before.failed;
     progress->fired = host->before.fired;
     for (size_t i = 0; i < host->nconsumers; i++) {
-        progress->applied += host->consumers[i].declared.consumer.applied;
-        progress->failed += host->consumers[i].declared.consumer.failed;
-        progress->fired += host->consumers[i].declared.consumer.fired;
+        progress->applied += host->consumers[i]
+                                 .declared.consumer.counters.applied;
+        progress->failed += host->consumers[i]
+                                .declared.consumer.counters.failed;
+        progress->fired += host->consumers[i].declared.consumer.counters.fired;
     }
     if (status == STATUS_OK)
         status = host_retain(host, any, diag);

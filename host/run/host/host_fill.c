@@ -185,7 +185,7 @@ static void take_unfilled(void *arg, struct text projection)
         const struct declaration *d = host->consumers[i].declared.declaration;
 
         if (d->kind != DECLARATION_PROJECTION ||
-            host->consumers[i].declared.consumer.first != NULL ||
+            host->consumers[i].declared.consumer.sources.first != NULL ||
             !text_equal(text_of(d->name), projection))
             continue;
         fill->lists = mem_grow(fill->lists, fill->count + 1,

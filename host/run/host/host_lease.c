@@ -22,7 +22,7 @@ void host_lease_consumers(struct host *host)
         struct coordinator_consumer
             *own = &lease->consumers[host->consumers[i].lease];
 
-        if (declared->consumer.first != NULL) {
+        if (declared->consumer.sources.first != NULL) {
             own->away |= host->consumers[i].stalled;
             continue;
         }
@@ -158,14 +158,14 @@ static enum status has_rest(const struct consumer *c, int64_t mark,
                             int64_t partition, int64_t position, bool *rest,
                             struct diag *diag)
 {
-    struct event_filter filter = c->filter;
+    struct event_filter filter = c->options.filter;
     int64_t count = 0;
     enum status status;
 
     *rest = false;
     if (position >= mark)
         return STATUS_OK;
-    if (!c->own_key) {
+    if (!c->options.own_key) {
         filter.partitions = &partition;
         filter.npartitions = 1;
     }
@@ -182,7 +182,7 @@ static enum status consumer_done(const struct consumer *c, int64_t mark,
     struct checkpoints stored;
     enum status status;
 
-    checkpoints_init(&stored, c->stored.partitions);
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = checkpoint_read(c->env->db, c->env->catalog, c->row.id, c->source,
                              &stored, &lock, diag);
     *done = lock.replay_through == CHECKPOINT_NONE ||

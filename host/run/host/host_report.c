@@ -12,7 +12,7 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct consumer *c = &host->consumers[i].declared.consumer;
 
-        if (c->row.state != CONSUMER_HALTED || c->first != NULL)
+        if (c->row.state != CONSUMER_HALTED || c->sources.first != NULL)
             continue;
         if (first == NULL)
             first = c;

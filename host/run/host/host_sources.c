@@ -36,9 +36,9 @@ size_t host_link_sources(struct host *host)
                              *first = host->consumers;
         struct consumer *c = &hosted->declared.consumer;
 
-        c->first = c->next = NULL;
+        c->sources.first = c->sources.next = NULL;
         c->leases.mirror = NULL;
-        c->mark = &hosted->topic->watch.mark;
+        c->sources.mark = &hosted->topic->watch.mark;
         while (strcmp(first->declared.consumer.name.name, c->name.name) != 0)
             first++;
         hosted->lease = first == hosted ? count++ : first->lease;
@@ -54,7 +54,7 @@ bool host_sources_allow(struct host *host, struct host_consumer *hosted,
     const struct consumer *c = &hosted->declared.consumer;
     bool replaying = false;
 
-    for (size_t i = 0; c->nsources > 1 && i < host->nconsumers; i++) {
+    for (size_t i = 0; c->sources.count > 1 && i < host->nconsumers; i++) {
         struct host_consumer *other = &host->consumers[i];
         const struct consumer *o = &other->declared.consumer;
 
@@ -70,10 +70,10 @@ bool host_sources_allow(struct host *host, struct host_consumer *hosted,
             *again = true;
             return false;
         }
-        replaying |= o->replay_through != CHECKPOINT_NONE;
+        replaying |= o->replay.through != CHECKPOINT_NONE;
     }
     /* The replay would discard the writes of a source that is not part of it.
      */
-    return !replaying || c->replay_through != CHECKPOINT_NONE ||
+    return !replaying || c->replay.through != CHECKPOINT_NONE ||
            !consumer_runs(c);
 }

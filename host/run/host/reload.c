@@ -159,12 +159,12 @@ static void follow(struct host_consumer *hosted,
     if (former == NULL)
         return;
     if (former->started)
-        c->limit = former->declared.consumer.limit;
-    memcpy(c->recovery_at, former->declared.consumer.recovery_at,
-           (size_t)c->leases.partitions * sizeof(*c->recovery_at));
-    c->recovery_one_by_one = former->declared.consumer.recovery_one_by_one;
-    c->keeps_halt = same_declaration(former->declared.declaration,
-                                     hosted->declared.declaration);
+        c->batch.limit = former->declared.consumer.batch.limit;
+    memcpy(c->recovery.at, former->declared.consumer.recovery.at,
+           (size_t)c->leases.partitions * sizeof(*c->recovery.at));
+    c->recovery.one_by_one = former->declared.consumer.recovery.one_by_one;
+    c->declaration.keeps_halt = same_declaration(former->declared.declaration,
+                                                 hosted->declared.declaration);
 }
 
 static void take_over(struct host *host, struct script *script, bool accept)
@@ -179,7 +179,7 @@ static void take_over(struct host *host, struct script *script, bool accept)
     script_watch(script, host->options.slot);
     consumers = host_make_consumers(host, script, &count);
     for (size_t i = 0; i < count; i++) {
-        consumers[i].declared.consumer.takes_over = accept;
+        consumers[i].declared.consumer.declaration.takes_over = accept;
         follow(&consumers[i],
                consumer_of(host, consumers[i].declared.declaration));
     }

@@ -420,12 +420,12 @@ a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
     struct consumer c = {.env = &w->env,
                          .row = w->row,
                          .source = SOURCE,
-                         .own_key = true,
+                         .options.own_key = true,
                          .arena = ARENA_EMPTY,
-                         .counted = {.position = w->at[1].position,
-                                     .partition = 3,
-                                     .unresolved = true,
-                                     .failures = 1}};
+                         .recovery.counted = {.position = w->at[1].position,
+                                              .partition = 3,
+                                              .unresolved = true,
+                                              .failures = 1}};
     struct undelivered_recorded *rows;
     size_t count;
 
@@ -459,11 +459,11 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     struct consumer c = {.env = &w->env,
                          .row = w->row,
                          .source = SOURCE,
-                         .own_key = true,
+                         .options.own_key = true,
                          .arena = ARENA_EMPTY};
 
-    checkpoints_init(&c.stored, PARTITIONS);
-    c.stored.position[3] = w->at[1].position;
+    checkpoints_init(&c.checkpoints.stored, PARTITIONS);
+    c.checkpoints.stored.position[3] = w->at[1].position;
     w->attempt.kind = ATTEMPT_KEY; /* it has a row in each partition */
     assert_true(record_crash(w));
     run_sql(f, "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 0,"
@@ -479,7 +479,7 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     assert_int_equal(count_of(w, "partition_no = 4"), 0);
     assert_int_equal(count_of(w, "partition_no IN (3, 5)"), 2);
     assert_int_equal(count_of(w, "1 = 1"), PARTITIONS - 2);
-    checkpoints_free(&c.stored);
+    checkpoints_free(&c.checkpoints.stored);
     arena_free(&c.arena);
 }
 
