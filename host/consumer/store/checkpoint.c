@@ -18,8 +18,8 @@ void checkpoints_free(struct checkpoints *checkpoints)
     *checkpoints = (struct checkpoints){.partitions = 0};
 }
 
-/* One row: partition, position, end of the replay, mark of missing history,
- * state, reason, epoch, two flags. */
+/* Columns: partition, position, end of the replay, missing history, state, halt
+ * reason, epoch, undelivered flag, skipped flag. */
 static enum status row_take_of(struct db_rows *rows, bool first, int expected,
                                struct checkpoints *stored,
                                struct checkpoint_lock *lock, struct diag *diag)
@@ -51,7 +51,7 @@ static enum status row_take_of(struct db_rows *rows, bool first, int expected,
         &lock->halt_reason, diag);
 }
 
-/* The same, with the consumer in what it says: rows may be changed by hand. */
+/* Adds the consumer's id to an error, because rows may be edited by hand. */
 static enum status row_take(struct db_rows *rows, bool first, int expected,
                             const char *consumer_id, struct checkpoints *stored,
                             struct checkpoint_lock *lock, struct diag *diag)
@@ -105,7 +105,7 @@ enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
                     source, stored, lock, diag);
 }
 
-/* Columns behind those of row_take. */
+/* Columns after those that row_take reads. */
 enum { COLUMN_INSTANCE = 9, COLUMN_GENERATION, COLUMN_TOPIC };
 
 static bool is_held(struct db_rows *rows, const char *instance,
@@ -137,7 +137,8 @@ enum status checkpoint_take(struct db *db, const struct catalog *catalog,
     while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
         int partition = (int)leases->mine[count];
 
-        /* a lease without a row was given up, or its consumer is gone */
+        /* A missing row means that the lease was released or the consumer was
+         * deleted. */
         if (db_get_int64(rows, 0) != partition ||
             !is_held(rows, instance, leases->generations[count])) {
             *lost = partition;

@@ -1,7 +1,8 @@
 /*
- * Checkpoint -- per consumer, source and partition: every position up to it
- * is done. The rows move inside the processing transaction, so a position is
- * visible exactly when its effects are. This module never begins or commits.
+ * Checkpoint -- the position up to which a consumer has processed one partition
+ * of a source. The rows are updated inside the processing transaction, so a
+ * position becomes visible together with its effects. This module never begins
+ * or commits a transaction.
  */
 #ifndef HOST_CONSUMER_STORE_CHECKPOINT_H
 #define HOST_CONSUMER_STORE_CHECKPOINT_H
@@ -13,31 +14,32 @@
 
 #define CHECKPOINT_NONE INT64_C(-1) /* position NULL: nothing read yet */
 
-/** The rows of one consumer and source; index is the partition. */
+/** The checkpoints of one consumer and source, indexed by partition. */
 struct checkpoints {
     int partitions;
     int64_t *position; /* as stored */
 };
 
-/** What one locked read of the rows and the consumer's row tells. */
+/** The consumer's state, read together with its checkpoints. */
 struct checkpoint_lock {
     enum consumer_state state;
     enum halt_reason halt_reason;
     int64_t epoch;
-    int64_t replay_through; /* end of the replay of a rebuild, or NONE */
-    bool incomplete;        /* went past history that was missing */
-    bool undelivered;       /* the consumer has undelivered messages there */
-    bool skipped;           /* ... or skipped ones */
-    bool topic_on;          /* told by checkpoint_take: of a projection, whether
-                               what it makes is appended to its topic */
+    int64_t replay_through; /* end of a rebuild's replay, or CHECKPOINT_NONE */
+    bool incomplete;        /* missing history was skipped */
+    bool undelivered;       /* the source has undelivered messages */
+    bool skipped;           /* the source has skipped messages */
+    /* Whether a projection's changes are appended to its topic; set only by
+     * checkpoint_take. */
+    bool topic_on;
 };
 
 void checkpoints_init(struct checkpoints *checkpoints, int partitions);
 void checkpoints_free(struct checkpoints *checkpoints);
 
 /**
- * Locks the rows (until the transaction ends) and reads them into `stored`.
- * REFUSED when rows are missing: the consumer was unsubscribed meanwhile.
+ * Locks the rows until the transaction ends and reads them into `stored`.
+ * REFUSED if rows are missing, which means that the consumer was unsubscribed.
  */
 enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
@@ -46,11 +48,11 @@ enum status checkpoint_lock(struct db *db, const struct catalog *catalog,
                             struct diag *diag) MUST_CHECK;
 
 /**
- * Locks what a batch is applied under, the leases and the checkpoints of the
- * partitions that are held, and reads these into `stored` (others stay as they
- * are); several may do so side by side, each for its own. *lost is a partition
- * whose lease `instance` holds no more under the generation it knows, or -1:
- * nothing may be applied then.
+ * Locks the leases and checkpoints of the owned partitions for a batch, and
+ * reads those checkpoints into `stored`. Other entries stay unchanged, and the
+ * owners of other partitions are not blocked. *lost is -1, or a partition that
+ * `instance` no longer leases under the expected generation. In that case the
+ * batch must not be applied.
  */
 enum status checkpoint_take(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
@@ -59,23 +61,23 @@ enum status checkpoint_take(struct db *db, const struct catalog *catalog,
                             struct checkpoint_lock *lock, int *lost,
                             struct diag *diag) MUST_CHECK;
 
-/** Queues the question whether the consumer still runs in the epoch, with its
- * topic on or off, where checkpoint_take cannot tell for sure; when it does
- * not, the commit is a CONFLICT. Before the batch itself changes the state. */
+/** Queues a check that the consumer still runs with this epoch and topic
+ * setting, for databases where checkpoint_take cannot guarantee it. If the
+ * check fails, the commit returns CONFLICT. Call it before the batch changes
+ * the state. */
 enum status checkpoint_still(struct db *db, const struct catalog *catalog,
                              const char *consumer_id, int64_t epoch,
                              bool topic_on, struct diag *diag) MUST_CHECK;
 
-/** The same as checkpoint_lock without the lock, in a transaction that may
- * only read. */
+/** Like checkpoint_lock, but without the lock, for read-only transactions. */
 enum status checkpoint_read(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
                             struct checkpoints *stored,
                             struct checkpoint_lock *lock,
                             struct diag *diag) MUST_CHECK;
 
-/** Queues the begin of a replay: positions NULL, the new epoch, and how far it
- * goes (CHECKPOINT_NONE: there is nothing to replay). */
+/** Queues the start of a replay: NULL positions, the new epoch, and the
+ * replay's end (CHECKPOINT_NONE if there is nothing to replay). */
 enum status checkpoint_reset(struct db *db, const struct catalog *catalog,
                              const char *consumer_id, const char *source,
                              int64_t epoch, int64_t replay_through,
@@ -86,8 +88,8 @@ enum status checkpoint_replayed(struct db *db, const struct catalog *catalog,
                                 const char *consumer_id, const char *source,
                                 struct diag *diag) MUST_CHECK;
 
-/** Queues the move of `count` partitions to `position`; each must be lower
- * than that, else the commit is a CONFLICT. */
+/** Queues the move of `count` partitions to `position`. The commit returns
+ * CONFLICT unless each checkpoint is lower than `position`. */
 enum status checkpoint_advance(struct db *db, const struct catalog *catalog,
                                const char *consumer_id, const char *source,
                                const int64_t *partitions, size_t count,

@@ -30,13 +30,13 @@ struct reading {
     size_t limit;
     struct arena *arena;
     struct letters *letters;
-    struct arena scratch;   /* of the row under the cursor */
-    struct message message; /* of its copy; position 0: none */
-    struct letter letter;   /* the newest, whose rows may go on */
-    bool matched;           /* some row of it is wanted */
+    struct arena scratch;   /* holds the current row */
+    struct message message; /* the current row's copy; position 0: none */
+    struct letter letter;   /* the last one read; more rows may follow */
+    bool matched;           /* one of its rows matches the filter */
 };
 
-/* Room for one more in an array of the arena that doubles when it is full. */
+/* Makes room for one more element in an arena array, doubling it if full. */
 static void *room(struct arena *arena, void *old, size_t count, size_t size)
 {
     void *bigger;
@@ -79,7 +79,7 @@ size_t dead_letter_ids(const struct letter *letter, struct text *ids,
 
 /* --- one row -------------------------------------------------------------- */
 
-/* A copy that cannot be read is shown as none. */
+/* Treats an unreadable copy as missing. */
 static void take_message(struct reading *r, struct db_rows *rows)
 {
     struct diag ignored;
@@ -106,7 +106,7 @@ static bool same_id(const struct reading *r, const char *row_id)
     return r->message.position > 0 && strcmp(r->filter->id, id) == 0;
 }
 
-/* A text inside of another one, byte for byte. */
+/* Byte-wise substring test. `text` may be NULL. */
 static bool contains(const char *text, const char *part)
 {
     return text != NULL && strstr(text, part) != NULL;
@@ -142,7 +142,7 @@ static int64_t time_or_none(struct db_rows *rows, size_t column)
     return db_is_null(rows, column) ? 0 : db_get_timestamp(rows, column);
 }
 
-/* The row as a letter of its own; its texts live in the scratch arena. */
+/* Reads the row as a dead letter whose strings live in the scratch arena. */
 static struct letter take_row(struct reading *r, struct db_rows *rows)
 {
     struct arena *arena = &r->scratch;
@@ -168,7 +168,7 @@ static struct letter take_row(struct reading *r, struct db_rows *rows)
     };
 }
 
-/* --- letters -------------------------------------------------------------- */
+/* --- dead letters --------------------------------------------------------- */
 
 static struct message keep_message(const struct message *m, struct arena *arena)
 {
@@ -188,7 +188,7 @@ static const char *keep_string(const char *string, struct arena *arena)
     return string == NULL ? NULL : arena_string(arena, text_of(string));
 }
 
-/* Takes what the row under the cursor tells out of the scratch arena. */
+/* Copies the current row's values from the scratch arena to the result's. */
 static struct letter keep_letter(const struct reading *r,
                                  const struct letter *row)
 {
@@ -249,7 +249,7 @@ static void on_row(struct reading *r, struct db_rows *rows)
     if (!goes_on(letter, &row)) {
         dead_letter_done(r);
         if (!wanted && !row.unresolved)
-            return; /* no later row can make it wanted */
+            return; /* no later row can make it match */
         *letter = keep_letter(r, &row);
     }
     r->matched = r->matched || wanted;
@@ -261,7 +261,8 @@ static void on_row(struct reading *r, struct db_rows *rows)
     };
 }
 
-/* For both statements. A list must not read what the messages carry. */
+/* How much of the message copy the statements return: 0 none, 1 the head, 2
+ * all. A plain list must not read payloads. */
 static int64_t copies_wanted(const struct dead_letter_filter *filter,
                              enum dead_letter_detail detail)
 {
@@ -281,7 +282,7 @@ static enum status read_rows(struct db *db, const struct db_sql *statement,
     enum status status;
 
     *r->letters = (struct letters){.items = NULL};
-    sql.large = true; /* each row may have the copy of a payload */
+    sql.large = true; /* rows may include payloads */
     status = db_query(db, &sql, params, nparams, &rows, diag);
     if (status != STATUS_OK)
         return status;
@@ -293,7 +294,7 @@ static enum status read_rows(struct db *db, const struct db_sql *statement,
     return status;
 }
 
-/* What both statements begin with. */
+/* Fills the leading parameters, which both statements share. */
 static void filter_params(const struct dead_letter_filter *filter,
                           enum dead_letter_detail detail,
                           const char *consumer_id,
@@ -329,7 +330,7 @@ enum status dead_letters_read(struct db *db, const struct catalog *catalog,
                      FILTER_PARAMS, &r, diag);
 }
 
-/* --- stretches ------------------------------------------------------------ */
+/* --- spans ---------------------------------------------------------------- */
 
 static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)
 {

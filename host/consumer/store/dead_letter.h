@@ -1,7 +1,7 @@
 /*
- * Letter -- an undelivered message as an operator sees it: one message for one
- * key. A message whose keys are not known lies in several partitions and is
- * one letter all the same. This module only reads.
+ * Dead letter -- an undelivered message as an operator sees it: one message for
+ * one key. A message with unknown keys has rows in several partitions but
+ * counts as one dead letter. This module only reads.
  */
 #ifndef HOST_CONSUMER_STORE_DEAD_LETTER_H
 #define HOST_CONSUMER_STORE_DEAD_LETTER_H
@@ -12,17 +12,16 @@
 #include "topic/message.h"
 
 /**
- * Which letters are meant; all that is set must hold. Without id, position and
- * status only those that failed themselves are: what waits behind another
- * message is not.
+ * Selects dead letters; every field that is set must match. Unless id, position
+ * or status is set, messages that only wait for another one are excluded.
  */
 struct dead_letter_filter {
     const char *consumer_id; /* NULL: of any consumer */
-    const char *id;          /* of its row or of its message, lower case */
+    const char *id;          /* row id or message id, in lower case */
     int64_t position;        /* 0: any */
-    const char *type;        /* of the message */
+    const char *type;        /* message type */
     const char *key;
-    const char *error;       /* a part of the reason */
+    const char *error;       /* substring of the reason */
     const char *status;      /* FAILED, DEAD_LETTER ... */
     int64_t recorded_before; /* 0: any time */
     int64_t recorded_after;
@@ -45,9 +44,9 @@ struct letter {
     int64_t failures;
     int64_t next_retry_at; /* 0: at once, or never */
     int64_t recorded_at;
-    const char *reason; /* NULL: it has not failed itself */
-    const char *type;   /* of the message; "" when it cannot be told */
-    /* DEAD_LETTER_WHOLE: position 0 when there is no copy that can be read */
+    const char *reason; /* NULL: the message itself has not failed */
+    const char *type;   /* message type; "" if unknown */
+    /* Set with the highest detail only. Position 0 means no readable copy. */
     struct message message;
     struct dead_letter_row *rows; /* more than one when unresolved */
     size_t nrows;
@@ -56,37 +55,38 @@ struct letter {
 struct letters {
     struct letter *items;
     size_t count;
-    int64_t total; /* that match, `items` may be fewer */
+    int64_t total; /* number of matches, ignoring the limit */
 };
 
 enum dead_letter_detail {
-    DEAD_LETTER_BARE,  /* no type */
-    DEAD_LETTER_TYPE,  /* no message */
+    DEAD_LETTER_BARE,  /* without type and message */
+    DEAD_LETTER_TYPE,  /* with the type only */
     DEAD_LETTER_WHOLE, /* everything */
 };
 
-/** Reads the first `limit` letters by consumer and position, into `arena`. */
+/** Reads the first `limit` dead letters into `arena`, ordered by consumer and
+ * position. */
 enum status dead_letters_read(struct db *db, const struct catalog *catalog,
                               const struct dead_letter_filter *filter,
                               size_t limit, enum dead_letter_detail detail,
                               struct arena *arena, struct letters *letters,
                               struct diag *diag) MUST_CHECK;
 
-/** A stretch of what one consumer has of one topic. Borrowed. */
+/** A range of positions of one consumer and topic. Strings are borrowed. */
 struct dead_letter_span {
     const char *consumer_id;
     const char *source;
     int64_t after, through; /* positions */
 };
 
-/** Cuts a span to about `rows` rows, of the status of that word (NULL: any):
- * all of each message. */
+/** Shortens a span to about `rows` rows with the status `word` (NULL: any). It
+ * never splits the rows of one message. */
 enum status dead_letter_span_cut(struct db *db, const struct catalog *catalog,
                                  struct dead_letter_span *span,
                                  const char *word, int64_t rows,
                                  struct diag *diag) MUST_CHECK;
 
-/** The letters of a span by position; filter->consumer_id is not looked at. */
+/** Reads a span's dead letters by position. Ignores filter->consumer_id. */
 enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
                                   const struct dead_letter_filter *filter,
                                   const struct dead_letter_span *span,
@@ -94,14 +94,14 @@ enum status dead_letter_span_read(struct db *db, const struct catalog *catalog,
                                   struct arena *arena, struct letters *letters,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether it says more than which consumer is meant. */
+/** Whether the filter has any condition besides the consumer. */
 bool dead_letter_filter_narrows(const struct dead_letter_filter *filter);
 
-/** The ids of all rows of a letter, behind those that are there. */
+/** Appends the dead letter's row ids at ids[count]. Returns the new count. */
 size_t dead_letter_ids(const struct letter *letter, struct text *ids,
                        size_t count);
 
-/** Whether it failed itself, rather than only waits behind another one. */
+/** Whether the message itself failed, rather than waiting for another one. */
 bool dead_letter_failed(const struct letter *letter);
 
 #endif

@@ -75,7 +75,7 @@ static enum status take_row(struct db_rows *rows, struct arena *arena,
     d->due_at = db_get_timestamp(rows, 5);
     d->payload = take_text(rows, 7, arena);
     attempts = db_get_int64(rows, 6);
-    /* whoever changes rows by hand may write any number */
+    /* A row edited by hand may hold any number. */
     d->attempts = attempts < 0         ? 0
                   : attempts < INT_MAX ? (int)attempts
                                        : INT_MAX;
@@ -113,7 +113,7 @@ enum status deadline_due(struct db *db, const struct catalog *catalog,
 
     *count = 0;
     *rows_out = list;
-    sql.large = true; /* payloads */
+    sql.large = true; /* rows include payloads */
     status = db_query(db, &sql, params, 4, &rows, diag);
     if (status != STATUS_OK)
         return status;

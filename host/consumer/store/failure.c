@@ -39,7 +39,7 @@ void failure_add(struct failure *failure, const char *format, ...)
     text_clean(text_of(raw), added, sizeof(added));
     chars = text_utf8_length(text_of(added));
     if (chars + sizeof(cut) > FAILURE_REASON_CHARS)
-        return; /* the reason itself says more */
+        return; /* keep the reason, which is more useful */
     if (text_utf8_length(text_of(failure->reason)) + chars >
         FAILURE_REASON_CHARS) {
         len = text_utf8_prefix_chars(text_of(failure->reason),

@@ -1,6 +1,7 @@
 /*
- * Failure -- why one message could not be applied: kept in the undelivered
- * row (failure_reason, at most 1,000 characters), shown by `status`.
+ * Failure -- why a message could not be applied. It is stored in the
+ * undelivered row (failure_reason, at most 1,000 characters) and shown by
+ * `status`.
  */
 #ifndef HOST_CONSUMER_STORE_FAILURE_H
 #define HOST_CONSUMER_STORE_FAILURE_H
@@ -15,12 +16,12 @@
 
 #define FAILURE_CAUSE_SIZE 256
 
-/** Plain data. The reason is valid UTF-8 without NUL, cut between characters:
- * "class: message", with script and line inside. */
+/** Plain data. The reason has the form "class: message" and includes the script
+ * and line. It is valid UTF-8 without NUL, and is cut between characters. */
 struct failure {
-    bool permanent;   /* moontide.permanent: the budget is spent at once */
-    bool waits;       /* nothing was tried: it is looked at again, for ever */
-    bool dead_letter; /* permanent, and it lies dead whatever the policy says */
+    bool permanent;   /* moontide.permanent: no further attempts */
+    bool waits;       /* no attempt was made; retry without limit */
+    bool dead_letter; /* permanent, and a dead letter under any policy */
     char reason[FAILURE_REASON_SIZE];
 };
 
@@ -29,29 +30,30 @@ struct failure {
 void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...) PRINTF_LIKE(4, 5);
 
-/** Adds to the reason, which is shortened where both do not fit. */
+/** Appends to the reason, shortening the existing text if both do not fit. */
 void failure_add(struct failure *failure, const char *format, ...)
     PRINTF_LIKE(2, 3);
 
-/** What failures of one cause have in common: class and place in the script, or
- * the words before the first colon where there is none. For log_about.alike. */
+/** Writes a key that is equal for failures with the same cause, for
+ * log_about.alike. It is the class and script location or, without a location,
+ * the words before the first colon. */
 void failure_cause(const struct failure *failure, char out[FAILURE_CAUSE_SIZE]);
 
-/** Whether a recorded reason says that an attempt has ended its process. */
+/** Whether a stored reason says that the attempt crashed its process. */
 bool failure_is_crash(struct text reason);
 
-/** The reason of an attempt that was counted before it was made, and of which
- * nothing was heard since. */
+/** The reason stored for an attempt that is recorded in advance. It remains if
+ * the host dies during the attempt. */
 #define FAILURE_UNFINISHED                                                     \
     "crash: the host that made this attempt ended without a word"
 
-/** The reason of the first message of a page that was counted as a whole before
- * it was applied, and of which nothing was heard since. */
+/** The reason stored for the first message of a page whose attempt is recorded
+ * in advance. It remains if the host dies during the page. */
 #define FAILURE_UNFINISHED_PAGE                                                \
     "crash: the host that had this message, or some behind it, in hand ended " \
     "without a word"
 
-/** The failure that was recorded with this reason. */
+/** Fills `failure` from a stored reason. */
 void failure_recorded(struct failure *failure, struct text reason);
 
 #endif

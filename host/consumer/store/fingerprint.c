@@ -54,7 +54,7 @@ static long long revision_of(const struct fingerprint *fingerprint)
 /* --- the column's text
  * ---------------------------------------------------------------- */
 
-/* Takes four parts off the front of *text, and the sign behind them. */
+/* Consumes four comma-separated parts from the front of *text. */
 static bool take_four(struct text *text, struct fingerprint *out)
 {
     for (int p = 0; p < FINGERPRINT_PARTS; p++) {
@@ -78,7 +78,7 @@ static bool take_four(struct text *text, struct fingerprint *out)
     return true;
 }
 
-/* False: NULL, or nothing that this program has written. */
+/* Returns false if the text is NULL or not a valid fingerprint. */
 static bool parse(struct text stored, struct fingerprint *current,
                   struct fingerprint *before, bool *has_before)
 {

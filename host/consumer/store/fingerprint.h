@@ -1,11 +1,11 @@
 /*
- * Fingerprint -- what derives a projection's read models, in four hashes, as
- * CONSUMERS.declaration_fingerprint keeps them:
+ * Fingerprint -- four hashes of the declaration that builds a projection's read
+ * models. CONSUMERS.declaration_fingerprint stores them as:
  *
  *   SOURCES,KEY,SHAPE,REVISION.CODE;SOURCES,KEY,SHAPE,REVISION.CODE
  *
- * The second four, if any, are those before the last rebuild that changed
- * them. Computed by script/declare/fingerprint_compute.c.
+ * The optional second set is the one from before the last rebuild that changed
+ * it. script/declare/fingerprint_compute.c computes the hashes.
  */
 #ifndef HOST_CONSUMER_STORE_FINGERPRINT_H
 #define HOST_CONSUMER_STORE_FINGERPRINT_H
@@ -24,7 +24,7 @@ enum fingerprint_part {
 };
 
 #define FINGERPRINT_PART_MAX 31  /* characters */
-#define FINGERPRINT_MAX      255 /* characters of the column */
+#define FINGERPRINT_MAX      255 /* column width in characters */
 
 struct fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
@@ -33,49 +33,49 @@ struct fingerprint {
     char raw_shape[FINGERPRINT_PART_MAX + 1];
 };
 
-/** How a declaration stands to what is stored. */
+/** The result of comparing a declaration with the stored fingerprint. */
 enum fingerprint_verdict {
     FINGERPRINT_EQUAL,
     FINGERPRINT_NEW,         /* nothing is stored yet */
-    FINGERPRINT_OLDER_CODE,  /* history was derived by other code */
-    FINGERPRINT_REBUILD_DUE, /* ... and the declared revision was raised */
-    FINGERPRINT_CHANGED,     /* one of the first three differs */
+    FINGERPRINT_OLDER_CODE,  /* history was applied by other code */
+    FINGERPRINT_REBUILD_DUE, /* the same, and the revision was raised */
+    FINGERPRINT_CHANGED,     /* sources, key or shape differ */
 };
 
 struct fingerprint_change {
     enum fingerprint_verdict verdict;
-    bool part[FINGERPRINT_PARTS]; /* which differ */
-    bool reverted; /* CHANGED: to what was before the last rebuild */
+    bool part[FINGERPRINT_PARTS]; /* true for the parts that differ */
+    bool reverted; /* CHANGED: back to the set before the last rebuild */
 };
 
 /** "sources", "key", "shape", "code". */
 const char *fingerprint_part_word(enum fingerprint_part part);
 
-/** The fourth part; `digest` is that of base/digest.h. */
+/** Sets the code part. `digest` comes from base/digest.h. */
 void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
                           const char *digest);
 
-/** Compares with the column's text (NULL data: NULL). A text that is no
- * fingerprint counts as changed in all parts. */
+/** Compares with the stored text (NULL data for SQL NULL). If that is not a
+ * valid fingerprint, all parts count as changed. */
 struct fingerprint_change
 fingerprint_compare(struct text stored, const struct fingerprint *declared);
 
-/** The column's text once the declaration is taken over as it is: what is
- * kept of before the last rebuild stays. */
+/** Writes the text to store when a declaration is accepted without a rebuild.
+ * The second set is kept. */
 void fingerprint_accept(struct text stored, const struct fingerprint *declared,
                         char out[FINGERPRINT_MAX + 1]);
 
-/** The column's text after a rebuild: what was stored becomes what was
- * before, unless it is the same. */
+/** Writes the text to store after a rebuild. The old first set becomes the
+ * second set, unless it equals the new one. */
 void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
                          char out[FINGERPRINT_MAX + 1]);
 
-/** Whether all four are the same. */
+/** Whether all four parts are equal. */
 bool fingerprint_equal(const struct fingerprint *a,
                        const struct fingerprint *b);
 
-/** Appends what differs, as "its key or partitions and its stored shape
- * (fields, tables)"; "" when nothing does. */
+/** Appends the differences, as in "its key or partitions and its stored shape
+ * (fields, tables)". Appends nothing if there are none. */
 void fingerprint_describe(const struct fingerprint_change *change,
                           struct buffer *out);
 

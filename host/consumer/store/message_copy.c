@@ -6,8 +6,8 @@
 
 #include <stdio.h>
 
-/* Whoever writes around the host may store bytes that are no text; a member
- * with this ending holds them in hexadecimal. */
+/* Other programs may store bytes that are not valid text. A member with this
+ * suffix holds them in hexadecimal. */
 #define HEX_SUFFIX "_hex"
 
 static void write_hex(struct buffer *out, struct text bytes)
@@ -83,7 +83,7 @@ static int hex_digit(char c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* NULL data when it is no hexadecimal text. */
+/* Returns NULL data if the text is not hexadecimal. */
 static struct text take_hex(struct text hex, struct arena *arena)
 {
     char *bytes = arena_alloc(arena, hex.len / 2 + 1);
@@ -99,7 +99,7 @@ static struct text take_hex(struct text hex, struct arena *arena)
     return hex.len % 2 == 0 ? (struct text){bytes, hex.len / 2} : TEXT_NONE;
 }
 
-/* Cuts HEX_SUFFIX off the name, if it ends so. */
+/* Removes HEX_SUFFIX from the name. Returns false if it is absent. */
 static bool cut_suffix(struct text *name)
 {
     const size_t len = strlen(HEX_SUFFIX);
@@ -111,7 +111,7 @@ static bool cut_suffix(struct text *name)
     return true;
 }
 
-/* Fills the field named `key`; false when its value is not what it must be. */
+/* Fills the field named `key`. Returns false if the value is invalid. */
 static bool take_field(struct text key, struct json_value value,
                        struct arena *arena, struct message *m)
 {
@@ -193,8 +193,7 @@ enum status message_copy_read(struct text copy, struct arena *arena,
     return status;
 }
 
-/* No string holds a quote that is not escaped, so this is found only where the
- * member begins. */
+/* Quotes inside strings are escaped, so this matches only the member name. */
 static const char payload_member[] = ",\"payload";
 
 static struct text before_payload(struct text copy)

@@ -1,8 +1,8 @@
 /*
- * Message copy -- a message as text, for the message_copy column: exactly what
- * the topic stored, so that a retry applies the same bytes. Payload and
- * metadata are strings inside, because JSON inside JSON would lose white
- * space at the border; what is no valid text is kept in hexadecimal.
+ * Message copy -- serializes a message for the message_copy column. The copy
+ * preserves the topic's bytes exactly, so a retry applies the same message.
+ * Payload and metadata are embedded as strings, because nested JSON would lose
+ * surrounding white space. Invalid text is stored in hexadecimal.
  */
 #ifndef HOST_CONSUMER_STORE_MESSAGE_COPY_H
 #define HOST_CONSUMER_STORE_MESSAGE_COPY_H
@@ -13,14 +13,13 @@
 
 void message_copy_write(const struct message *message, struct buffer *out);
 
-/** Reads a copy back; slices live in `arena`. PERMANENT when the text is no
- * message copy. */
+/** Parses a copy into `arena`. PERMANENT if the text is not a message copy. */
 enum status message_copy_read(struct text copy, struct arena *arena,
                               struct message *message,
                               struct diag *diag) MUST_CHECK;
 
-/** The same of the beginning of a copy, without payload, metadata and what
- * follows them, if it reaches so far; else `copy` must be a whole one. */
+/** Parses only the members before the payload. `copy` may be truncated after
+ * the payload's member name, and must otherwise be complete. */
 enum status message_copy_read_head(struct text copy, struct arena *arena,
                                    struct message *message,
                                    struct diag *diag) MUST_CHECK;

@@ -1,7 +1,7 @@
 #include "consumer/store/policy.h"
 
-/* A worker that was ended may have left any number of failures, and whoever
- * counts them for it must not compute for long. */
+/* Limits the loop that grows the delay. A killed worker may leave any failure
+ * count behind. */
 #define GROWS_FOR 1000000
 
 static const char *const words[] = {

@@ -28,7 +28,7 @@ const char *halt_reason_word(enum halt_reason reason)
     return reason_words[reason];
 }
 
-/* The place of a stored word in a list of words, -1 when it is none. */
+/* Returns the index of `word` in `words`, or -1. */
 static int word_index(struct text word, const char *const *words, int count)
 {
     for (int i = 0; i < count; i++)
@@ -58,7 +58,7 @@ enum status consumer_state_parse(struct text state, struct text reason,
     return STATUS_OK;
 }
 
-/* The row under the cursor: id, state, halt_reason, epoch, state_since. */
+/* Columns: id, state, halt_reason, epoch, state_since. */
 static enum status row_take(struct db_rows *rows, struct consumer_row *row,
                             struct diag *diag)
 {
@@ -79,7 +79,7 @@ static enum status row_take(struct db_rows *rows, struct consumer_row *row,
         &row->halt_reason, diag);
 }
 
-/* ... and, where it is read, the fingerprint. */
+/* Reads the fingerprint, which only some statements select. */
 static enum status fingerprint_take(struct db_rows *rows,
                                     struct consumer_row *row, struct diag *diag)
 {
@@ -120,8 +120,9 @@ enum status registry_read(struct db *db, const struct catalog *catalog,
         if (status == STATUS_OK)
             status = fingerprint_take(rows, row, diag);
         if (status == STATUS_OK)
-            status = db_next(rows, &more, diag); /* late errors of the row */
-        if (status == STATUS_PERMANENT)          /* it may be changed by hand */
+            status = db_next(rows, &more, diag); /* surfaces late errors */
+        if (status ==
+            STATUS_PERMANENT) /* the row may have been edited by hand */
             status = diag_wrap(diag, "%s '%s'", name->type, name->name);
     }
     db_rows_close(rows);

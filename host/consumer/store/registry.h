@@ -1,6 +1,6 @@
 /*
- * Registry -- the row of a consumer in CONSUMERS: its id, state and epoch.
- * Every change of state is one write of that row.
+ * Registry -- a consumer's row in CONSUMERS: its id, state and epoch. Each
+ * state change is one write of that row.
  */
 #ifndef HOST_CONSUMER_STORE_REGISTRY_H
 #define HOST_CONSUMER_STORE_REGISTRY_H
@@ -36,7 +36,7 @@ struct consumer_name {
     const char *name;
 };
 
-/* The column holds 255 characters of any origin. */
+/* The column holds any 255 characters, of up to four bytes each. */
 #define CONSUMER_FINGERPRINT_SIZE (4 * FINGERPRINT_MAX + 1)
 
 struct consumer_row {
@@ -53,8 +53,8 @@ struct consumer_row {
 const char *consumer_state_word(enum consumer_state state); /* "RUNNING" ... */
 const char *halt_reason_word(enum halt_reason reason);      /* "" for NONE */
 
-/** Takes stored words apart; NULL data stands for SQL NULL. PERMANENT for a
- * word that this version does not know. */
+/** Parses the stored state and halt reason; NULL data is SQL NULL. PERMANENT
+ * for a word that this version does not know. */
 enum status consumer_state_parse(struct text state, struct text reason,
                                  enum consumer_state *state_out,
                                  enum halt_reason *reason_out,
@@ -75,9 +75,9 @@ enum status registry_states(struct db *db, const struct catalog *catalog,
                             struct diag *diag) MUST_CHECK;
 
 /**
- * Makes row and checkpoints (all partitions, position NULL) where they are
- * missing, in the caller's transaction. REFUSED when the database would not
- * tell the name from an existing one.
+ * Creates the consumer's row and its checkpoints (position NULL in all
+ * partitions) if they are missing, in the caller's transaction. REFUSED if the
+ * database treats the name as equal to a different, existing one.
  */
 enum status registry_subscribe(struct db *db, const struct catalog *catalog,
                                const struct consumer_name *name,
@@ -86,14 +86,14 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
                                struct consumer_row *row,
                                struct diag *diag) MUST_CHECK;
 
-/** What is stored of the declaration; TEXT_NONE: nothing. */
+/** Returns the stored fingerprint, or TEXT_NONE. */
 struct text registry_fingerprint(const struct consumer_row *row);
 
 /**
- * Queues that the declaration is what the consumer goes by from now on: as it
- * is (a first start, or taken over by an operator), or by a rebuild, in whose
- * transaction it belongs. The commit is a CONFLICT when the row does not hold
- * what was read.
+ * These queue the write of the declared fingerprint. `accept` is for a first
+ * start or an operator's --accept. `rebuild` belongs in the rebuild's reset
+ * transaction. The commit returns CONFLICT if the stored value differs from
+ * `row`.
  */
 enum status registry_fingerprint_accept(struct db *db,
                                         const struct catalog *catalog,
@@ -106,8 +106,7 @@ enum status registry_fingerprint_rebuild(struct db *db,
                                          const struct fingerprint *declared,
                                          struct diag *diag) MUST_CHECK;
 
-/** Queues that the consumer was reset for a rebuild: it runs, under the new
- * epoch. */
+/** Queues the state after a rebuild's reset: running, with the new epoch. */
 enum status registry_rebuilt(struct db *db, const struct catalog *catalog,
                              const struct consumer_row *row, int64_t epoch,
                              int64_t now_us, struct diag *diag) MUST_CHECK;

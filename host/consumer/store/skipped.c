@@ -6,7 +6,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* Keys of the map: the position in decimal, and ":key" unless every key. */
+/* Map key: the decimal position, plus ":key" unless the skip is for all
+ * keys. */
 static struct text entry_key(struct arena *arena, int64_t position,
                              struct text key)
 {
@@ -25,7 +26,7 @@ static struct text entry_key(struct arena *arena, int64_t position,
     return (struct text){bytes, len};
 }
 
-/* Spreads the bits of a hash over all of it. */
+/* Mixes the bits of a hash. */
 static uint64_t spread(uint64_t h)
 {
     h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
@@ -33,14 +34,14 @@ static uint64_t spread(uint64_t h)
     return h ^ h >> 32;
 }
 
-/* A version 8 UUID of what makes the skip one row. */
+/* Derives a version 8 UUID from the fields that identify the skip. */
 static struct uuid skip_id(const char *consumer_id, const char *source,
                            const struct skip *skip)
 {
     struct buffer name = BUFFER_EMPTY;
     struct uuid id;
 
-    /* lengths first, so that no two names run into each other */
+    /* The length prefix keeps the concatenation unambiguous. */
     buffer_printf(&name, "%zu %s %d %" PRId64 " %s ", strlen(source), source,
                   skip->partition, skip->position, consumer_id);
     buffer_append_text(&name, skip->key);
@@ -75,7 +76,7 @@ enum status skips_record(struct db *db, const struct catalog *catalog,
                     DB_ANY_ROWS, -1, diag);
 }
 
-/* --- very many of them ---------------------------------------------------- */
+/* --- bulk inserts --------------------------------------------------------- */
 
 enum {
     COLUMN_ID,
@@ -109,8 +110,8 @@ static enum status note_recorded(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Which of them have a row. One that has stays as it is, unless this one is for
- * every key. */
+/* Finds the skips that are already stored. A stored row is left unchanged
+ * unless the new skip is for every key. */
 static enum status find_recorded(struct db *db, const struct db_table *table,
                                  const struct uuid *ids, size_t count,
                                  struct arena *arena, bool *recorded,

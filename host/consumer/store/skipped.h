@@ -1,6 +1,6 @@
 /*
- * Skipped messages -- those a consumer passes over for good, so that no
- * instance meets them again (design 14, rules 10 and 11).
+ * Skipped messages -- messages that a consumer skips permanently. They are
+ * stored so that no instance attempts them again.
  */
 #ifndef HOST_CONSUMER_STORE_SKIPPED_H
 #define HOST_CONSUMER_STORE_SKIPPED_H
@@ -25,28 +25,29 @@ struct skip {
     int64_t position;
     struct text key; /* NULL data: none */
     bool every_key;  /* for all keys of the message */
-    /* for the log, where a policy decided it; else NULL */
+    /* For the log. NULL unless an error policy caused the skip. */
     const struct message *message;
     const struct failure *failure;
 };
 
-/** Queues the insert of a skip, in the caller's transaction. Recorded twice
- * it is one row: its id comes from consumer, source, partition, position and
+/** Queues the insert of a skip, in the caller's transaction. It is idempotent,
+ * because the row id is derived from consumer, source, partition, position and
  * key. */
 enum status skips_record(struct db *db, const struct catalog *catalog,
                          const char *consumer_id, const char *source,
                          const struct skip *skip, struct diag *diag) MUST_CHECK;
 
-/** Queues the skips of one consumer and source that are not recorded yet, in a
- * few statements. Nobody else may record some of them meanwhile: their
- * checkpoints are locked. `arena` holds them until they are sent. */
+/** Queues bulk inserts for the skips of one consumer and source that are not
+ * stored yet. The caller must hold the checkpoint locks, so that no other
+ * process records the same skips. `arena` holds the values until they are
+ * sent. */
 enum status skips_record_all(struct db *db, const struct names *names,
                              const char *consumer_id, const char *source,
                              const struct skip *skips, size_t count,
                              struct arena *arena, struct diag *diag) MUST_CHECK;
 
-/** Queues the delete of skips that no partition can meet any more: all have
- * passed `position`, and no undelivered message lies there. */
+/** Queues the delete of skips that are no longer needed: all partitions have
+ * passed `position`, and no undelivered message refers to them. */
 enum status skips_forget(struct db *db, const struct catalog *catalog,
                          const char *consumer_id, const char *source,
                          int64_t position, struct diag *diag) MUST_CHECK;

@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-/* A state, and for a halted consumer why. */
+/* A state, with HALTED split by reason. */
 enum situation {
     RUNS,
     PAUSED,

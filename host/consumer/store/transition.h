@@ -1,8 +1,8 @@
 /*
- * Transition -- what each operator verb does to a consumer in each state: the
- * one table behind the verbs, the testing kit and the manual
- * (docs/operations.md, which a spec compares with it). It only answers;
- * consumer/operate/operate.c changes rows.
+ * Transition -- the effect of each operator action on a consumer in each state.
+ * The subcommands and the testing kit use this table, and a spec compares it
+ * with the manual. It only looks up transitions; consumer/operate/operate.c
+ * changes the rows.
  */
 #ifndef HOST_CONSUMER_STORE_TRANSITION_H
 #define HOST_CONSUMER_STORE_TRANSITION_H
@@ -15,9 +15,9 @@ enum operator_action {
     OPERATOR_RESUME_ACCEPT,
     OPERATOR_RESUME_PAST,
     OPERATOR_UNSUBSCRIBE,       /* while a script declares it */
-    OPERATOR_UNSUBSCRIBE_FORCE, /* by force, or when no script declares it */
+    OPERATOR_UNSUBSCRIBE_FORCE, /* with --force, or if undeclared */
     OPERATOR_REBUILD,
-    OPERATOR_REBUILD_CANCEL, /* before its progress was reset */
+    OPERATOR_REBUILD_CANCEL, /* before the checkpoints are reset */
     OPERATOR_ACTIONS,
 };
 
@@ -31,13 +31,13 @@ enum transition_kind {
 struct transition {
     enum transition_kind kind;
     enum consumer_state state;
-    const char *text; /* follows the consumer's name in a sentence */
+    const char *text; /* printed after the consumer's name */
 };
 
-/** The same for a consumer that is declared but has no row yet. */
+/** Returns the transition for a declared consumer that has no row yet. */
 const struct transition *transition_of_new(enum operator_action action);
 
-/** Never NULL. `reason` counts only for a halted consumer. */
+/** Never returns NULL. `reason` matters only for a halted consumer. */
 const struct transition *transition_find(enum operator_action action,
                                          enum consumer_state state,
                                          enum halt_reason reason);

@@ -208,7 +208,7 @@ enum status undelivered_revive(struct db *db, const struct catalog *catalog,
 
 /* --- reading -------------------------------------------------------------- */
 
-/* A copy that cannot be read is a fault of that message, not of the host. */
+/* An unreadable copy fails only its message, not the host. */
 static void copy_take(struct text copy, struct arena *arena,
                       struct undelivered_row *row)
 {
@@ -224,7 +224,7 @@ static void copy_take(struct text copy, struct arena *arena,
     row->message = (struct message){.type = TEXT_LITERAL("a message")};
 }
 
-/* Whoever changes rows by hand may write any number. */
+/* A row edited by hand may hold any number. */
 static int failures_take(int64_t stored)
 {
     if (stored < 0)
@@ -240,7 +240,7 @@ static struct text text_take(struct db_rows *rows, int column,
                : arena_copy(arena, db_get_text(rows, column));
 }
 
-/* Columns 0 and 4 of either kind of row. */
+/* Reads the id (column 0) and status (column 4) of either kind of row. */
 static enum status head_take(struct db_rows *rows, char *id_out,
                              enum undelivered_status *status, struct diag *diag)
 {
@@ -281,8 +281,8 @@ static enum status row_take(struct db_rows *rows, struct arena *arena,
     return STATUS_OK;
 }
 
-/* Whether a row lies behind one that is not due, or is one. A message without
- * keys is held by its like in its own partition only. */
+/* Whether the row, or an earlier one of its key, is not due. A message with
+ * unknown keys is blocked only by another such message in its partition. */
 static bool is_held(struct undelivered_keys *held,
                     const struct undelivered_row *row)
 {
@@ -318,7 +318,7 @@ enum status undelivered_due(struct db *db, const struct catalog *catalog,
     *count = 0;
     *rows_out = list;
     *behind = false;
-    sql.large = true; /* each row has the copy of a payload */
+    sql.large = true; /* rows include payloads */
     status = db_query(db, &sql, params, 5, &rows, diag);
     if (status != STATUS_OK)
         return status;
@@ -359,7 +359,7 @@ static enum status recorded_take(struct db_rows *rows, struct arena *arena,
     return head_take(rows, row->id, &row->status, diag);
 }
 
-/* Both statements give the same columns. */
+/* Runs either of two statements that return the same columns. */
 static enum status recorded_read(struct db *db, const struct db_sql *sql,
                                  const struct db_value *params, size_t nparams,
                                  struct arena *arena,

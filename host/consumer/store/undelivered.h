@@ -1,8 +1,8 @@
 /*
- * Undelivered messages -- what a consumer could not apply yet, one row per
- * message and key with a copy of the message, so that the topic may forget
- * it. How a message enters and leaves each status is decided in
- * consumer/run/page.c and consumer/run/retry.c.
+ * Undelivered messages -- messages that a consumer could not apply yet, with
+ * one row per message and key. Each row holds a copy of the message, so the
+ * topic may delete the original. The consumer engine decides the status changes
+ * when it applies a page or a retry.
  */
 #ifndef HOST_CONSUMER_STORE_UNDELIVERED_H
 #define HOST_CONSUMER_STORE_UNDELIVERED_H
@@ -18,10 +18,10 @@
 
 enum undelivered_status {
     UNDELIVERED_FAILED,          /* retried at next_retry_at */
-    UNDELIVERED_WAITING,         /* behind an earlier message of its key */
+    UNDELIVERED_WAITING,         /* waits for an earlier message of its key */
     UNDELIVERED_HALTED,          /* it halted the consumer */
-    UNDELIVERED_DEAD_LETTER_KEY, /* holds its key until an operator acts */
-    UNDELIVERED_DEAD_LETTER,     /* holds nothing */
+    UNDELIVERED_DEAD_LETTER_KEY, /* blocks its key until an operator acts */
+    UNDELIVERED_DEAD_LETTER,     /* blocks nothing */
 };
 
 const char *undelivered_status_word(enum undelivered_status status);
@@ -29,20 +29,20 @@ const char *undelivered_status_word(enum undelivered_status status);
 /** One row to write. Borrowed during the call. */
 struct undelivered_entry {
     const struct message *message;
-    struct text key; /* NULL data: none, or it could not be told */
+    struct text key; /* NULL data: no key, or an unknown one */
     int partition;
     enum undelivered_status status;
     int failure_count;
-    const struct failure *failure; /* NULL: has not failed itself */
-    int64_t next_retry_at;         /* FAILED: when, 0: at once */
+    const struct failure *failure; /* NULL: the message itself has not failed */
+    int64_t next_retry_at;         /* for FAILED; 0: at once */
     bool unresolved;
 };
 
-/** One row as read for a retry. Slices live in the arena given. */
+/** A row that was read for a retry. Its slices live in the caller's arena. */
 struct undelivered_row {
     char id[UUID_TEXT_LEN + 1];
     struct message message;
-    bool has_copy;                /* false: the retry applies nothing */
+    bool has_copy;                /* if false, the retry applies nothing */
     const struct failure *damage; /* not NULL: the copy cannot be read */
     struct text key;
     int partition;
@@ -50,13 +50,13 @@ struct undelivered_row {
     int failure_count;
     struct text reason; /* of its last failure; NULL data: it never failed */
     bool unresolved;
-    bool counted; /* the count has the attempt that is about to be made */
-    bool holds;   /* it is not due itself, and holds what lies behind it */
+    bool counted; /* failure_count already includes the coming attempt */
+    bool holds;   /* the row is not due, and blocks later rows */
 };
 
-/** A row of a message that a page may meet although it is recorded: an attempt
- * of it was counted before its partition had come so far. Slices live in the
- * arena given. */
+/** The row of a message that a page may still read, because an attempt was
+ * recorded before the checkpoint reached the message. Its slices live in the
+ * caller's arena. */
 struct undelivered_recorded {
     char id[UUID_TEXT_LEN + 1];
     int64_t position;
@@ -86,7 +86,7 @@ enum status undelivered_keyless(struct db *db, const struct catalog *catalog,
                                 struct undelivered_recorded **rows,
                                 size_t *count, struct diag *diag) MUST_CHECK;
 
-/** What a row with this status does to its key. */
+/** Returns how a row with this status blocks its key. */
 enum key_hold undelivered_hold(enum undelivered_status status);
 
 /** Queues the insert of the rows. `arena` holds them until they are sent. */
@@ -97,11 +97,12 @@ enum status undelivered_record(struct db *db, const struct names *names,
                                int64_t now_us, struct arena *arena,
                                struct diag *diag) MUST_CHECK;
 
-/** Reads rows of the partitions that are held that may be tried now: of each
- * key, all rows but DEAD_LETTER up to the first that waits for an operator, a
- * start or a later time, in position order; up to `limit` rows and, beyond the
- * first row, about `byte_limit` bytes of copies. *whole: there are no more.
- * *behind: some of these keys are held further on. */
+/** Reads the rows of the owned partitions that can be retried now, in position
+ * order. For each key, it ignores DEAD_LETTER rows and stops at the first row
+ * that waits for an operator, a restart or a later time. It reads at most
+ * `limit` rows or about `byte_limit` bytes of copies, but at least one row.
+ * *whole is true if none remain. *behind is true if some keys have later rows
+ * that are still blocked. */
 enum status undelivered_due(struct db *db, const struct catalog *catalog,
                             const char *consumer_id, const char *source,
                             const struct leases *leases, int64_t now_us,
@@ -110,7 +111,7 @@ enum status undelivered_due(struct db *db, const struct catalog *catalog,
                             size_t *count, bool *whole, bool *behind,
                             struct diag *diag) MUST_CHECK;
 
-/** When the next of these is due that is not due yet: INT64_MAX for none. */
+/** Finds the next retry time in the owned partitions, or INT64_MAX. */
 enum status undelivered_next(struct db *db, const struct catalog *catalog,
                              const char *consumer_id, const char *source,
                              const struct leases *leases, int64_t *next_us,
@@ -121,21 +122,22 @@ enum status undelivered_delete(struct db *db, const struct catalog *catalog,
                                const struct text *ids, size_t count,
                                struct diag *diag) MUST_CHECK;
 
-/** A row whose retry failed, and what became of it. */
+/** A row whose retry failed, and its new state. */
 struct undelivered_failed {
     const char *id;
     const struct undelivered_entry *entry;
 };
 
-/** Queues status, count, time of the next retry and failure of such rows, in
- * one statement. CONFLICT when one of them is gone. `arena` holds them until
- * they are sent. */
+/** Queues one statement that updates the status, failure count, next retry time
+ * and reason of the rows. CONFLICT if a row is gone. `arena` holds the values
+ * until they are sent. */
 enum status undelivered_fail(struct db *db, const struct names *names,
                              const struct undelivered_failed *rows,
                              size_t count, struct arena *arena,
                              struct diag *diag) MUST_CHECK;
 
-/** Queues that what waits behind the dead letters of keys lies dead, too. */
+/** Queues the change to DEAD_LETTER_KEY of the rows that wait for these keys'
+ * dead letters. */
 enum status undelivered_dead_letter_key(struct db *db,
                                         const struct catalog *catalog,
                                         const char *consumer_id,
@@ -143,7 +145,8 @@ enum status undelivered_dead_letter_key(struct db *db,
                                         const struct text *keys, size_t count,
                                         struct diag *diag) MUST_CHECK;
 
-/** Queues a fresh budget: HALTED rows become FAILED, due at once. */
+/** Queues the change of HALTED rows to FAILED, due now and with their attempts
+ * reset. */
 enum status undelivered_revive(struct db *db, const struct catalog *catalog,
                                const char *consumer_id,
                                struct diag *diag) MUST_CHECK;

@@ -50,7 +50,7 @@ void undelivered_keys_free(struct undelivered_keys *keys)
     mem_free(keys->blocked);
 }
 
-/* One row: key, unresolved, partition of an unresolved one, dead. */
+/* Columns: key, unresolved, partition (if unresolved), dead. */
 static enum status hold_take(void *arg, struct db_rows *rows, struct diag *diag)
 {
     struct undelivered_keys *keys = arg;
