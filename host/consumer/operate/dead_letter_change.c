@@ -3,7 +3,7 @@
 #include "consumer/store/skipped.h"
 #include "sql_statements.h"
 
-/* Runs a statement for all rows of the letters. */
+/* Runs one statement for all rows of the dead letters. */
 static enum status change_rows(struct db *db, const struct db_sql *sql,
                                const struct letters *letters,
                                struct arena *arena, int64_t *affected,
@@ -35,7 +35,7 @@ enum status dead_letters_retry(const struct operate_env *env,
                        letters, arena, &affected, diag);
 }
 
-/* A letter without keys has a row in each partition, and skips in each. */
+/* A message with unknown keys has a row, and gets a skip, in each partition. */
 static enum status record_skips(const struct operate_env *env,
                                 const struct letters *letters, bool every_key,
                                 struct arena *arena, struct diag *diag)

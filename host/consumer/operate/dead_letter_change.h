@@ -1,7 +1,8 @@
 /*
- * Letter change -- what an operator's transaction writes about letters: a
- * fresh budget, or a skip in place of the rows. Followers of a letter need no
- * write: what no head holds is due.
+ * Dead letter change -- the writes of an operator's transaction: resetting the
+ * attempts of dead letters, or replacing them with skips. The messages that
+ * wait for a dead letter need no write, because a row is due once nothing
+ * blocks it.
  */
 #ifndef HOST_CONSUMER_OPERATE_DEAD_LETTER_CHANGE_H
 #define HOST_CONSUMER_OPERATE_DEAD_LETTER_CHANGE_H
@@ -9,16 +10,16 @@
 #include "consumer/operate/operate.h"
 #include "consumer/store/dead_letter.h"
 
-/** Makes the rows FAILED with a fresh budget, due at once. */
+/** Sets the rows to FAILED, resets their attempts and makes them due now. */
 enum status dead_letters_retry(const struct operate_env *env,
                                const struct letters *letters,
                                struct arena *arena,
                                struct diag *diag) MUST_CHECK;
 
 /**
- * Deletes the rows and records skips, for their keys or for every key of the
- * messages; then what the messages left for other keys is deleted as well. All
- * are of one consumer and topic. *deleted counts rows.
+ * Deletes the rows and records skips for their keys. With `every_key`, it skips
+ * the messages for all keys and also deletes their rows for other keys. All
+ * must belong to one consumer and topic. *deleted counts rows.
  */
 enum status dead_letters_skip(const struct operate_env *env,
                               const struct letters *letters, bool every_key,

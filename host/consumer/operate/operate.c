@@ -16,10 +16,10 @@ void operate_result_free(struct operate_result *result)
     arena_free(&result->arena);
 }
 
-/* --- what the table says -------------------------------------------------- */
+/* --- transitions ---------------------------------------------------------- */
 
-/* Fills the result anew and looks up what the verb does here; *go says whether
- * there is anything to do. */
+/* Resets the result and looks up the transition for the current state. *go is
+ * true if there is anything to do. */
 static enum status decide(struct operation *op, enum operator_action action,
                           struct operate_result *result, bool *go,
                           struct diag *diag)
@@ -74,7 +74,7 @@ static enum status pause_it(struct operation *op, void *arg, struct diag *diag)
     return status == STATUS_OK && go ? set_state(op, result, diag) : status;
 }
 
-/* A result is owed only when the verb went well. */
+/* Frees the result on failure, so callers free it only on success. */
 static enum status finish(enum status status, struct operate_result *result)
 {
     if (status != STATUS_OK)
@@ -92,7 +92,7 @@ enum status operate_pause(const struct operate_env *env, const char *consumer,
 
 /* --- resume --------------------------------------------------------------- */
 
-/* How far the topics of a consumer were gone through. */
+/* Progress through the topics of a consumer. */
 struct place {
     size_t source;
     int64_t after; /* position */
@@ -101,10 +101,10 @@ struct place {
 struct resume {
     const struct operate_resume *how;
     struct operate_result *result;
-    struct place from, at;          /* before and behind this transaction, */
-    bool more;                      /* which did not take all */
-    int64_t messages, rows;         /* that it has settled, */
-    int64_t all_messages, all_rows; /* and those before it */
+    struct place from, at;          /* before and after this transaction */
+    bool more;                      /* another transaction is needed */
+    int64_t messages, rows;         /* settled by this transaction */
+    int64_t all_messages, all_rows; /* settled by earlier ones */
 };
 
 static enum status settle(struct operation *op, struct resume *resume,
@@ -123,7 +123,7 @@ static enum status settle(struct operation *op, struct resume *resume,
     return status;
 }
 
-/* As many of the topic at hand as fit into one transaction. */
+/* Settles up to one transaction's worth of the current topic's messages. */
 static enum status settle_page(struct operation *op, struct resume *resume,
                                struct diag *diag)
 {
@@ -166,10 +166,9 @@ static enum status settle_rest(struct operation *op, struct resume *resume,
     return status;
 }
 
-/* The messages that halted the consumer, or as many of them as fit into one
- * transaction: it stays halted until the last of them is settled. The last of
- * several looks from the start once more, for somebody may have let it run in
- * between. */
+/* Settles as many halted messages as fit into one transaction. The consumer
+ * stays halted until all are settled. The last of several transactions scans
+ * again from the start, because the consumer may have run in between. */
 static enum status settle_halting(struct operation *op, struct resume *resume,
                                   struct diag *diag)
 {
@@ -181,8 +180,8 @@ static enum status settle_halting(struct operation *op, struct resume *resume,
     return settle_rest(op, resume, diag);
 }
 
-/* Every read that misses history goes on behind the gap, and its rows remember
- * that. */
+/* Moves checkpoints that lie in missing history to the end of the gap, and
+ * marks them as incomplete. */
 static enum status accept_gaps(struct operation *op,
                                struct operate_result *result, struct diag *diag)
 {
@@ -210,7 +209,7 @@ static enum status accept_gaps(struct operation *op,
     return status;
 }
 
-/* What the scripts declare now, NULL when they do not declare it. */
+/* Returns the declared fingerprint, or NULL if the consumer is undeclared. */
 static const struct fingerprint *declared_now(const struct operation *op)
 {
     const struct operate_env *env = op->env;
@@ -222,8 +221,7 @@ static const struct fingerprint *declared_now(const struct operation *op)
     return NULL;
 }
 
-/* What the read models were derived by is what is declared now, as if nothing
- * had changed. */
+/* Stores the current declaration's fingerprint without a rebuild. */
 static enum status accept_declaration(struct operation *op,
                                       struct operate_result *result,
                                       struct diag *diag)
@@ -348,7 +346,8 @@ static enum status remove_rows(struct operation *op, enum sql_statement which,
                       2, count, diag);
 }
 
-/* Its leases and its row; the leases last of what others lock, too. */
+/* Deletes the consumer's leases and row. Leases are locked last, as in other
+ * transactions. */
 static enum status remove_consumer(struct operation *op, struct diag *diag)
 {
     const struct db_value name[] = {db_string(op->type), db_string(op->name)};
@@ -364,7 +363,7 @@ static enum status remove_consumer(struct operation *op, struct diag *diag)
                       &id, 1, NULL, diag);
 }
 
-/* In the order that the foreign keys ask for. */
+/* Deletes in the order that the foreign keys require. */
 static enum status remove_all(struct operation *op, const char *source,
                               struct operate_result *result, struct diag *diag)
 {
@@ -382,7 +381,7 @@ static enum status remove_all(struct operation *op, const char *source,
     return remove_consumer(op, diag);
 }
 
-/* A topic of read models that it was the last to read is on still. */
+/* Reports a read model topic that is still enabled but has no reader left. */
 static enum status find_unread(struct operation *op, const char *source,
                                struct operate_result *result, struct diag *diag)
 {
@@ -411,8 +410,8 @@ static bool is_listed(const char *const *names, const char *name)
     return *names != NULL;
 }
 
-/* Whether the next start of a host would subscribe it again: to a topic that
- * it has read before, and that is declared no more, it would not. */
+/* Whether the next host start would subscribe the consumer to `source` again.
+ * That is false for a source that is no longer declared. */
 static bool is_read(const struct operation *op, const char *source)
 {
     const struct operate_env *env = op->env;
@@ -442,7 +441,8 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
     if (status != STATUS_OK || !go)
         return status;
     result->gone = how->source == NULL || op->nsources <= 1;
-    if (!result->gone) { /* it goes on with its other sources as it is */
+    if (!result->gone) {
+        /* the consumer keeps its state for its other sources */
         result->after = result->before;
         result->reason_after = result->reason_before;
     }

@@ -1,14 +1,12 @@
 /*
- * Operate -- what an operator does to a consumer: pause, resume, unsubscribe.
- * Which verb does what in which state is decided in
- * consumer/store/transition.c.
+ * Operate -- an operator's actions on a consumer: pause, resume and
+ * unsubscribe. consumer/store/transition.c defines their effect in each state.
  *
- * Each verb is one transaction that holds the consumer's checkpoints from its
- * start, so it waits for the batch in hand of a running host, and no later
- * batch begins before it has ended. A consumer that very many messages halted
- * is resumed in several, and stays halted until the last of them. A repeat
- * changes nothing. Nothing is
- * printed here: the result says what changed.
+ * Each action is one transaction that first locks the consumer's checkpoints.
+ * It therefore waits for a running host's current batch and excludes later
+ * ones. A resume with many halted messages takes several transactions, and the
+ * consumer stays halted until the last. Repeating an action changes nothing.
+ * This module prints nothing; the result describes the change.
  */
 #ifndef HOST_CONSUMER_OPERATE_OPERATE_H
 #define HOST_CONSUMER_OPERATE_OPERATE_H
@@ -20,62 +18,62 @@
 
 #include <signal.h>
 
-/** Borrowed. */
+/** All pointers are borrowed. */
 struct operate_env {
     struct db *db;
     const struct catalog *catalog;
     const struct names *names;
     const struct clock *clock;
-    bool notify; /* whoever waits is told of a change */
-    /** When it is set, no further transaction is begun: STOPPED. NULL: nobody
-     * asks for that. */
+    bool notify; /* notify waiting hosts of a change */
+    /** Once this flag is set, actions return STOPPED instead of beginning
+     * another transaction. May be NULL. */
     const volatile sig_atomic_t *stop;
-    /** Names of the consumers that the scripts declare, ended by NULL; NULL
-     * when they could not be loaded. */
+    /** NULL-terminated names of the declared consumers. NULL if the scripts
+     * could not be loaded. */
     const char *const *declared;
     /** The type of each, in the same order. */
     const char *const *types;
-    /** The topic that each of them reads. */
+    /** The topics that each consumer reads. */
     const char *const *const *sources; /* NULL-terminated lists */
-    /** What each of them declares; NULL: nothing that is compared. */
+    /** The fingerprint of each consumer; NULL if it has none. */
     const struct fingerprint *const *fingerprints;
 };
 
-/** What a verb changed. operate_result_free. */
+/** The changes made by an action. Free it with operate_result_free. */
 struct operate_result {
-    struct arena arena; /* holds the texts */
+    struct arena arena; /* owns the strings */
     const char *type;
     const char *name;
     bool changed;
-    const char *unchanged; /* why nothing changed; follows the name */
+    const char *unchanged; /* why nothing changed; printed after the name */
     enum consumer_state before, after;
     enum halt_reason reason_before, reason_after;
-    bool gone;                  /* the consumer has no row any more */
-    int64_t retried;            /* messages that are tried again at once */
-    int64_t undelivered;        /* rows removed of messages not delivered */
-    int64_t skipped;            /* skips recorded; by unsubscribe: removed */
-    int64_t checkpoints;        /* rows removed */
-    const char *unread;         /* topic of read models, read by nobody now */
-    int64_t incomplete_through; /* the gap that was accepted; 0: none */
-    bool declaration_accepted;  /* taken over as the scripts have it now */
+    bool gone;           /* the consumer's row was deleted */
+    int64_t retried;     /* messages made due for a retry */
+    int64_t undelivered; /* undelivered rows deleted */
+    int64_t skipped;     /* skips recorded, or deleted by unsubscribe */
+    int64_t checkpoints; /* checkpoint rows deleted */
+    const char *unread;  /* a read model topic that lost its last reader */
+    int64_t incomplete_through; /* end of the accepted gap; 0: none */
+    bool declaration_accepted;  /* the current declaration was stored */
 };
 
 struct operate_resume {
-    bool past;      /* over the messages that halted it */
-    bool every_key; /* with past: for every key of them */
-    bool accept;    /* in spite of missing history or a new declaration */
+    bool past;      /* skip the messages that halted the consumer */
+    bool every_key; /* with `past`: skip them for every key */
+    bool accept;    /* accept missing history or a changed declaration */
 };
 
 struct operate_unsubscribe {
-    const char *source; /* NULL: from all */
-    bool force;         /* also when it is declared and not paused */
+    const char *source; /* NULL: all sources */
+    bool force;         /* even if it is declared and not paused */
 };
 
 /*
- * Statuses beside the database's: USAGE when no consumer has that name (with
- * the nearest one that has); REFUSED as the table of transitions says. On
- * anything but OK nothing was changed (LOST: or all of it was; doing it again
- * is safe) and no result is owed.
+ * Besides database errors, these return USAGE for an unknown consumer
+ * (suggesting the closest name) and REFUSED if the transition table forbids the
+ * action. On failure there is no result to free and nothing has changed, except
+ * that after LOST the whole change may have committed. Retrying is safe.
  */
 enum status operate_pause(const struct operate_env *env, const char *consumer,
                           struct operate_result *result,

@@ -5,9 +5,9 @@
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
 
-/* The letters of one topic. */
+/* The dead letters of one consumer and topic. */
 struct change_part {
-    size_t consumer; /* in the result */
+    size_t consumer; /* index into the result's consumers */
     struct dead_letter_span span;
 };
 
@@ -16,7 +16,7 @@ struct change {
     struct dead_letter_filter filter;
     bool deletes;
     struct dead_letters_result *result;
-    struct change_part *parts; /* by consumer */
+    struct change_part *parts; /* ordered by consumer */
     size_t nparts;
 };
 
@@ -25,7 +25,7 @@ void dead_letters_result_free(struct dead_letters_result *result)
     arena_free(&result->arena);
 }
 
-/* --- looking -------------------------------------------------------------- */
+/* --- listing -------------------------------------------------------------- */
 
 struct listing {
     const char *consumer;
@@ -62,7 +62,7 @@ enum status operate_list(const struct operate_env *env, const char *consumer,
     return operation_check(env, list, &l, diag);
 }
 
-/* --- whose letters they are ----------------------------------------------- */
+/* --- finding the consumers ------------------------------------------------ */
 
 static size_t place_of(struct dead_letters_result *result, struct db_rows *row)
 {
@@ -103,7 +103,7 @@ static enum status take_part(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* What comes later is not meant: a host may go on adding to it. */
+/* Fixes the ranges to change up front, because a host may keep adding rows. */
 static enum status find_parts(struct operation *op, void *arg,
                               struct diag *diag)
 {
@@ -129,8 +129,8 @@ struct page {
     const struct change *change;
     const struct dead_letters_consumer *consumer;
     struct dead_letter_span wanted;
-    struct dead_letter_span span;         /* what it has done of that */
-    struct dead_letters_consumer counted; /* of it */
+    struct dead_letter_span span; /* the part of `wanted` that was done */
+    struct dead_letters_consumer counted; /* counts for this transaction */
 };
 
 static bool is_due(const struct letter *letter)
@@ -140,7 +140,7 @@ static bool is_due(const struct letter *letter)
            letter->failures == 0 && letter->next_retry_at == 0;
 }
 
-/* Counts a letter; false when there is nothing to do about it. */
+/* Counts a dead letter. Returns false if it needs no change. */
 static bool take(struct page *page, const struct letter *letter)
 {
     bool deletes = page->change->deletes;
@@ -228,7 +228,7 @@ static void add_page(struct dead_letters_result *result,
     result->waiting += page->counted.waiting;
 }
 
-/* All of one part, page by page. */
+/* Changes one part, with one transaction per page. */
 static enum status change_part(const struct operate_env *env,
                                struct change *change,
                                const struct change_part *part,
@@ -257,7 +257,7 @@ static enum status change_part(const struct operate_env *env,
     return status;
 }
 
-/* Who has no letter that was meant is not told of. */
+/* Removes consumers without a matching dead letter from the result. */
 static void drop_untouched(struct dead_letters_result *result)
 {
     size_t kept = 0;

@@ -1,10 +1,10 @@
 /*
- * Operate letters -- what an operator does about undelivered messages: look,
- * try again, delete. There may be very many, so a change is made consumer by
- * consumer in transactions of a thousand rows, each of which holds the
- * consumer's checkpoints as the verbs of consumer/operate/operate.h do. One
- * that fails leaves what those before it did, and a repeat goes on; when all is
- * done, it changes nothing. What is added meanwhile is not meant.
+ * Operate dead letters -- lets an operator list, retry and delete undelivered
+ * messages. Changes run one consumer at a time, in transactions of
+ * OPERATION_ROWS rows that lock the consumer's checkpoints. After a failure,
+ * earlier transactions stay committed and a repeat does the rest. Repeating a
+ * finished change does nothing. Messages added during a change are not
+ * affected.
  */
 #ifndef HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H
 #define HOST_CONSUMER_OPERATE_OPERATE_DEAD_LETTERS_H
@@ -12,44 +12,44 @@
 #include "consumer/operate/operate.h"
 #include "consumer/store/dead_letter.h"
 
-/** What was done for one consumer. */
+/** The result for one consumer. */
 struct dead_letters_consumer {
     const char *id;
     const char *type;
     const char *name;
-    enum consumer_state state; /* in which it stays */
+    enum consumer_state state; /* not changed by the operation */
     enum halt_reason halt_reason;
     int64_t changed; /* messages that were retried or deleted */
-    int64_t due;     /* retry: they are tried at once already */
-    int64_t waiting; /* retry: they wait behind another message */
+    int64_t due;     /* retry: messages that were already due */
+    int64_t waiting; /* retry: messages that wait for another one */
 };
 
 struct dead_letters_result {
-    struct arena arena; /* holds everything */
+    struct arena arena; /* owns everything in the result */
     struct dead_letters_consumer *consumers;
     size_t nconsumers;
-    int64_t changed; /* of all consumers */
+    int64_t changed; /* totals over all consumers */
     int64_t due;
     int64_t waiting;
 };
 
 /**
- * Reads letters into `arena` in a view of its own. `consumer` (NULL: any) goes
- * before filter->consumer_id. USAGE as operate_pause.
+ * Reads dead letters into `arena`, in its own read-only transaction. A non-NULL
+ * `consumer` overrides filter->consumer_id. USAGE as for operate_pause.
  */
 enum status operate_list(const struct operate_env *env, const char *consumer,
                          const struct dead_letter_filter *filter, size_t limit,
                          enum dead_letter_detail detail, struct arena *arena,
                          struct letters *letters, struct diag *diag) MUST_CHECK;
 
-/** Gives letters a fresh budget, due at once. dead_letters_result_free is owed
- * when it returns OK. */
+/** Resets the attempts of dead letters and makes them due now. On OK, the
+ * caller must free the result. */
 enum status operate_retry(const struct operate_env *env, const char *consumer,
                           const struct dead_letter_filter *filter,
                           struct dead_letters_result *result,
                           struct diag *diag) MUST_CHECK;
 
-/** Deletes letters and records the skips. */
+/** Deletes dead letters and records them as skipped. */
 enum status operate_delete(const struct operate_env *env, const char *consumer,
                            const struct dead_letter_filter *filter,
                            struct dead_letters_result *result,

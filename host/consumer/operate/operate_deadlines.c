@@ -63,7 +63,7 @@ static struct text take(struct listing *l, struct db_rows *row, size_t column)
                : arena_copy(l->arena, db_get_text(row, column));
 }
 
-/* Whatever somebody has written by hand is to be seen. */
+/* Is lenient, so that rows edited by hand are listed too. */
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct listing *l = arg;
@@ -170,7 +170,7 @@ struct left_alone {
     struct deadline_changed *changed;
 };
 
-/* What the verb does not touch although it is meant. */
+/* Counts the matching deadlines that the order leaves unchanged. */
 static enum status count_left(struct operation *op, void *arg,
                               struct diag *diag)
 {

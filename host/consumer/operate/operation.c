@@ -6,8 +6,8 @@
 
 #include <inttypes.h>
 
-/* How long a verb that met another transaction is tried again: a batch of slow
- * handlers may be in hand. */
+/* How long an action is retried after conflicts. A host may be running a batch
+ * of slow handlers. */
 #define TRY_FOR_US (30 * CLOCK_SECOND)
 
 #define NAMES_MAX 128 /* consumers named in a suggestion */
@@ -41,9 +41,9 @@ static bool is_declared_as(const struct operate_env *env, const char *type,
     return false;
 }
 
-/* Which of several consumers of one name is meant: a declaration that became
- * one of another type leaves the rows of the former. The one that is declared,
- * or the one that was left; of two such the projection. */
+/* Ranks consumers with the same name, which arise when a declaration changes
+ * its type. The declared one ranks first (the undeclared one with left_first),
+ * and a projection wins a tie. */
 static int rank(const struct operation *op, const char *type, const char *name)
 {
     bool declared = is_declared_as(op->env, type, name);
@@ -51,7 +51,7 @@ static int rank(const struct operation *op, const char *type, const char *name)
     return 2 * (declared != op->left_first) + is_projection(type);
 }
 
-/* The row of that name. */
+/* Finds the best-ranked row with this name. */
 static enum status search(struct operation *op, const char *consumer,
                           struct candidates *list, struct diag *diag)
 {
@@ -83,7 +83,7 @@ static enum status search(struct operation *op, const char *consumer,
     return status;
 }
 
-/* The type that the scripts declare the name with, NULL: they do not. */
+/* Returns the declared type of the name, or NULL if it is undeclared. */
 static const char *declared_type(const struct operate_env *env,
                                  const char *name)
 {
@@ -143,7 +143,8 @@ static void note_position(struct operation *op, struct text source,
             last->lowest = position;
         return;
     }
-    if ((op->nsources & (op->nsources - 1)) == 0) { /* full: 0, 1, 2, 4 ... */
+    if ((op->nsources & (op->nsources - 1)) == 0) {
+        /* the array is full at 0, 1, 2, 4 ... */
         size_t room = op->nsources == 0 ? 1 : 2 * op->nsources;
         struct operation_source *bigger = arena_alloc(&op->arena,
                                                       room * sizeof(*bigger));
@@ -190,7 +191,7 @@ static enum status find_and_lock(struct operation *op, const char *consumer,
     status = operation_lock(op, op->row.id, diag);
     if (status != STATUS_OK)
         return status;
-    /* again, for it may have waited: only now nobody changes it */
+    /* Read the row again: it may have changed during the wait for the lock. */
     const struct consumer_name name = {op->type, op->name};
 
     status = registry_read(op->env->db, op->env->catalog, &name, &op->row,

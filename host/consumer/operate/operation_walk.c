@@ -5,15 +5,15 @@
 
 #include <assert.h>
 
-/* Before all ids. */
+/* Sorts before all ids. */
 #define ID_NONE "00000000-0000-0000-0000-000000000000"
 
 /* One transaction, which may be run more than once. */
 struct page {
     const struct operation_walk *walk;
     char after[UUID_TEXT_LEN + 1];
-    char last[UUID_TEXT_LEN + 1];    /* of the whole walk */
-    char through[UUID_TEXT_LEN + 1]; /* of this page */
+    char last[UUID_TEXT_LEN + 1];    /* last id of the walk */
+    char through[UUID_TEXT_LEN + 1]; /* last id of this page */
     int64_t changed;
 };
 
@@ -31,7 +31,7 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Stays as it is when there is no row. */
+/* Leaves `id` unchanged if there is no row. */
 static enum status read_id(const struct operate_env *env,
                            enum sql_statement which,
                            const struct db_value *params, size_t nparams,
