@@ -9,9 +9,9 @@
 #define NAME_MAX_LEN 63
 
 struct catalog {
-    struct db_sql *statements; /* SQL_COUNT of them */
-    char **texts;              /* what they point to */
-    const char *key;           /* of a variant */
+    struct db_sql *statements; /* SQL_COUNT entries */
+    char **texts;              /* owns the statements' texts */
+    const char *key;           /* set in a variant */
     struct catalog *next;
 };
 
@@ -63,7 +63,7 @@ static int find_name(const struct catalog_name *names, struct text wanted)
     return -1;
 }
 
-/* Length of the placeholder `${name}` at `at`, 0 when it is none. */
+/* Returns the length of the `${name}` at `at`, or 0 if there is none. */
 static size_t placeholder_at(const char *at, const char *end, struct text *name)
 {
     const char *c = at + 2;
@@ -166,8 +166,8 @@ static enum status check_used(const struct sql_dialect *dialect,
 
 /* --- statements ---------------------------------------------------------- */
 
-/* The comment lines at the top describe the parameters to a reader; the
- * database need not parse them with every preparation. */
+/* Strips the leading comment, so that the database does not parse it each time
+ * the statement is prepared. */
 static struct text without_comment(struct text text)
 {
     const char *at = text.data;
@@ -232,7 +232,7 @@ enum status catalog_open(const char *dialect, const struct catalog_name *names,
     if (status != STATUS_OK)
         return status;
     made = mem_alloc(sizeof(*made));
-    /* one more, because there may be none */
+    /* The extra entry avoids an allocation of zero bytes. */
     made->statements = mem_alloc((SQL_COUNT + 1) * sizeof(*made->statements));
     made->texts = mem_alloc((SQL_COUNT + 1) * sizeof(*made->texts));
     for (size_t i = 0; status == STATUS_OK && found->statements[i].name != NULL;

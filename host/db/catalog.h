@@ -1,15 +1,15 @@
 /*
  * Catalog -- the statements and scripts of sql/<dialect>/, embedded at build
- * time, with their ${name} placeholders filled with configured table names.
+ * time, with their ${name} placeholders replaced by the configured table names.
  *
- * statement/NAME.sql is one statement, known as SQL_<NAME> (see sql/README.md);
- * sql/<dialect>/schema/NN-NAME.sql is one DDL script. Parameters are written
- * ?1, ?2 ... and the driver turns them into its own style. A placeholder
- * takes an identifier only; unknown and unused names are errors.
+ * statement/NAME.sql is one statement, known as SQL_<NAME> (see sql/README.md).
+ * schema/NN-NAME.sql is one DDL script. Parameters are written ?1, ?2 ... and
+ * the driver converts them to its own style. A placeholder's value must be an
+ * identifier. Unknown and unused names are errors.
  *
- * Every dialect has every statement. One that a family of dialects has no use
- * for carries the line `-- not for: DIALECT ...` in its comment, in the folders
- * that have it; asking for it elsewhere is a mistake of the caller's.
+ * Every dialect has every statement, unless a `-- not for: DIALECT ...` line in
+ * the statement's comment excludes it. Asking for an excluded statement is a
+ * bug in the caller.
  */
 #ifndef HOST_DB_CATALOG_H
 #define HOST_DB_CATALOG_H
@@ -28,7 +28,8 @@ struct catalog_name {
     const char *value;       /* a checked identifier */
 };
 
-/** Fills every statement of the dialect. `names` ends with {NULL, NULL}. */
+/** Fills in the table names in every statement of the dialect. `names` ends
+ * with {NULL, NULL}. */
 enum status catalog_open(const char *dialect, const struct catalog_name *names,
                          struct catalog **catalog,
                          struct diag *diag) MUST_CHECK;
@@ -48,22 +49,22 @@ const struct catalog *catalog_next(const struct catalog *catalog);
 const struct db_sql *catalog_sql(const struct catalog *catalog,
                                  enum sql_statement statement);
 
-/** Fills one text. CONFIG names an unknown placeholder. Used for scripts and
- * for statements that exist once per table. */
+/** Replaces the placeholders in one text, such as a script or a per-table
+ * statement. CONFIG for an unknown placeholder. */
 enum status catalog_fill(struct text text, const struct catalog_name *names,
                          struct buffer *out, struct diag *diag) MUST_CHECK;
 
 struct catalog_script {
-    const char *name; /* "event-store" of 02-event-store.sql */
+    const char *name; /* "event-store" for 02-event-store.sql */
     struct text text; /* raw, with placeholders */
 };
 
-/** The DDL scripts of a dialect in the order they are applied; *count of
- * them; NULL for a dialect that has none. */
+/** Returns the *count DDL scripts of a dialect in the order they are applied,
+ * or NULL if it has none. */
 const struct catalog_script *catalog_scripts(const char *dialect,
                                              size_t *count);
-/** The text of a statement with its placeholders, for per-table statements; the
- * comment at its top is left out. */
+/** Returns a statement's text with its placeholders and without its leading
+ * comment, for per-table statements. */
 struct text catalog_raw(const char *dialect, enum sql_statement statement);
 
 #endif

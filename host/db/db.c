@@ -206,7 +206,7 @@ bool db_queue_holds(const struct db *db, size_t mark)
 
 /* --- the rest ------------------------------------------------------------ */
 
-/* Tells the callback's own failure from the database's: only the second dooms
+/* Separates the callback's failure from the database's. Only the latter fails
  * the transaction. */
 struct lookup_call {
     db_lookup_fn fn;
@@ -229,7 +229,7 @@ static enum status lookup_row(void *arg, size_t index, struct db_rows *row,
     return status;
 }
 
-/* The queue goes out in front of it: what was queued is not waited for. */
+/* Sends the queue and the lookup in one round trip. */
 static enum status lookup_behind(struct db *db, const struct db_table *table,
                                  const struct text *keys, size_t nkeys,
                                  struct lookup_call *call, struct diag *diag)

@@ -14,8 +14,8 @@ enum status db_now(struct db *db, int64_t *now_us, struct diag *diag)
     return db_core_settle(db, db->driver->now(db->session, now_us, diag), diag);
 }
 
-/* A clock that is wrong by more than this, and was put right, may be followed
- * so much later. */
+/* Interval between queries of the database's clock. A correction of that clock
+ * is noticed within this time. */
 #define CLOCK_ASKED_US (2 * CLOCK_SECOND)
 
 enum status db_clock(struct db *db, int64_t *now_us, struct diag *diag)
@@ -23,7 +23,7 @@ enum status db_clock(struct db *db, int64_t *now_us, struct diag *diag)
     int64_t at = clock_monotonic();
     enum status status = STATUS_OK;
 
-    /* who shares the machine's clock with its database asks for nothing */
+    /* An embedded database shares this machine's clock, so asking is free. */
     if (db->asked_at == 0 || at - db->asked_at >= CLOCK_ASKED_US ||
         (db->dialect->can & DB_CAN_MANY_HOSTS) == 0) {
         status = db_now(db, now_us, diag);

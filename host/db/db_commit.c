@@ -22,7 +22,7 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
 
 /* --- without waiting ----------------------------------------------------- */
 
-/* The queue is empty once it was sent. */
+/* Saves the tags, because sending empties the queue. */
 static void keep_tags(struct db *db)
 {
     struct db_pending_commit *pending_commit = &db->pending_commit;
@@ -78,7 +78,8 @@ enum status db_commit_begin(struct db *db, struct diag *diag)
     return STATUS_OK;
 }
 
-/* The answer is a failure: what began since has nothing to stand on. */
+/* The pending commit failed, so the transaction that began after it must fail
+ * too. */
 static void doom_follower(struct db *db)
 {
     if (!db->in_transaction || db->doomed)
@@ -93,7 +94,8 @@ static void wait_for_answer(struct db *db)
     struct db_pending_commit *pending_commit = &db->pending_commit;
     size_t failed = pending_commit->ntags;
 
-    /* not the time limit of a script that has begun to run meanwhile */
+    /* Use the commit's own time limit, not that of a script that started
+     * since. */
     db->driver->deadline(db->session,
                          pending_commit->time == 0
                              ? 0

@@ -1,6 +1,7 @@
 /*
- * Core -- what the files of db.h and shape.c share: the connection's state and
- * the way every call begins and ends. Nobody else sees inside of struct db.
+ * Core -- the connection's state, and the steps that begin and end every call.
+ * Only the files that implement this folder's headers may look inside struct
+ * db.
  */
 #ifndef HOST_DB_DB_CORE_H
 #define HOST_DB_DB_CORE_H
@@ -9,16 +10,15 @@
 #include "db/driver.h"
 #include "db/queue.h"
 
-/* A transaction whose COMMIT was sent, until its owner knows what became of
- * it. */
+/* A transaction whose COMMIT was sent, until its owner collects the outcome. */
 struct db_pending_commit {
     bool active;
-    bool answered; /* what follows is the answer */
+    bool answered; /* the next three fields are set */
     enum status status;
     struct diag diag;
     int64_t failed_tag;
-    int64_t time;  /* it may take after the waiting began; 0: any */
-    int64_t *tags; /* of the statements that were sent */
+    int64_t time;  /* limit of the wait in microseconds; 0: none */
+    int64_t *tags; /* tags of the statements that were sent */
     size_t ntags, capacity;
 };
 
@@ -31,12 +31,12 @@ struct db {
     bool in_transaction;
     int depth; /* open savepoints */
     bool lost;
-    struct diag lost_why; /* of `lost`; no message: nobody said */
-    bool doomed;          /* `failure` is the answer to every call */
-    bool broken; /* a savepoint could not be ended: only db_rollback helps */
-    int64_t deadline; /* of statements; 0: none */
-    int64_t asked_at; /* db_clock: monotonic, 0: never */
-    int64_t ahead_us; /* ... of the monotonic clock */
+    struct diag lost_why; /* reason for `lost`; the message may be empty */
+    bool doomed;          /* every call returns `failure` */
+    bool broken;      /* ending a savepoint failed; only db_rollback helps */
+    int64_t deadline; /* statement deadline; 0: none */
+    int64_t asked_at; /* monotonic time of db_clock's last query; 0: never */
+    int64_t ahead_us; /* database clock minus monotonic clock */
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* db_missing_table */
     int64_t failed_tag;
@@ -44,37 +44,40 @@ struct db {
     struct traits_entry *traits; /* db/traits.c */
     struct queue queue;
     struct db_pending_commit pending_commit;
-    struct diag unseen; /* when the caller gave no diag */
+    struct diag unseen; /* used when the caller passes no diag */
 };
 
-/** The driver that takes the URL. CONFIG when there is none. */
+/** Finds the driver for the URL. CONFIG if there is none. */
 enum status db_core_driver(const char *url, const struct db_driver **driver,
                            struct diag *diag) MUST_CHECK;
-/** A place for the driver's words, so that a failure can be kept. */
+/** Returns `diag`, or an internal one if it is NULL, so that a failure's
+ * message can always be kept. */
 struct diag *db_core_diag(struct db *db, struct diag *diag);
-/** Whether a call may go to the database at all: LOST, the transaction's
- * failure, or OK. */
+/** Checks that a call may proceed. Returns OK, LOST or the transaction's sticky
+ * failure. */
 enum status db_core_ready(struct db *db, struct diag *diag) MUST_CHECK;
-/** The same, after the answer to a COMMIT that is still to come. */
+/** Like db_core_ready, but first waits for a pending commit. */
 enum status db_core_clear(struct db *db, struct diag *diag) MUST_CHECK;
-/** The same, and sends the queue: before a statement that goes out at once. */
+/** Like db_core_clear, and sends the queue. Call it before a statement that is
+ * sent immediately. */
 enum status db_core_prepare(struct db *db, struct diag *diag) MUST_CHECK;
-/** Sends the queue and does not look at anything before. */
+/** Sends the queue without any checks. */
 enum status db_core_send(struct db *db, enum db_end end,
                          struct diag *diag) MUST_CHECK;
-/** Notes which item of the queue failed; of a bulk statement the message names
- * the table, which a server does not always do. */
+/** Records which queued item failed. For a bulk statement it adds the table's
+ * name to the message, because servers do not always include it. */
 void db_core_failed(struct db *db, const struct db_queued *item,
                     enum status status, struct diag *diag);
-/** What was not answered will not be any more. */
+/** Marks an unanswered pending commit as LOST. */
 void db_core_lose(struct db *db);
-/** PERMANENT: `what` was tried outside of a transaction. */
+/** Returns PERMANENT, saying that `what` happened outside a transaction. */
 enum status db_core_outside(const char *what, struct diag *diag);
-/** The transaction is over, however it ended. */
+/** Resets the transaction state after a commit or rollback. */
 void db_core_ended(struct db *db);
-/** From here on every call is LOST, for this reason; NULL: nobody said. */
+/** Makes every later call return LOST, with the reason `why` (may be NULL). */
 void db_core_lost(struct db *db, const struct diag *why);
-/** The failure of a call becomes the transaction's; `diag` holds it. */
+/** Records a call's failure, described in `diag`, as the transaction's sticky
+ * failure. Returns `status`. */
 enum status db_core_settle(struct db *db, enum status status,
                            struct diag *diag);
 

@@ -46,7 +46,7 @@ void db_withdraw(struct db *db)
         db->driver->withdraw(db->session);
 }
 
-/* A cell in words, as far as it can be shown: cut, and printable. */
+/* Buffer size for a cell's value in a message: truncated and printable. */
 #define CELL_SIZE 64
 
 static void describe_cell(struct db_rows *rows, size_t column, char *out)
@@ -71,7 +71,7 @@ static void describe_cell(struct db_rows *rows, size_t column, char *out)
     }
 }
 
-/* Columns that come first tell which row it is: enough to find it by hand. */
+/* Leading columns shown in an error, so that the user can find the row. */
 #define COLUMNS_NAMED 3
 
 static void describe_row(struct db_rows *rows, struct buffer *out)
@@ -90,7 +90,7 @@ static void describe_row(struct db_rows *rows, struct buffer *out)
     }
 }
 
-/* The row is still the one in hand: whoever changed it by hand must find it. */
+/* Describes the current row, which may have been edited by hand. */
 enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag)
 {
     struct buffer row = BUFFER_EMPTY;
@@ -131,8 +131,9 @@ void db_rows_close(struct db_rows *rows)
 {
     if (rows == NULL)
         return;
-    /* nobody asked for the next row: the transaction must not go on with a
-     * zero that was never in the database */
+    /* The caller did not call db_next after a failed read. Fail the
+     * transaction, so that it cannot commit a zero that was never in the
+     * database. */
     if (rows->mismatch)
         (void)db_core_settle(rows->db,
                              db_rows_mismatch_error(rows, &rows->db->unseen),
@@ -227,7 +228,7 @@ enum status db_query_int64(struct db *db, const struct db_sql *sql,
         *value = db_get_int64(rows, 0);
         *found = true;
     }
-    /* also what a wrong type, or an error after the row, is reported by */
+    /* This call reports a wrong type, or an error after the row. */
     if (status == STATUS_OK && more)
         status = db_next(rows, &more, diag);
     db_rows_close(rows);

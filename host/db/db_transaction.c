@@ -62,7 +62,8 @@ bool db_in_transaction(const struct db *db)
 
 /* --- savepoints ---------------------------------------------------------- */
 
-/* A deadline is for what a script runs; ending a savepoint must not meet it. */
+/* The deadline is for a script's statements and must not interrupt a savepoint
+ * command. */
 typedef enum status (*savepoint_fn)(struct db_session *session, int depth,
                                     struct diag *diag);
 
@@ -110,14 +111,14 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
     queue_clear(&db->queue);
     status = run_savepoint(db, db->driver->rollback_to, db->depth, diag);
     if (status != STATUS_OK) {
-        /* which savepoints are left is not known any more */
+        /* It is now unknown which savepoints remain. */
         db->broken = true;
-        /* the first failure tells more than "no such savepoint" */
+        /* The first failure is more useful than "no such savepoint". */
         (void)db_core_settle(db, status, diag);
         return was_doomed ? db_core_ready(db, diag) : status;
     }
-    /* while the transaction is doomed no savepoint can be set, so the failure
-     * always came after the innermost one */
+    /* A failed transaction cannot set savepoints, so the failure always came
+     * after the innermost one. */
     db->doomed = false;
     db->failed_tag = -1;
     db->depth--;

@@ -1,11 +1,11 @@
 /*
- * Driver -- the interface to a client library. A driver is a constant table
- * with every slot filled but for those that may be NULL; db/db.c is its only
- * caller and keeps transaction depth, queue and sticky failure, so a driver
- * keeps only its session.
+ * Driver -- the interface to a client library. A driver is a constant table of
+ * functions, all required unless marked as optional. Only the db core calls it.
+ * The core tracks the savepoint depth, the queue and the sticky failure, so a
+ * driver keeps only its session.
  *
- * The queue reaches a driver as an array (struct db_queued), at once: a driver
- * with a pipeline sends it together with whatever follows.
+ * A driver receives the whole queue as an array of struct db_queued. With a
+ * pipeline, it sends the queue together with the next command.
  */
 #ifndef HOST_DB_DRIVER_H
 #define HOST_DB_DRIVER_H
@@ -14,16 +14,16 @@
 #include "db/shape.h"
 #include "db/traits.h"
 
-struct db_session;    /* each driver's own */
+struct db_session;    /* defined by each driver */
 struct listener_kind; /* db/listener_kind.h */
 
 struct db_queued {
     bool bulk;
-    enum db_bulk what; /* bulk */
+    enum db_bulk what; /* bulk only */
     const struct db_table *table;
     const struct db_value *values; /* rows, or the statement's parameters */
     size_t count;                  /* rows, or number of parameters */
-    struct db_sql sql;             /* not bulk */
+    struct db_sql sql;             /* single statements only */
     int64_t expect;
     int64_t tag;
 };
@@ -31,7 +31,7 @@ struct db_queued {
 enum db_end {
     DB_END_NONE,
     DB_END_COMMIT,
-    DB_END_LEAVE, /* COMMIT, whose answer `answer` waits for */
+    DB_END_LEAVE, /* send COMMIT without waiting; see `answer` */
 };
 
 /* One kind of server. A driver that serves several kinds can embed this struct
@@ -48,9 +48,9 @@ struct db_driver {
     /** True if this driver takes the URL. */
     bool (*accepts)(const char *url);
 
-    /** Makes an empty database for a test on the server of the URL and appends
-     * its URL; `out` NULL: drops the one of the URL. NULL where a database is a
-     * file. */
+    /** Creates an empty test database on the URL's server and appends its URL
+     * to `out`. If `out` is NULL, it drops the URL's database instead.
+     * Optional: NULL for file databases. */
     enum status (*scratch)(const char *url, struct buffer *out,
                            struct diag *diag);
 
@@ -61,9 +61,9 @@ struct db_driver {
 
     enum status (*begin)(struct db_session *session, bool write,
                          struct diag *diag);
-    /** Where DDL commits by itself: takes the database's lock for it, which
-     * run with DB_END_COMMIT and rollback give back, and lets script and
-     * create_table run until then. NULL: begin with `write` does it all. */
+    /** For databases where DDL commits implicitly: takes the schema lock and
+     * allows `script` and `create_table`. A commit or rollback releases the
+     * lock. Optional: if NULL, a write transaction is used. */
     enum status (*begin_schema)(struct db_session *session, struct diag *diag);
     /** Runs the queue in order, then commits when `end` says so. When a
      * statement fails the rest is not run and *failed is its index. */
@@ -72,12 +72,12 @@ struct db_driver {
                        enum db_end end, size_t *failed, struct diag *diag);
     /** Whether `run` with DB_END_LEAVE may be used now; NULL: never. */
     bool (*leaves)(const struct db_session *session);
-    /** After it: as `run` would have ended. What was announced is there before
-     * that. Nothing else reaches the database in between. */
+    /** Waits for the outcome of a `run` with DB_END_LEAVE. Announced results
+     * arrive before it. Nothing else is sent in between. */
     enum status (*answer)(struct db_session *session, size_t *failed,
                           struct diag *diag);
-    /** A query that was announced and is there already: needs no connection.
-     * NULL when it is not. */
+    /** Returns the result of an announced query if it has arrived, or NULL. It
+     * does not use the connection. */
     struct db_rows *(*announced)(struct db_session *session,
                                  const struct db_sql *sql,
                                  const struct db_value *params, size_t nparams);
@@ -97,19 +97,20 @@ struct db_driver {
     enum status (*query)(struct db_session *session, const struct db_sql *sql,
                          const struct db_value *params, size_t nparams,
                          struct db_rows **rows, struct diag *diag);
-    /** NULL: databases of this kind tell nobody that something was written. */
+    /** Optional: NULL if this kind of database has no change notifications. */
     const struct listener_kind *listener;
-    /** NULL without a pipeline: see db_announce. */
+    /** Optional: NULL without a pipeline. See db_announce. */
     void (*announce)(struct db_session *session, const struct db_sql *sql,
                      const struct db_value *params, size_t nparams);
-    /** With it: forgets all that was announced. Nothing is in flight. */
+    /** Required with `announce`: drops all announcements. No commit is
+     * pending. */
     void (*withdraw)(struct db_session *session);
     enum status (*lookup)(struct db_session *session,
                           const struct db_table *table, const struct text *keys,
                           size_t nkeys, db_lookup_fn fn, void *arg,
                           struct diag *diag);
-    /** NULL without a pipeline. `run` with DB_END_NONE, then `lookup`, in one
-     * round trip. The queue is not empty. */
+    /** Optional: NULL without a pipeline. Does `run` with DB_END_NONE and then
+     * `lookup`, in one round trip. The queue is not empty. */
     enum status (*lookup_behind)(struct db_session *session,
                                  const struct db_queued *queue, size_t count,
                                  size_t *failed, const struct db_table *table,
@@ -119,9 +120,9 @@ struct db_driver {
                           enum db_origin origin, struct diag *diag);
     enum status (*now)(struct db_session *session, int64_t *now_us,
                        struct diag *diag);
-    /** Outside of a transaction: gives back what files have grown by, as far
-     * as that is not in use. Appends a sentence when another program keeps much
-     * in use. Asks no server. NULL: there are no such files. */
+    /** Outside a transaction, truncates the unused part of grown files. Appends
+     * a warning if another program keeps much of them in use. It contacts no
+     * server. Optional: NULL if there are no such files. */
     void (*wal_growth)(struct db_session *session, struct buffer *out);
     int64_t (*round_trips)(const struct db_session *session);
     void (*deadline)(struct db_session *session, int64_t at_us);
@@ -140,12 +141,14 @@ struct db_driver {
     /** Appends the CREATE statements of a shape to `out`. */
     void (*print_table)(const struct db_session *session,
                         const struct db_shape *shape, struct buffer *out);
-    /** NULL when `actual` holds every value of `wanted`, else what it is. */
+    /** Returns NULL if `actual` can hold every value of `wanted`, and otherwise
+     * the type that it should have. */
     const char *(*column_fits)(const struct db_session *session,
                                const struct db_shape_column *wanted,
                                const struct db_shape_column *actual);
 
-    /* An open result; struct db_rows starts with a pointer to its driver. */
+    /* These work on an open result, which starts with a pointer to its
+     * driver. */
     enum status (*next)(struct db_rows *rows, bool *more, struct diag *diag);
     void (*rows_close)(struct db_rows *rows);
     size_t (*columns)(const struct db_rows *rows);
@@ -159,18 +162,18 @@ struct db_driver {
     struct uuid (*get_uuid)(struct db_rows *rows, size_t column);
 };
 
-/* What every driver's result begins with. A getter that meets a value of
- * another type calls db_rows_mismatch; db/db.c reports it. */
+/* The first member of every driver's result. A getter that finds a value of
+ * another type calls db_rows_mismatch, and db/db_rows.c reports it. */
 struct db_rows {
     const struct db_driver *driver;
-    struct db *db; /* set by db/db.c: a failing row dooms its transaction */
-    size_t hidden; /* columns at the end that the caller does not see */
+    struct db *db; /* set by the core; a bad row fails its transaction */
+    size_t hidden; /* trailing columns hidden from the caller */
     bool mismatch;
     size_t mismatch_column;
     const char *mismatch_wanted; /* "an integer" */
 };
 
-/** Remembers the first value of the row that was not what was asked for. */
+/** Records the row's first value that had the wrong type. */
 static inline void db_rows_mismatch(struct db_rows *rows, size_t column,
                                     const char *wanted)
 {
@@ -181,7 +184,8 @@ static inline void db_rows_mismatch(struct db_rows *rows, size_t column,
     rows->mismatch_wanted = wanted;
 }
 
-/** PERMANENT, naming column and type, what is there, and which row it is. */
+/** Returns PERMANENT, naming the column, the expected type, the value and the
+ * row. */
 enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
 
 extern const struct db_driver db_sqlite_driver;

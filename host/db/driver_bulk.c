@@ -92,7 +92,7 @@ void driver_bulk_number(double number, char out[DRIVER_BULK_NUMBER_SIZE])
 
 /* --- the statement of one row --------------------------------------------- */
 
-/* Appends "column" = and its mark for the columns of a role. */
+/* Appends `"column" = parameter` for each column with this role. */
 static void append_equals(struct driver_bulk_text *text, enum db_role role,
                           const char *between, bool *first)
 {

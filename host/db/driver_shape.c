@@ -86,7 +86,7 @@ enum status driver_shape_complete(const struct db_driver *driver,
     return status;
 }
 
-/* --- and back ------------------------------------------------------------- */
+/* --- from a table to a shape ---------------------------------------------- */
 
 static enum status open_query(const struct driver_shape *shape,
                               const char *query, struct db_rows **rows,

@@ -1,12 +1,12 @@
 /*
- * Listener -- hears that somebody may have committed, so that who waits for it
- * need not ask all the time: notifications of a server, changes of a
- * database's file. It says no more than "look": what is new is read as ever.
- * Whoever waits also looks by itself now and then, for what is heard may come
- * too early (a file is written before it is committed), or be lost.
+ * Listener -- signals that another process may have committed, so that a
+ * waiting host need not poll constantly. It uses server notifications or
+ * changes to the database's file, and carries no data. The owner must still
+ * poll occasionally, because a signal may be lost or come too early (a file is
+ * written before the commit is visible).
  *
- * Nothing here waits; the owner does, with poll(2). A listener has a
- * connection of its own.
+ * No function here blocks; the owner waits with poll(2). A listener has its own
+ * connection.
  */
 #ifndef HOST_DB_LISTENER_H
 #define HOST_DB_LISTENER_H
@@ -19,28 +19,28 @@
 struct listener;
 
 /**
- * Begins to listen. `channel` is the text of a query that gives the name to
- * listen to, where the database has channels; copied.
- * *listener is NULL, with OK, when databases of this URL tell nobody.
- * CONFIG, UNAVAILABLE: it cannot be begun.
+ * Starts listening. `channel` is a query that returns the channel's name, for
+ * databases that have channels; it is copied. Returns OK with *listener NULL if
+ * this kind of database has no notifications. CONFIG or UNAVAILABLE if it
+ * cannot start.
  */
 enum status listener_open(const char *url, struct text channel,
                           struct listener **listener,
                           struct diag *diag) MUST_CHECK;
 void listener_close(struct listener *listener); /* NULL is allowed */
 
-/** What to wait for, and the `events` of poll(2) with it. It may be another
- * one after each call of listener_take. */
+/** Returns the descriptor and `events` for poll(2). Both may change after each
+ * listener_take. */
 int listener_fd(const struct listener *listener, short *events);
 
-/** Whether everything is heard by now; until then who waits had better look
- * more often. */
+/** Whether the listener is fully set up. Until then, the owner should poll more
+ * often. */
 bool listener_hears(const struct listener *listener);
 
 /**
- * Takes what has come, without waiting; *heard says that there is something to
- * look at, and is also set once everything is heard. On anything but OK the
- * listener is of no use any more: close it, look, and open another.
+ * Consumes pending signals without blocking. *heard is true if the owner should
+ * poll, which includes the moment that setup completes. After a failure the
+ * listener is unusable: close it, poll, and open another.
  */
 enum status listener_take(struct listener *listener, bool *heard,
                           struct diag *diag) MUST_CHECK;

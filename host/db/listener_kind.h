@@ -1,6 +1,6 @@
 /*
- * Listener kind -- what a driver provides for db/listener.h, slot by slot the
- * same contracts. Only db/listener.c and drivers include this.
+ * Listener kind -- a driver's implementation of db/listener.h, with the same
+ * contract for each function. Only db/listener.c and drivers include this.
  */
 #ifndef HOST_DB_LISTENER_KIND_H
 #define HOST_DB_LISTENER_KIND_H
@@ -17,7 +17,7 @@ struct listener_kind {
                         struct diag *diag);
 };
 
-/* What every kind's own struct begins with. */
+/* The first member of each kind's own struct. */
 struct listener {
     const struct listener_kind *kind;
 };

@@ -6,14 +6,14 @@ enum style {
     STYLE_QUESTION,        /* ? */
 };
 
-/* What a dialect's tokens look like, as far as a `?` could hide in them. */
+/* The parts of a dialect's syntax in which a `?` is not a parameter. */
 struct syntax {
     const char *dialect;
     enum style style;
     bool backtick;          /* `name` */
     bool bracket;           /* [name] */
     bool dollar_quote;      /* $tag$ ... $tag$ */
-    bool nested_comment;    /* comments in comments */
+    bool nested_comment;    /* comments nest */
     bool hash_comment;      /* # to the end of the line */
     bool dashes_need_space; /* `--` is a comment only before white space */
     bool e_string;          /* escapes in E'...' */
@@ -64,7 +64,7 @@ static bool is_digit(char c)
     return c >= '0' && c <= '9';
 }
 
-/* Bytes above 127 belong to letters of names. */
+/* Bytes above 127 count as letters in names. */
 static bool is_name_start(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
@@ -84,8 +84,7 @@ static enum status unterminated(const struct scanner *scan, const char *what,
                     (size_t)(opened - scan->start));
 }
 
-/* From an opening quote to behind the closing one; a doubled one is part of
- * the text. */
+/* Skips a quoted token. A doubled closing quote is part of the text. */
 static enum status skip_quoted(struct scanner *scan, char close, bool backslash,
                                const char *what)
 {
@@ -170,7 +169,8 @@ static enum status skip_dollar_quote(struct scanner *scan, size_t len)
     return STATUS_OK;
 }
 
-/* A name or number as a whole, so that its `$` and E are not mistaken. */
+/* Skips a whole name or number, so that a `$` or E inside it does not start a
+ * string. */
 static enum status skip_word(struct scanner *scan)
 {
     const char *word = scan->at;
@@ -290,7 +290,7 @@ static bool at_comment(const struct scanner *scan)
         return true;
     if (peek(scan, 0) != '/' || peek(scan, 1) != '*')
         return false;
-    /* this one is run */
+    /* MySQL executes a comment that starts with `!`. */
     return !scan->syntax->hash_comment || peek(scan, 2) != '!';
 }
 

@@ -16,9 +16,10 @@ enum status placeholder_rewrite(struct text sql, const char *dialect,
                                 struct buffer *out, size_t *count,
                                 struct diag *diag) MUST_CHECK;
 
-/** Appends the tokens, each with a NUL behind it, without white space and
- * comments: equal for texts that differ only in these. What does not end is
- * one token; an unknown dialect gives the text as it is. */
+/** Appends the tokens, each followed by a NUL, without white space and
+ * comments. Texts that differ only in those give equal output. An unterminated
+ * string or comment is one token. For an unknown dialect, it appends the text
+ * unchanged. */
 void placeholder_tokens(struct text sql, const char *dialect,
                         struct buffer *out);
 

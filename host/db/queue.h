@@ -1,10 +1,10 @@
 /*
- * Queue -- the statements of a transaction that have not gone out, in order.
+ * Queue -- a transaction's unsent statements, in order.
  *
- * Places in it are counted from the connection's first statement on, so a mark
- * stays comparable after parts of the queue were sent. Parameters are copied
- * into an arena that is emptied with the queue; rows of bulk statements are
- * borrowed. Only db/db.c uses it; drivers see the array of items.
+ * Marks count from the connection's first statement, so they stay comparable
+ * after part of the queue was sent. Parameters are copied into an arena that is
+ * reset with the queue. The rows of bulk statements are borrowed. Only the db
+ * core uses the queue; drivers see its array of items.
  */
 #ifndef HOST_DB_QUEUE_H
 #define HOST_DB_QUEUE_H
@@ -16,7 +16,7 @@ struct queue {
     struct db_queued *items;
     size_t count;
     size_t capacity;
-    size_t sent; /* statements that left, one way or another */
+    size_t sent; /* statements sent, skipped or discarded so far */
     struct arena arena;
 };
 
@@ -27,17 +27,17 @@ void queue_bulk(struct queue *queue, enum db_bulk what,
                 const struct db_table *table, const struct db_value *values,
                 size_t nrows, int64_t tag);
 
-/** All items left: whatever happened to them, they cannot be dropped now. */
+/** Records that all items were sent, so they can no longer be dropped. */
 void queue_sent(struct queue *queue);
 /** Counts a statement that ran without being queued. */
 void queue_skip(struct queue *queue);
-/** Forgets what is there; marks set before are not held any more. */
+/** Discards all items. queue_holds becomes false for earlier marks. */
 void queue_clear(struct queue *queue);
 void queue_free(struct queue *queue);
 
 size_t queue_mark(const struct queue *queue);
 bool queue_holds(const struct queue *queue, size_t mark);
-/** Forgets the items after `mark`, which the queue must hold. */
+/** Drops the items after `mark`. queue_holds must be true for it. */
 void queue_drop(struct queue *queue, size_t mark);
 
 #endif

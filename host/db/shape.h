@@ -26,19 +26,19 @@ enum db_kind {
     DB_KIND_TIMESTAMP, /* 6 fractional digits, UTC */
     DB_KIND_UUID,
     DB_KIND_BYTES,
-    DB_KIND_OTHER, /* describe_table: what none of the above can be */
+    DB_KIND_OTHER, /* describe_table: any other type */
 };
 
 struct db_shape_column {
     const char *name;
     enum db_kind kind;
-    int precision; /* DECIMAL: total digits; TEXT of describe: length or 0 */
+    int precision; /* DECIMAL: total digits; described TEXT: length or 0 */
     int scale;
     bool not_null;
     bool primary;
     bool indexed;         /* wants an index idx_<table>_<column> */
-    bool unique;          /* ... a unique one; describe: has one of its own */
-    bool in_place;        /* its updates want free room in each page */
+    bool unique;          /* wants, or has, a unique single-column index */
+    bool in_place;        /* has no index, so updates can stay in their page */
     const char *declared; /* describe: the type as the database names it */
 };
 
@@ -52,8 +52,8 @@ struct db_shape {
 enum status db_create_table(struct db *db, const struct db_shape *shape,
                             struct diag *diag) MUST_CHECK;
 
-/** Reads a table of the current schema back. *exists is false when there is
- * none. Memory comes from `arena`. */
+/** Reads the shape of a table in the current schema into `arena`. *exists is
+ * false if there is no such table. */
 enum status db_describe_table(struct db *db, const char *name,
                               struct arena *arena, struct db_shape *shape,
                               bool *exists, struct diag *diag) MUST_CHECK;
@@ -62,16 +62,16 @@ enum status db_describe_table(struct db *db, const char *name,
 void db_print_table(const struct db *db, const struct db_shape *shape,
                     struct buffer *out);
 
-/** Appends the name of a table or column, quoted, as db_create_table has made
- * it: some databases fold it. */
+/** Appends a quoted table or column name as db_create_table stores it. Some
+ * databases fold its case. */
 void db_print_name(const struct db *db, const char *name, struct buffer *out);
 
-/** The beginning of `name` that some database keeps for tables of its own,
- * NULL when there is none. */
+/** Returns the prefix of `name` that some database reserves for its own tables,
+ * or NULL. */
 const char *db_kept_prefix(const char *name);
 
-/** NULL when the actual column holds every value of the wanted one, else the
- * type it should have, for the error message. */
+/** Returns NULL if the actual column can hold every value of the wanted one.
+ * Otherwise returns the type it should have, for an error message. */
 const char *db_column_fits(const struct db *db,
                            const struct db_shape_column *wanted,
                            const struct db_shape_column *actual);

@@ -115,7 +115,8 @@ static bool is_secret_name(struct text name)
             strncasecmp(text_end(name) - len, endings[i], len) == 0)
             return true;
     }
-    return memchr(name.data, '%', name.len) != NULL; /* may encode any */
+    /* May be an encoded secret name. */
+    return memchr(name.data, '%', name.len) != NULL;
 }
 
 /* The value of the next secret option. It ends at the next `&name=`. */

@@ -1,7 +1,7 @@
 /*
- * URL -- what can be told about a database URL without a connection: the
- * dialect it asks for, where a relative path starts, how it is shown. The
- * layers above know no dialect; they ask here.
+ * URL -- facts about a database URL that need no connection: its dialect, its
+ * resolved path and its printable form. Higher layers use these functions
+ * instead of knowing dialects.
  */
 #ifndef HOST_DB_URL_H
 #define HOST_DB_URL_H
@@ -28,13 +28,13 @@ const char *db_url_dialect(const char *url);
  */
 bool db_url_is_ambiguous(const char *url);
 
-/** Whether databases of this URL take one host with one process only. */
+/** Whether this kind of database allows only one host with one process. */
 bool db_url_single_process(const char *url);
 
-/** Whether such a database is gone with the connection that made it. */
+/** Whether the database disappears with its connection. */
 bool db_url_is_memory(const char *url);
 
-/** Appends the URL; a relative path of a file in it starts from `folder`. */
+/** Appends the URL, resolving a relative file path against `folder`. */
 void db_url_resolve(const char *url, const char *folder, struct buffer *out);
 
 /** Appends the URL with the password, if there is one, masked. */

@@ -1,6 +1,6 @@
 /*
- * Values -- what goes into a statement as a parameter. Parameters are always
- * bound; no value is ever pasted into SQL text.
+ * Values -- statement parameters. They are always bound, and never pasted into
+ * SQL text.
  */
 #ifndef HOST_DB_VALUE_H
 #define HOST_DB_VALUE_H

@@ -64,7 +64,8 @@ static void begun(struct db_session *session)
     session->gone = false;
 }
 
-/* Outside of a transaction a statement is one by itself. */
+/* Ends the implicit transaction of a statement that ran outside an explicit
+ * one. */
 static enum status end_alone(struct db_session *session, enum status status,
                              struct diag *diag)
 {
@@ -81,14 +82,14 @@ static enum status end_alone(struct db_session *session, enum status status,
     return status;
 }
 
-/* Without autocommit the first statement begins the transaction. One that
- * reads names its view; both settings travel together. */
+/* Without autocommit, the first statement begins the transaction. A read-only
+ * transaction sets its isolation level and snapshot in one round trip. */
 static enum status begin(struct db_session *session, bool write,
                          struct diag *diag)
 {
     enum status status = check_usable(session, diag);
 
-    if (status == STATUS_OK) /* a result from before may still be open */
+    if (status == STATUS_OK) /* an earlier result may still be open */
         status = end_alone(session, status, diag);
     if (status == STATUS_OK && !write) {
         status = mysql_statement_run_two(
@@ -132,8 +133,8 @@ static enum status run_query_int(struct db_session *session, const char *text,
     return status;
 }
 
-/* DDL commits by itself, so a transaction cannot keep two hosts apart that
- * create tables; a lock with the database's name does. */
+/* DDL commits implicitly, so a transaction cannot exclude another host that
+ * creates tables. A lock named after the database does. */
 static enum status begin_schema(struct db_session *session, struct diag *diag)
 {
     int64_t seconds = session->busy_timeout / CLOCK_SECOND;
@@ -185,8 +186,8 @@ static bool roll_back(struct db_session *session)
     return !session->broken;
 }
 
-/* Whatever the answer, the transaction is over; only some of the answers say
- * for certain that nothing was kept. */
+/* The transaction is over whatever the answer, but only some errors prove that
+ * nothing was committed. */
 static enum status commit(struct db_session *session, struct diag *diag)
 {
     enum status status;
@@ -206,7 +207,8 @@ static enum status commit(struct db_session *session, struct diag *diag)
     }
     if (status == STATUS_OK) {
         session->in_transaction = false;
-        /* lost behind the answer to COMMIT: the next call will see */
+        /* The COMMIT succeeded, so the next call reports the lost
+         * connection. */
         if (!end_schema(session))
             session->broken = true;
     }
@@ -245,7 +247,8 @@ static enum status query(struct db_session *session, const struct db_sql *sql,
     if (status != STATUS_OK)
         return status;
     status = mysql_rows_query(session, sql, params, nparams, rows, diag);
-    /* rows are on their way: the end comes when the result is closed */
+    /* Rows are still streaming, so the transaction ends when the result is
+     * closed. */
     if (status == STATUS_OK && session->streaming != NULL &&
         !mysql_statement_writes(sql->text))
         return STATUS_OK;
@@ -279,7 +282,7 @@ static enum status lookup(struct db_session *session,
     return end_alone(session, status, diag);
 }
 
-/* Each DDL statement would commit what the transaction did before it. */
+/* A DDL statement would commit the transaction's earlier work. */
 static enum status check_ddl(struct db_session *session, struct diag *diag)
 {
     if (!session->in_transaction || session->schema)
@@ -348,7 +351,7 @@ static enum status release(struct db_session *session, int depth,
     return run_numbered(session, "RELEASE SAVEPOINT", depth, diag);
 }
 
-/* The savepoint itself goes, too: the next one of its depth replaces it. */
+/* The savepoint needs no release: the next one at this depth replaces it. */
 static enum status rollback_to(struct db_session *session, int depth,
                                struct diag *diag)
 {
@@ -373,7 +376,7 @@ static enum status now(struct db_session *session, int64_t *now_us,
     if (status == STATUS_OK)
         *now_us = mysql_value_timestamp(rows, 0);
     mysql_rows_close(rows);
-    session->touched = touched; /* the clock is no table */
+    session->touched = touched; /* reading the clock touches no table */
     return status;
 }
 

@@ -2,7 +2,7 @@
 
 #include "db/driver_bulk.h"
 
-/* The columns that the statement's marks stand for, in the marks' order. */
+/* The column that each `?` of the statement stands for, in order. */
 struct marks {
     size_t *order;
     size_t count;
@@ -16,7 +16,7 @@ static void append_mark(struct driver_bulk_text *text, size_t column)
     marks->order[marks->count++] = column;
 }
 
-/* A decimal travels as text, which the server would add as a double. */
+/* A decimal is sent as text, which the server would add as a double. */
 static void append_sum(struct driver_bulk_text *text, size_t column)
 {
     const struct db_column *c = &text->table->columns[column];
@@ -30,9 +30,9 @@ static void append_sum(struct driver_bulk_text *text, size_t column)
 }
 
 /*
- * ON DUPLICATE KEY UPDATE acts on the row of whichever unique key was hit. A
- * row that holds another key than the one asked for must not be touched: for
- * such a row, ~0 + 1 overflows and fails the statement.
+ * ON DUPLICATE KEY UPDATE acts on whichever row violates any unique key. A row
+ * with a different primary key must not change, so for such a row ~0 + 1
+ * overflows and fails the statement.
  */
 static void append_conflict(struct driver_bulk_text *text)
 {

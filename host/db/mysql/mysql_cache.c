@@ -57,7 +57,7 @@ struct mysql_statement *mysql_cache_find(struct db_session *session,
     int i = find(session, sql, params, nparams);
     struct mysql_statement *found;
 
-    mysql_rows_settle(session); /* whoever takes a statement runs it */
+    mysql_rows_settle(session); /* the caller is about to run the statement */
     if (i < 0 || session->cache[i]->in_use)
         return NULL;
     found = session->cache[i];
@@ -66,8 +66,8 @@ struct mysql_statement *mysql_cache_find(struct db_session *session,
     return found;
 }
 
-/* A free place, or that of the statement that was not used for longest. One in
- * use is freed by its user. */
+/* Uses a free slot, or evicts the least recently used statement. If that one is
+ * in use, its user frees it. */
 static void add(struct db_session *session, struct mysql_statement *statement)
 {
     int place = 0;
@@ -102,7 +102,7 @@ static enum status prepare_error(struct db_session *session, MYSQL_STMT *handle,
                        sql.len > SHOWN_STATEMENT ? "..." : "");
 }
 
-/* Of RETURNING the server tells only when it runs. */
+/* The server reports the columns of RETURNING only at execution. */
 static bool has_returning(struct text sql)
 {
     struct mysql_scan scan = {sql.data, sql.data + sql.len};
@@ -191,7 +191,7 @@ enum status mysql_cache_take(struct db_session *session,
         return status;
     }
     if (find(session, sql, params, nparams) <
-        0) /* else its twin is in use and stays */
+        0) /* otherwise an equal one is cached but in use */
         add(session, found);
     *statement = found;
     return STATUS_OK;

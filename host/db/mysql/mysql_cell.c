@@ -2,8 +2,9 @@
 
 #include "base/memory.h"
 
-#define CELL_FIRST 256             /* bytes of a text column's first buffer */
-#define CELL_KEPT  ((size_t)65536) /* larger ones go with their result */
+#define CELL_FIRST 256 /* bytes of a text column's first buffer */
+/* Larger buffers are freed with their result. */
+#define CELL_KEPT ((size_t)65536)
 
 #define CHARSET_BINARY 63
 
@@ -93,7 +94,7 @@ static void make_cell(struct mysql_cell *cell, const MYSQL_FIELD *field)
     cell->is_unsigned = (field->flags & UNSIGNED_FLAG) != 0;
     cell->decimal = field->type == MYSQL_TYPE_NEWDECIMAL ||
                     field->type == MYSQL_TYPE_DECIMAL;
-    /* dates and numbers are binary, too, says the server */
+    /* The server also gives dates and numbers the binary character set. */
     cell->binary = field->type == MYSQL_TYPE_BIT ||
                    (field->charsetnr == CHARSET_BINARY &&
                     field->type >= MYSQL_TYPE_TINY_BLOB &&
@@ -101,7 +102,7 @@ static void make_cell(struct mysql_cell *cell, const MYSQL_FIELD *field)
     cell->name = mem_copy_text(field->name, strlen(field->name));
 }
 
-/* The types of a result may follow those of its parameters. */
+/* A result's types can change with the types of the parameters. */
 static bool cells_fit(const struct mysql_statement *statement,
                       const MYSQL_RES *shape)
 {

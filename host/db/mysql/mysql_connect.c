@@ -8,16 +8,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* What a server may be set up to do otherwise. READ COMMITTED: a poller must
- * see what was committed since its last look. The mode: nothing is cut or
- * made up, "name" quotes a name, a backslash is a letter, || joins text, and
- * on MariaDB an UPDATE sees the old values. */
+/* Session settings that override the server's configuration. READ COMMITTED
+ * lets a poll see everything committed since the last one. In this SQL mode,
+ * values are never truncated or invented, "name" quotes a name, a backslash is
+ * an ordinary character, || concatenates, and on MariaDB an UPDATE sees the old
+ * values. */
 #define SQL_MODE                                                               \
     "STRICT_ALL_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,"                          \
     "ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION,ANSI_QUOTES,"           \
     "NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT"
 
-/* The server's own limit for a SELECT needs no second connection. */
+/* Gives the server's own SELECT limit time to act first, because it needs no
+ * second connection. */
 #define WATCH_GRACE_US 50000
 /* Below the shortest wait_timeout, and above the default poll interval. */
 #define PING_AFTER_US 750000
@@ -73,7 +75,7 @@ static void guard_login(MYSQL *handle, bool required)
           .name = "moontide_tls"},
          log_in_over_tls},
     };
-    MYSQL *scratch = mysql_init(NULL); /* takes the "already loaded" error */
+    MYSQL *scratch = mysql_init(NULL); /* absorbs the "already loaded" error */
 
     if (scratch != NULL)
         (void)mysql_client_register_plugin(
@@ -124,7 +126,7 @@ static enum status unreachable(struct db_session *session, struct diag *diag)
                      : url->socket != NULL ? url->socket
                                            : "its socket";
 
-    /* whatever the reason is: there was no connection yet */
+    /* Any failure to connect is UNAVAILABLE. */
     (void)mysql_fault_handle(session, diag);
     if (diag != NULL)
         diag->status = STATUS_UNAVAILABLE;
@@ -132,7 +134,7 @@ static enum status unreachable(struct db_session *session, struct diag *diag)
     return STATUS_UNAVAILABLE;
 }
 
-/* False: the reason is in the handle, if there is one. */
+/* On failure, the error is in session->handle, which may be NULL. */
 static bool connect_once(struct db_session *session, bool tls, bool guarded)
 {
     const struct mysql_url *url = &session->url;
@@ -160,7 +162,7 @@ static enum status reach(struct db_session *session, struct diag *diag)
 {
     const struct mysql_url *url = &session->url;
     bool preferred = url->tls == MYSQL_TLS_PREFERRED;
-    /* nobody listens in on a socket */
+    /* A Unix socket needs no TLS. */
     bool tls = preferred ? url->host != NULL : url->tls != MYSQL_TLS_DISABLED;
     bool guarded = tls && preferred && url->password != NULL;
     bool connected = connect_once(session, tls, guarded);
@@ -220,7 +222,7 @@ static enum status check_server(struct db_session *session, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Whole seconds, at least one: the server counts no finer. */
+/* Rounds up to whole seconds, the server's resolution, and at least one. */
 static int64_t lock_seconds(const struct db_session *session)
 {
     int64_t seconds = (session->busy_timeout + CLOCK_SECOND - 1) / CLOCK_SECOND;
@@ -236,10 +238,10 @@ static int64_t silence_seconds(const struct db_session *session)
 }
 
 /*
- * Everything that a server may preset for all its sessions and that would cut
- * an answer, refuse a statement or end a batch. DEFAULT would be what the
- * server presets. One pause inside a transaction may be as long as `silence`,
- * whichever of the server's clocks measures it.
+ * Overrides every server default that could truncate a result, refuse a
+ * statement or end a batch. The values are explicit, because DEFAULT would
+ * restore the server's setting. All idle timeouts inside a transaction are set
+ * to `silence`.
  */
 static enum status run_settings(struct db_session *session, struct diag *diag)
 {
@@ -291,11 +293,11 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
 }
 
 /*
- * A proxy between host and server may have answered for it.
+ * Reads the settings back, because a proxy may have swallowed them.
  *
- * A replica is known by its read-only switch, which an administrator's
- * session does not feel: it would write there. Later servers name the state
- * of the switch instead of numbering it.
+ * It also detects a replica by its read_only variable, which does not stop an
+ * administrator's session from writing. Newer servers report that variable as a
+ * word instead of a number.
  */
 static enum status check_settings(struct db_session *session, struct diag *diag)
 {
@@ -414,9 +416,8 @@ void mysql_connect_revive(struct db_session *session)
 
 /* --- the time limit of scripts -------------------------------------------- */
 
-/* What is left of a limit shrinks from statement to statement; setting it anew
- * each time would double the round trips, so a limit that is at most a quarter
- * too long stays. */
+/* The remaining time shrinks with each statement. Setting it each time would
+ * double the round trips, so a limit up to a quarter too long is kept. */
 static bool limit_fits(int64_t limit, int64_t left)
 {
     return limit >= left && limit <= left + left / 4 + 10000;

@@ -4,13 +4,13 @@
 #include <inttypes.h>
 #include <mysqld_error.h>
 
-/* Codes that one of the two servers has and this header lacks. */
+/* Error codes of one of the two servers that the client's header lacks. */
 #define ERROR_FILE_CREATE       1
 #define ERROR_FILE_WRITE        3 /* "Error writing file ... Errcode: 28" */
 #define ERROR_NO_MEMORY         5
 #define ERROR_NO_FILE_HANDLES   23
-#define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node that is no member */
-#define ERROR_QUERY_TIMEOUT     3024 /* MySQL's name for 1969 */
+#define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node outside the cluster */
+#define ERROR_QUERY_TIMEOUT     3024 /* MySQL's equivalent of MariaDB's 1969 */
 #define ERROR_CLIENT_SILENT     4031
 #define ERROR_SERVER_LOST_WHILE 2055
 
@@ -18,7 +18,7 @@ enum class {
     CLASS_PERMANENT,
     CLASS_UNIQUE,
     CLASS_CONFLICT,  /* the server rolled everything back */
-    CLASS_LOCK_WAIT, /* it rolled one statement back: the rest must go */
+    CLASS_LOCK_WAIT, /* only the statement was rolled back; we undo the rest */
     CLASS_STALE,     /* the prepared statement is out of date */
     CLASS_LOST,
     CLASS_READ_ONLY,
@@ -40,7 +40,7 @@ static const struct {
     {ER_LOCK_WAIT_TIMEOUT, CLASS_LOCK_WAIT},
     {ER_LOCK_ABORTED, CLASS_LOCK_WAIT},
     {ER_QUERY_INTERRUPTED, CLASS_LOCK_WAIT},
-    {ER_TABLE_DEF_CHANGED, CLASS_LOCK_WAIT}, /* since the view was taken */
+    {ER_TABLE_DEF_CHANGED, CLASS_LOCK_WAIT}, /* since the snapshot was taken */
     {ER_NEED_REPREPARE, CLASS_STALE},
     {CR_NEW_STMT_METADATA, CLASS_STALE},
     {CR_SERVER_GONE_ERROR, CLASS_LOST},
@@ -115,7 +115,8 @@ static enum class class_of(unsigned code) {
 return CLASS_PERMANENT;
 }
 
-/* "Duplicate entry '...' for key 'name'"; the entry may hold anything. */
+/* Parses "Duplicate entry '...' for key 'name'". The entry may contain any
+ * text. */
 static void name_constraint(const char *message, struct diag *diag)
 {
     static const char before[] = "for key '";
@@ -138,14 +139,16 @@ static enum status unique(const char *message, struct diag *diag)
     return STATUS_UNIQUE;
 }
 
-/* What came before the failed statement must not be committed alone. */
+/* Rolls back the whole transaction, so that the statements before the failed
+ * one cannot commit alone. */
 static void roll_all_back(struct db_session *session)
 {
     session->gone = session->in_transaction;
     if (!session->in_transaction)
         return;
     session->round_trips++;
-    /* with other answers on their way, its own could not be told */
+    /* With other answers outstanding, the ROLLBACK's answer could not be
+     * identified. */
     if (session->unanswered > 0 ||
         mysql_query(session->handle, "ROLLBACK") != 0)
         session->broken = true;
@@ -163,7 +166,8 @@ static enum status lost(struct db_session *session, unsigned code,
 enum status mysql_fault(struct db_session *session, unsigned code,
                         const char *message, struct diag *diag)
 {
-    char copy[MYSQL_ERRMSG_SIZE]; /* a ROLLBACK empties the connection's */
+    /* A ROLLBACK clears the connection's message. */
+    char copy[MYSQL_ERRMSG_SIZE];
 
     text_clean(text_of(message), copy, sizeof(copy));
     if (code == ER_QUERY_INTERRUPTED && mysql_watch_fired(session->watch))
@@ -190,7 +194,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         if (strstr(copy, "read-only") == NULL &&
             strstr(copy, "read_only") == NULL)
             break;
-        session->broken = true; /* after a switch another server writes */
+        /* After a failover, another server takes writes. */
+        session->broken = true;
         return diag_set(diag, STATUS_LOST,
                         "the server is not accepting writes: %s (%u)", copy,
                         code);
@@ -220,7 +225,7 @@ enum status mysql_fault_handle(struct db_session *session, struct diag *diag)
                        mysql_error(session->handle), diag);
 }
 
-/* What comes in the middle of a result is known to the connection only. */
+/* An error in the middle of a result is recorded only on the connection. */
 enum status mysql_fault_statement(struct db_session *session, MYSQL_STMT *stmt,
                                   struct diag *diag)
 {

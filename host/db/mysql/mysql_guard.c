@@ -4,14 +4,14 @@
 
 #include <strings.h>
 
-/* Other words may begin no statement of a script: SET, BEGIN, COMMIT, LOCK,
- * USE, CALL, every DDL (it commits what came before) ... */
+/* A script's statement must begin with one of these words. That excludes SET,
+ * BEGIN, COMMIT, LOCK, USE, CALL and all DDL, which commits implicitly. */
 static const char *const reads[] = {"SELECT", "WITH", "VALUES", NULL};
 static const char *const writes[] = {"INSERT", "UPDATE", "DELETE", "REPLACE",
                                      NULL};
 static const char *const index_kinds[] = {"UNIQUE", "FULLTEXT", "SPATIAL",
                                           NULL};
-/* Functions that change the session or leave the database. */
+/* Functions that change the session or reach outside the database. */
 static const char *const functions[] = {
     "GET_LOCK",  "RELEASE_LOCK", "RELEASE_ALL_LOCKS",
     "LOAD_FILE", "SETVAL",       NULL};
@@ -43,8 +43,8 @@ static enum status refuse(struct text what, enum db_origin origin, bool creates,
                               "fields or tables file)");
 }
 
-/* CREATE TABLE, CREATE [kind] INDEX, CREATE VIEW; a temporary table would
- * hide another one for the rest of the session. */
+/* Accepts CREATE TABLE, CREATE [kind] INDEX and CREATE VIEW. A temporary table
+ * is refused, because it could hide a real one for the rest of the session. */
 static bool creates_table(struct mysql_scan scan)
 {
     struct mysql_token token = mysql_scan_next(&scan);
@@ -74,14 +74,14 @@ static enum status check_first(struct mysql_scan *scan, enum db_origin origin,
     return refuse(token.text, origin, creates, diag);
 }
 
-/* `last` is the token before: FOR UPDATE locks, and INSERT ... ON DUPLICATE
- * KEY UPDATE was judged by its first word. */
+/* `last` is the previous token. FOR UPDATE only locks, and INSERT ... ON
+ * DUPLICATE KEY UPDATE was already checked by its first word. */
 static bool is_forbidden(const struct mysql_token *token,
                          const struct mysql_token *last, enum db_origin origin)
 {
     if (token->kind == MYSQL_TOKEN_HIDDEN || is_one_of(token, functions))
         return true;
-    /* variables outlive the handler's call */
+    /* Variables would outlive the handler's call. */
     if (token->kind == MYSQL_TOKEN_SIGN && token->text.data[0] == '@')
         return true;
     if (mysql_scan_is(last, "INTO") &&
@@ -153,9 +153,10 @@ static struct mysql_token main_keyword(struct mysql_scan *scan)
 }
 
 /*
- * The table of an INSERT or REPLACE, behind its schema; what it is filled from
- * may be any. An UPDATE and a DELETE may name several tables and change them
- * under other names, so they have to do without the host's up to SET or WHERE.
+ * Refuses writes to host tables. For INSERT and REPLACE, only the target table
+ * counts, and the data may come from any table. UPDATE and DELETE can name
+ * several tables and use aliases, so no host table may appear before SET or
+ * WHERE.
  */
 static enum status check_targets(struct mysql_scan scan,
                                  const struct catalog_name *hosts,

@@ -3,15 +3,15 @@
 #include "base/map.h"
 #include "db/driver_bulk.h"
 
-/* Keys per statement: few sizes, so that few statements are prepared; what is
- * missing to the next size is filled up with the last key. */
+/* Keys per statement. Few sizes mean few prepared statements. A shorter list is
+ * padded with its last key. */
 static const size_t sizes[] = {1, 8, 64, 512};
 
 struct lookup {
     struct db_session *session;
     const struct db_table *table;
     const struct text *keys;
-    struct map *places; /* of the keys */
+    struct map *places; /* key -> index in `keys` */
     db_lookup_fn fn;
     void *arg;
 };
@@ -25,7 +25,7 @@ static size_t size_for(size_t count)
     return sizes[i];
 }
 
-/* The columns of the row, and behind them the key. */
+/* Selects the row's columns, followed by the key. */
 static enum status build(struct buffer *out, const struct db_table *table,
                          size_t size, struct diag *diag)
 {
@@ -64,7 +64,7 @@ static enum status give_rows(const struct lookup *lookup, struct db_rows *rows,
         int64_t place = map_get(lookup->places,
                                 mysql_value_text(rows, key_column));
 
-        if (place == MAP_ABSENT) /* the column compares loosely */
+        if (place == MAP_ABSENT) /* the column's collation is not exact */
             continue;
         status = lookup->fn(lookup->arg, (size_t)place, rows, diag);
         if (status != STATUS_OK)

@@ -7,7 +7,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#define ROW_OVERHEAD 16 /* bytes of a value in a packet besides its text */
+#define ROW_OVERHEAD 16 /* packet bytes per value, besides its text */
 
 static enum status refuse(unsigned number, const char *why, struct diag *diag)
 {
@@ -21,13 +21,13 @@ static enum status check_text(struct text text, enum db_origin origin,
         return STATUS_OK;
     if (memchr(text.data, '\0', text.len) != NULL)
         return refuse(number, "is text with a NUL byte in it", diag);
-    /* the host's own text was checked where it came in */
+    /* The host's own text was validated on input. */
     if (origin != DB_HOST && !text_utf8_valid(text))
         return refuse(number, "is text that is not valid UTF-8", diag);
     return STATUS_OK;
 }
 
-/* --- values that travel as text ------------------------------------------- */
+/* --- values sent as text -------------------------------------------------- */
 
 static struct text write_integers(struct arena *arena,
                                   const struct db_value *value)
@@ -256,7 +256,7 @@ enum status mysql_param_bind(struct db_session *session,
 
 struct column {
     struct db_session *session;
-    const struct db_value *values; /* of the first row */
+    const struct db_value *values; /* the value in the first row */
     size_t nrows;
     size_t stride;
     unsigned number;
@@ -268,8 +268,8 @@ static const struct db_value *row_of(const struct column *column, size_t row)
     return &column->values[row * column->stride];
 }
 
-/* One type for the whole column: that of its values when they agree, else
- * text, which holds every one of them exactly. */
+/* Returns the type that all values of the column share, or else text, which
+ * represents each of them exactly. */
 static enum db_type common_type(const struct column *column)
 {
     enum db_type common = DB_NULL;
@@ -354,7 +354,7 @@ static enum status bind_texts(const struct column *column, enum db_type type,
 static enum status bind_numbers(const struct column *column, enum db_type type,
                                 MYSQL_BIND *bind, struct diag *diag)
 {
-    /* all three arrays have the same layout: values of 8 bytes or of one */
+    /* One allocation serves all three types, whose values take 8 bytes or 1. */
     int64_t *integers = arena_alloc(&column->session->params,
                                     column->nrows * sizeof(*integers));
     double *numbers = (double *)integers;

@@ -8,9 +8,8 @@
 #include <stdio.h>
 
 /*
- * Statements go out without waiting for the answer of the one before, up to
- * this many: the answers must fit into the buffers between server and host,
- * or both would wait for each other.
+ * Maximum number of statements sent before reading their answers. The answers
+ * must fit into the socket buffers, or server and host would deadlock.
  */
 #define UNANSWERED_MAX 64
 
@@ -18,10 +17,10 @@
 #define PART_ROWS  4096
 #define PART_BYTES (4u << 20)
 
-#define ORDER_MAX 1024 /* marks of a bulk statement */
+#define ORDER_MAX 1024 /* maximum parameters per row of a bulk statement */
 
 struct sent {
-    size_t item;                       /* in the queue */
+    size_t item;                       /* index in the queue */
     struct mysql_statement *statement; /* in use until it is answered */
     int64_t expect;                    /* rows, or DB_ANY_ROWS */
     const struct db_value *row;        /* the only row of a bulk, or NULL */
@@ -35,7 +34,7 @@ struct run {
     size_t nsent;
     size_t failed;
     enum status status; /* the first failure */
-    int64_t failed_at;  /* clock_monotonic, when that came in */
+    int64_t failed_at;  /* clock_monotonic of that failure */
     struct diag *diag;
 };
 
@@ -48,7 +47,7 @@ static void fail(struct run *run, size_t item, enum status status)
 
 /* --- answers -------------------------------------------------------------- */
 
-/* A key column tells which row it was; values of others may be private. */
+/* Names the row by a key column, because other values may be private. */
 static enum status row_changed(const struct db_table *table,
                                const struct db_value *row, struct diag *diag)
 {
@@ -108,11 +107,11 @@ static void take_answer(struct run *run, const struct sent *sent)
         unsigned code = mysql_errno(handle);
 
         if (run->status != STATUS_OK)
-            return; /* what follows the first failure tells nothing */
+            return; /* errors after the first failure are irrelevant */
         status = mysql_fault_handle(run->session, run->diag);
         explain_upsert(&run->queue[sent->item], code, run->diag);
     } else if (mysql_field_count(handle) > 0) {
-        run->session->broken = true; /* rows that nobody can read now */
+        run->session->broken = true; /* its rows cannot be read any more */
         status = diag_set(run->diag, STATUS_PERMANENT,
                           "a queued statement returned rows");
     } else if (run->status == STATUS_OK) {
@@ -125,9 +124,10 @@ static void take_answer(struct run *run, const struct sent *sent)
 }
 
 /*
- * What is under way behind a failure may take as long again, each statement of
- * it: when a lock was waited for in vain (mysql_fault gives up by itself) or
- * the time limit was met. Behind a deadlock the locks are free, or soon.
+ * Whether to drop the connection instead of reading the answers after a
+ * failure. After a lock timeout (which mysql_fault handles) or a time limit,
+ * each remaining statement may take just as long. After a deadlock, the locks
+ * are free or soon will be.
  */
 static bool gives_up(const struct run *run)
 {
@@ -140,8 +140,8 @@ static bool gives_up(const struct run *run)
 }
 
 /*
- * Reads what is unanswered. What was sent behind a deadlock began a transaction
- * of its own and is rolled back with it. A connection that is given up the
+ * Reads the outstanding answers. Statements sent after a deadlock started a new
+ * transaction, which is rolled back too. If the connection is dropped, the
  * server rolls back.
  */
 static void drain(struct run *run)
@@ -174,8 +174,8 @@ static void drain(struct run *run)
 
 /* --- sending -------------------------------------------------------------- */
 
-/* A statement that is under way already, one from the cache, or a new one, for
- * which nothing may be unanswered. */
+/* Reuses a statement that is already being sent, or a cached one. Preparing a
+ * new one first requires reading all outstanding answers. */
 static enum status take(struct run *run, const struct db_sql *sql,
                         const struct db_value *params, size_t nparams,
                         struct mysql_statement **statement)
@@ -198,7 +198,7 @@ static enum status take(struct run *run, const struct db_sql *sql,
                             run->diag);
 }
 
-/* Given back unless it is under way. */
+/* Returns the statement to the cache, unless its answer is outstanding. */
 static void untake(struct run *run, struct mysql_statement *statement)
 {
     for (size_t i = 0; i < run->nsent; i++) {
@@ -223,7 +223,7 @@ static enum status send(struct run *run, const struct sent *sent)
         status = mysql_fault_statement(session, stmt, run->diag);
     (void)mysql_options(session->handle, MARIADB_OPT_SKIP_READ_RESPONSE, &off);
     if (status != STATUS_OK) {
-        session->broken = true; /* who knows how much of it has left */
+        session->broken = true; /* part of it may have been sent */
         untake(run, sent->statement);
         return status;
     }
@@ -233,7 +233,7 @@ static enum status send(struct run *run, const struct sent *sent)
     return run->status;
 }
 
-/* A statement with a result cannot be answered out of its own call. */
+/* A statement with a result cannot be pipelined, so it runs on its own. */
 static enum status run_with_result(struct run *run, size_t index,
                                    struct mysql_statement *statement)
 {
@@ -292,7 +292,7 @@ static enum status row_too_large(struct run *run, const struct db_table *table,
     return mysql_fault_size(run->session, what, size, run->diag);
 }
 
-/* How many rows from `first` on make the next part. */
+/* Counts the rows, starting at `first`, that fit into the next part. */
 static enum status part_rows(struct run *run, const struct db_queued *item,
                              size_t first, size_t limit, size_t *count)
 {
@@ -322,7 +322,8 @@ static enum status part_rows(struct run *run, const struct db_queued *item,
     return STATUS_OK;
 }
 
-/* Without array binding, whose reply lacks the number of matched rows. */
+/* Sends one row without array binding, because the reply to an array lacks the
+ * number of matched rows. */
 static enum status send_row(struct run *run, struct sent *sent,
                             const struct db_sql *sql,
                             const struct db_value *row, const size_t *order)
@@ -553,7 +554,8 @@ enum status mysql_queue_run(struct db_session *session,
         if (status != STATUS_OK && run.status == STATUS_OK) {
             struct diag first = *diag;
 
-            /* an answer that is still to come may be an earlier failure */
+            /* An outstanding answer may be an earlier failure, which takes
+             * precedence. */
             drain(&run);
             if (run.status == STATUS_OK) {
                 *diag = first;

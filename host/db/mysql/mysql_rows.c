@@ -6,7 +6,7 @@ struct mysql_saved {
     struct mysql_saved *next;
     struct saved_cell {
         union mysql_number value;
-        const char *text; /* of `length` bytes, when the cell is one */
+        const char *text; /* `length` bytes, for a text cell */
         unsigned long length;
         my_bool is_null;
     } cells[];
@@ -92,7 +92,8 @@ static void end(struct mysql_rows *rows)
 
     if (rows->statement == NULL)
         return;
-    /* freed is what is on its way, whosever it is */
+    /* Releasing the statement discards any streaming rows, even another
+     * result's, so read those first. */
     if (rows->session->streaming != rows)
         mysql_rows_settle(rows->session);
     while (*at != rows)
@@ -160,7 +161,7 @@ static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
     return mysql_fault_statement(rows->session, rows->statement->handle, diag);
 }
 
-/* --- rows read ahead ------------------------------------------------------ */
+/* --- buffered rows -------------------------------------------------------- */
 
 static void save(struct mysql_rows *rows)
 {
@@ -206,7 +207,8 @@ static void load(struct mysql_rows *rows)
     rows->saved = saved->next;
 }
 
-/* The texts of the row in hand stay where they are: somebody may hold them. */
+/* The current row's buffers are preserved, because the caller may still point
+ * into them. */
 void mysql_rows_settle(struct db_session *session)
 {
     struct mysql_rows *rows = session->streaming;

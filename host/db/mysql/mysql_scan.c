@@ -19,7 +19,7 @@ static bool is_digit(char c)
     return c >= '0' && c <= '9';
 }
 
-/* Bytes above 127 belong to letters of names. */
+/* Bytes above 127 count as letters in names. */
 static bool is_word(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) ||
@@ -68,7 +68,7 @@ static void skip_quoted(struct mysql_scan *scan)
     }
 }
 
-/* Passes white space and comments; true at a comment that is executed. */
+/* Skips white space and comments. Returns true at an executable comment. */
 static bool skip_blank(struct mysql_scan *scan)
 {
     while (scan->at < scan->end) {
@@ -179,7 +179,7 @@ static struct text trim(const char *start, const char *end)
     return (struct text){start, (size_t)(end - start)};
 }
 
-/* At `DELIMITER x`: takes it and the line. */
+/* Consumes a `DELIMITER x` line, if there is one. */
 static bool take_delimiter(struct mysql_scan *scan, struct text *delimiter)
 {
     struct mysql_scan ahead = *scan;

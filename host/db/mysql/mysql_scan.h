@@ -1,9 +1,9 @@
 /*
- * MySQL scan -- takes SQL apart into tokens, as far as the driver must know
- * it: where parameters stand, where a statement ends, what it begins with.
+ * MySQL scan -- a tokenizer for the driver's needs: finding parameters, the end
+ * of a statement and its first keyword.
  *
- * It knows the SQL of the host's sessions: ANSI_QUOTES, so "name" is a name,
- * and NO_BACKSLASH_ESCAPES, so a backslash is a letter like any other.
+ * It assumes the host's SQL mode: "name" is a name (ANSI_QUOTES), and a
+ * backslash is an ordinary character (NO_BACKSLASH_ESCAPES).
  */
 #ifndef HOST_DB_MYSQL_MYSQL_SCAN_H
 #define HOST_DB_MYSQL_MYSQL_SCAN_H
@@ -32,29 +32,29 @@ struct mysql_scan {
     const char *end;
 };
 
-/** The next token; white space and comments are passed over. */
+/** Returns the next token, skipping white space and comments. */
 struct mysql_token mysql_scan_next(struct mysql_scan *scan);
 
 /** Whether a token is this keyword, in any case. */
 bool mysql_scan_is(const struct mysql_token *token, const char *word);
 
-/** Numbers of the parameters in the order of their marks, from 0. */
+/** The zero-based parameter number of each `?`, in text order. */
 struct mysql_marks {
     unsigned *numbers;
-    size_t count; /* of marks */
+    size_t count; /* number of marks */
     size_t capacity;
     size_t nparams; /* the highest number plus one */
 };
 
-/** Appends the text with every ?n as a plain ?. A mark without a number is
- * the next one. */
+/** Appends the text with every ?n replaced by a plain ?. A `?` without a number
+ * takes the next unused one. */
 void mysql_scan_marks(struct text sql, struct buffer *out,
                       struct mysql_marks *marks);
 
 /**
- * The next statement of a script: *at goes behind it, *statement is without
- * the delimiter; false at the end. `DELIMITER x` on a line of its own changes
- * the delimiter, as in the client program.
+ * Finds a script's next statement, without its delimiter, and moves *at past
+ * it. Returns false at the end. `DELIMITER x` on its own line changes the
+ * delimiter, as in the mysql client.
  */
 bool mysql_scan_statement(struct text script, size_t *at,
                           struct text *delimiter, struct text *statement);
@@ -62,10 +62,10 @@ bool mysql_scan_statement(struct text script, size_t *at,
 struct catalog_name; /* db/catalog.h */
 
 /**
- * mysql_guard.c: PERMANENT when a script may not run this: whatever touches
- * the session, the transaction or the existence of tables, and what writes a
- * table of the host (the values of `hosts`, which may be NULL). `creates`: a
- * script of DDL, which may create tables, indexes and views.
+ * In mysql_guard.c. Returns PERMANENT if a script may not run the statement,
+ * because it changes the session, transaction or schema, or writes a host table
+ * (the values of `hosts`, which may be NULL). `creates` is for DDL scripts,
+ * which may create tables, indexes and views.
  */
 enum status mysql_guard(struct text sql, enum db_origin origin, bool creates,
                         const struct catalog_name *hosts,

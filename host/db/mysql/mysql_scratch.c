@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <unistd.h>
 
-/* What a scratch database is called; nothing else is ever dropped. */
+/* Name prefix of scratch databases. No other database is ever dropped. */
 #define PREFIX "moontide_scratch_"
 
-/* The URL with another database in it. */
+/* Appends the URL with its database replaced. */
 static void write_url(const char *url, const char *database, struct buffer *out)
 {
     const char *start = strstr(url, "://") + 3;

@@ -9,7 +9,7 @@
 
 struct mysql_server {
     struct db_dialect dialect;
-    unsigned long oldest;    /* as mysql_get_server_version counts */
+    unsigned long oldest;    /* in the format of mysql_get_server_version */
     const char *collation;   /* compares bytes, including trailing spaces */
     const char *key_type;    /* for error messages */
     const char *isolation;   /* the name of the session variable */

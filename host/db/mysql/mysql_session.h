@@ -1,27 +1,27 @@
 /*
- * MySQL session -- what the files of the MySQL driver share: the session, and
- * the few functions that cross their borders. Nobody outside of
- * host/db/mysql*.c includes this.
+ * MySQL session -- the session and the functions that the files of the MySQL
+ * driver share. Only this folder includes it.
  *
- * mysql.c            transactions, the driver's table
- * mysql_connect.c    a connection and its settings
- * mysql_fault.c      the server's codes become the host's statuses
- * mysql_cache.c      prepared statements
- * mysql_param.c      parameters
- * mysql_statement.c  execute, scripts of statements
- * mysql_rows.c       results and their values
- * mysql_bulk.c       texts of bulk statements
- * mysql_queue.c      sends the queue
- * mysql_lookup.c     rows of many keys
- * mysql_shape.c      tables of a shape
- * mysql_scratch.c    databases for tests
- * mysql_scan.c, mysql_guard.c, mysql_url.c, mysql_server.c and mysql_watch.c
- * have headers of their own
+ *   mysql.c            transactions, the driver's table
+ *   mysql_connect.c    a connection and its settings
+ *   mysql_fault.c      maps error codes to statuses
+ *   mysql_cache.c      prepared statements
+ *   mysql_param.c      parameters
+ *   mysql_statement.c  single statements and scripts
+ *   mysql_rows.c       results
+ *   mysql_value.c      typed reads of a row
+ *   mysql_bulk.c       the text of bulk statements
+ *   mysql_queue.c      sends the queue
+ *   mysql_lookup.c     reads the rows of many keys
+ *   mysql_shape.c      creates and describes tables
+ *   mysql_scratch.c    databases for tests
  *
- * The session is never in autocommit mode. Statements of a transaction go out
- * many at a time, and some errors end the transaction; what then still comes
- * in begins another one, which is rolled back, too, instead of being committed
- * one by one.
+ * The other files have their own headers.
+ *
+ * The session never uses autocommit. Statements are sent many at a time, and
+ * some errors end the transaction. The statements that follow such an error
+ * then start a new transaction, which is rolled back too. With autocommit, each
+ * of them would commit.
  */
 #ifndef HOST_DB_MYSQL_MYSQL_SESSION_H
 #define HOST_DB_MYSQL_MYSQL_SESSION_H
@@ -43,27 +43,27 @@
 #define MYSQL_CACHE_MAX  128 /* prepared statements kept per session */
 #define MYSQL_LISTED_MAX 256 /* rows per statement without array binding */
 
-/* Seconds. A connection whose other end is gone is noticed after the answer
- * of the longest statement is overdue, and the server gives the locks of a
- * host free that has gone silent. */
+/* Time limits in seconds. A dead server is noticed once the answer to the
+ * longest allowed statement is overdue. The server releases the locks of a host
+ * that stays silent. */
 #define MYSQL_STATEMENT_SECONDS 60
 #define MYSQL_ANSWER_SECONDS    75
 #define MYSQL_SILENCE_SECONDS   120
 
-struct mysql_cell;  /* mysql_rows.c: one column's buffer */
-struct mysql_saved; /* mysql_rows.c: a row that was read ahead */
+struct mysql_cell;  /* mysql_cell.h: one column's buffer */
+struct mysql_saved; /* mysql_rows.c: a buffered row */
 
 struct mysql_statement {
     MYSQL_STMT *handle;
-    struct text text; /* own copy: `text` of a script does not live on */
+    struct text text; /* a copy, because a script's text is temporary */
     uint64_t hash;
     enum db_origin origin;
-    bool cached; /* false: gone when it is released */
+    bool cached; /* if false, it is freed on release */
     bool in_use;
     uint64_t used; /* time of last use, counted in statements */
     struct mysql_marks marks;
     enum db_type *types; /* bound so far; NULL unless the server keeps them */
-    bool gives_rows;     /* the answer is more than a number of rows */
+    bool gives_rows;     /* returns a result set, not just a row count */
     struct mysql_cell *cells; /* one per column of the result */
     MYSQL_BIND *binds;
     size_t ncells;
@@ -75,11 +75,11 @@ struct mysql_rows {
     struct mysql_statement *statement; /* NULL: ended with its transaction */
     struct mysql_rows *next;           /* list of open results */
     bool ended;
-    struct mysql_saved *saved; /* what is left, read ahead */
+    struct mysql_saved *saved; /* the remaining rows, if they were buffered */
     struct mysql_saved **last_saved;
-    struct arena arena;    /* of `saved` */
-    enum status after;     /* what comes behind the saved rows */
-    struct diag after_why; /* when that is a failure */
+    struct arena arena;    /* holds `saved` */
+    enum status after;     /* status to return after the saved rows */
+    struct diag after_why; /* its message, if it is a failure */
 };
 
 struct db_session {
@@ -90,34 +90,36 @@ struct db_session {
     struct mysql_url url;
     bool read_only;
     int64_t busy_timeout;
-    int64_t silence; /* in a transaction, microseconds; 0: the usual */
+    /* Idle limit in a transaction, in microseconds; 0: default. */
+    int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
     uint64_t packet_max; /* the server's max_allowed_packet */
     bool counts_changed; /* a pooler has dropped CLIENT_FOUND_ROWS */
     uint64_t recount; /* hash of a bulk statement that missed rows; 0: none */
 
-    bool in_transaction; /* as the core believes */
+    bool in_transaction; /* the core's view; see `gone` */
     bool schema;         /* begun by begin_schema: DDL is allowed */
-    bool touched;        /* something was sent that needs an end */
+    bool touched;        /* a COMMIT or ROLLBACK is needed */
     bool gone;           /* the server has rolled the transaction back */
     bool broken;         /* unusable: reconnect */
     size_t unanswered;   /* statements that were sent and not answered */
 
-    int64_t deadline;   /* clock_monotonic; 0: none */
-    int64_t time_limit; /* microseconds, as the server has it; 0: the usual */
+    int64_t deadline; /* clock_monotonic; 0: none */
+    /* The server's current limit in microseconds; 0: default. */
+    int64_t time_limit;
 
     struct mysql_statement *cache[MYSQL_CACHE_MAX];
     uint64_t uses;
     struct mysql_rows *open;      /* results that hold a statement */
-    struct mysql_rows *streaming; /* the one whose rows are on their way */
-    struct arena params;          /* values of the statement under way */
-    struct buffer text;           /* statements built here */
+    struct mysql_rows *streaming; /* the result that is still being received */
+    struct arena params;          /* values of the statement being sent */
+    struct buffer text;           /* scratch space for building statements */
     int64_t round_trips;
 };
 
 /* --- mysql_connect.c ------------------------------------------------------ */
 
-/** Connects, sets the session up and reads it back. */
+/** Connects, applies the session settings and verifies them. */
 enum status mysql_connect_open(struct db_session *session,
                                struct diag *diag) MUST_CHECK;
 void mysql_connect_close(struct db_session *session);
@@ -129,16 +131,17 @@ MYSQL *mysql_connect_plain(const struct mysql_url *url);
 void mysql_connect_revive(struct db_session *session);
 /** Arms the watch with the current time limit. */
 void mysql_connect_watch(struct db_session *session);
-/** For statements of a script the server's time limit is set to what is left
- * of the deadline, for the host's own to the usual one. */
+/** Sets the server's time limit: to the time left until the deadline for a
+ * script's statement, and to the default for the host's. */
 enum status mysql_connect_limit(struct db_session *session,
                                 enum db_origin origin,
                                 struct diag *diag) MUST_CHECK;
 
 /* --- mysql_fault.c -------------------------------------------------------- */
 
-/** Turns an error of the server or the client into a status and a sentence.
- * After 1205 the whole transaction is rolled back, as 1213 does by itself. */
+/** Turns a server or client error into a status and a message. After a lock
+ * timeout (1205) it rolls back the whole transaction, as the server does after
+ * a deadlock (1213). */
 enum status mysql_fault(struct db_session *session, unsigned code,
                         const char *message, struct diag *diag);
 /** The same for the last call of the connection, or of a statement. */
@@ -155,13 +158,12 @@ enum status mysql_fault_size(const struct db_session *session, const char *what,
 bool mysql_cache_matches(const struct mysql_statement *statement,
                          const struct db_sql *sql,
                          const struct db_value *params, size_t nparams);
-/** A statement that is prepared already and free, or NULL; taken when it is
- * found. */
+/** Takes a matching prepared statement that is not in use, or returns NULL. */
 struct mysql_statement *mysql_cache_find(struct db_session *session,
                                          const struct db_sql *sql,
                                          const struct db_value *params,
                                          size_t nparams);
-/** Finds or prepares. Every statement taken is given back exactly once. */
+/** Takes a cached statement or prepares one. Give each back exactly once. */
 enum status mysql_cache_take(struct db_session *session,
                              const struct db_sql *sql,
                              const struct db_value *params, size_t nparams,
@@ -169,7 +171,8 @@ enum status mysql_cache_take(struct db_session *session,
                              struct diag *diag) MUST_CHECK;
 void mysql_cache_give(struct db_session *session,
                       struct mysql_statement *statement);
-/** The same, and forgets it: its preparation is out of date. */
+/** Like mysql_cache_give, but also removes the stale statement from the
+ * cache. */
 void mysql_cache_drop(struct db_session *session,
                       struct mysql_statement *statement);
 void mysql_cache_clear(struct db_session *session);
@@ -182,15 +185,15 @@ enum status mysql_param_bind(struct db_session *session,
                              struct mysql_statement *statement,
                              const struct db_value *params, size_t nparams,
                              struct diag *diag) MUST_CHECK;
-/** Bytes that a value takes in a packet, roughly and never too few. */
+/** Returns an upper estimate of a value's size in a packet, in bytes. */
 uint64_t mysql_param_size(const struct db_value *value);
 /** Copies rows into `arena`. Columns of mixed types get one type, so that few
  * statements are prepared. */
 struct db_value *mysql_param_unify(struct arena *arena,
                                    const struct db_value *values, size_t nrows,
                                    size_t ncolumns);
-/** Binds `nrows` rows of `ncolumns` values for one bulk execution; `order`
- * tells the column of each mark. */
+/** Binds `nrows` rows of `ncolumns` values for one bulk execution. `order`
+ * gives the column of each `?`. */
 enum status mysql_param_bind_rows(struct db_session *session,
                                   struct mysql_statement *statement,
                                   const struct db_value *values, size_t nrows,
@@ -199,18 +202,18 @@ enum status mysql_param_bind_rows(struct db_session *session,
 
 /* --- mysql_statement.c ---------------------------------------------------- */
 
-/** Runs a text without parameters and without a result. */
+/** Runs a statement that has no parameters and no result. */
 enum status mysql_statement_run(struct db_session *session, const char *text,
                                 struct diag *diag) MUST_CHECK;
-/** Sends two of them in one round trip. */
+/** Runs two such statements in one round trip. */
 enum status mysql_statement_run_two(struct db_session *session,
                                     const char *first, const char *second,
                                     struct diag *diag) MUST_CHECK;
 /** Executes a bound statement within the time limit. */
 enum status mysql_statement_start(struct db_session *session, MYSQL_STMT *stmt,
                                   struct diag *diag) MUST_CHECK;
-/** Runs a taken statement with the bound values; without `affected` the
- * result, if it has one, waits for the caller. */
+/** Runs one statement with these parameters and discards any result. `affected`
+ * may be NULL. */
 enum status mysql_statement_execute(struct db_session *session,
                                     const struct db_sql *sql,
                                     const struct db_value *params,
@@ -235,8 +238,8 @@ enum status mysql_rows_query(struct db_session *session,
 enum status mysql_rows_next(struct db_rows *rows, bool *more,
                             struct diag *diag) MUST_CHECK;
 void mysql_rows_close(struct db_rows *rows);
-/** Reads the rows that are on their way into memory: the connection is needed
- * for something else. Called before anything is sent. */
+/** Buffers the rest of the streaming result, to free the connection. Call it
+ * before sending anything. */
 void mysql_rows_settle(struct db_session *session);
 /** Ends every open result; their owners still close them. */
 void mysql_rows_end_all(struct db_session *session);
@@ -255,8 +258,8 @@ struct uuid mysql_value_uuid(struct db_rows *rows, size_t column);
 
 /* --- mysql_bulk.c --------------------------------------------------------- */
 
-/** Builds the statement of a bulk into session->text; `order` takes the column
- * of each mark, `norder` their number. */
+/** Builds a bulk statement in session->text. `order` receives the column of
+ * each `?`, and *norder their count. */
 enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
                             const struct db_table *table, size_t *order,
                             size_t *norder, struct diag *diag) MUST_CHECK;
@@ -271,7 +274,7 @@ void mysql_bulk_rows_text(const struct db_queued *item,
 
 /* --- mysql_queue.c -------------------------------------------------------- */
 
-/** Runs queued statements in order; *failed is the index of the bad one. */
+/** Runs queued statements in order. *failed is the index of a failed one. */
 enum status mysql_queue_run(struct db_session *session,
                             const struct db_queued *queue, size_t count,
                             size_t *failed, struct diag *diag) MUST_CHECK;
@@ -300,8 +303,8 @@ const char *mysql_shape_fits(const struct db_session *session,
 
 /* --- mysql_scratch.c ------------------------------------------------------ */
 
-/** Makes a database for a test and appends its URL; without `out` drops the
- * one of the URL. */
+/** Creates a test database and appends its URL. If `out` is NULL, it drops the
+ * URL's database instead. */
 enum status mysql_scratch(const char *url, struct buffer *out,
                           struct diag *diag) MUST_CHECK;
 

@@ -7,16 +7,15 @@
 #include <strings.h>
 
 #define TEXT_CHARS     255
-#define FRACTION       6  /* digits of a second */
-#define DECIMAL_DIGITS 65 /* what the server's DECIMAL holds */
+#define FRACTION       6  /* fractional digits of a second */
+#define DECIMAL_DIGITS 65 /* the limit of the server's DECIMAL */
 #define DECIMAL_SCALE  38
-#define PREFIX_CHARS   191 /* of a long text in a plain index */
-#define INDEXES_MAX    63  /* of a table, besides its primary key */
+#define PREFIX_CHARS   191 /* indexed prefix of a long text */
+#define INDEXES_MAX    63  /* per table, besides the primary key */
 
 #define EXACT "CHARACTER SET utf8mb4 COLLATE %s"
 
-/* --- from a shape to DDL --------------------------------------------------
- * Names in backquotes, which every mode takes: a person may run it, too. */
+/* --- from a shape to DDL -------------------------------------------------- */
 
 static void print_type(const struct mysql_server *server,
                        const struct db_shape_column *column, struct buffer *out)
@@ -95,8 +94,7 @@ static void print_index(const struct mysql_server *server,
     buffer_append_char(out, ')');
 }
 
-/* The indexes belong to the statement, because each statement of DDL commits:
- * there is no table without them. */
+/* Backquotes work in every SQL mode, so a user can run the printed DDL too. */
 void mysql_shape_name(const char *name, struct buffer *out)
 {
     buffer_printf(out, "`%s`", name);
@@ -118,7 +116,9 @@ void mysql_shape_print(const struct db_session *session,
         indexes += column.unique && !column.primary;
     }
     driver_shape_print_key(shape, '`', out);
-    /* Unique indexes are constraints. The others get the remaining slots. */
+    /* The indexes are part of CREATE TABLE, because each DDL statement commits.
+     * Unique indexes are constraints, and the others get the remaining
+     * slots. */
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column column = stored_column(shape, i);
 
@@ -160,7 +160,7 @@ enum status mysql_shape_create(struct db_session *session,
                                mysql_statement_script, diag);
 }
 
-/* --- and back ------------------------------------------------------------- */
+/* --- from a table to a shape ---------------------------------------------- */
 
 static bool ends_with(const char *text, const char *end)
 {
@@ -176,7 +176,7 @@ static bool counts_spaces(const char *collation)
            ends_with(collation, "0900_bin");
 }
 
-/* Of a column with text: exact when no two different texts are equal. */
+/* Classifies a text column. Only a binary collation compares exactly. */
 static enum db_kind text_kind(int64_t chars, const char *collation)
 {
     if (!ends_with(collation, "_bin") && strcmp(collation, "binary") != 0)
@@ -330,7 +330,7 @@ enum status mysql_shape_describe(struct db_session *session, const char *name,
     return STATUS_OK;
 }
 
-/* --- does it fit? --------------------------------------------------------- */
+/* --- column compatibility ------------------------------------------------- */
 
 static bool holds_decimal(const struct db_shape_column *wanted,
                           const struct db_shape_column *actual)

@@ -37,7 +37,7 @@ enum status mysql_statement_run_two(struct db_session *session,
     return status;
 }
 
-/* A result that nobody asked for is read to its end: an error may be there. */
+/* Reads an unwanted result to its end, because it may end with an error. */
 static enum status drop_result(struct db_session *session, MYSQL_STMT *stmt,
                                int64_t *rows, struct diag *diag)
 {
@@ -48,7 +48,8 @@ static enum status drop_result(struct db_session *session, MYSQL_STMT *stmt,
     return STATUS_OK;
 }
 
-/* The rows of INSERT ... RETURNING were touched, those of a SELECT were not. */
+/* The rows returned by INSERT ... RETURNING count as affected; those of a
+ * SELECT do not. */
 bool mysql_statement_writes(struct text sql)
 {
     struct mysql_scan scan = {sql.data, sql.data + sql.len};
@@ -131,7 +132,8 @@ enum status mysql_statement_execute(struct db_session *session,
     status = mysql_param_bind(session, statement, params, nparams, diag);
     if (status == STATUS_OK)
         status = execute(session, statement, affected, diag);
-    /* after an error amid its rows the library would wait for the others */
+    /* After an error in the middle of a result, the library would wait for the
+     * remaining rows. */
     if (status != STATUS_OK && statement->gives_rows)
         mysql_cache_drop(session, statement);
     else

@@ -34,7 +34,7 @@ static int hex_digit(char c)
     return -1;
 }
 
-/* `what` names the part, because its text may be the password. */
+/* Errors name the part with `what`, because its text may be the password. */
 static enum status decode(struct mysql_url *parsed, struct text raw,
                           const char *what, const char **out, struct diag *diag)
 {
@@ -67,7 +67,8 @@ static enum status decode(struct mysql_url *parsed, struct text raw,
     return STATUS_OK;
 }
 
-/* The part up to one of `ends`; *text goes behind it (and on the end sign). */
+/* Returns the text before the first character in `ends`, and advances *text to
+ * that character. */
 static struct text take_until(struct text *text, const char *ends)
 {
     struct text part = {text->data, 0};
@@ -180,7 +181,7 @@ enum option_kind { OPTION_TEXT, OPTION_TIMEOUT, OPTION_TLS, OPTION_VERIFY };
 static const struct {
     const char *name; /* with _ for - */
     enum option_kind kind;
-    size_t offset; /* OPTION_TEXT: of the const char * */
+    size_t offset; /* OPTION_TEXT: offset of the string field */
 } options[] = {
     {"user", OPTION_TEXT, offsetof(struct mysql_url, user)},
     {"password", OPTION_TEXT, offsetof(struct mysql_url, password)},
@@ -300,7 +301,7 @@ static enum status parse_options(struct mysql_url *parsed, struct text rest,
     return status;
 }
 
-/* --- the whole ------------------------------------------------------------ */
+/* --- the whole URL -------------------------------------------------------- */
 
 static enum status check(const struct mysql_url *parsed, struct diag *diag)
 {

@@ -1,18 +1,19 @@
 /*
- * MySQL URL -- mysql://user:password@host:port/database?options, taken apart.
+ * MySQL URL -- parses mysql://user:password@host:port/database?options.
  *
- * mariadb:// is the same. Every part may be percent-encoded. Without a host
- * the server is reached by its socket, with one by TCP, `localhost` included.
+ * mariadb:// is equivalent. Every part may be percent-encoded. A URL without a
+ * host uses the Unix socket. Any host, including `localhost`, uses TCP. The
+ * options are:
  *
- *   user, password          as well as before the @
- *   socket                  path of the server's socket
- *   connect_timeout         seconds, 1 to 3600
- *   ssl-mode                disabled, preferred, required, verify_ca,
- *                           verify_identity
- *   tls_verify              true: the same as ssl-mode=verify_identity
- *   ssl_ca, ssl_cert, ssl_key   files
+ *   user, password             alternatives to the part before the @
+ *   socket                     path of the server's socket
+ *   connect_timeout            seconds, 1 to 3600
+ *   ssl-mode                   disabled, preferred, required, verify_ca or
+ *                              verify_identity
+ *   tls_verify                 true is the same as ssl-mode=verify_identity
+ *   ssl_ca, ssl_cert, ssl_key  files
  *
- * `-` and `_` in a name are one, and case does not matter.
+ * Option names ignore case, and treat `-` and `_` as equal.
  */
 #ifndef HOST_DB_MYSQL_MYSQL_URL_H
 #define HOST_DB_MYSQL_MYSQL_URL_H
@@ -21,19 +22,19 @@
 #include "base/status.h"
 
 enum mysql_tls {
-    MYSQL_TLS_PREFERRED, /* when the server can */
+    MYSQL_TLS_PREFERRED, /* if the server supports it */
     MYSQL_TLS_DISABLED,
     MYSQL_TLS_REQUIRED,
     MYSQL_TLS_VERIFY_CA,       /* signed by ssl_ca */
-    MYSQL_TLS_VERIFY_IDENTITY, /* ... and for this host */
+    MYSQL_TLS_VERIFY_IDENTITY, /* and issued for this host */
 };
 
-/** Strings are NULL when the URL does not say; all live in `arena`. */
+/** Strings live in `arena`, and are NULL if the URL omits them. */
 struct mysql_url {
     const char *user;
     const char *password;
     const char *host; /* IPv6 without its brackets */
-    unsigned port;    /* 0: the usual one */
+    unsigned port;    /* 0: the default */
     const char *database;
     const char *socket;
     unsigned connect_timeout; /* seconds */
@@ -44,12 +45,12 @@ struct mysql_url {
     struct arena arena;
 };
 
-#define MYSQL_URL_CONNECT_TIMEOUT 10u /* seconds, when the URL does not say */
+#define MYSQL_URL_CONNECT_TIMEOUT 10u /* default, in seconds */
 
 bool mysql_url_accepts(const char *url);
 
-/** CONFIG says what is wrong and never shows the password. `parsed` must be
- * freed whatever the outcome. */
+/** CONFIG for an invalid URL; the message never shows the password. Free
+ * `parsed` even after a failure. */
 enum status mysql_url_parse(const char *url, struct mysql_url *parsed,
                             struct diag *diag) MUST_CHECK;
 void mysql_url_free(struct mysql_url *parsed);

@@ -14,7 +14,7 @@ static bool beyond_64_bits(const struct mysql_cell *cell)
     return cell->is_unsigned && cell->value.integer < 0;
 }
 
-/* Whole numbers come as DECIMAL from a sum, and as BIT from a flag. */
+/* Integers may also arrive as DECIMAL (from a sum) or as BIT (from a flag). */
 static bool as_integer(const struct mysql_cell *cell, int64_t *value)
 {
     struct text text = text_of_cell(cell);
@@ -40,7 +40,8 @@ static bool as_integer(const struct mysql_cell *cell, int64_t *value)
             __builtin_sub_overflow(*value, digit, value))
             return false;
     }
-    /* built below zero, where the smallest number has its place */
+    /* The value was accumulated as a negative number, so that INT64_MIN
+     * fits. */
     return negative || !__builtin_sub_overflow(INT64_C(0), *value, value);
 }
 

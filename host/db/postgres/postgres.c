@@ -84,7 +84,7 @@ static bool roll_back(struct db_session *session)
     enum status status;
 
     forget_transaction(session);
-    if (session->in_flight) /* of this transaction nothing was sent */
+    if (session->in_flight) /* this transaction has sent nothing */
         return true;
     session->deadline = 0; /* it must not be interrupted */
     if (session->conn == NULL || PQstatus(session->conn) == CONNECTION_BAD)
@@ -113,7 +113,7 @@ static enum status run(struct db_session *session,
     return status;
 }
 
-/* A pooler may give the two parts of such a pipeline to different servers. */
+/* A pooler may send the two parts of such a pipeline to different servers. */
 static bool leaves(const struct db_session *session)
 {
     return session->prepare;
@@ -129,7 +129,7 @@ static enum status answer(struct db_session *session, size_t *failed,
                           "the connection to the database is lost");
     else if (session->in_flight)
         status = postgres_pipe_answer(session, failed, diag);
-    /* somebody may have altered a table */
+    /* A table may have been altered. */
     if (status == STATUS_PERMANENT)
         postgres_columns_forget(session);
     return status;
@@ -150,7 +150,8 @@ static struct db_rows *announced(struct db_session *session,
     return NULL;
 }
 
-/* Nobody waits for a savepoint: it goes out in front of what comes next. */
+/* Defers a savepoint command to the start of the next pipeline, which saves a
+ * round trip. */
 static enum status add_step(struct db_session *session, const char *what,
                             int depth, struct diag *diag)
 {

@@ -1,30 +1,29 @@
 /*
- * PostgreSQL -- what the files of the PostgreSQL driver share: the session,
- * and the functions that cross their borders. Nobody outside of
- * host/db/postgres*.c includes this.
+ * PostgreSQL -- the session and the functions that the files of the PostgreSQL
+ * driver share. Only this folder includes it.
  *
- * postgres.c            transactions, the driver's table
- * postgres_connect.c    opening the connection, its settings
- * postgres_error.c      SQLSTATEs become the host's statuses
- * postgres_pipe.c       sends a pipeline and reads its answers
- * postgres_cache.c      statement texts, prepared on the server or not
- * postgres_param.c      parameters and arrays in the wire's form
- * postgres_statement.c  execute, query, scripts of statements
- * postgres_guard.c      what a script's statement may be
- * postgres_rows.c       results and their values
- * postgres_ahead.c      results that came along with a commit
- * postgres_stream.c     results whose rows are read one by one
- * postgres_bulk.c       the queue, bulk statements
- * postgres_lookup.c     rows by their keys
- * postgres_columns.c    types of a table's columns, as the bulk needs them
- * postgres_shape.c      tables of a shape
- * postgres_scratch.c    schemas for tests
- * postgres_listener.c   a connection that waits for notifications
+ *   postgres.c            transactions, the driver's table
+ *   postgres_connect.c    a connection and its settings
+ *   postgres_wait.c       waits for the server, with liveness checks
+ *   postgres_error.c      maps SQLSTATEs to statuses
+ *   postgres_pipe.c       sends a pipeline and reads its answers
+ *   postgres_cache.c      cached and prepared statements
+ *   postgres_param.c      parameters and arrays in wire format
+ *   postgres_statement.c  single statements and scripts
+ *   postgres_guard.c      restrictions on a script's SQL
+ *   postgres_rows.c       results and their values
+ *   postgres_ahead.c      announced queries, sent with a commit
+ *   postgres_stream.c     results that are read row by row
+ *   postgres_bulk.c       the queue, bulk statements
+ *   postgres_lookup.c     reads the rows of many keys
+ *   postgres_columns.c    column types, for bulk statements
+ *   postgres_shape.c      creates and describes tables
+ *   postgres_scratch.c    schemas for tests
+ *   postgres_listener.c   a connection that waits for notifications
  *
- * The connection is in pipeline mode all the time. BEGIN and the preparation
- * of statements travel with the first statement that needs them, so a
- * transaction costs one round trip for each time that somebody waits for an
- * answer, and no other.
+ * The connection is always in pipeline mode. BEGIN and statement preparation
+ * are sent with the first statement that needs them. A transaction therefore
+ * costs a round trip only when the caller waits for an answer.
  */
 #ifndef HOST_DB_POSTGRES_POSTGRES_H
 #define HOST_DB_POSTGRES_POSTGRES_H
@@ -36,8 +35,8 @@
 #include <libpq-fe.h>
 
 #define POSTGRES_CACHE_MAX    256 /* statements kept */
-#define POSTGRES_STEPS_MAX    32  /* steps between savepoints that wait */
-#define POSTGRES_AHEAD_MAX    8   /* results that are kept for later */
+#define POSTGRES_STEPS_MAX    32  /* unsent savepoint commands */
+#define POSTGRES_AHEAD_MAX    8   /* results of announced queries */
 #define POSTGRES_AHEAD_PARAMS 16
 
 /* Types by their object ids, which never change (pg_type.dat). */
@@ -75,21 +74,21 @@ enum postgres_oid {
     PG_JSONB = 3802,
 };
 
-/** One statement's text. `slot` of the server is named by the index. */
+/** A cached statement. Its name on the server is derived from its slot. */
 struct postgres_statement {
-    char *text; /* as asked for; NULL: the place is free */
+    char *text; /* the caller's text; NULL: the slot is free */
     size_t len;
     uint64_t hash;
     enum db_origin origin;
     char *sent_text; /* with $n instead of ?n */
-    unsigned *types; /* of the parameters, as prepared */
+    unsigned *types; /* parameter types, as prepared */
     size_t nparams;
-    bool on_server; /* the server has a statement of this place's name */
-    bool ready;     /* ... and it is this one */
-    uint64_t pipe;  /* the pipeline that uses it: it stays until its end */
+    bool on_server; /* the server has a statement with this slot's name */
+    bool ready;     /* the server's statement has this text */
+    uint64_t pipe;  /* the last pipeline that used it; pinned until that ends */
     uint64_t used;  /* order of last use */
-    uint64_t runs;  /* since the text came here */
-    uint64_t plans; /* `runs` at which the server plans it anew */
+    uint64_t runs;  /* executions since it was cached */
+    uint64_t plans; /* value of `runs` at which it is prepared again */
 };
 
 struct postgres_cache {
@@ -97,22 +96,22 @@ struct postgres_cache {
     uint64_t clock;
 };
 
-/** What a sent command was, to know what its answer means. */
+/** The kind of a sent command, which determines how its answer is read. */
 enum postgres_sent {
     PG_SENT_BEGIN,
-    PG_SENT_SETTING, /* savepoints and settings of the driver's */
+    PG_SENT_SETTING, /* the driver's savepoints and settings */
     PG_SENT_DEALLOCATE,
     PG_SENT_PREPARE,
     PG_SENT_STATEMENT,
     PG_SENT_COMMIT,
-    PG_SENT_AHEAD, /* what was announced; `item` is its place */
-    PG_SENT_SYNC,  /* the end of a part that is answered by itself */
+    PG_SENT_AHEAD, /* an announced query; `item` is its slot */
+    PG_SENT_SYNC,  /* ends a pipeline part that is answered separately */
 };
 
 struct postgres_command {
     enum postgres_sent sent;
-    int place;   /* of the cache, -1: none */
-    size_t item; /* of the queue; PG_NO_ITEM */
+    int place;   /* cache slot; -1: none */
+    size_t item; /* queue index, or PG_NO_ITEM */
     enum db_origin origin;
 };
 
@@ -135,11 +134,11 @@ struct postgres_params {
     const char **values; /* NULL: SQL NULL */
     int *lengths;
     int *formats;    /* 1: binary */
-    size_t *offsets; /* where a value lies in `bytes`; PG_BORROWED */
+    size_t *offsets; /* offset of each value in `bytes`, unless borrowed */
     struct buffer bytes;
 };
 
-/** A column as a bulk statement must know it. */
+/** A column's name and type, for bulk statements. */
 struct postgres_column {
     char name[64]; /* lower case */
     unsigned type;
@@ -148,16 +147,16 @@ struct postgres_column {
 
 struct postgres_columns; /* postgres_columns.c */
 
-/** A query that was announced, and its result once it is there. */
+/** An announced query, and its result once that has arrived. */
 struct postgres_ahead {
     struct db_sql sql;
     struct db_value params[POSTGRES_AHEAD_PARAMS];
     size_t nparams;
-    bool wanted;      /* goes out with the next commit */
-    bool coming;      /* its rows are the next that will be read */
-    PGresult *result; /* NULL: not there */
+    bool wanted;      /* to be sent with the next commit */
+    bool coming;      /* its rows are next on the connection */
+    PGresult *result; /* NULL: not received */
     uint64_t used;
-    int64_t *integers; /* copy of the one list of numbers among them */
+    int64_t *integers; /* copy of the integer array parameter, if any */
 };
 
 struct db_session {
@@ -167,35 +166,37 @@ struct db_session {
     bool read_only;
     bool prepare;
     int64_t busy_timeout;
-    int64_t silence; /* in a transaction, microseconds; 0: IDLE_LIMIT */
+    /* Idle limit in a transaction, in microseconds; 0: IDLE_LIMIT. */
+    int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
 
     bool in_transaction; /* begun with db_begin or db_begin_read */
-    bool writes;         /* ... the first */
-    /* what the next pipeline begins with: nobody waits for it alone */
+    bool writes;         /* begun with db_begin */
+    /* Deferred commands, sent at the start of the next pipeline. */
     bool begin_pending;
     struct postgres_step steps[POSTGRES_STEPS_MAX];
     size_t nsteps;
-    enum db_origin origin; /* of the statement that an error is about */
+    enum db_origin origin; /* origin of the statement that an error refers to */
 
     int64_t deadline; /* clock_monotonic; 0: none */
     bool cancelled;   /* the deadline passed in this pipeline */
 
-    struct postgres_command *commands; /* of the pipeline under way */
+    /* The commands of the current pipeline. */
+    struct postgres_command *commands;
     size_t ncommands;
     size_t commands_capacity;
-    size_t nread;     /* of the commands, how many are answered */
-    bool in_flight;   /* the answer to their COMMIT is waited for later */
-    bool streaming;   /* rows of the command `nread` are read one by one */
-    uint64_t streams; /* counts them */
+    size_t nread;     /* number of commands already answered */
+    bool in_flight;   /* their COMMIT was sent; its answer is read later */
+    bool streaming;   /* command `nread` is being read row by row */
+    uint64_t streams; /* number of streams started so far */
     uint64_t pipe;
 
     struct postgres_cache cache;
     struct postgres_columns *columns;
     struct postgres_ahead ahead[POSTGRES_AHEAD_MAX];
     uint64_t ahead_clock;
-    struct buffer settings; /* of each transaction, behind a pooler */
-    struct buffer text;     /* statements built here */
+    struct buffer settings; /* sent in each transaction when using a pooler */
+    struct buffer text;     /* scratch space for building statements */
     struct postgres_params params;
     int64_t round_trips;
 };
@@ -203,29 +204,30 @@ struct db_session {
 /* --- postgres_connect.c -------------------------------------------------- */
 
 bool postgres_connect_accepts(const char *url);
-/** CONFIG when it is not written as it should be. */
+/** CONFIG if the URL is invalid. */
 enum status postgres_connect_check(const char *url,
                                    struct diag *diag) MUST_CHECK;
-/** Begins a connection of its own, see PQconnectStart; with the settings of
- * the client library that the others have. */
+/** Starts a separate connection with PQconnectStart, using the same libpq
+ * options as a session. */
 PGconn *postgres_connect_start(const char *url);
-/** The same, and waits for it; it may be a bad one. PQfinish is owed. */
+/** Like postgres_connect_start, but waits. The connection may have failed. The
+ * caller must call PQfinish. */
 PGconn *postgres_connect_dial(const char *url);
 /** Whether the server answers, even if only to refuse the login. */
 bool postgres_connect_ping(const char *url);
 enum status postgres_connect_open(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 void postgres_connect_close(struct db_session *session);
-/** The settings a transaction needs when the session cannot keep them; NULL
- * when it can. */
+/** Returns the statement that applies the settings to each transaction, or NULL
+ * if the session keeps them. */
 const char *postgres_connect_settings(struct db_session *session);
 
 /* --- postgres_wait.c ----------------------------------------------------- */
 
 /**
- * Waits until the socket can be read, or written when `write`. LOST when the
- * server neither answers nor is at work. What runs past the deadline is
- * cancelled.
+ * Waits until the socket is readable or, with `write`, writable. LOST if the
+ * server neither answers nor works on the request. A statement that runs past
+ * the deadline is cancelled.
  */
 enum status postgres_wait(struct db_session *session, bool write,
                           struct diag *diag) MUST_CHECK;
@@ -235,15 +237,15 @@ void postgres_wait_cancel(struct db_session *session);
 
 /* --- postgres_error.c ---------------------------------------------------- */
 
-/** The status and sentence of a failed result. */
+/** Turns a failed result into a status and a message. */
 enum status postgres_error(struct db_session *session, const PGresult *result,
                            struct diag *diag);
-/** LOST: what libpq says about the connection. */
+/** Returns LOST with libpq's message about the connection. */
 enum status postgres_error_lost(struct db_session *session, struct diag *diag);
 /** UNAVAILABLE: the connection could not be made. */
 enum status postgres_error_connect(struct db_session *session,
                                    struct diag *diag);
-/** What libpq says about a connection of its own, behind `what`. */
+/** Returns `status`, with `what` followed by libpq's message about `conn`. */
 enum status postgres_error_conn(const PGconn *conn, enum status status,
                                 const char *what, struct diag *diag);
 bool postgres_error_is(const PGresult *result, const char *sqlstate);
@@ -253,30 +255,31 @@ bool postgres_error_is(const PGresult *result, const char *sqlstate);
 /** Starts a pipeline; sends BEGIN when the transaction has none yet. */
 enum status postgres_pipe_start(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
-/** The same, with what was announced in front, as a part that is answered
- * before the rest. */
+/** Like postgres_pipe_start, but first sends the announced queries as a
+ * separate part, which is answered before the rest. */
 enum status postgres_pipe_start_ahead(struct db_session *session,
                                       struct diag *diag) MUST_CHECK;
-/** Adds a statement of the driver's own, without parameters. */
+/** Adds an internal statement without parameters. */
 enum status postgres_pipe_text(struct db_session *session,
                                enum postgres_sent sent, const char *text,
                                struct diag *diag) MUST_CHECK;
-/** Notes what was just handed to libpq; `sent_ok` is libpq's answer. */
+/** Records a command that was just passed to libpq. `sent_ok` is libpq's return
+ * value. */
 enum status postgres_pipe_note(struct db_session *session,
                                enum postgres_sent sent, int place, size_t item,
                                int sent_ok, struct diag *diag) MUST_CHECK;
 /**
- * Ends the pipeline and reads every answer. On failure *failed is the item
- * whose statement failed, or as it was. `*last` (may be NULL) is the result
- * of the last statement, the caller's to clear; NULL on failure.
+ * Ends the pipeline and reads every answer. If a queued item failed, *failed is
+ * set to its index. *last (optional) receives the last statement's result,
+ * which the caller must clear, or NULL on failure.
  */
 enum status postgres_pipe_finish(struct db_session *session, PGresult **last,
                                  size_t *failed, struct diag *diag) MUST_CHECK;
 
 /**
- * Ends the pipeline and reads the answers of its first part, if there is one.
- * The session is in flight then; postgres_pipe_answer reads the rest, as
- * postgres_pipe_finish would have.
+ * Ends the pipeline and reads the answers of its first part, if it has one. The
+ * commit is then pending, and postgres_pipe_answer reads the rest as
+ * postgres_pipe_finish would.
  */
 enum status postgres_pipe_leave(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
@@ -285,7 +288,7 @@ enum status postgres_pipe_answer(struct db_session *session, size_t *failed,
 
 /* --- postgres_stream.c --------------------------------------------------- */
 
-/* What postgres_pipe.c lends to it. */
+/* Helpers in postgres_pipe.c that streams use. */
 enum status postgres_pipe_result(struct db_session *session, PGresult **result,
                                  struct diag *diag) MUST_CHECK;
 enum status postgres_pipe_judge(struct db_session *session,
@@ -293,8 +296,7 @@ enum status postgres_pipe_judge(struct db_session *session,
                                 const PGresult *result, struct diag *diag);
 enum status postgres_pipe_end(struct db_session *session,
                               struct diag *diag) MUST_CHECK;
-/** Reads the answers in front of command `end`; *failed is set when one of
- * them is a failure. */
+/** Reads the answers before command `end`. Sets *failed if one is a failure. */
 enum status postgres_pipe_read_to(struct db_session *session, size_t end,
                                   bool *failed, struct diag *diag) MUST_CHECK;
 enum status postgres_pipe_read_sync(struct db_session *session,
@@ -304,36 +306,36 @@ enum status postgres_pipe_read_sync(struct db_session *session,
  * one. */
 enum status postgres_stream_start(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
-/** The same for the first part of what is in flight; false when it cannot be
- * had that way. */
+/** Starts streaming the first part of a pending commit's pipeline. Returns
+ * false if that is not possible. */
 bool postgres_stream_start_ahead(struct db_session *session);
-/** The next row, the caller's to clear; NULL at the end. */
+/** Reads the next row, which the caller must clear. NULL at the end. */
 enum status postgres_stream_next(struct db_session *session, PGresult **row,
                                  struct diag *diag) MUST_CHECK;
-/** Reads what is left, and forgets it. */
+/** Reads and discards the remaining rows. */
 void postgres_stream_drain(struct db_session *session);
 
 /* --- postgres_cache.c ---------------------------------------------------- */
 
-/** Sends one statement as part of the pipeline, prepared when the session
- * prepares. `binary` results. */
+/** Adds one statement to the pipeline, prepared if the session allows it.
+ * `binary` selects the result format. */
 enum status postgres_cache_send(struct db_session *session,
                                 const struct db_sql *sql,
                                 const struct postgres_params *params,
                                 bool binary, size_t item,
                                 struct diag *diag) MUST_CHECK;
-/** An answer for the statement of a place came. */
+/** Records the server's answer to a command for this cache slot. */
 void postgres_cache_answered(struct db_session *session, int place,
                              enum postgres_sent sent, bool good);
-/** The server forgot everything, or a statement must be prepared anew. */
+/** These mark all statements, or one, as needing to be prepared again. */
 void postgres_cache_forget_server(struct db_session *session);
 void postgres_cache_forget(struct db_session *session, int place);
 void postgres_cache_clear(struct db_session *session);
 
 /* --- postgres_param.c ---------------------------------------------------- */
 
-/** Turns values into the wire's form. PERMANENT names the parameter that
- * cannot be sent. */
+/** Encodes values in wire format. PERMANENT names a parameter that cannot be
+ * sent. */
 enum status postgres_param_encode(struct postgres_params *params,
                                   const struct db_value *values, size_t count,
                                   enum db_origin origin,
@@ -347,8 +349,9 @@ enum status postgres_param_columns(struct postgres_params *params,
                                    const struct db_value *values, size_t nrows,
                                    const unsigned *elements,
                                    struct diag *diag) MUST_CHECK;
-/** The element type in which a column's values travel to a column of type
- * `target`: their own, or text when they differ or would be rounded. */
+/** Returns the element type for sending a column's values to a column of type
+ * `target`. It is their own type, or text if their types differ or a cast would
+ * round them. */
 unsigned postgres_param_element(const struct db_table *table,
                                 const struct db_value *values, size_t nrows,
                                 size_t column, unsigned target);
@@ -358,12 +361,13 @@ void postgres_param_free(struct postgres_params *params);
 
 /* --- postgres_guard.c ---------------------------------------------------- */
 
-/** PERMANENT, naming the word, for what a script may not run. Tables of the
- * host (the values of `hosts`, which may be NULL) it may read only. */
+/** PERMANENT, naming the offending word, if a script may not run the statement.
+ * Scripts may only read host tables (the values of `hosts`, which may be
+ * NULL). */
 enum status postgres_guard_check(struct text sql, enum db_origin origin,
                                  const struct catalog_name *hosts,
                                  struct diag *diag) MUST_CHECK;
-/** The same for a statement of a script of DDL. */
+/** The same for a statement in a DDL script. */
 enum status postgres_guard_check_script(struct text sql,
                                         const struct catalog_name *hosts,
                                         struct diag *diag) MUST_CHECK;
@@ -371,19 +375,20 @@ enum status postgres_guard_check_script(struct text sql,
 enum status postgres_guard_check_table(const char *table, enum db_origin origin,
                                        const struct catalog_name *hosts,
                                        struct diag *diag) MUST_CHECK;
-/** Behind the statement that begins at `at`, before its semicolon. */
+/** Returns the end of the statement that starts at `at`, before its
+ * semicolon. */
 const char *postgres_guard_end(const char *at, const char *end);
-/** At the first word: behind white space, comments and semicolons. */
+/** Skips white space, comments and semicolons. */
 const char *postgres_guard_skip(const char *at, const char *end);
-/** Gives those parameters of type 0 the type text that stand before IS. */
+/** Assigns the type text to untyped parameters that are followed by IS. */
 void postgres_guard_untyped(struct text sql, unsigned *types, size_t count);
 /** Appends the text with ?n as $n. */
 void postgres_guard_number(struct text sql, struct buffer *out);
 
 /* --- postgres_statement.c ------------------------------------------------ */
 
-/** Adds one statement to the pipeline; with `expect` it fails by itself when
- * it touches another number of rows. */
+/** Adds one statement to the pipeline. With `expect`, the statement fails on
+ * the server if it affects a different number of rows. */
 enum status postgres_statement_send(struct db_session *session,
                                     const struct db_sql *sql,
                                     const struct db_value *params,
@@ -394,7 +399,7 @@ enum status postgres_statement_execute(struct db_session *session,
                                        const struct db_value *params,
                                        size_t nparams, int64_t *affected,
                                        struct diag *diag) MUST_CHECK;
-/** A statement of the driver's own; *result is the caller's to clear. */
+/** Runs an internal statement. The caller must clear *result. */
 enum status postgres_statement_ask(struct db_session *session, const char *text,
                                    const struct db_value *params,
                                    size_t nparams, PGresult **result,
@@ -402,16 +407,16 @@ enum status postgres_statement_ask(struct db_session *session, const char *text,
 enum status postgres_statement_script(struct db_session *session,
                                       struct text script, enum db_origin origin,
                                       struct diag *diag) MUST_CHECK;
-/* A statement that counts its rows fails by casting such a text to a number:
- * the mark, what happened, and PG_COUNT_END. */
+/* A statement with a wrong row count fails by casting a text to a number. The
+ * text is PG_COUNT_MARK, the message and PG_COUNT_END. */
 #define PG_COUNT_MARK "moontide rows: "
 #define PG_COUNT_END  "|"
 
 /* --- postgres_rows.c ----------------------------------------------------- */
 
-/** Takes the result over. */
+/** Takes ownership of the result. */
 struct db_rows *postgres_rows_new(PGresult *result);
-/** The rows that the session reads one by one. */
+/** Returns a result that reads the session's stream row by row. */
 struct db_rows *postgres_rows_stream(struct db_session *session);
 enum status postgres_rows_query(struct db_session *session,
                                 const struct db_sql *sql,
@@ -438,63 +443,64 @@ struct uuid postgres_rows_get_uuid(struct db_rows *rows, size_t column);
 void postgres_ahead_announce(struct db_session *session,
                              const struct db_sql *sql,
                              const struct db_value *params, size_t nparams);
-/** Sends what was announced. */
+/** Sends the announced queries. */
 enum status postgres_ahead_send(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
-/** Takes over the result of a place; NULL when it failed. */
+/** Takes ownership of a slot's result, which is NULL if the query failed. */
 void postgres_ahead_answered(struct db_session *session, size_t place,
                              PGresult *result);
-/** The result of a query that is there already, or NULL. */
+/** Takes the result of this query if it has arrived, or returns NULL. */
 PGresult *postgres_ahead_take(struct db_session *session,
                               const struct db_sql *sql,
                               const struct db_value *params, size_t nparams);
-/** Whether such a query's rows are the next that will be read; asked once. */
+/** Whether this query's rows are next on the connection. If so, it clears the
+ * announcement. */
 bool postgres_ahead_comes(struct db_session *session, const struct db_sql *sql,
                           const struct db_value *params, size_t nparams);
-/** Nobody will read such rows any more. */
+/** Records that no announced rows are next on the connection any more. */
 void postgres_ahead_none_comes(struct db_session *session);
-/** The rows of a place are not read before they are asked for. */
+/** Leaves a slot's rows on the connection until they are requested. */
 void postgres_ahead_leave(struct db_session *session, size_t place);
-/** Nothing goes out with the next commit. */
+/** Cancels the announcements that have not been sent. */
 void postgres_ahead_withdraw(struct db_session *session);
 void postgres_ahead_clear(struct db_session *session);
 
 /* --- postgres_bulk.c ----------------------------------------------------- */
 
-/** Begins a pipeline with the queue; more may be sent behind it. On anything
- * but OK there is none. */
+/** Starts a pipeline with the queue, so that more can be added. After a
+ * failure, no pipeline is open. */
 enum status postgres_bulk_lead(struct db_session *session,
                                const struct db_queued *queue, size_t count,
                                size_t *failed, struct diag *diag) MUST_CHECK;
-/** Ends a pipeline in which something could not be sent: what went before is
- * answered, and its failure counts. */
+/** Ends a pipeline after a failure to send. It reads the earlier answers, and a
+ * failure among them takes precedence. */
 enum status postgres_bulk_drain(struct db_session *session, enum status unsent,
                                 size_t *failed, struct diag *diag) MUST_CHECK;
-/** As the driver's slot; DB_END_LEAVE too. */
+/** Implements the driver's `run`, including DB_END_LEAVE. */
 enum status postgres_bulk_run(struct db_session *session,
                               const struct db_queued *queue, size_t count,
                               enum db_end end, size_t *failed,
                               struct diag *diag) MUST_CHECK;
-/** Appends a checked identifier in quotes, folded to lower case as the server
- * folds a bare one; PERMANENT for anything else. */
+/** Appends a quoted identifier, folded to lower case as the server folds an
+ * unquoted one. PERMANENT for an invalid name. */
 enum status postgres_bulk_name(struct buffer *out, const char *name,
                                struct diag *diag) MUST_CHECK;
 
-/** The same of a name that was checked already. */
+/** The same for a name that was already checked. */
 void postgres_bulk_append(struct buffer *out, const char *name);
-/** The table's columns in the order of `table`; PERMANENT names a missing
- * one. They live as postgres_columns_of says. */
+/** Finds the database's columns in the order of `table`. PERMANENT names a
+ * missing one. They live as long as those of postgres_columns_of. */
 enum status postgres_bulk_columns(struct db_session *session,
                                   const struct db_table *table,
                                   const struct postgres_column **wants,
                                   struct diag *diag) MUST_CHECK;
-/** Whether a value of one type must be cast to be put into a column of the
- * other. */
+/** Whether an `element` value needs a cast to be stored in a `target`
+ * column. */
 bool postgres_bulk_needs_cast(unsigned element, unsigned target);
 
 /* --- postgres_lookup.c --------------------------------------------------- */
 
-/** As the driver's slots. */
+/** These implement the driver's lookup functions. */
 enum status postgres_lookup_rows(struct db_session *session,
                                  const struct db_table *table,
                                  const struct text *keys, size_t nkeys,
@@ -509,8 +515,9 @@ enum status postgres_lookup_behind(struct db_session *session,
 
 /* --- postgres_columns.c -------------------------------------------------- */
 
-/** The columns of a table that a bare name finds; kept until the session ends
- * or a script ran. PERMANENT when there is no such table. */
+/** Returns the columns of the table that an unqualified name resolves to. They
+ * are cached until the session ends or a script runs. PERMANENT if there is no
+ * such table. */
 enum status postgres_columns_of(struct db_session *session, const char *table,
                                 const struct postgres_column **columns,
                                 size_t *count, struct diag *diag) MUST_CHECK;
@@ -534,7 +541,7 @@ const char *postgres_shape_fits(const struct db_session *session,
 
 /* --- postgres_scratch.c -------------------------------------------------- */
 
-/** The driver's slot: makes a schema for a test, or drops the one of `url`. */
+/** Creates a schema for a test or, if `out` is NULL, drops that of `url`. */
 enum status postgres_scratch(const char *url, struct buffer *out,
                              struct diag *diag) MUST_CHECK;
 

@@ -34,8 +34,8 @@ static struct postgres_ahead *oldest(struct db_session *session)
     return found;
 }
 
-/* What a list of numbers is compared with later is the list as it was. False
- * when there are several. */
+/* Copies an integer array parameter, because the caller may change it before
+ * the comparison. Returns false if there is more than one. */
 static bool keep_integers(struct postgres_ahead *ahead)
 {
     for (size_t i = 0; i < ahead->nparams; i++) {
@@ -178,7 +178,7 @@ PGresult *postgres_ahead_take(struct db_session *session,
             continue;
         ahead->result = NULL;
         forget(ahead);
-        ahead->used = 0; /* the first place to be used again */
+        ahead->used = 0; /* reuse this slot first */
         return result;
     }
     return NULL;

@@ -18,12 +18,12 @@ enum status postgres_bulk_name(struct buffer *out, const char *name,
     return STATUS_OK;
 }
 
-/* --- what is known of the columns ---------------------------------------- */
+/* --- column types --------------------------------------------------------- */
 
-/* A bulk statement while it is built. */
+/* A bulk statement being built. */
 struct bulk {
     const struct db_table *table;
-    unsigned *elements;                   /* in which values travel */
+    unsigned *elements; /* array element type of each column */
     const struct postgres_column **wants; /* the table's columns */
     struct buffer *out;
 };
@@ -84,7 +84,7 @@ bool postgres_bulk_needs_cast(unsigned element, unsigned target)
     return true;
 }
 
-/* The value of column i in the rows that came as arrays. */
+/* Appends the expression for column i of the unnested arrays. */
 static void append_value(const struct bulk *bulk, size_t i)
 {
     const struct postgres_column *wants = bulk->wants[i];
@@ -171,7 +171,7 @@ static void append_conflict(const struct bulk *bulk)
         buffer_append_string(bulk->out, "NOTHING");
 }
 
-/* The rows as a common table, each with its number. */
+/* Appends the rows as a common table expression with row numbers. */
 static void append_numbered(const struct bulk *bulk)
 {
     buffer_append_string(bulk->out, "WITH v AS NOT MATERIALIZED (SELECT ");
@@ -200,7 +200,7 @@ static void append_where(const struct bulk *bulk)
     }
 }
 
-/* The key that tells a reader which row it was. */
+/* Chooses the key column that identifies a row in an error message. */
 static size_t identifying_key(const struct bulk *bulk)
 {
     const struct db_table *table = bulk->table;
@@ -217,9 +217,9 @@ static size_t identifying_key(const struct bulk *bulk)
     return first;
 }
 
-/* Every row was met, or the statement fails and names the first that was not;
- * see postgres_statement.c for the trick. Values of columns that are no keys
- * may be private. */
+/* Makes the statement fail, naming the first unmatched row, unless every row
+ * matched; see append_counted in postgres_statement.c. Only a key is shown,
+ * because other values may be private. */
 static void append_count(const struct bulk *bulk)
 {
     buffer_printf(
@@ -329,7 +329,8 @@ static enum status send_built(struct db_session *session,
                                     item->count, bulk->elements, diag);
     if (status != STATUS_OK)
         return status;
-    /* built here, whoever it is for: it has the host's parameter style */
+    /* The text was built here, so it uses the host's parameter style whatever
+     * its origin. */
     sql = db_sql_make(buffer_text(&session->text), DB_HOST);
     return postgres_cache_send(session, &sql, &session->params, true, index,
                                diag);
@@ -365,8 +366,8 @@ static enum status send_bulk(struct db_session *session,
     return status;
 }
 
-/* Asks for the tables that are new here, before the pipeline begins. A table
- * that is not there is told by the statement that needs it. */
+/* Loads the columns of uncached tables before the pipeline starts. A missing
+ * table is blamed on the statement that needs it. */
 static enum status know_tables(struct db_session *session,
                                const struct db_queued *queue, size_t count,
                                size_t *failed, struct diag *diag)
@@ -470,7 +471,7 @@ enum status postgres_bulk_run(struct db_session *session,
         status = postgres_pipe_leave(session, diag);
     else
         status = postgres_pipe_finish(session, NULL, failed, diag);
-    /* somebody may have altered a table */
+    /* A table may have been altered. */
     if (status == STATUS_PERMANENT)
         postgres_columns_forget(session);
     return status;

@@ -5,12 +5,11 @@
 #include <stdio.h>
 
 /*
- * The server plans a prepared statement a few times for its values and then
- * keeps one plan for all. One that was made while a table was small reads the
- * whole of it, however large it becomes, until somebody analyzes the table. A
- * new plan is made from the size that the table has by then, so a statement is
- * prepared anew when it has run twice as often: a table that grows with it is
- * never more than twice as large as the plan believes.
+ * After a few executions, the server keeps one generic plan for a prepared
+ * statement. A plan made for a small table scans all of it, however large it
+ * grows, until the table is analyzed. A new plan uses the current size. So a
+ * statement is prepared again each time its run count doubles, and a table that
+ * grows with it is at most twice as large as the plan assumes.
  */
 #define FIRST_PLAN 16
 
@@ -18,7 +17,7 @@
  * keep the plan of the small table. */
 #define BYTES_PER_RUN 256
 
-/* The name of a place's statement on the server. */
+/* The server-side name of a slot's statement. */
 static void name_of(int place, char out[24])
 {
     (void)snprintf(out, 24, "moontide_%d", place);
@@ -54,8 +53,7 @@ void postgres_cache_clear(struct db_session *session)
     }
 }
 
-/* Preparing is no part of the transaction: what the server did holds, also
- * when the transaction failed later. */
+/* Preparing is not transactional: it holds even if the transaction fails. */
 void postgres_cache_answered(struct db_session *session, int place,
                              enum postgres_sent sent, bool good)
 {
@@ -69,8 +67,8 @@ void postgres_cache_answered(struct db_session *session, int place,
     }
 }
 
-/* A type that was left open when the statement was prepared without a value
- * does for another NULL only. */
+/* A NULL matches any type. A parameter that was left untyped because it was
+ * NULL matches only another NULL. */
 static bool same_types(const struct postgres_statement *statement,
                        const struct postgres_params *params)
 {
@@ -99,8 +97,8 @@ static int find(struct db_session *session, const struct db_sql *sql,
     return -1;
 }
 
-/* The place that was not used for longest and is not part of the pipeline
- * under way; -1 when all of them are. */
+/* Returns a free slot, or the least recently used one outside the current
+ * pipeline. -1 if the pipeline uses all slots. */
 static int oldest(const struct db_session *session)
 {
     int found = -1;
@@ -124,7 +122,7 @@ static void fill(struct postgres_statement *statement, const struct db_sql *sql,
     struct buffer sent = BUFFER_EMPTY;
 
     forget_text(statement);
-    /* scripts' texts have the server's own style already */
+    /* A script's text already uses the server's parameter style. */
     if (sql->origin == DB_HOST)
         postgres_guard_number(sql->text, &sent);
     else
@@ -156,7 +154,7 @@ static enum status send_unnamed(struct db_session *session, const char *text,
                               diag);
 }
 
-/* DEALLOCATE and PREPARE go out in front of the statement, in one trip. */
+/* Sends DEALLOCATE and PREPARE before the statement, in the same round trip. */
 static enum status make_ready(struct db_session *session, int place,
                               size_t item, struct diag *diag)
 {
@@ -183,7 +181,7 @@ static enum status make_ready(struct db_session *session, int place,
     return status;
 }
 
-/* A text that does not find a place is sent as it is. */
+/* Sends a statement unprepared, because no cache slot is free. */
 static enum status send_uncached(struct db_session *session,
                                  const struct db_sql *sql,
                                  const struct postgres_params *params,
@@ -236,7 +234,8 @@ enum status postgres_cache_send(struct db_session *session,
         if (statement->pipe != session->pipe)
             statement->ready = false;
     }
-    /* prepared earlier in this pipeline, its answer is still to come */
+    /* A statement prepared earlier in this pipeline is not marked ready yet,
+     * and must not be prepared twice. */
     if (!statement->ready && (fresh || statement->pipe != session->pipe))
         status = make_ready(session, place, item, diag);
     statement->pipe = session->pipe;

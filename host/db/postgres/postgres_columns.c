@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-/* One table that was asked about. */
+/* The cached columns of one table. */
 struct postgres_columns {
     struct postgres_columns *next;
     char *table;

@@ -8,14 +8,14 @@
 #include <unistd.h>
 
 /*
- * Constants of the session.
+ * Session constants.
  *
- * The lock timeout is the caller's busy timeout. A host that stands still in
- * a transaction (stopped, or in a handler without end) gives its locks up
- * after half an hour; a batch of slow handlers takes minutes. The server
- * looks every two seconds whether a host that waits for a long statement is
- * still there, so that the locks of a killed host go soon. A peer that is
- * gone without a word is noticed after about a minute.
+ * The lock timeout is the caller's busy timeout. A host that stalls in a
+ * transaction (stopped, or in an endless handler) loses its locks after half an
+ * hour; a batch of slow handlers takes minutes. During a long statement, the
+ * server checks every two seconds that the host is still connected, so a killed
+ * host's locks are released quickly. A peer that disappears silently is noticed
+ * after about a minute.
  */
 #define CONNECT_TIMEOUT  "10" /* seconds */
 #define KEEPALIVE_IDLE   "30"
@@ -50,8 +50,8 @@ static void add(struct words *words, const char *key, const char *value)
     words->values[words->count++] = value;
 }
 
-/* What libpq takes from its environment and from a service file comes after
- * what is said here, so a default is said only where they are silent. */
+/* These parameters override libpq's environment variables and service file, so
+ * a default is added only if neither sets it. */
 static void add_default(struct words *words, const char *url, const char *key,
                         const char *variable, const char *value)
 {
@@ -60,12 +60,11 @@ static void add_default(struct words *words, const char *url, const char *key,
         add(words, key, value);
 }
 
-/* The URI stands behind the defaults, which it overrides, and before what
- * must hold. */
+/* Discards the server's notices. */
 static void swallow(void *arg, const char *message)
 {
     (void)arg;
-    (void)message; /* "relation exists, skipping" is no news */
+    (void)message; /* such as "relation exists, skipping" */
 }
 
 static void choose_words(const char *url, struct words *words)
@@ -164,7 +163,8 @@ static void append_settings(const struct db_session *session, bool local,
         {"statement_timeout", "0"},
         {"idle_session_timeout", "0"},
         {"client_connection_check_interval", ALIVE_CHECK},
-        /* statements join with unnest, which both kinds of plan do well */
+        /* Statements join with unnest, which both generic and custom plans
+         * handle well. */
         {"plan_cache_mode", "auto"},
     };
 
@@ -191,8 +191,8 @@ static void append_settings(const struct db_session *session, bool local,
                       local ? "true" : "false");
 }
 
-/* Behind a pooler the next transaction may run in another session, and what
- * is set in this one would be found by strangers. */
+/* With a pooler, the next transaction may use another session, and session
+ * settings would leak to other clients. */
 const char *postgres_connect_settings(struct db_session *session)
 {
     if (session->prepare)
@@ -223,9 +223,9 @@ static enum status set_up(struct db_session *session, struct diag *diag)
     " THEN current_setting('search_path') END, current_user::text,"            \
     " pg_backend_pid()::text"
 
-/* Marks and checkpoints of a replica would be those of another moment. And
- * without a current schema each statement would fail for a reason that tells
- * nobody what to do. */
+/* Refuses a replica, whose marks and checkpoints may be stale. Also refuses a
+ * session without a current schema, where every statement would fail with an
+ * unhelpful error. */
 static enum status judge_server(const struct db_session *session,
                                 const PGresult *about, struct diag *diag)
 {
@@ -296,7 +296,7 @@ enum status postgres_connect_open(struct db_session *session, struct diag *diag)
     if (status == STATUS_OK)
         return STATUS_OK;
     postgres_connect_close(session);
-    /* nothing was under way that could be lost */
+    /* No work was in progress, so this is UNAVAILABLE rather than LOST. */
     if (status == STATUS_LOST && diag != NULL)
         diag->status = STATUS_UNAVAILABLE;
     return status == STATUS_LOST ? STATUS_UNAVAILABLE : status;

@@ -4,19 +4,19 @@
 
 #include <stdio.h>
 
-/* What a class or a code of SQLSTATE means for the host. The first row whose
- * text the code begins with is taken, so codes stand before their class. */
+/* The status for each SQLSTATE class or code. The first matching prefix wins,
+ * so codes come before their class. */
 static const struct {
     const char *prefix;
     enum status status;
 } statuses[] = {
     {"23505", STATUS_UNIQUE},
-    {"25006", STATUS_LOST}, /* read-only: this is no primary any more */
+    {"25006", STATUS_LOST}, /* read-only: no longer the primary */
     {"25P03", STATUS_LOST}, /* idle in transaction for too long */
     {"25P04", STATUS_LOST}, /* transaction_timeout */
     {"40003", STATUS_LOST}, /* completion unknown */
     {"40", STATUS_CONFLICT},
-    {"55P03", STATUS_CONFLICT}, /* a lock was not to be had in time */
+    {"55P03", STATUS_CONFLICT}, /* lock timeout */
     {"55006", STATUS_CONFLICT}, /* object in use */
     {"57014", STATUS_CONFLICT}, /* an operator cancelled it */
     {"57P01", STATUS_LOST},
@@ -25,9 +25,9 @@ static const struct {
     {"57P04", STATUS_LOST},
     {"57P05", STATUS_LOST},
     {"08", STATUS_LOST},
-    {"53400", STATUS_PERMANENT}, /* the statement is above a set limit */
-    {"53", STATUS_UNAVAILABLE},  /* disk, memory or connections run out */
-    {"58", STATUS_UNAVAILABLE},  /* the server's own input and output */
+    {"53400", STATUS_PERMANENT}, /* a configured limit was exceeded */
+    {"53", STATUS_UNAVAILABLE},  /* out of disk, memory or connections */
+    {"58", STATUS_UNAVAILABLE},  /* I/O error on the server */
     {"72000", STATUS_CONFLICT},  /* old_snapshot_threshold */
     {"XX001", STATUS_UNAVAILABLE},
     {"XX002", STATUS_UNAVAILABLE},
@@ -82,7 +82,7 @@ static enum status read_only(const struct db_session *session,
                     "it was set to read-only; the host needs the primary");
 }
 
-/* What a statement with an expected number of rows says when it fails. */
+/* Recognizes the error that a statement raises for a wrong row count. */
 static bool wrong_count(const PGresult *result, struct diag *diag)
 {
     const char *message = field(result, PG_DIAG_MESSAGE_PRIMARY);
@@ -129,8 +129,9 @@ static enum status report(const PGresult *result, enum status status,
     return diag_set(diag, status, "%s", clean);
 }
 
-/* Who may only read lacks nothing but the right to; the server names what it
- * is about, in English, and no right. */
+/* Suggests the missing GRANT for a read-only session, which can only lack read
+ * access. The server's English message names the object but not the
+ * privilege. */
 static void add_grant(const struct db_session *session, const PGresult *result,
                       struct diag *diag)
 {
@@ -161,7 +162,7 @@ static enum status connection_message(const char *message, enum status status,
     struct buffer line = BUFFER_EMPTY;
     char clean[DIAG_MESSAGE_SIZE];
 
-    /* what follows in further lines is guessing */
+    /* Further lines are only libpq's guesses at the cause. */
     if (status == STATUS_LOST)
         text.len = strcspn(text.data, "\n");
     while (text.len > 0 &&
@@ -189,7 +190,7 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
     const char *sqlstate = field(result, PG_DIAG_SQLSTATE);
     enum status status = status_of(sqlstate);
 
-    if (sqlstate[0] == '\0') /* libpq's own: there is no server to ask */
+    if (sqlstate[0] == '\0') /* an error from libpq, not from the server */
         return lost(PQresultErrorMessage(result), diag);
     if (is_exhausted(result))
         status = STATUS_UNAVAILABLE;
@@ -203,7 +204,8 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
                         "interrupted");
     if (wrong_count(result, diag))
         return STATUS_CONFLICT;
-    /* a table was altered under a prepared statement: it is prepared anew */
+    /* A table was altered after the statement was prepared. The retry prepares
+     * it again. */
     if (strcmp(sqlstate, "0A000") == 0 &&
         strstr(field(result, PG_DIAG_MESSAGE_PRIMARY), "cached plan") != NULL)
         status = STATUS_CONFLICT;
@@ -240,7 +242,7 @@ enum status postgres_error_lost(struct db_session *session, struct diag *diag)
     return lost(PQerrorMessage(session->conn), diag);
 }
 
-/* The client library says what a server is not, and no more. */
+/* libpq's message for a replica gives no advice, so this adds some. */
 enum status postgres_error_connect(struct db_session *session,
                                    struct diag *diag)
 {

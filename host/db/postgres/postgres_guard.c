@@ -15,7 +15,7 @@ static bool is_digit(char c)
     return c >= '0' && c <= '9';
 }
 
-/* Bytes above 127 belong to letters of names. */
+/* Bytes above 127 count as letters in names. */
 static bool is_word_start(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
@@ -71,7 +71,7 @@ static const char *skip_quoted(const char *at, const char *end, bool backslash)
     return end;
 }
 
-/* $tag$ ... $tag$; `at` itself when there is none. */
+/* Skips $tag$ ... $tag$. Returns `at` if there is none. */
 static const char *skip_dollar(const char *at, const char *end)
 {
     const char *body = at + 1;
@@ -89,8 +89,8 @@ static const char *skip_dollar(const char *at, const char *end)
     return close != NULL ? close + len : end;
 }
 
-/* Behind what begins at `at`, which is no white space: a comment, a quoted
- * thing, a word or one sign. */
+/* Returns the end of the token at `at`: a comment, quoted text, a word or one
+ * symbol. `at` must not be white space. */
 static const char *skip_token(const char *at, const char *end)
 {
     const char *word = at;
@@ -154,8 +154,8 @@ void postgres_guard_number(struct text sql, struct buffer *out)
     }
 }
 
-/* `$7 IS NULL` says nothing about the type of the value, and the server
- * refuses to guess. */
+/* `$7 IS NULL` does not determine the parameter's type, and the server refuses
+ * to guess. */
 void postgres_guard_untyped(struct text sql, unsigned *types, size_t count)
 {
     const char *at = sql.data;
@@ -181,18 +181,17 @@ void postgres_guard_untyped(struct text sql, unsigned *types, size_t count)
 /* --- what a script may not do -------------------------------------------- */
 
 /*
- * A statement of a script begins with one of these words. The list names what
- * is allowed, so that whatever a server can do besides (SET, BEGIN, COPY,
- * LISTEN, DO, CALL, LOCK, DDL) is refused without being known here. One
- * statement is all that the extended protocol takes, so session and
- * transaction are the same after a script's statement as before it, and
- * nothing needs to be reset between handlers.
+ * A script's statement must begin with one of these words. An allowlist refuses
+ * everything else (SET, BEGIN, COPY, LISTEN, DO, CALL, LOCK, DDL) without
+ * having to know it. The extended protocol accepts only one statement, so a
+ * script cannot change the session or transaction, and nothing needs resetting
+ * between handlers.
  */
 static const char *const first_words[] = {"SELECT", "INSERT", "UPDATE",
                                           "DELETE", "WITH",   "VALUES",
                                           "MERGE",  "TABLE",  NULL};
 
-/* Of a script that makes tables. */
+/* The same for DDL scripts. */
 static const char *const script_words[] = {"CREATE", "COMMENT", "INSERT",
                                            "UPDATE", "DELETE",  "WITH",
                                            "SELECT", "GRANT",   NULL};
@@ -244,10 +243,9 @@ static enum status refuse(const char *word, size_t len, bool read,
                     shown);
 }
 
-/* What is known at a word. SELECT ... INTO makes a table; the INTO of an
- * INSERT or MERGE does not. Behind it, behind UPDATE and behind DELETE FROM
- * stands the table that is written, with ONLY and a schema before it at most.
- */
+/* Scanner state. SELECT ... INTO creates a table, but the INTO of INSERT or
+ * MERGE does not. The written table's name follows that INTO, UPDATE or DELETE
+ * FROM, possibly after ONLY and a schema. */
 struct words {
     const struct catalog_name *hosts;
     bool read;
@@ -280,7 +278,7 @@ static bool is_word_of(const char *word, size_t len, const char *wanted)
     return len == strlen(wanted) && strncasecmp(word, wanted, len) == 0;
 }
 
-/* `next` is the sign behind the word. */
+/* `next` is the character after the word. */
 static enum status check_target(struct words *seen, const char *word,
                                 size_t len, char next, struct diag *diag)
 {
@@ -314,7 +312,7 @@ static enum status check_word(struct words *seen, const char *word, size_t len,
     return STATUS_OK;
 }
 
-/* A quoted name may be a function's, too. */
+/* A function's name may be quoted too. */
 static void unquote(const char **word, size_t *len)
 {
     if (**word == '"' && *len >= 2) {

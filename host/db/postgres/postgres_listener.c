@@ -1,5 +1,5 @@
-/* A connection that does nothing but LISTEN. It is made step by step as the
- * server answers, since its owner has other things to do meanwhile. */
+/* A connection used only for LISTEN. It is set up asynchronously, step by step,
+ * because its owner must not block. */
 #include "base/memory.h"
 #include "db/listener_kind.h"
 #include "db/postgres/postgres.h"
@@ -9,8 +9,8 @@
 
 enum step {
     STEP_CONNECT,
-    STEP_ASK,    /* for the channel's name */
-    STEP_LISTEN, /* to it */
+    STEP_ASK,    /* query the channel's name */
+    STEP_LISTEN, /* send LISTEN */
     STEP_HEAR,
 };
 
@@ -19,8 +19,8 @@ struct postgres_ear {
     PGconn *conn;
     enum step step;
     PostgresPollingStatusType wants; /* STEP_CONNECT */
-    bool unsent;                     /* libpq holds bytes for the server */
-    char *question;                  /* gives the name of the channel */
+    bool unsent;                     /* libpq has unsent bytes */
+    char *question;                  /* the query for the channel's name */
     char *channel;
     char *url;
 };
@@ -47,8 +47,8 @@ static enum status lost(const struct postgres_ear *ear, struct diag *diag)
     return status;
 }
 
-/* Nothing is said for as long as nothing happens, so the session may be idle.
- * The question follows in the same message. */
+/* The session is idle between notifications, so it must not time out. The
+ * channel query follows in the same message. */
 #define STAY_IDLE "SET idle_session_timeout = 0; "
 
 static enum status open_ear(const char *url, struct text channel,
@@ -109,7 +109,7 @@ static enum status send_text(struct postgres_ear *ear, enum step step,
     return STATUS_OK;
 }
 
-/* --- one step after the other -------------------------------------------- */
+/* --- setup steps ---------------------------------------------------------- */
 
 static bool is_ready(const struct postgres_ear *ear)
 {
@@ -121,7 +121,8 @@ static bool is_ready(const struct postgres_ear *ear)
 
 static enum status go_on_connecting(struct postgres_ear *ear, struct diag *diag)
 {
-    /* libpq takes it that the socket is ready for what it has asked for */
+    /* PQconnectPoll assumes that the socket is ready for the requested
+     * event. */
     while (is_ready(ear)) {
         ear->wants = PQconnectPoll(ear->conn);
         if (ear->wants == PGRES_POLLING_FAILED)
@@ -178,7 +179,7 @@ static enum status ask_to_listen(struct postgres_ear *ear, struct diag *diag)
     return status;
 }
 
-/* The answers to the question and to LISTEN, as far as they are there. */
+/* Reads the answers to the channel query and to LISTEN, without blocking. */
 static enum status take_answers(struct postgres_ear *ear, bool *heard,
                                 struct diag *diag)
 {
@@ -191,7 +192,8 @@ static enum status take_answers(struct postgres_ear *ear, bool *heard,
         } else if (ear->step == STEP_ASK) {
             status = ask_to_listen(ear, diag);
         } else {
-            /* what was committed before this was not heard */
+            /* Earlier commits sent no notification here, so the owner must
+             * poll. */
             ear->step = STEP_HEAR;
             *heard = true;
         }

@@ -9,7 +9,7 @@ static bool reads_as_text(unsigned type)
            type == PG_JSON || type == PG_NAME;
 }
 
-/* The wanted columns, and last the number of the key. */
+/* Selects the requested columns, followed by the key's ordinal. */
 static void build_lookup(struct buffer *out, const struct db_table *table,
                          const struct postgres_column **wants, size_t key)
 {
@@ -102,7 +102,8 @@ static enum status ask_behind(struct db_session *session,
 
     if (status != STATUS_OK)
         return status;
-    /* the queue has been in its place until now */
+    /* Build the text only now, because sending the queue uses the same
+     * buffer. */
     sql = lookup_sql(session, table, wants);
     status = postgres_statement_send(session, &sql, keys, 1, DB_ANY_ROWS,
                                      PG_NO_ITEM, diag);

@@ -80,13 +80,13 @@ static const char *text_fault(struct text text, enum db_origin origin)
         return "is longer than the database allows";
     if (text.len > 0 && memchr(text.data, '\0', text.len) != NULL)
         return "is text with a NUL byte in it";
-    /* the host's own text was checked where it came in */
+    /* The host's own text was validated on input. */
     if (origin != DB_HOST && text.len > 0 && !text_utf8_valid(text))
         return "is text that is not valid UTF-8";
     return NULL;
 }
 
-/* What is wrong with a value, or NULL. */
+/* Returns why a value cannot be sent, or NULL. */
 static const char *value_fault(const struct db_value *value,
                                enum db_origin origin)
 {
@@ -156,7 +156,7 @@ void postgres_param_free(struct postgres_params *params)
     *params = (struct postgres_params){.count = 0};
 }
 
-/* An element of the wire's form of its own type. */
+/* Appends a value in the wire format of its own type. */
 static void put_value(struct buffer *out, const struct db_value *value)
 {
     switch (value->type) {
@@ -253,9 +253,9 @@ static unsigned type_of(enum db_type type)
 }
 
 /*
- * Types are told, so that a plan does not depend on what the server infers.
- * A script's text is the exception: it may stand for a date, a number or a
- * JSON document, which the column it meets decides.
+ * Parameters have explicit types, so that plans do not depend on the server's
+ * inference. A script's text is the exception: it may be a date, a number or a
+ * JSON document, depending on the column.
  */
 static void encode(struct postgres_params *params, size_t i,
                    const struct db_value *value, enum db_origin origin)
@@ -279,7 +279,8 @@ static void encode(struct postgres_params *params, size_t i,
         put_value(out, value);
     params->lengths[i] = (int)(out->len - params->offsets[i]);
     params->values[i] = value->type == DB_NULL ? NULL : "";
-    buffer_append_char(out, '\0'); /* text is read up to it */
+    /* Libpq reads text-format values up to a NUL. */
+    buffer_append_char(out, '\0');
 }
 
 static void set_pointers(struct postgres_params *params)
@@ -354,7 +355,7 @@ static void put_hex(struct buffer *out, struct text bytes)
         buffer_printf(out, "%02x", (unsigned char)bytes.data[i]);
 }
 
-/* Any value as text that its column's type reads. */
+/* Appends any value as text that its column's type can parse. */
 static void put_as_text(struct buffer *out, const struct db_value *value)
 {
     char number[DRIVER_BULK_NUMBER_SIZE];

@@ -12,8 +12,8 @@ static enum status lost(struct db_session *session, struct diag *diag)
     return postgres_error_lost(session, diag);
 }
 
-/* Sends what libpq holds; reads meanwhile, so that two full buffers never
- * wait for each other. */
+/* Sends libpq's buffered output. It also reads, so that two full buffers cannot
+ * deadlock. */
 static enum status flush(struct db_session *session, struct diag *diag)
 {
     int left;
@@ -29,7 +29,8 @@ static enum status flush(struct db_session *session, struct diag *diag)
     return left == 0 ? STATUS_OK : lost(session, diag);
 }
 
-/* NULL at the end of a command's results; a lost connection is a status. */
+/* *result is NULL after a command's last result. A lost connection is returned
+ * as a status. */
 enum status postgres_pipe_result(struct db_session *session, PGresult **result,
                                  struct diag *diag)
 {
@@ -40,7 +41,7 @@ enum status postgres_pipe_result(struct db_session *session, PGresult **result,
             return status;
         if (PQconsumeInput(session->conn) == 0 &&
             PQstatus(session->conn) == CONNECTION_BAD)
-            break; /* what the server said last may still be there */
+            break; /* the server's last message may still be buffered */
     }
     *result = PQgetResult(session->conn);
     return STATUS_OK;
@@ -86,8 +87,8 @@ static enum status send_begin(struct db_session *session, struct diag *diag)
         diag);
 }
 
-/* A pipeline outside of a transaction is one by itself, with settings of its
- * own where the session cannot keep them. */
+/* A pipeline outside a transaction is an implicit transaction, so it also needs
+ * the settings if the session cannot keep them. */
 static enum status send_settings(struct db_session *session, struct diag *diag)
 {
     const char *settings = postgres_connect_settings(session);
@@ -113,7 +114,7 @@ static enum status send_steps(struct db_session *session, struct diag *diag)
 
 static enum status open_pipe(struct db_session *session, struct diag *diag)
 {
-    if (session->streaming) /* nobody reads on */
+    if (session->streaming) /* the caller abandoned the stream */
         postgres_stream_drain(session);
     session->ncommands = session->nread = 0;
     session->cancelled = false;
@@ -210,13 +211,14 @@ static void take_answer(struct answers *answers,
     bool good = is_good(result);
     enum status status;
 
-    /* another transaction may be about to begin behind the one in flight */
+    /* While a commit is pending, begin_pending belongs to the next
+     * transaction. */
     if (command->sent == PG_SENT_BEGIN && good && !session->in_flight)
         session->begin_pending = false;
     if (command->place >= 0 && !aborted)
         postgres_cache_answered(session, command->place, command->sent, good);
-    /* behind a commit nothing can fail any more: what was asked for there is
-     * asked for again when it is needed */
+    /* Errors after a successful commit are ignored. A failed announced query
+     * runs again when it is needed. */
     if (command->sent == PG_SENT_AHEAD)
         postgres_ahead_answered(session, command->item, good ? result : NULL);
     if (answers->committed || command->sent == PG_SENT_AHEAD) {
@@ -277,7 +279,8 @@ enum status postgres_pipe_read_sync(struct db_session *session,
     return status == STATUS_OK && !sync ? lost(session, diag) : status;
 }
 
-/* The connection is useless: what is known about its death stays as said. */
+/* Closes the unusable connection and returns LOST, keeping the existing error
+ * message. */
 static enum status give_up(struct answers *answers, enum status status)
 {
     if (answers->status != STATUS_LOST && answers->status != STATUS_OK &&
@@ -314,7 +317,7 @@ enum status postgres_pipe_end(struct db_session *session, struct diag *diag)
     return flush(session, diag);
 }
 
-/* `status` is how the sending ended. */
+/* `status` is the result of sending. */
 static enum status read_rest(struct answers *answers, enum status status,
                              PGresult **last)
 {
@@ -323,7 +326,8 @@ static enum status read_rest(struct answers *answers, enum status status,
     if (status == STATUS_OK)
         status = postgres_pipe_read_sync(answers->session, answers->diag);
     if (answers->committed && status != STATUS_OK) {
-        /* lost behind the answer to COMMIT: the next call will see */
+        /* The COMMIT succeeded, so the next call reports the lost
+         * connection. */
         PQclear(answers->last);
         postgres_connect_close(answers->session);
         return STATUS_OK;
@@ -370,7 +374,8 @@ static size_t first_part(const struct db_session *session)
     return 0;
 }
 
-/* One result that may be large waits where it is until it is asked for. */
+/* Whether the first part is a single large result. That stays on the connection
+ * until it is requested. */
 static bool waits(const struct db_session *session, size_t end, size_t *place)
 {
     size_t count = 0;
@@ -384,8 +389,7 @@ static bool waits(const struct db_session *session, size_t end, size_t *place)
     return count == 1 && session->ahead[*place].sql.large;
 }
 
-/* The first part is what was announced; when that failed it is asked for again
- * when it is needed. */
+/* Reads the announced queries. A failed one runs again when it is needed. */
 static enum status read_first_part(struct db_session *session,
                                    struct diag *diag)
 {
@@ -414,7 +418,7 @@ enum status postgres_pipe_leave(struct db_session *session, struct diag *diag)
     return STATUS_OK;
 }
 
-/* What was announced was not asked for. */
+/* Discards announced rows that were never requested. */
 static void skip_first_part(struct db_session *session)
 {
     postgres_ahead_none_comes(session);

@@ -11,15 +11,16 @@
 #define EPOCH_2000 INT64_C(946684800000000)
 
 /*
- * A result in the client library's memory. Values are read where they lie;
- * `decoded` holds the bytes of a value that came as hexadecimal text.
+ * A result in libpq's memory. Values are read in place. `decoded` holds bytea
+ * values that arrived as hexadecimal text.
  */
 struct postgres_rows {
     struct db_rows base;
     PGresult *result;
-    struct db_session *session; /* rows come one by one; NULL: all are here */
-    uint64_t stream;            /* which of its streams they are */
-    int row;                    /* -1 before the first */
+    /* Set for a stream; NULL: all rows are in `result`. */
+    struct db_session *session;
+    uint64_t stream; /* the session's stream number */
+    int row;         /* -1 before the first */
     int nrows;
     size_t ncolumns;
     bool binary; /* libpq requests one format for all columns */
@@ -118,13 +119,13 @@ const char *postgres_rows_column_name(const struct db_rows *rows, size_t column)
     return name != NULL ? name : "";
 }
 
-/* --- values as they lie -------------------------------------------------- */
+/* --- raw values ----------------------------------------------------------- */
 
 struct cell {
     const char *data; /* NULL: SQL NULL, or no such cell */
     size_t len;
     unsigned type;
-    int modifier; /* -1: no numeric with a declared precision */
+    int modifier; /* -1 unless a numeric has a declared precision */
     bool binary;
 };
 
@@ -195,8 +196,8 @@ static int16_t wire_short(const char *at)
     return (int16_t)be16toh(two);
 }
 
-/* A numeric's count of digits, weight of the first, sign and scale, and then
- * its digits to base 10000; zeros at the end are left out. */
+/* A binary numeric has a digit count, the first digit's weight, a sign and a
+ * scale, followed by base-10000 digits without trailing zeros. */
 static bool whole_numeric(struct cell cell, int64_t *value)
 {
     int64_t number = 0;
@@ -207,7 +208,7 @@ static bool whole_numeric(struct cell cell, int64_t *value)
         return false;
     count = wire_short(cell.data);
     weight = wire_short(cell.data + 2);
-    negative = wire_short(cell.data + 4) != 0; /* or no number at all */
+    negative = wire_short(cell.data + 4) != 0; /* or NaN or infinity */
     if (wire_short(cell.data + 4) != 0 && wire_short(cell.data + 4) != 0x4000)
         return false;
     for (int i = 0; i <= weight; i++) {
@@ -223,8 +224,8 @@ static bool whole_numeric(struct cell cell, int64_t *value)
     return true;
 }
 
-/* A whole number without a point that fits in 64 bits: sum() of integers is
- * a numeric on this server and an integer elsewhere. */
+/* Reads a numeric that is an integer of at most 64 bits. sum() of integers is a
+ * numeric here, but an integer on other databases. */
 static bool whole_number(struct cell cell, int64_t *value)
 {
     char *end;
@@ -256,8 +257,8 @@ static bool text_time(struct cell cell, int64_t *time_us)
            STATUS_OK;
 }
 
-/* What an expression gives (avg, 0.5) is a number as elsewhere, when a double
- * holds all of its digits; a declared decimal stays text. */
+/* A computed numeric (avg, 0.5) is read as a double, as on other databases, if
+ * a double holds all its digits. A declared decimal stays text. */
 static bool short_number(struct cell cell)
 {
     return !cell.binary && cell.modifier == -1 && cell.len <= 16 &&
@@ -356,8 +357,8 @@ static int hex_digit(char c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : 0;
 }
 
-/* `\x` and two digits for each byte. Values decoded before may move, so room
- * for the whole row is made at once. */
+/* Decodes `\x` followed by two digits per byte. Space for the whole row is
+ * reserved at once, so that earlier values do not move. */
 static struct text decode_bytes(struct postgres_rows *rows, struct cell cell)
 {
     size_t start = rows->decoded.len;
@@ -389,7 +390,7 @@ struct text postgres_rows_get_text(struct db_rows *rows, size_t column)
             return decode_bytes((struct postgres_rows *)rows, cell);
         break;
     case DB_TEXT:
-        /* a version number goes before the text of a jsonb */
+        /* A binary jsonb starts with a version byte. */
         if (cell.binary && cell.type == PG_JSONB)
             return (struct text){cell.data + 1, cell.len - 1};
         if (!cell.binary || cell.type == PG_TEXT || cell.type == PG_VARCHAR ||
@@ -412,7 +413,7 @@ int64_t postgres_rows_get_timestamp(struct db_rows *rows, size_t column)
     bool good = false;
 
     if (type_of(cell) == DB_TIMESTAMP && cell.binary) {
-        /* infinity is the end of the range, and overflows */
+        /* Infinity is stored as an extreme value and fails these checks. */
         good = !__builtin_add_overflow(wire_integer(cell), EPOCH_2000,
                                        &time_us) &&
                time_us >= CLOCK_MIN && time_us <= CLOCK_MAX;

@@ -3,7 +3,7 @@
 #include "base/clock.h"
 #include "base/uuid.h"
 
-/* What a scratch schema is called; nothing else is ever dropped. */
+/* Name prefix of scratch schemas. No other schema is ever dropped. */
 #define NAME    "moontide_scratch_"
 #define PREFIX  "options=-csearch_path%3D" NAME
 #define HEX_LEN 32

@@ -39,8 +39,8 @@ static const char *type_of(enum db_kind kind)
     return "TEXT";
 }
 
-/* As postgres_bulk_name, of a name that was checked; printing has no way to
- * fail, and what is wrong is told when the table is made. */
+/* Like postgres_bulk_name, but cannot fail. An invalid name is reported when
+ * the table is created. */
 static void print_name(struct buffer *out, const char *name)
 {
     if (postgres_bulk_name(out, name, NULL) != STATUS_OK)
@@ -118,8 +118,8 @@ void postgres_shape_print(const struct db_session *session,
     }
 }
 
-/* Another host may make it at the same moment: the script's lock puts the two
- * in a row, and the second finds it there. */
+/* Another host may create the table concurrently. The script's lock serializes
+ * the two, and the second finds that the table exists. */
 enum status postgres_shape_create(struct db_session *session,
                                   const struct db_shape *shape,
                                   struct diag *diag)
@@ -135,12 +135,12 @@ enum status postgres_shape_create(struct db_session *session,
     return driver_shape_complete(&db_postgres_driver, session, shape, diag);
 }
 
-/* --- and back ------------------------------------------------------------ */
+/* --- from a table to a shape ---------------------------------------------- */
 
 /*
- * A character column of any length or of a certain one is DB_KIND_TEXT with
- * that length in `precision`, 0 for any. JSON keeps its bytes, so it is a
- * document; it cannot be compared, so it is no text.
+ * A character column is DB_KIND_TEXT, with its length in `precision` (0 for
+ * unlimited). JSON preserves its bytes but cannot be compared, so it is a
+ * document rather than text.
  */
 static void read_type(unsigned type, int modifier,
                       struct db_shape_column *column)
@@ -196,10 +196,10 @@ static void read_type(unsigned type, int modifier,
     }
 }
 
-/* Columns: name, type id, modifier, type as shown, not null, part of the
- * primary key, has an index of its own, has a unique one, is exact. An index
- * counts when it is whole, of this column alone, and (unique) lets several
- * NULLs in; the jsonb is there because older servers lack the column. */
+/* Columns: name, type id, modifier, formatted type, not null, in the primary
+ * key, indexed, unique, exact collation. An index counts if it is not partial
+ * and covers only this column. A unique one must also allow several NULLs,
+ * which is read through jsonb because older servers lack that column. */
 #define DESCRIBE                                                               \
     "SELECT a.attname::text, a.atttypid::bigint, a.atttypmod::bigint,"         \
     " format_type(a.atttypid, a.atttypmod) ||"                                 \

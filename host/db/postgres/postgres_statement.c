@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Hosts of one schema that start at once make tables one after the other; the
- * number is arbitrary, but the same in every version. */
+/* Serializes table creation among the hosts of one schema. The number is
+ * arbitrary, but must be the same in every version. */
 #define SCRIPT_LOCK                                                            \
     "SELECT pg_advisory_xact_lock(5638276114023 + coalesce((SELECT"            \
     " oid::bigint FROM pg_catalog.pg_namespace"                                \
@@ -15,9 +15,9 @@
 /* --- one statement ------------------------------------------------------- */
 
 /*
- * A statement that must touch a certain number of rows counts them itself and
- * fails on another number, so the COMMIT behind it in the same pipeline never
- * runs. To look at the count from here would cost a round trip.
+ * Wraps a statement so that it counts its own rows and fails on a wrong count.
+ * The COMMIT after it in the pipeline then never runs. Checking the count on
+ * the client would cost a round trip.
  */
 static void append_counted(struct buffer *out, const struct db_sql *sql,
                            bool reads, size_t nparams)
@@ -46,8 +46,8 @@ static bool only_reads(struct text sql)
            (end - at > 6 && strncasecmp(at, "VALUES", 6) == 0);
 }
 
-/* Reading touches nothing. When the host expects rows of it all the same, it is
- * the number of those that it gives. */
+/* A SELECT affects no rows. If the host expects a count for one, that is the
+ * number of rows returned. */
 static bool is_counted(const struct db_sql *sql, int64_t expect)
 {
     if (expect == DB_ANY_ROWS)
@@ -80,9 +80,8 @@ static enum status send_counted(struct db_session *session,
 }
 
 /*
- * A function that a query calls may write as well as an UPDATE: the server
- * itself must hold the statement to reading. A read-only state set under a
- * savepoint ends with it.
+ * A function called by a query can write, so the server must enforce read-only
+ * mode. Setting that mode inside a savepoint ends it with the savepoint.
  */
 static enum status send_reading(struct db_session *session,
                                 const struct db_sql *sql, size_t item,
@@ -108,8 +107,8 @@ static enum status send_reading(struct db_session *session,
     return status;
 }
 
-/* What scripts ask for has any type, and only text can be read of all of
- * them; the host's own columns are of the few types it reads as they are. */
+/* A script's result may have any type, so it is requested as text. The host's
+ * columns have a few known types, which are read in binary. */
 enum status postgres_statement_send(struct db_session *session,
                                     const struct db_sql *sql,
                                     const struct db_value *params,
@@ -132,8 +131,8 @@ enum status postgres_statement_send(struct db_session *session,
                                sql->origin == DB_HOST, item, diag);
 }
 
-/* What was sent is answered in any case, so that the connection stays in
- * step; the failure to send the rest is told when nothing failed before. */
+/* Always reads the answers to the sent commands, to keep the connection in
+ * sync. A failure to send is reported only if no earlier command failed. */
 static enum status finish(struct db_session *session, enum status sent,
                           PGresult **result, struct diag *diag)
 {
@@ -252,7 +251,7 @@ static size_t line_of(struct text script, const char *at)
     return line;
 }
 
-/* Where the statements of a script begin, to name the line of a bad one. */
+/* The start of each statement of a script, for line numbers in errors. */
 struct parts {
     const char **starts;
     size_t count;
@@ -311,7 +310,7 @@ static enum status run_script(struct db_session *session, struct text script,
                               enum db_origin origin, struct parts *parts,
                               size_t *failed, struct diag *diag)
 {
-    bool own = !session->in_transaction; /* all of it or nothing */
+    bool own = !session->in_transaction; /* a script is atomic */
     enum status status = postgres_pipe_start(session, diag);
     enum status answered;
     struct diag unsent;
@@ -340,7 +339,7 @@ static enum status run_script(struct db_session *session, struct text script,
     return answered != STATUS_OK ? answered : status;
 }
 
-/* The script's own transaction ends with its failure. */
+/* Rolls back the transaction that a failed script began. */
 static void end_own(struct db_session *session)
 {
     if (session->conn == NULL ||

@@ -1,6 +1,6 @@
 #include "db/postgres/postgres.h"
 
-/* The rows of command `nread` come one by one from now on. */
+/* Switches command `nread` to single-row mode. */
 static bool begin(struct db_session *session)
 {
     session->streaming = PQsetSingleRowMode(session->conn) == 1;
@@ -37,8 +37,9 @@ enum status postgres_stream_start(struct db_session *session, struct diag *diag)
     return STATUS_LOST;
 }
 
-/* What fails in front of the rows is answered to its end, and there are none.
- * False when the connection is no good any more. */
+/* Starts streaming command `at`. If an earlier command failed, it reads the
+ * part to its end and there are no rows. Returns false if the connection is
+ * unusable. */
 static bool start_at(struct db_session *session, size_t at)
 {
     bool failed = false;
@@ -63,11 +64,11 @@ bool postgres_stream_start_ahead(struct db_session *session)
     return session->streaming;
 }
 
-/* Behind the last row: the end of the command, and of its part. */
+/* After the last row, reads the end of the command and of its pipeline part. */
 static enum status end_of_part(struct db_session *session, struct diag *diag)
 {
     PGresult *result = NULL;
-    bool failed; /* then the next statement fails, too */
+    bool failed; /* ignored: the next statement will fail too */
     enum status status = postgres_pipe_result(session, &result, diag);
 
     if (status == STATUS_OK && result != NULL)
@@ -130,7 +131,7 @@ void postgres_stream_drain(struct db_session *session)
 {
     struct diag diag;
 
-    /* a script that ran into a limit may leave an endless result behind */
+    /* A script that hit a limit may leave an endless result. */
     if (session->streaming &&
         session->commands[session->nread].origin >= DB_SCRIPT)
         postgres_wait_cancel(session);

@@ -1,7 +1,7 @@
 /*
- * Waiting for the server: for as long as it works, and no longer. One that was
- * cut off without a word, or that something in between holds the connection
- * open for, would be waited for without an end otherwise.
+ * Waits for the server only as long as it is working on the request. Otherwise
+ * a silently dropped connection, or one that a proxy holds open, would block
+ * forever.
  */
 #include "db/postgres/postgres.h"
 
@@ -11,15 +11,15 @@
 #include <poll.h>
 #include <stdio.h>
 
-/* How long an interrupted server may take to say so. */
+/* How long the server may take to acknowledge a cancel request. */
 #define CANCEL_GRACE (10 * CLOCK_SECOND)
 
-/* How long an answer is waited for before somebody looks, in a session that is
- * no host's; and how long the answer to that look. */
+/* The default wait before a liveness check, for sessions without `silence`, and
+ * the time limit of that check. */
 #define POLL_AFTER (60 * CLOCK_SECOND)
 #define POLL_GRACE (10 * CLOCK_SECOND)
 
-/* --- whether it is at work ------------------------------------------------ */
+/* --- liveness check ------------------------------------------------------- */
 
 static int64_t poll_after(const struct db_session *session)
 {
@@ -52,10 +52,11 @@ static PGresult *ask(PGconn *conn, const char *query)
     return PQgetResult(conn);
 }
 
-/* A process that waits for its client does not work: what was asked has not
- * come, or what it says does not. Behind a pooler nobody knows which process
- * works for this session: that the server answers has to be enough. The
- * same holds at a deadline if the server or pool has no free connection. */
+/* Checks over a second connection whether the server is working on the request.
+ * A backend that waits for its client is not, so the request or the answer was
+ * lost. With a pooler the backend is unknown, and any answer from the server
+ * suffices. The same holds at a deadline if the server or pool has no free
+ * connection. */
 static bool at_work(struct db_session *session, bool at_deadline)
 {
     PGconn *conn = postgres_connect_dial(session->url);
@@ -93,15 +94,15 @@ void postgres_wait_cancel(struct db_session *session)
     PQfreeCancel(request);
 }
 
-/* Microseconds until the deadline, or the end of the grace behind it. */
+/* Microseconds until the deadline, plus the grace period after a cancel. */
 static int64_t wait_timeout(const struct db_session *session)
 {
     return session->deadline - clock_monotonic() +
            (session->cancelled ? CANCEL_GRACE : 0);
 }
 
-/* LOST when there is nothing to wait for; the answer may have come during the
- * look. */
+/* LOST if the server is not working, unless the answer arrived during the
+ * check. */
 static enum status check_server(struct db_session *session, struct pollfd *fd,
                                 bool at_deadline, struct diag *diag)
 {
@@ -112,8 +113,7 @@ static enum status check_server(struct db_session *session, struct pollfd *fd,
         "the database does not answer and is not working on the request");
 }
 
-/* libpq waits for the answer to an interruption without a limit, so a server
- * that is gone is not interrupted. */
+/* PQcancel blocks without a limit, so check first that the server is alive. */
 static enum status meet_deadline(struct db_session *session, struct pollfd *fd,
                                  struct diag *diag)
 {

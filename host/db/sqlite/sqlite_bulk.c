@@ -95,7 +95,7 @@ static enum status run_row(struct db_session *session,
     return STATUS_OK;
 }
 
-/* A key column tells which row it was; values of others may be private. */
+/* Names the row by a key column, because other values may be private. */
 static enum status row_changed(const struct db_table *table,
                                const struct db_value *row, struct diag *diag)
 {

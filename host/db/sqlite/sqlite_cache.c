@@ -54,7 +54,7 @@ static const char *create_action(int action)
     case SQLITE_CREATE_TRIGGER:
     case SQLITE_CREATE_VIEW:
         return "CREATE";
-    case SQLITE_REINDEX: /* CREATE INDEX asks for it, too */
+    case SQLITE_REINDEX: /* CREATE INDEX also requests this action */
         return "REINDEX";
     default:
         return NULL;
@@ -92,7 +92,8 @@ int sqlite_cache_authorize(void *arg, int action, const char *first,
         denied = create_action(action);
     if (denied == NULL && session->origin == DB_SCRIPT_READ && writes(action))
         denied = "INSERT, UPDATE or DELETE";
-    /* what a trigger does was decided by who made the trigger */
+    /* A trigger's writes are allowed, because the script did not write the
+     * trigger. */
     if (denied == NULL && writes(action) && trigger == NULL &&
         is_host_table(session, first))
         denied = "INSERT, UPDATE or DELETE on a host table";
@@ -168,7 +169,7 @@ static void statement_free(struct sqlite_statement *statement)
     mem_free(statement);
 }
 
-/* Takes it out of the cache; its user, if any, frees it. */
+/* Removes a statement from the cache. If it is in use, its user frees it. */
 static void forget(struct sqlite_cache *cache,
                    struct sqlite_statement *statement)
 {

@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-/* What a person can do about a failure of the file itself. */
+/* Messages with advice for failures of the database file. */
 static const struct {
     int code; /* extended, or primary when no extended one is listed */
     const char *sentence;
@@ -69,7 +69,7 @@ static enum status unique(const char *message, struct diag *diag)
     return STATUS_UNIQUE;
 }
 
-/* "no such table: name", with the schema before it or not. */
+/* Parses "no such table: name", where the name may have a schema. */
 static void name_missing(const char *message, struct diag *diag)
 {
     static const char before[] = "no such table: ";
@@ -95,11 +95,11 @@ static enum status constraint(int code, const char *message, struct diag *diag)
     }
 }
 
-/* The single place where SQLite's codes become the host's vocabulary. */
+/* The only function that maps SQLite's result codes to statuses. */
 enum status sqlite_error(struct db_session *session, int code,
                          struct diag *diag)
 {
-    /* what the host found out by itself has no message in the session */
+    /* A code that the driver raised itself has no message on the connection. */
     const char *message = sqlite3_errcode(session->handle) != SQLITE_OK
                               ? sqlite3_errmsg(session->handle)
                               : sqlite3_errstr(code);
@@ -132,7 +132,7 @@ enum status sqlite_error(struct db_session *session, int code,
     if (session->read_only && code == SQLITE_READONLY)
         return diag_set(diag, STATUS_PERMANENT,
                         "%s was opened for reading only", session->path);
-    /* the file, not the statement: whoever ran it is not to blame */
+    /* The file is at fault, not the statement. */
     if (file_error(code) != NULL)
         return diag_set(diag, STATUS_UNAVAILABLE, "%s: %s (%s)", session->path,
                         file_error(code), message);

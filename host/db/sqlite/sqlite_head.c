@@ -2,8 +2,9 @@
 
 #include "base/memory.h"
 
-/* moontide_head(table, column, rowid, bytes): so many bytes of a value at most,
- * cut where a character begins, or NULL when it is none. */
+/* moontide_head(table, column, rowid, bytes) returns at most `bytes` bytes of a
+ * value, cut at a character boundary. NULL if the value is not text or a
+ * blob. */
 static void head(sqlite3_context *context, int count, sqlite3_value **values)
 {
     sqlite3_blob *blob = NULL;

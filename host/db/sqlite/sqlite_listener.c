@@ -1,6 +1,6 @@
-/* Watches the database's file and its log. A commit writes the log before
- * others can see it, and nothing tells when they can: what is heard comes early
- * by the time of an fsync. */
+/* Watches the database file and its log. A commit writes the log before it
+ * becomes visible, and no event marks that moment, so a signal is early by
+ * about one fsync. */
 #include "base/memory.h"
 #include "db/listener_kind.h"
 #include "db/sqlite/sqlite.h"
@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #define EVENTS (IN_MODIFY | IN_CLOSE_WRITE | IN_DELETE_SELF | IN_MOVE_SELF)
-#define ROOM   4096 /* bytes of events that are read at once */
+#define ROOM   4096 /* bytes of inotify events per read */
 
 struct file_listener {
     struct listener base;
@@ -20,9 +20,9 @@ struct file_listener {
     char *path;
     char *log_path;
     char *folder;
-    int file; /* watches */
-    int log;  /* -1: the log is not there yet */
-    int born; /* ... and this one says when it comes; else -1 */
+    int file; /* watch descriptor */
+    int log;  /* watch descriptor; -1: the log does not exist yet */
+    int born; /* watches the folder until the log appears; else -1 */
 };
 
 static void close_watch(struct listener *listener)
@@ -48,14 +48,15 @@ static void watch_log(struct file_listener *own)
     own->log = inotify_add_watch(own->fd, own->log_path, EVENTS);
 }
 
-/* The folder is watched only as long as it must be: others write there, too. */
+/* Watches the folder only until the log exists, because other files there cause
+ * events too. */
 static void find_log(struct file_listener *own)
 {
     watch_log(own);
     if (own->log < 0 && own->born < 0) {
         own->born = inotify_add_watch(own->fd, own->folder,
                                       IN_CREATE | IN_MOVED_TO);
-        watch_log(own); /* it may have come in between */
+        watch_log(own); /* it may have appeared in the meantime */
     }
     if (own->log >= 0 && own->born >= 0) {
         (void)inotify_rm_watch(own->fd, own->born);
@@ -63,7 +64,7 @@ static void find_log(struct file_listener *own)
     }
 }
 
-/* The log lies beside the file itself, not beside a link to it. */
+/* Resolves symbolic links, because the log is next to the real file. */
 static enum status find_file(struct file_listener *own, const char *path,
                              struct diag *diag)
 {
@@ -97,7 +98,7 @@ static enum status open_watch(const char *url, struct text channel,
     enum status status;
 
     (void)channel;
-    if (path == NULL) /* in memory: nobody else can write it */
+    if (path == NULL) /* no other process can write an in-memory database */
         return STATUS_OK;
     own = mem_alloc(sizeof(*own));
     *own = (struct file_listener){
@@ -124,7 +125,7 @@ static bool hears(const struct listener *listener)
     return own->log >= 0 || own->born >= 0;
 }
 
-/* One event; false when the file itself is gone. */
+/* Handles one event. Returns false if the database file is gone. */
 static bool note(struct file_listener *own, const struct inotify_event *event)
 {
     bool gone = (event->mask & (IN_IGNORED | IN_DELETE_SELF | IN_MOVE_SELF)) !=

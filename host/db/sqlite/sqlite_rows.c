@@ -44,7 +44,7 @@ enum status sqlite_rows_query(struct db_session *session,
     return STATUS_OK;
 }
 
-/* Gives the statement back, so that its snapshot goes. */
+/* Returns the statement to the cache, which releases its snapshot. */
 static void end(struct sqlite_rows *rows)
 {
     struct sqlite_rows **at = &rows->session->open;
@@ -103,8 +103,8 @@ void sqlite_rows_close(struct db_rows *rows)
 
 /* --- values -------------------------------------------------------------- */
 
-/* SQLite answers with NULL for a column that is not there, and for every
- * column when there is no row; both are the caller's mistakes. */
+/* SQLite returns NULL for a missing column, and for every column if there is no
+ * row. Both are bugs in the caller. */
 
 size_t sqlite_rows_columns(const struct db_rows *rows)
 {
@@ -193,7 +193,7 @@ struct text sqlite_rows_get_text(struct db_rows *rows, size_t column)
         db_rows_mismatch(rows, column, "text");
         return TEXT_NONE;
     }
-    /* an empty value has no address of its own */
+    /* SQLite returns a NULL pointer for an empty value. */
     return (struct text){data != NULL ? data : "",
                          (size_t)sqlite3_column_bytes(handle, (int)column)};
 }

@@ -6,13 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define DECIMAL_DIGITS_MAX 18 /* what a 64-bit integer always holds */
+#define DECIMAL_DIGITS_MAX 18 /* the most that always fit in 64 bits */
 
 /*
- * Tables keep their rowid. Measured with keyed updates of 100,000 rows: without
- * it rows of 300 bytes are about 15 % faster, rows of 1,600 bytes more than
- * four times slower, because they no longer fit into the index's pages. How
- * large a state gets is the script's business.
+ * Tables keep their rowid. In keyed updates of 100,000 rows, WITHOUT ROWID was
+ * about 15% faster for 300-byte rows, but over four times slower for 1,600-byte
+ * rows, which no longer fit into index pages. Scripts decide how large a state
+ * gets.
  */
 
 /* --- from a shape to DDL ------------------------------------------------- */
@@ -42,9 +42,9 @@ static const char *type_of(enum db_kind kind)
 }
 
 /*
- * SQLite has five types for all kinds, so a column's kind would be lost. A
- * check keeps it: it refuses what the kind cannot be, and its name tells the
- * kind when the table is read back ("is_decimal_8_2").
+ * SQLite has only five types, so a CHECK constraint preserves the column's
+ * kind. It refuses invalid values, and its name ("is_decimal_8_2") identifies
+ * the kind when the table is described.
  */
 static void print_kind(const struct db_shape_column *column, struct buffer *out)
 {
@@ -154,9 +154,10 @@ enum status sqlite_shape_create(struct db_session *session,
     return driver_shape_complete(&db_sqlite_driver, session, shape, diag);
 }
 
-/* --- and back ------------------------------------------------------------ */
+/* --- from a table to a shape ---------------------------------------------- */
 
-/* STRICT tables know five names; others are judged by SQLite's own rule. */
+/* STRICT tables allow five type names. Other names follow SQLite's affinity
+ * rules. */
 static enum db_kind kind_of(const char *declared)
 {
     if (strcasestr(declared, "INT") != NULL)
@@ -193,7 +194,7 @@ static void read_collation(struct db_session *session, const char *table,
     buffer_free(&text);
 }
 
-/* --- the kind that a check keeps ------------------------------------------ */
+/* --- kinds stored in CHECK constraints ------------------------------------ */
 
 static const struct {
     const char *name;
@@ -204,7 +205,8 @@ static const struct {
     {"time", DB_KIND_TIME},       {"uuid", DB_KIND_UUID},
 };
 
-/* "is_decimal_8_2" of the column's definition; it stays as it is without. */
+/* Sets the kind from a constraint name such as "is_decimal_8_2". An unknown
+ * name leaves the column unchanged. */
 static void read_kind(const char *definition, struct arena *arena,
                       struct db_shape_column *column)
 {
@@ -232,7 +234,7 @@ static void read_kind(const char *definition, struct arena *arena,
     }
 }
 
-/* The definitions are lines as sqlite_shape_print wrote them. */
+/* Expects one column per line, as sqlite_shape_print writes them. */
 static void read_kinds(const char *sql, struct arena *arena,
                        struct db_shape_column *columns, size_t count)
 {
@@ -269,8 +271,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     "SELECT name, type, \"notnull\", pk FROM pragma_table_xinfo(?1)"           \
     " WHERE hidden <> 1 ORDER BY cid"
 
-/* A partial index guards only some rows and is left out. The primary key is
- * told by the column itself. */
+/* Ignores partial indexes, which cover only some rows. The primary key is read
+ * with the columns. */
 #define INDEXES                                                                \
     "SELECT min(c.name), l.\"unique\" FROM pragma_index_list(?1) AS l,"        \
     " pragma_index_xinfo(l.name) AS c"                                         \
@@ -331,7 +333,7 @@ enum status sqlite_shape_describe(struct db_session *session, const char *name,
     return STATUS_OK;
 }
 
-/* What a column of a kind should be, for the message. */
+/* Returns the expected column type, for an error message. */
 static const char *should_be(const struct db_shape_column *wanted)
 {
     switch (wanted->kind) {
@@ -360,9 +362,9 @@ static bool is_kept(enum db_kind kind)
     return false;
 }
 
-/* A column whose kind is known must be of that kind: the same bytes mean
- * something else in another. One that somebody made by hand is judged by how
- * it stores. */
+/* A column with a recorded kind must match it, because the same bytes mean
+ * something else in another kind. A column created by hand is judged by its
+ * storage type. */
 const char *sqlite_shape_fits(const struct db_session *session,
                               const struct db_shape_column *wanted,
                               const struct db_shape_column *actual)

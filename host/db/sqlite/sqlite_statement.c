@@ -19,7 +19,7 @@ static enum status check_text(struct text text, enum db_origin origin,
         return STATUS_OK;
     if (memchr(text.data, '\0', text.len) != NULL)
         return refuse(index, "is text with a NUL byte in it", diag);
-    /* the host's own text was checked where it came in */
+    /* The host's own text was validated on input. */
     if (origin != DB_HOST && !text_utf8_valid(text))
         return refuse(index, "is text that is not valid UTF-8", diag);
     return STATUS_OK;
@@ -82,7 +82,7 @@ static int bind_timestamp(sqlite3_stmt *handle, int index, int64_t time_us)
                              SQLITE_TRANSIENT);
 }
 
-/* A decimal column is an integer of the smallest unit: the point goes. */
+/* A decimal is stored as an integer of its smallest unit, so drop the point. */
 static int bind_decimal(sqlite3_stmt *handle, int index, struct text decimal)
 {
     int64_t units = 0;
@@ -124,7 +124,8 @@ enum status sqlite_statement_bind(struct db_session *session,
         code = sqlite3_bind_int64(handle, index, value->as.integer);
         break;
     case DB_DOUBLE:
-        if (value->as.number != value->as.number) /* stored as NULL */
+        if (value->as.number !=
+            value->as.number) /* SQLite would store it as NULL */
             return refuse(index, "is not a number (NaN)", diag);
         code = sqlite3_bind_double(handle, index, value->as.number);
         break;
@@ -205,7 +206,7 @@ static enum status step_to_end(struct db_session *session, sqlite3_stmt *handle,
     if (code != SQLITE_DONE)
         return session->denied != NULL ? sqlite_cache_denied(session, diag)
                                        : sqlite_error(session, code, diag);
-    /* what an earlier statement changed is not the work of a SELECT */
+    /* After a SELECT, sqlite3_changes64 still reports an earlier statement. */
     if (affected != NULL)
         *affected = sqlite3_total_changes64(session->handle) == before
                         ? 0
@@ -318,7 +319,7 @@ enum status sqlite_statement_script(struct db_session *session,
         (script.len > 0 && memchr(script.data, '\0', script.len) != NULL))
         return diag_set(diag, STATUS_PERMANENT,
                         "the script is too long or holds a NUL byte");
-    if (own) /* all of it or nothing */
+    if (own) /* a script is atomic */
         status = sqlite_statement_run(session, "BEGIN IMMEDIATE", diag);
     if (status != STATUS_OK)
         return status;
