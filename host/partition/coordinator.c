@@ -11,12 +11,12 @@
 
 #include <stdio.h>
 
-/* Something that is on its way is looked for so often within the time of a
- * heartbeat, which the hand-over of a partition is to stay below. */
+/* Polls per heartbeat interval while a partition is awaited, so that a handover
+ * takes less than one interval. */
 #define POLLS_PER_BEAT 10
 #define POLL_PAUSE_MIN (CLOCK_SECOND / 100)
 
-/* One that is about to lapse is looked at a moment later. */
+/* Delay between another instance's expiry time and the poll for it. */
 #define EXPIRY_GRACE (CLOCK_SECOND / 200)
 
 void coordinator_init(struct coordinator *k, struct db *db,
@@ -124,7 +124,7 @@ enum status coordinator_beat(struct coordinator *k, struct diag *diag)
     return status;
 }
 
-/* --- when ----------------------------------------------------------------- */
+/* --- scheduling ----------------------------------------------------------- */
 
 bool coordinator_is_due(const struct coordinator *k)
 {
@@ -161,11 +161,12 @@ void coordinator_poll_again(struct coordinator *k, int64_t expires_in)
     k->poll_at = clock_monotonic() + pause;
 }
 
-/* --- looking -------------------------------------------------------------- */
+/* --- polling -------------------------------------------------------------- */
 
 /* --- deciding ------------------------------------------------------------- */
 
-/* The database sorts by its own rules, and whoever computes must not. */
+/* Sorts by bytes, because the assignment must not depend on the database's
+ * collation. */
 static void sort_members(struct coordinator_seen *seen)
 {
     for (size_t i = 1; i < seen->nmembers; i++)
@@ -202,7 +203,7 @@ static void add_change(struct coordinator *k,
     k->changes[k->nchanges++] = *change;
 }
 
-/* What the table says of a lease goes before what memory says. */
+/* The stored lease overrides the one in memory. */
 static void decide_lease(struct coordinator *k,
                          struct coordinator_consumer *consumer, int partition,
                          const struct coordinator_lease *lease, bool wanted)
@@ -288,8 +289,9 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
         mine = mine && (view.consumers[i].mine || k->consumers[i].away);
     if (status != STATUS_OK)
         return status;
-    if (!mine) { /* it was taken for dead; what it holds stays its own until
-                  * somebody takes it */
+    if (!mine) {
+        /* presumed dead; it keeps its leases until another instance takes them
+         */
         status = coordinator_join(k, diag);
         return status;
     }

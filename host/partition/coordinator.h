@@ -1,16 +1,16 @@
 /*
- * Coordinator -- one instance's part in dividing the partitions of its
- * consumers among all instances that run them.
+ * Coordinator -- one instance's part in dividing its consumers' partitions
+ * among all instances that run them.
  *
- * A look reads, in one statement, who lives and who holds what, and decides:
- * what is assigned elsewhere is to be handed over, what is free or was held by
- * one that has lapsed, and is assigned here, is to be taken. Acting on it is a
- * few statements, however many consumers there are. Between the two, which is
- * between two batches, the caller saves what it knows of the partitions that
- * leave. Every claim raises the lease's generation.
+ * A poll reads the live instances and the leases in one statement. It decides
+ * to hand over the partitions assigned elsewhere, and to take those assigned
+ * here that are free or held by an expired instance. Acting on that takes a few
+ * statements, however many consumers there are. Both steps run between batches,
+ * and between them the caller saves its progress in the departing partitions.
+ * Every claim raises the lease's generation.
  *
- * Nothing here waits for anybody: a lease that somebody has locked is left for
- * the next look.
+ * The coordinator never waits for a lock. A locked lease is left for the next
+ * poll.
  */
 #ifndef HOST_PARTITION_COORDINATOR_H
 #define HOST_PARTITION_COORDINATOR_H
@@ -21,11 +21,11 @@
 #include "db/db.h"
 #include "partition/leases.h"
 
-/** How long things take, in microseconds (settings lease.*). */
+/** The lease.* settings, in microseconds. */
 struct coordinator_times {
-    int64_t duration;  /* an instance lives so long without a heartbeat */
-    int64_t heartbeat; /* and has one so often */
-    int64_t rebalance; /* who holds what is looked at so often */
+    int64_t duration;  /* lifetime of an instance without a heartbeat */
+    int64_t heartbeat; /* interval between heartbeats */
+    int64_t rebalance; /* interval between polls */
 };
 
 /** One consumer that the instance runs. */
@@ -33,10 +33,10 @@ struct coordinator_consumer {
     const char *type, *name; /* borrowed */
     bool together;           /* distribution = "single-owner" */
     struct leases *leases;   /* borrowed; filled here */
-    bool changing;           /* by the last look: some of it comes or goes */
+    bool changing;           /* set by the last poll: partitions come or go */
     bool busy;               /* a batch is in progress: hand nothing over */
-    bool deferred; /* by the last look: a handover waits for that batch */
-    bool away;     /* it is no member of it and holds nothing of it */
+    bool deferred; /* set by the last poll: a handover awaits that batch */
+    bool away;     /* the instance is not a member and holds no leases */
 };
 
 struct coordinator {
@@ -44,64 +44,64 @@ struct coordinator {
     const struct catalog *catalog;
     struct coordinator_times times;
     char id[UUID_TEXT_LEN + 1];
-    bool beats; /* its heartbeat is its own, and not a supervisor's */
+    bool beats; /* sends its own heartbeat; otherwise the supervisor does */
     struct coordinator_consumer *consumers; /* borrowed */
     size_t count;
     int partitions;
 
     /* Fields for coordinator.c, _act.c and _view.c. */
     bool joined;
-    bool outdated;   /* who is away has changed since it joined */
-    bool awaits;     /* something that is assigned here is not held yet */
+    bool outdated;   /* an `away` flag changed since the last join */
+    bool awaits;     /* an assigned partition is not held yet */
     int64_t beat_at; /* monotonic: last heartbeat */
-    int64_t poll_at; /* monotonic: when to look next */
+    int64_t poll_at; /* monotonic: next poll */
     struct arena arena;
-    struct coordinator_change *changes; /* what the last look decided */
+    struct coordinator_change *changes; /* decided by the last poll */
     size_t nchanges;
-    struct text *expired; /* instances */
+    struct text *expired; /* ids of expired instances */
     size_t nexpired;
-    bool lacks_rows; /* leases of some consumer were never written */
+    bool lacks_rows; /* some consumer has no lease rows yet */
 };
 
-/** `id` NULL: a new one. The consumers may be none yet. */
+/** Generates an id if `id` is NULL. Consumers may be added later. */
 void coordinator_init(struct coordinator *k, struct db *db,
                       const struct catalog *catalog,
                       const struct coordinator_times *times, int partitions,
                       struct uuid_source *ids, const char *id);
 void coordinator_free(struct coordinator *k);
 
-/** Writes the instance's row and its memberships; again after the consumers
- * have changed (what it runs no more it lets go of), or when it was taken for
- * dead. */
+/** Writes the instance's row and memberships, and releases the leases of
+ * consumers that it no longer runs. Call it again after the consumers change or
+ * the instance was presumed dead. */
 enum status coordinator_join(struct coordinator *k,
                              struct diag *diag) MUST_CHECK;
 
-/** Lets go of one of its consumers until it is back, with the next join. What
- * is held of it may not be applied from now on. */
+/** Withdraws from one consumer, or returns to it; the next join stores the
+ * change. After a withdrawal, its partitions must not be applied. */
 void coordinator_stay_away(struct coordinator *k, size_t consumer, bool away);
-/** Whether its memberships are to be written before anything else. */
+/** Whether the instance must join again before anything else. */
 bool coordinator_is_outdated(const struct coordinator *k);
 
-/** Its heartbeat, when it is time for one and it beats itself. */
+/** Sends a heartbeat if one is due and the instance sends its own. */
 enum status coordinator_beat(struct coordinator *k,
                              struct diag *diag) MUST_CHECK;
 
-/** Whether it is time to look. */
+/** Whether a poll is due. */
 bool coordinator_is_due(const struct coordinator *k);
-/** Makes it time: a lease turned out to be lost. */
+/** Makes a poll due now, because a lease was found to be lost. */
 void coordinator_poll_soon(struct coordinator *k);
-/** Microseconds until it is time for a heartbeat or a look. */
+/** Microseconds until the next heartbeat or poll. */
 int64_t coordinator_left(const struct coordinator *k);
 
-/** Reads and decides. What was lost is dropped at once; *acts says that
- * coordinator_act has something to do. */
+/** Reads the leases and decides on changes. Lost leases are dropped at once.
+ * *acts is true if coordinator_act has work to do. */
 enum status coordinator_poll(struct coordinator *k, bool *acts,
                              struct diag *diag) MUST_CHECK;
-/** Hands over and takes. */
+/** Hands over and takes the partitions that the last poll chose. */
 enum status coordinator_act(struct coordinator *k,
                             struct diag *diag) MUST_CHECK;
 
-/** Lets go of everything and ends the instance. */
+/** Releases all leases and deletes the instance. */
 enum status coordinator_leave(struct coordinator *k,
                               struct diag *diag) MUST_CHECK;
 

@@ -11,7 +11,8 @@ static void add_change(struct lease_list *list,
                    change->partition, change->generation);
 }
 
-/* Queues a statement that takes this instance and some leases. */
+/* Queues a statement whose parameters are this instance and a list of
+ * leases. */
 static enum status queue_list(struct coordinator *k,
                               enum sql_statement statement,
                               const struct lease_list *list, int64_t expect,
@@ -71,8 +72,8 @@ static enum status lock(struct coordinator *k, const struct lease_list *wanted,
     return status;
 }
 
-/* Locks those that have lapsed still. Whose row is locked is left for the next
- * time: it may hold that for as long as its session lasts. */
+/* Locks the instances that are still expired. A row that is already locked is
+ * skipped, because its lock may last as long as its session. */
 static enum status lock_expired(struct coordinator *k, struct text *ids,
                                 size_t *count, struct diag *diag)
 {
@@ -93,7 +94,8 @@ static enum status lock_expired(struct coordinator *k, struct text *ids,
     return status;
 }
 
-/* Instances that have lapsed leave no rows behind but their leases. */
+/* Deletes the rows and memberships of expired instances, but not their
+ * leases. */
 static enum status delete_expired(struct coordinator *k, struct diag *diag)
 {
     struct text *ids;
@@ -137,7 +139,7 @@ static enum status take(struct coordinator *k, const struct lease_list *wanted,
                       diag);
 }
 
-/* Only a known commit changes memory. */
+/* Updates memory; call it only after a confirmed commit. */
 static void acted(struct coordinator *k, const bool *locked)
 {
     for (size_t i = 0, at = 0; i < k->nchanges; i++) {
@@ -184,7 +186,7 @@ enum status coordinator_act(struct coordinator *k, struct diag *diag)
     if (status == STATUS_OK)
         acted(k, locked);
     else
-        k->poll_at = 0; /* what became of it is read */
+        k->poll_at = 0; /* poll at once to learn the outcome */
     k->nchanges = k->nexpired = 0;
     return status;
 }

@@ -1,6 +1,6 @@
 /*
- * Coordinator parts -- what the files of partition/coordinator.h share: what a
- * look has decided (coordinator.c), for acting on it (coordinator_act.c).
+ * Coordinator parts -- the decisions of a poll (coordinator.c), which
+ * coordinator_act.c carries out.
  */
 #ifndef HOST_PARTITION_COORDINATOR_PARTS_H
 #define HOST_PARTITION_COORDINATOR_PARTS_H
@@ -10,12 +10,13 @@
 struct coordinator_change {
     struct coordinator_consumer *consumer;
     int partition;
-    bool takes;         /* else it is handed over */
-    int64_t generation; /* as it was seen */
-    bool expired;       /* who held it has not let go of it */
+    bool takes;         /* false: hand it over */
+    int64_t generation; /* as read by the poll */
+    bool expired;       /* the holder expired without releasing it */
 };
 
-/** Says when the next look is; the first of others lapses in so long. */
+/** Schedules the next poll. The argument is the time in microseconds until
+ * another instance expires. */
 void coordinator_poll_again(struct coordinator *k, int64_t expires_in);
 
 #endif

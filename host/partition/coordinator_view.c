@@ -65,7 +65,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         return STATUS_OK;
     }
     at = find(k, db_get_text(row, COLUMN_TYPE), db_get_text(row, COLUMN_NAME));
-    if (at == k->count) /* it ran that before, and does no more */
+    if (at == k->count) /* a consumer that this instance no longer runs */
         return STATUS_OK;
     if (kind == VIEW_MEMBER) {
         take_member(reading, &view->consumers[at], row);

@@ -1,15 +1,14 @@
 /*
- * Coordinator view -- what one look reads, in one statement: who lives, who
- * holds which lease of the consumers that the coordinator has, and which
- * instances have lapsed. What follows from it is decided in
- * partition/coordinator.c.
+ * Coordinator view -- the data that one poll reads in one statement: live
+ * members, the leases of the coordinator's consumers, and expired instances.
+ * partition/coordinator.c makes the decisions.
  */
 #ifndef HOST_PARTITION_COORDINATOR_VIEW_H
 #define HOST_PARTITION_COORDINATOR_VIEW_H
 
 #include "partition/coordinator.h"
 
-/** What was read of one lease. */
+/** One stored lease. */
 struct coordinator_lease {
     bool exists;
     bool live;
@@ -17,9 +16,9 @@ struct coordinator_lease {
     struct text instance; /* TEXT_NONE: free */
 };
 
-/** What was read of one consumer. */
+/** One consumer's members and leases. */
 struct coordinator_seen {
-    struct text *members; /* living ones, sorted by the database */
+    struct text *members; /* live members, in the database's order */
     size_t nmembers;
     struct coordinator_lease *leases; /* by partition */
     bool mine;                        /* this instance is among the members */
@@ -28,11 +27,11 @@ struct coordinator_seen {
 /** All of it lives in the coordinator's arena. */
 struct coordinator_view {
     struct coordinator_seen *consumers; /* in the coordinator's order */
-    int64_t expires_in; /* microseconds until the first of others does */
+    int64_t expires_in; /* microseconds until another instance expires */
 };
 
-/** In a transaction of its own; those that have lapsed go into
- * k->lapsed. Statuses as db_query. */
+/** Reads the view in its own transaction, and stores the expired instances in
+ * `k`. Statuses as db_query. */
 enum status coordinator_view_read(struct coordinator *k,
                                   struct coordinator_view *view,
                                   struct diag *diag) MUST_CHECK;

@@ -6,7 +6,7 @@
 
 #include <unistd.h>
 
-/* Of the column; a machine's name is shorter. */
+/* The column's width, which exceeds any machine name. */
 #define HOST_NAME_MAX_LEN 255
 
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1])

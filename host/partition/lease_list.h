@@ -1,6 +1,6 @@
 /*
- * Lease list -- leases as statements take many of them: a list for each of
- * consumer's type, its name, partition and generation.
+ * Lease list -- leases as array parameters for a statement: one array each of
+ * consumer types, names, partitions and generations.
  */
 #ifndef HOST_PARTITION_LEASE_LIST_H
 #define HOST_PARTITION_LEASE_LIST_H
@@ -16,7 +16,7 @@ struct lease_list {
     size_t count;
 };
 
-/** For up to `room` leases; lives in the arena. */
+/** Allocates a list for up to `room` leases in the arena. */
 struct lease_list lease_list_make(struct arena *arena, size_t room);
 
 /** Borrows the strings. */

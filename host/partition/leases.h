@@ -1,7 +1,7 @@
 /*
- * Leases -- which partitions of one consumer this instance may apply, and under
- * which generation, as far as it knows. Whether it still may is checked in
- * every processing transaction. Pure memory; the coordinator fills it.
+ * Leases -- the partitions of one consumer that this instance believes it
+ * holds, and their generations. The coordinator fills this in-memory copy, and
+ * every processing transaction verifies it.
  */
 #ifndef HOST_PARTITION_LEASES_H
 #define HOST_PARTITION_LEASES_H
@@ -10,17 +10,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define LEASE_NONE                                                             \
-    INT64_C(0) /* generations of leases that are held begin at 1 */
+#define LEASE_NONE INT64_C(0) /* generations of held leases start at 1 */
 
 struct leases {
     int partitions;
     int64_t *generation;  /* by partition; LEASE_NONE: not held */
-    bool *taken_over;     /* by partition: from one that had lapsed */
-    int64_t *mine;        /* the partitions that are held, rising */
-    int64_t *generations; /* of them */
+    bool *taken_over;     /* by partition: taken from an expired instance */
+    int64_t *mine;        /* the held partitions, ascending */
+    int64_t *generations; /* parallel to `mine` */
     size_t count;
-    bool changed;          /* since whoever applies has looked */
+    bool changed;          /* changed since the consumer last read them */
     struct leases *mirror; /* receives every change, or NULL */
 };
 

@@ -6,10 +6,10 @@
 
 #include <stdlib.h>
 
-/* A score that no partition has: of the consumer as a whole. */
+/* The partition number used to score the consumer as a whole. */
 #define WHOLE (-1)
 
-/* Spreads the bits of a hash over all of it. */
+/* Mixes the bits of a hash. */
 static uint64_t spread(uint64_t h)
 {
     h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
@@ -17,7 +17,8 @@ static uint64_t spread(uint64_t h)
     return h ^ h >> 32;
 }
 
-/* What the scores of one consumer begin with, and each member's hash. */
+/* The hashes of the consumer and of each member, from which scores are
+ * derived. */
 struct scores {
     uint64_t consumer;
     uint64_t *members;
@@ -42,8 +43,7 @@ static void scores_init(struct scores *scores, const struct rendezvous *r)
         scores->members[m] = spread(hash_fnv1a64(r->members[m]));
 }
 
-/* The member with the highest score among those that have room; equal scores
- * go to the one whose id is lower. */
+/* Returns the highest-scoring member that has room. The lower id wins a tie. */
 static int best(const struct scores *scores, int partition, const int *room,
                 int nmembers)
 {
@@ -75,8 +75,8 @@ static int by_rank(const void *left, const void *right)
     return a->member - b->member;
 }
 
-/* How many partitions each may have. Whoever has more than others has one more
- * of what does not divide, so that it need not move. */
+/* Computes each member's share. The remainder goes to the members that hold the
+ * most partitions, so that fewer have to move. */
 static void shares(const struct rendezvous *r, const struct scores *scores,
                    const int *loads, int *room)
 {
@@ -91,7 +91,7 @@ static void shares(const struct rendezvous *r, const struct scores *scores,
     mem_free(ranks);
 }
 
-/* The partition of a member that it has the lowest score with. */
+/* Returns the member's partition with the lowest score. */
 static int weakest(const struct scores *scores, const int *wanted,
                    int partitions, int member)
 {

@@ -1,12 +1,11 @@
 /*
- * Rendezvous -- which living member is to have which partition of a consumer.
+ * Rendezvous -- assigns a consumer's partitions to its live members.
  *
- * Every member computes it by itself from what all read in the same tables, so
- * it is a pure function of that. Each partition has a score with each member,
- * by hash, and wants the highest. Members take equal shares, at most one
- * partition more than another; a partition stays with whoever holds it and
- * lives, unless that one has more than its share. So an arrival is given its
- * share and nothing else moves, and of a member that is gone only what it held.
+ * The assignment is a pure function of the stored rows, so every member
+ * computes the same one. Each partition prefers the member with which it has
+ * the highest hash score. Shares differ by at most one partition, and a live
+ * holder keeps its partitions up to its share. So only a new member's share, or
+ * a departed member's partitions, ever move.
  */
 #ifndef HOST_PARTITION_RENDEZVOUS_H
 #define HOST_PARTITION_RENDEZVOUS_H
@@ -20,14 +19,14 @@
 struct rendezvous {
     const char *type, *name;    /* of the consumer */
     bool together;              /* all of its partitions go to one member */
-    const struct text *members; /* their ids, sorted, each once */
+    const struct text *members; /* ids, sorted and distinct */
     int nmembers;
     int partitions;
     const int *holders; /* by partition: index of a member, or NOBODY */
 };
 
-/** Fills `wanted`, by partition, with the index of a member; NOBODY when there
- * are no members. */
+/** Fills `wanted` with a member index for each partition, or with
+ * RENDEZVOUS_NOBODY if there are no members. */
 void rendezvous_assign(const struct rendezvous *rendezvous, int *wanted);
 
 #endif
