@@ -46,7 +46,7 @@ static void give_ids(struct append_call *call)
     }
 }
 
-/* Hands the runs of positions to the new events in the order of the call. */
+/* Assigns the ranges of positions to the new events, in call order. */
 static enum status hand_out(struct append_call *call, struct db_rows *rows,
                             struct diag *diag)
 {
@@ -68,7 +68,7 @@ static enum status hand_out(struct append_call *call, struct db_rows *rows,
                                 "run `moontide schema upgrade`",
                                 topic_name(call->topic));
             position = db_get_int64(rows, 0);
-            /* A run without a length covers all events. */
+            /* A range without a length covers all events. */
             left = db_columns(rows) > 1 ? db_get_int64(rows, 1) : INT64_MAX;
         }
         call->results[i].position = position++;
@@ -77,9 +77,9 @@ static enum status hand_out(struct append_call *call, struct db_rows *rows,
     return STATUS_OK;
 }
 
-/* In an older copy of the database the counter would hand out positions below
- * the mark, which consumers have passed: these events would never be applied,
- * and once the counter is above the mark nothing would show it. */
+/* In a restored older copy of the database, the counter would assign positions
+ * below the mark, which consumers have passed. Those events would never be
+ * applied, and nothing would reveal it once the counter passed the mark. */
 static enum status check_mark(struct append_call *call, struct diag *diag)
 {
     struct topic *topic = call->topic;
@@ -111,8 +111,7 @@ static enum status draw_positions(struct append_call *call, struct diag *diag)
     return status;
 }
 
-/* Messages without a key have no order among them: each goes where its own id
- * belongs. */
+/* Messages without a key need no order, so they are partitioned by their id. */
 static int partition_of(const struct append_call *call, size_t index)
 {
     struct text key = call->events[index].key;
@@ -153,7 +152,8 @@ static size_t table_of(const struct append_call *call, size_t index)
                                : call->streams[call->items[index].stream].table;
 }
 
-/* Queues the new events of one table; returns the end of the rows used. */
+/* Queues the new events of one table and advances *rows past the used
+ * values. */
 static enum status insert(struct append_call *call, size_t table,
                           struct db_value **rows, struct diag *diag)
 {
@@ -174,8 +174,8 @@ static enum status insert(struct append_call *call, size_t table,
                          first, nrows, 0, diag);
 }
 
-/* Streams and ids were read before: a clash means that another writer came
- * between, and the next try sees what it wrote. */
+/* Streams and ids were checked earlier, so a unique violation means that
+ * another writer came in between. The retry will see its events. */
 static enum status lost_race(const struct append_call *call, struct diag *diag)
 {
     struct diag clash = *diag;

@@ -1,8 +1,7 @@
 /*
- * Append call -- the state of one append to a topic while it runs, and the
- * steps that an append to the event store and one to the capture topic share.
- * All memory is the topic's scratch arena. Nothing outside this folder includes
- * it.
+ * Append call -- the state of one running append, and the steps that the event
+ * store and the capture topic share. All memory comes from the topic's scratch
+ * arena. Only this folder includes it.
  */
 #ifndef HOST_TOPIC_APPEND_CALL_H
 #define HOST_TOPIC_APPEND_CALL_H
@@ -24,9 +23,9 @@ struct append_stream {
 
 /** What happens to one event of the call. */
 struct append_item {
-    bool stored;    /* was there before the call; its result is filled */
+    bool stored;    /* stored before the call; its result is filled */
     size_t same_as; /* earlier event of the call with this id, or NOWHERE */
-    size_t stream;  /* of a new event of the event store */
+    size_t stream;  /* index in `streams`, for a new event of the event store */
 };
 
 struct append_call {
@@ -45,15 +44,15 @@ struct append_call {
 };
 
 /**
- * Checks the events, finds those that are there already, and gives the new
+ * Checks the events, finds those that are already stored, and gives the new
  * ones their ids.
  */
 enum status append_call_begin(struct append_call *call,
                               struct diag *diag) MUST_CHECK;
 
 /**
- * Gives the new events their positions and writes them; those of the event
- * store have their sequence numbers already.
+ * Gives the new events their positions and writes them. Events of the event
+ * store must already have their sequence numbers.
  */
 enum status append_call_write(struct append_call *call,
                               struct diag *diag) MUST_CHECK;
@@ -71,9 +70,9 @@ static inline int64_t append_time(const struct append_call *call,
 }
 
 /**
- * append_repeat.c: finds the events that are there already, in the tables or
- * earlier in the call, by the ids they brought. Fills the results of those
- * stored. REFUSED when the id stands for other content.
+ * In append_repeat.c. Finds the events whose caller-supplied id is already
+ * stored or occurs earlier in the call, and fills the results of the stored
+ * ones. REFUSED if the id belongs to other content.
  */
 enum status append_repeat_find(struct append_call *call,
                                struct diag *diag) MUST_CHECK;

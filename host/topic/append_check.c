@@ -55,7 +55,7 @@ static enum status check_json(const char *field, struct text text, bool checked,
     return STATUS_OK;
 }
 
-/* Of checked text; json_first would look for the end of the value. */
+/* The text must be valid JSON. json_first would scan to the value's end. */
 static bool is_object(struct text json)
 {
     size_t i = 0;
@@ -85,7 +85,7 @@ static enum status check_documents(const struct append_event *event,
     return STATUS_OK;
 }
 
-/* What events of every topic have. */
+/* Checks the fields that events of every topic have. */
 static enum status check_event(const struct append_event *event,
                                int64_t payload_limit, struct diag *diag)
 {

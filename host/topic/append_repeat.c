@@ -4,14 +4,14 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* Columns of a looked up row: those of the table without the key. */
+/* A looked-up row has the table's columns without the key. */
 #define STORED(column) ((column)-1)
 
-/* The distinct ids that events of the call brought. */
+/* The distinct ids that the caller supplied. */
 struct brought {
     struct append_call *call;
     struct text *ids; /* text form */
-    size_t *events;   /* the first event that brought it */
+    size_t *events;   /* index of the first event with each id */
     size_t count;
 };
 
@@ -90,7 +90,7 @@ static enum status on_stored(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Within the call the first event with an id is the one that counts. */
+/* Compares an event with the first event of the call that has its id. */
 static enum status check_earlier(struct append_call *call, size_t event,
                                  size_t earlier, struct diag *diag)
 {

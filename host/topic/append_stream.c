@@ -6,7 +6,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define SHOWN_CHARS 80 /* of a stream's name in a message */
+#define SHOWN_CHARS 80 /* characters of a stream's name in a message */
 
 /* Type and id with a NUL between: neither may contain one. */
 static struct text stream_key(struct arena *arena,
@@ -23,7 +23,7 @@ static struct text stream_key(struct arena *arena,
     return (struct text){key, len};
 }
 
-/* Runs of events of one stream are common: they need no look-up. */
+/* Consecutive events often share a stream, which saves a map lookup. */
 static bool goes_to(const struct append_stream *stream,
                     const struct append_event *event)
 {

@@ -1,8 +1,8 @@
 /*
- * Capture topic -- domain events that are published outside of the event
- * store: they belong to no aggregate's stream and have positions of their own.
- * Written through here, read as any topic is (topic/event_page.h); how long
- * they are kept is topic/retention.h's matter.
+ * Capture topic -- domain events that are published outside the event store.
+ * They belong to no aggregate's stream and have their own positions. This
+ * module writes them, topic/event_page.h reads them, and topic/retention.h
+ * deletes them.
  */
 #ifndef HOST_TOPIC_CAPTURE_H
 #define HOST_TOPIC_CAPTURE_H
@@ -22,10 +22,9 @@ void capture_close(struct capture *capture);
 struct topic *capture_topic(struct capture *capture);
 
 /**
- * Writes `count` events inside the caller's transaction, as append_events
- * does; of an event it takes `key` and nothing that belongs to a stream. Three
- * round trips at most, whatever `count` is.
- * INVALID, REFUSED, CONFLICT and *bad: as there.
+ * Writes `count` events inside the caller's transaction, in at most three round
+ * trips. It uses each event's `key` and ignores the stream fields. Statuses and
+ * *bad are as for append_events.
  */
 enum status capture_append(struct capture *capture, struct db *db,
                            const struct append_options *options,

@@ -7,21 +7,22 @@
 
 #include <assert.h>
 
-/* Positions that one statement walks at most: one that plans badly, on a table
- * that was never analyzed, still ends soon. */
+/* Maximum positions that one statement scans, so that it ends soon even with a
+ * bad plan on a table that was never analyzed. */
 #define WINDOW INT64_C(20000)
 
-/* What a statement has found to delete. */
+/* The messages that one statement found to delete. */
 struct batch {
     const struct compaction_policy *policy;
     int64_t *positions;
     size_t count;
     size_t rows;
-    int64_t through; /* the last row that was passed */
-    bool ended;      /* a row was met that must not be passed */
+    int64_t through; /* position of the last row examined */
+    bool ended;      /* stopped at a row that must be kept for now */
     int64_t began;   /* monotonic */
-    int64_t waited;  /* for the transaction to begin, which is no work */
-    int64_t done;    /* monotonic: all but the commit was done */
+    /* Microseconds spent waiting for the transaction to begin. */
+    int64_t waited;
+    int64_t done; /* monotonic: just before the commit */
 };
 
 /* --- topics -------------------------------------------------------------- */
@@ -38,7 +39,7 @@ static enum status take_topic(void *arg, struct db_rows *row, struct diag *diag)
     buffer_append_text(&compaction->source, buffer_text(&compaction->topic));
     compaction->through = db_is_null(row, 1) ? COMPACTION_NEVER
                                              : db_get_int64(row, 1);
-    /* without a mark nothing of it is readable yet */
+    /* Without a mark, nothing is readable yet. */
     compaction->mark = db_is_null(row, 2) ? 0 : db_get_int64(row, 2);
     compaction->reached = compaction->through > 0 ? compaction->through : 0;
     compaction->swept = 0;
@@ -68,7 +69,7 @@ void compaction_free(struct compaction *compaction)
     buffer_free(&compaction->source);
 }
 
-/* --- a stretch of messages ------------------------------------------------ */
+/* --- a range of messages -------------------------------------------------- */
 
 static void pass(struct batch *batch, int64_t position, bool found,
                  int64_t gone)
@@ -107,7 +108,7 @@ static enum status take_tombstone(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Over a stretch of other topics' positions it goes in one step. */
+/* Finds the topic's next position, skipping other topics' in one step. */
 static enum status first_after(struct db *db, const struct catalog *catalog,
                                const struct compaction *compaction,
                                int64_t after, int64_t upto, int64_t *first,
@@ -121,8 +122,8 @@ static enum status first_after(struct db *db, const struct catalog *catalog,
                           params, 3, first, found, diag);
 }
 
-/* Reads the messages behind `after`, as many as a batch may have, and moves
- * batch->through over all of them and what lies between. */
+/* Reads up to one batch of messages after `after`, and advances batch->through
+ * past them and the gaps between them. */
 static enum status read_batch(struct db *db, const struct catalog *catalog,
                               const struct compaction *compaction,
                               enum sql_statement statement, db_row_fn fn,
@@ -153,7 +154,8 @@ static enum status read_batch(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* How long a commit takes has nothing to do with the size of the batch. */
+/* Notes the time before the commit, whose duration does not depend on the batch
+ * size. */
 static enum status end(struct db *db, enum status status, struct batch *batch,
                        struct diag *diag)
 {
@@ -167,8 +169,8 @@ static enum status end(struct db *db, enum status status, struct batch *batch,
     return status;
 }
 
-/* Where one writes at a time, the others that do are waited for here: that
- * costs nobody anything, and says nothing of the batch. */
+/* A single-writer database waits here for other writers. That time is measured
+ * separately, because it is not the batch's cost. */
 static enum status begin(struct db *db, struct batch *batch, struct diag *diag)
 {
     int64_t asked = clock_monotonic();
@@ -250,8 +252,8 @@ static enum status record(struct db *db, const struct catalog *catalog,
                     -1, diag);
 }
 
-/* The progress goes first: a host that is behind meets that, and waits for
- * nothing else. */
+/* Writes the progress first, so that a host with stale progress conflicts there
+ * before it locks anything else. */
 static enum status write_superseded(struct db *db,
                                     const struct catalog *catalog,
                                     struct compaction *compaction,
@@ -289,7 +291,7 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
         status = read_batch(db, catalog, compaction, SQL_COMPACTION_SUPERSEDED,
                             take_superseded, after, compaction->mark, &batch,
                             diag);
-    /* positions without messages of this topic are not worth a write */
+    /* A range without messages of this topic is not worth a write. */
     if (status == STATUS_OK && batch.rows > 0)
         status = write_superseded(db, catalog, compaction, &batch, diag);
     if (status == STATUS_OK && after < compaction->mark) {
@@ -333,9 +335,9 @@ void compaction_holder_free(struct compaction_holder *holder)
     buffer_free(&holder->name);
 }
 
-/* How far tombstones may go: a topic that was never compacted keeps all. One
- * that subscribes meanwhile begins with what is there, and older messages of
- * the keys are not. */
+/* Finds the position up to which tombstones may be deleted; a topic that was
+ * never compacted keeps all. A consumer that subscribes meanwhile is safe,
+ * because the older messages of those keys are already gone. */
 static enum status find_limit(struct db *db, const struct catalog *catalog,
                               const struct compaction *compaction,
                               int64_t *limit, struct diag *diag)

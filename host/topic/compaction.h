@@ -1,13 +1,12 @@
 /*
- * Compaction -- deletes what the topics of read models need not keep: messages
- * that a newer one of their key supersedes, and tombstones that everybody has
- * passed. In small batches, each a short transaction of its own, along indexes
- * only. It does not wait for consumers but for tombstones, and never moves a
- * topic's start: whoever reads behind it finds the latest message of each key,
- * and has missed nothing.
+ * Compaction -- deletes obsolete messages from read model topics: those
+ * superseded by a newer message of their key, and tombstones that all consumers
+ * have passed. It works in small batches, each a short transaction that uses
+ * only indexes. Only tombstones wait for consumers. A topic's start never
+ * moves, because a slow reader still finds each key's latest message.
  *
- * TOPIC_COMPACTION says how far a topic is compacted: among the messages up to
- * there none supersedes another. It only rises.
+ * TOPIC_COMPACTION stores the position up to which no message supersedes
+ * another. It only rises.
  */
 #ifndef HOST_TOPIC_COMPACTION_H
 #define HOST_TOPIC_COMPACTION_H
@@ -18,72 +17,73 @@
 
 #define COMPACTION_NEVER INT64_C(-1)
 
-/** One topic in work. Starts as all zero; compaction_free. */
+/** Progress in one topic. Start with all zeros, and call compaction_free. */
 struct compaction {
-    struct buffer topic;  /* as its messages have it: the projection's name */
-    struct buffer source; /* as consumers name it, "read-model:..." */
-    int64_t through;      /* compacted so far; COMPACTION_NEVER: it never was */
-    int64_t reached;      /* looked at so far, beyond it */
+    struct buffer topic;  /* the projection's name, as stored in messages */
+    struct buffer source; /* the name that consumers use, "read-model:..." */
+    int64_t through;      /* compacted up to here, or COMPACTION_NEVER */
+    int64_t reached;      /* examined up to here; may exceed `through` */
     int64_t mark;         /* readable up to here */
-    int64_t swept;        /* up to here no tombstone is left that could go */
+    int64_t swept;        /* no deletable tombstone is left up to here */
 };
 
 struct compaction_policy {
-    /* Only what was superseded before this, by the time of the newer message;
-     * INT64_MAX: all. */
+    /* Delete only messages superseded before this time, by the newer message's
+     * timestamp. INT64_MAX: all. */
     int64_t before_us;
-    /* Tombstones older than this go; INT64_MIN: none does. */
+    /* Delete tombstones from before this time. INT64_MIN: none. */
     int64_t tombstones_us;
-    size_t messages; /* of one batch */
+    size_t messages; /* batch size */
 };
 
 struct compaction_report {
-    int64_t passed;  /* messages looked at */
+    int64_t passed;  /* messages examined */
     int64_t deleted; /* messages deleted */
-    int64_t work_us; /* it took so long, without the commit */
-    int64_t cost_us; /* ... and with it; other writers were waited for before */
+    int64_t work_us; /* duration without the commit */
+    int64_t cost_us; /* duration with it; neither counts lock waits */
     bool more;       /* another batch is due at once */
 };
 
-/** The consumer that keeps tombstones back. */
+/** The slowest consumer, which limits the deletion of tombstones. */
 struct compaction_holder {
-    bool found; /* someone is subscribed */
+    bool found; /* the topic has a subscriber */
     int64_t position;
     struct buffer type, name;
 };
 
-/** The topic with messages that comes after compaction->topic by name, or the
- * first. *found is false when there is none. */
+/** Moves to the next non-empty topic by name, or to the first one. *found is
+ * false if there is none. */
 enum status compaction_next(struct db *db, const struct catalog *catalog,
                             struct compaction *compaction, bool *found,
                             struct diag *diag) MUST_CHECK;
 
-/** One batch of superseded messages. CONFLICT: another host compacts the topic;
- * nothing was done. */
+/** Deletes one batch of superseded messages. CONFLICT, with nothing done, if
+ * another host is compacting the topic. */
 enum status compaction_step(struct db *db, const struct catalog *catalog,
                             const struct compaction_policy *policy,
                             struct compaction *compaction,
                             struct compaction_report *report,
                             struct diag *diag) MUST_CHECK;
 
-/** One batch of tombstones, behind compaction->swept, which moves on: up to
- * where the topic is compacted and every subscribed consumer stands, and to the
- * first that is too young. */
+/** Deletes one batch of tombstones after compaction->swept, and advances that.
+ * It stops at the compacted position, the lowest checkpoint, or the first
+ * tombstone that is too recent. */
 enum status compaction_sweep(struct db *db, const struct catalog *catalog,
                              const struct compaction_policy *policy,
                              struct compaction *compaction,
                              struct compaction_report *report,
                              struct diag *diag) MUST_CHECK;
 
-/** Who stands lowest of the consumers of a topic ("read-model:..."). */
+/** Finds the consumer with the lowest checkpoint in a "read-model:..."
+ * topic. */
 enum status compaction_slowest(struct db *db, const struct catalog *catalog,
                                struct text source,
                                struct compaction_holder *holder,
                                struct diag *diag) MUST_CHECK;
 void compaction_holder_free(struct compaction_holder *holder);
 
-/** When the first readable message occurred that the topic is not compacted
- * over; 0: there is none. */
+/** Finds the time of the first readable message that is not compacted yet, or 0
+ * if there is none. */
 enum status compaction_waiting(struct db *db, const struct catalog *catalog,
                                const struct compaction *compaction,
                                int64_t *since_us, struct diag *diag) MUST_CHECK;

@@ -1,6 +1,6 @@
 /*
- * Event census -- how many events of each type a stretch of a topic holds: one
- * look that answers for every reader of that stretch.
+ * Event census -- counts the events of each type in a range of a topic. One
+ * query serves every reader of that range.
  */
 #ifndef HOST_TOPIC_EVENT_CENSUS_H
 #define HOST_TOPIC_EVENT_CENSUS_H
@@ -13,13 +13,13 @@ struct event_census_group {
     struct text type;
     struct text aggregate_type; /* NULL data outside of the event store */
     int64_t count;
-    int64_t first; /* the lowest position of them */
+    int64_t first; /* their lowest position */
 };
 
 struct event_census {
     struct event_census_group *groups;
     size_t ngroups;
-    bool whole; /* false: there was more than the limit, nothing is told */
+    bool whole; /* false: the limit was exceeded and there are no counts */
 };
 
 /** Counts (after, upto], up to `limit` events. Memory comes from `arena`. */
@@ -28,8 +28,8 @@ enum status event_census_read(struct topic *topic, struct db *db, int64_t after,
                               struct event_census *census,
                               struct diag *diag) MUST_CHECK;
 
-/** What a filter without partitions and aggregate id finds there: how many,
- * and the position of the first (0: none). */
+/** Sums the groups that match a filter without partitions or key. *first is the
+ * lowest matching position, or 0. */
 void event_census_match(const struct event_census *census,
                         const struct event_filter *filter, int64_t *count,
                         int64_t *first);

@@ -7,8 +7,8 @@
 
 #include <assert.h>
 
-/* Positions that one statement walks at most when it looks for some events
- * only: a long stretch of others never makes one long statement. */
+/* Maximum positions that one filtered statement scans, so that a long run of
+ * other events cannot make it slow. */
 #define SCAN_WINDOW INT64_C(20000)
 
 #define FIRST_ROWS 64
@@ -28,8 +28,8 @@ enum page_column {
     PAGE_METADATA,
     PAGE_OCCURRED_AT,
     PAGE_PARTITION,
-    PAGE_START,             /* of a topic that deletes */
-    PAGE_DEPTH = PAGE_START /* of a cascade, in a table that topics share */
+    PAGE_START,             /* for a topic with retention */
+    PAGE_DEPTH = PAGE_START /* cascade depth, for a shared table */
 };
 
 static bool filters(const struct event_filter *filter)
@@ -38,7 +38,7 @@ static bool filters(const struct event_filter *filter)
            filter->npartitions > 0 || filter->key.data != NULL;
 }
 
-/* Which tables can hold what is wanted. */
+/* Selects the tables that can hold matching events. */
 static void choose_tables(const struct topic *topic,
                           const struct event_filter *filter, bool *wanted)
 {
@@ -59,9 +59,9 @@ static size_t count_wanted(const struct topic *topic, const bool *wanted)
     return count;
 }
 
-/* One branch per table, in position order over all of them: each branch walks
- * its index and the database merges. One that would take in the branches whole
- * and sort them gets branches that are cut to the page. */
+/* Builds a UNION ALL in position order, with one indexed branch per table. If
+ * the database sorts whole branches instead of merging them, each branch gets
+ * its own limit. */
 static enum status build_page_sql(const struct topic *topic, bool can_merge,
                                   struct topic_page_sql *page,
                                   struct diag *diag)
@@ -148,7 +148,7 @@ static void fill_params(const struct topic *topic,
     params[6] = db_text_value(filter->key);
 }
 
-/* Puts `text` at *at and moves it on; one that is NULL stays so. */
+/* Copies `text` to *at and advances *at. NULL data stays NULL. */
 static struct text put(char **at, struct text text)
 {
     struct text copy = {*at, text.len};
@@ -165,7 +165,7 @@ static struct text text_or_none(struct db_rows *rows, enum page_column column)
     return db_is_null(rows, column) ? TEXT_NONE : db_get_text(rows, column);
 }
 
-/* Only in the event store is there an aggregate, whose id is the key. */
+/* Only event store messages have an aggregate, and its id is the key. */
 static void copy_texts(struct arena *arena, struct message *m)
 {
     char *at = arena_alloc(arena, m->aggregate_type.len + m->key.len +
@@ -221,7 +221,7 @@ void event_page_add(struct event_page *page, const struct message *message)
     page->count++;
 }
 
-/* What is wrong with a row shows when the next one is asked for. */
+/* db_next reports the errors of the previous row. */
 static enum status next_row(struct db_rows *rows, const struct event_page *page,
                             bool *more, struct diag *diag)
 {
@@ -269,7 +269,8 @@ static enum status read_rows(const struct topic *topic, struct db_rows *rows,
     }
 }
 
-/* The statement and parameters that read a range; *upto is how far it goes. */
+/* The statement and parameters that read a range, and the position it
+ * reaches. */
 struct page_query {
     const struct db_sql *sql;
     struct db_value params[PAGE_PARAMS];
@@ -277,9 +278,9 @@ struct page_query {
     int64_t upto;
 };
 
-/* After a page whose payloads were too large together, fewer messages are asked
- * for, and more again when they fit. Where all that was asked for is sent, some
- * are the beginning: nothing is known of their size. */
+/* Lowers the row limit after a page that hit the byte limit, and raises it
+ * again when pages fit. If the server sends unread rows too, the first page is
+ * small, because the message size is unknown. */
 static size_t rows_wanted(struct db *db, const struct event_page *page,
                           const struct event_range *range)
 {
@@ -290,7 +291,7 @@ static size_t rows_wanted(struct db *db, const struct event_page *page,
     return fits > 0 && fits < range->limit ? fits : range->limit;
 }
 
-/* Only a page that was full tells that more may fit. */
+/* Only a full page shows that more rows may fit. */
 static void note_fit(const struct db *db, struct event_page *page, size_t limit,
                      bool cut)
 {
@@ -325,8 +326,7 @@ static enum status prepare_query(struct topic *topic, struct db *db,
     return STATUS_OK;
 }
 
-/* Whether what was announced, or fetched, is of the partitions that are wanted
- * by this filter. */
+/* Whether the announced or fetched range is for this filter's partitions. */
 static bool same_partitions(const struct event_page *page,
                             const struct event_filter *filter)
 {
@@ -371,8 +371,8 @@ void event_page_announce(struct topic *topic, struct db *db,
     note_partitions(page, filter);
 }
 
-/* What was announced is read as it was announced, though the mark may have
- * moved and the limit have changed since. */
+/* Uses the announced range unchanged, even if the mark or the limit has changed
+ * since. */
 static struct event_range range_to_read(struct db *db, struct event_page *page,
                                         const struct event_filter *filter,
                                         const struct event_range *range)
@@ -388,7 +388,7 @@ static struct event_range range_to_read(struct db *db, struct event_page *page,
     return own;
 }
 
-/* Takes what was fetched, when it is what the range begins with. */
+/* Uses the fetched page if it is the beginning of the range. */
 static bool take_fetched(struct event_page *page,
                          const struct event_filter *filter,
                          const struct event_range *range)
@@ -418,7 +418,8 @@ void event_page_fetch(struct topic *topic, struct db *db,
         page->fetched = range;
 }
 
-/* Of a page without rows: as it is now, which tells no less. */
+/* An empty page has no row with the topic's start. Reading it afterwards is
+ * safe, because it only rises. */
 static enum status read_start(const struct topic *topic, struct db *db,
                               struct event_page *page, struct diag *diag)
 {
@@ -459,7 +460,7 @@ enum status event_page_read(struct topic *topic, struct db *db,
     status = db_query(db, query.sql, query.params, query.nparams, &rows, diag);
     if (status != STATUS_OK)
         return status;
-    /* the rows of a page that was announced larger stay unread */
+    /* If the announced page was larger, its extra rows stay unread. */
     limit = own.limit < range->limit ? own.limit : range->limit;
     status = read_rows(topic, rows, range, limit, page, &cut, diag);
     db_rows_close(rows);

@@ -1,6 +1,6 @@
 /*
- * Event page -- reads a topic in position order; the event store's across the
- * shared table and the aggregates' own tables.
+ * Event page -- reads a topic in position order. For the event store, it merges
+ * the shared table and the aggregate types' own tables.
  */
 #ifndef HOST_TOPIC_EVENT_PAGE_H
 #define HOST_TOPIC_EVENT_PAGE_H
@@ -34,16 +34,17 @@ struct event_page {
     struct message *messages;
     size_t count;
     size_t capacity;
-    size_t fits; /* messages that the bytes allow, about; 0: not known */
-    struct event_range announced; /* what comes along; limit 0: nothing */
-    struct event_range fetched;   /* what was read ahead; limit 0: nothing */
-    int64_t *ahead_partitions;    /* which these two are of; none: of all */
+    size_t fits; /* estimated messages within the byte limit; 0: unknown */
+    struct event_range announced; /* sent with the next commit; limit 0: none */
+    struct event_range fetched;   /* already read ahead; limit 0: none */
+    int64_t *ahead_partitions; /* partitions of those two ranges; empty: all */
     size_t nahead_partitions, ahead_capacity;
     /** Every wanted position up to this one is in the page or does not
      * exist: the checkpoint may go here once the page is applied. */
     int64_t through;
-    /** All up to it may have been deleted when the page was read, and whoever
-     * stands below it has missed something; 0 where nothing is deleted. */
+    /** The topic's start when the page was read: positions up to it may be
+     * deleted, so a lower checkpoint has missed messages. 0 for topics without
+     * retention. */
     int64_t start;
 };
 
@@ -52,14 +53,16 @@ enum status event_page_read(struct topic *topic, struct db *db,
                             const struct event_range *range,
                             struct event_page *page,
                             struct diag *diag) MUST_CHECK;
-/** Says that this page will be read after the next commit, see db_announce. The
- * read may then ask for more: it gets what was announced. */
+/** Announces that this page will be read after the next commit; see
+ * db_announce. If that read asks for a larger range, it gets the announced
+ * one. */
 void event_page_announce(struct topic *topic, struct db *db,
                          const struct event_filter *filter,
                          const struct event_range *range,
                          struct event_page *page);
-/** Reads what was announced, so that the next event_page_read finds it here;
- * whatever was in the page is gone. When that fails, the next read tells. */
+/** Reads the announced range into the page, replacing its content, for the next
+ * event_page_read. After a failure, that read runs the query again and reports
+ * any error. */
 void event_page_fetch(struct topic *topic, struct db *db,
                       const struct event_filter *filter,
                       struct event_page *page);
@@ -71,8 +74,8 @@ void event_page_forget(struct event_page *page);
 void event_page_trim(struct event_page *page);
 void event_page_free(struct event_page *page);
 
-/** Messages (after, upto] that match, for the lag in `status`; counts at most
- * `limit`. */
+/** Counts up to `limit` matching messages in (after, upto], for the lag in
+ * `status`. */
 enum status event_page_count(struct topic *topic, struct db *db,
                              const struct event_filter *filter, int64_t after,
                              int64_t upto, int64_t limit, int64_t *count,

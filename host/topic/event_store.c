@@ -32,7 +32,7 @@ static const struct topic_kind event_store_kind = {
     .census = SQL_EVENT_CENSUS,
 };
 
-/* Index of the table of that name, added when it is not there yet. */
+/* Returns the index of the named table, adding it if needed. */
 static size_t add_table(struct topic *topic, const char *name)
 {
     struct topic_table *table;

@@ -1,8 +1,8 @@
 /*
- * Event store -- where the events of all aggregate types live: the shared
- * table, the aggregates' own tables, and the statements filled for them.
- * Opened once per connection's schema; topic/append.h writes through it,
- * topic/event_page.h reads its topic.
+ * Event store -- the tables that hold all aggregates' events, both the shared
+ * one and the types' own, and the statements filled for them. It is opened once
+ * per schema. topic/append.h writes to it, and topic/event_page.h reads its
+ * topic.
  */
 #ifndef HOST_TOPIC_EVENT_STORE_H
 #define HOST_TOPIC_EVENT_STORE_H

@@ -1,6 +1,6 @@
 /*
- * Event store, its parts -- what the files behind topic/append.h share of an
- * open event store. Nothing outside this folder includes it.
+ * Event store parts -- the internals of an open event store, for the files that
+ * implement topic/append.h. Only this folder includes it.
  */
 #ifndef HOST_TOPIC_EVENT_STORE_PARTS_H
 #define HOST_TOPIC_EVENT_STORE_PARTS_H
@@ -8,14 +8,14 @@
 #include "topic/event_store.h"
 #include "topic/topic_parts.h"
 
-/** The statements about the streams of one table. */
+/** The stream statements of one table. */
 struct stream_sql {
     struct buffer text;
-    struct db_sql sql; /* tells where they end */
+    struct db_sql sql; /* reads the streams' last sequence numbers */
     struct buffer read_text;
-    struct db_sql read; /* reads one */
+    struct db_sql read; /* reads one stream */
     struct buffer many_text;
-    struct db_sql many; /* reads several */
+    struct db_sql many; /* reads several streams */
 };
 
 struct event_store {

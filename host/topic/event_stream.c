@@ -52,7 +52,7 @@ struct short_streams {
     size_t count;
     int64_t max_events, total;
     struct text *wanted;
-    struct map places; /* of the wanted ids in `streams` */
+    struct map places; /* wanted id -> index in `streams` */
 };
 
 static enum status take_end(void *arg, struct db_rows *row, struct diag *diag)

@@ -1,7 +1,7 @@
 /*
- * Event stream -- reads the events of one aggregate in the order of their
- * sequence numbers, as the caller's transaction sees them: its own among them,
- * and those behind the high-water mark.
+ * Event stream -- reads one aggregate's events in sequence order, as the
+ * caller's transaction sees them. That includes its own events and those above
+ * the high-water mark.
  */
 #ifndef HOST_TOPIC_EVENT_STREAM_H
 #define HOST_TOPIC_EVENT_STREAM_H

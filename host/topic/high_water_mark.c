@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
-/* Tries of the compare-and-set before another host counts as a conflict. */
+/* Attempts of the compare-and-set before CONFLICT is returned. */
 #define ADVANCE_TRIES 10
 
 static enum status read_row(struct db_rows *rows, const char *topic,

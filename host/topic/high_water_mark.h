@@ -1,9 +1,8 @@
 /*
  * High-water mark -- the position up to which every position of a topic is
- * committed or provably abandoned. Readers never read past it; it never goes
- * down. On counter dialects it follows the committed counter; where positions
- * come from a sequence it waits for the transactions that may hold one
- * (mark_horizon.h).
+ * committed or provably abandoned. Readers never read past it, and it never
+ * decreases. With a counter, it follows the committed counter. With a sequence,
+ * it waits for the transactions that may hold a position (mark_horizon.h).
  */
 #ifndef HOST_TOPIC_HIGH_WATER_MARK_H
 #define HOST_TOPIC_HIGH_WATER_MARK_H
@@ -15,32 +14,34 @@
 struct high_water_mark {
     int64_t mark;  /* the stored mark */
     int64_t end;   /* the committed counter, or the last position handed out */
-    int64_t start; /* topic_start: all at or below it is gone */
+    int64_t start; /* topic_start: positions up to here are deleted */
 };
 
 #define MARK_BLOCKED_SIZE 512
 #define MARK_MOMENT_SIZE  64
 
-/** Stands for the topics of read models together: their one mark, where one
- * sequence numbers them all; else what moves when any of them moves. */
+/** Names all read model topics together. If one sequence numbers them all, this
+ * is their shared mark. Otherwise it is a value that moves whenever any of them
+ * does. */
 #define HIGH_WATER_MARK_READ_MODELS "read-model-topics"
 
-/** The name under which the mark of a topic is kept, which topics of read
- * models may share. All calls below take either. */
+/** Returns the name under which a topic's mark is stored, which read model
+ * topics may share. The functions below accept either name. */
 const char *high_water_mark_of(const struct db *db, const char *topic);
 
-/** What a detector keeps from cycle to cycle. Starts as all zero. */
+/** State kept between detection cycles. Starts as all zeros. */
 struct mark_detector {
-    bool may_repair;   /* the host owns the schema (schema.create) */
-    const char *owner; /* who moves the mark: one at a time does, under a lease;
-                          NULL: whoever comes, while nobody has the lease */
-    int64_t lease_us;  /* how long it lasts from the last move on */
-    bool left;         /* found: somebody else is to move the mark */
-    bool repaired;     /* it set a sequence back to CACHE 1 */
-    int64_t asked_at;  /* monotonic: when the locks were looked at last */
-    /** When a wider CACHE was repaired whose sessions have all ended. */
+    bool may_repair; /* the host owns the schema (schema.create) */
+    /* The id under which this host leases the right to move the mark. With
+     * NULL, it moves the mark only while there is no lease. */
+    const char *owner;
+    int64_t lease_us; /* duration of that lease after each move */
+    bool left;        /* result: another owner holds the lease */
+    bool repaired;    /* result: it reset a sequence to CACHE 1 */
+    int64_t asked_at; /* monotonic: last check of the locks */
+    /** Time of the last CACHE repair whose older sessions have all ended. */
     char outlived[MARK_MOMENT_SIZE];
-    /** Who or what keeps the mark below the end, a sentence; "": nobody. */
+    /** A sentence naming what keeps the mark below the end, or "". */
     char blocked[MARK_BLOCKED_SIZE];
 };
 
@@ -57,10 +58,9 @@ enum status high_water_mark_check(const char *topic,
                                   struct diag *diag) MUST_CHECK;
 
 /**
- * Reads the row and moves the mark to the end by compare-and-set, in its own
- * short transaction, when there is something to move. *mark is what holds
- * afterwards (also when another host was first).
- * REFUSED as by high_water_mark_check.
+ * Reads the row and, if the mark is below the end, moves it there by
+ * compare-and-set in its own short transaction. *mark is the resulting state,
+ * even if another host moved it first. REFUSED as for high_water_mark_check.
  */
 enum status high_water_mark_advance(struct db *db,
                                     const struct catalog *catalog,
@@ -68,33 +68,34 @@ enum status high_water_mark_advance(struct db *db,
                                     struct high_water_mark *mark,
                                     struct diag *diag) MUST_CHECK;
 
-/** The same, keeping in `detector` what the next cycle and the log need. While
- * another owner has the lease the mark is only read; detector->left tells. */
+/** The same, with state for the next cycle and the log in `detector`. While
+ * another owner has the lease, it only reads the mark and sets
+ * detector->left. */
 enum status high_water_mark_detect(struct db *db, const struct catalog *catalog,
                                    const char *topic,
                                    struct mark_detector *detector,
                                    struct high_water_mark *mark,
                                    struct diag *diag) MUST_CHECK;
 
-/** Gives the leases of an owner back, of all topics. */
+/** Releases an owner's leases on all topics. */
 enum status high_water_mark_leave(struct db *db, const struct catalog *catalog,
                                   const char *owner,
                                   struct diag *diag) MUST_CHECK;
 
 /**
- * The position up to which a reader that may not write can read: the mark, or
- * the committed end where that is as safe.
+ * Returns the position up to which a read-only client may read: the mark, or
+ * the committed end where that is equally safe.
  */
 int64_t high_water_mark_readable(const struct db *db,
                                  const struct high_water_mark *mark);
 
-/** The same, looking closer: outside of a transaction, *upto is the end when
- * no transaction is open that could hold a position up to it. */
+/** Like high_water_mark_readable, but outside a transaction it also returns the
+ * end if no open transaction could hold a position up to it. */
 enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
                                  const char *topic, int64_t *upto,
                                  struct diag *diag) MUST_CHECK;
 
-/** Appends who keeps the mark below the end, or nothing; reads only. */
+/** Appends what keeps the mark below the end, if anything. It only reads. */
 enum status high_water_mark_blocker(struct db *db,
                                     const struct catalog *catalog,
                                     const char *topic, struct buffer *out,

@@ -6,31 +6,33 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* Rounds before a mark that others move all the time is left to them. */
+/* Rounds before giving up on a mark that other hosts keep moving. */
 #define ADVANCE_ROUNDS 10
-/* The locks are looked at a few times a second at most. */
+/* Minimum interval between checks of the locks. */
 #define ASK_PAUSE (CLOCK_SECOND / 4)
-/* Holders that are named; one is enough to know where to look. */
+/* Maximum number of lock holders named in a message. */
 #define NAMED_MAX 3
 /* Two names of 63 bytes, quoted, with a dot between them. */
 #define SEQUENCE_NAME_SIZE (2 * (2 * 63 + 2) + 2)
 
 #define NOTHING_PENDING INT64_C(-1)
 
-/* One look at the topic. */
+/* The result of one poll of the topic. */
 struct watch {
     struct high_water_mark mark;
-    int64_t pending_end;     /* NOTHING_PENDING */
-    int64_t pending_horizon; /* with it */
-    int64_t lowest;          /* transaction id in flight, or above all */
-    int64_t above;           /* an id above all that ended */
+    int64_t pending_end; /* or NOTHING_PENDING */
+    /* Transaction id taken after pending_end was read. */
+    int64_t pending_horizon;
+    int64_t lowest; /* lowest running transaction id, else `above` */
+    int64_t above;  /* an id above all ended transactions */
     int64_t cache;
-    char repaired[MARK_MOMENT_SIZE];   /* of a wider CACHE, when; "": never */
-    bool left;                         /* somebody else is to move the mark */
-    char sequence[SEQUENCE_NAME_SIZE]; /* as SQL takes it */
+    /* Time of the last CACHE repair; "": never. */
+    char repaired[MARK_MOMENT_SIZE];
+    bool left;                         /* another owner holds the lease */
+    char sequence[SEQUENCE_NAME_SIZE]; /* qualified and quoted */
 };
 
-/* --- looking ------------------------------------------------------------- */
+/* --- polling -------------------------------------------------------------- */
 
 static enum status no_row(const char *topic, const char *what,
                           struct diag *diag)
@@ -71,8 +73,8 @@ static enum status take_watch(struct db_rows *rows, const char *topic,
     return db_next(rows, &more, diag);
 }
 
-/* Each transaction that moves something is looked behind, and where the driver
- * can, the look goes along with its COMMIT. */
+/* Announces the poll that follows each write, so that the driver can send it
+ * with the COMMIT. */
 static void look_ahead(struct db *db, const struct catalog *catalog,
                        const char *topic, const char *owner)
 {
@@ -97,8 +99,8 @@ static enum status read_horizon(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* A horizon that nobody here has reached is another cluster's: it is replaced,
- * not waited for. */
+/* A horizon beyond this server's transaction ids comes from another cluster, so
+ * it is replaced instead of awaited. */
 static bool is_waiting(const struct watch *watch)
 {
     return watch->pending_end > watch->mark.mark &&
@@ -106,7 +108,7 @@ static bool is_waiting(const struct watch *watch)
            watch->pending_horizon > watch->lowest;
 }
 
-/* --- naming -------------------------------------------------------------- */
+/* --- naming the blockers -------------------------------------------------- */
 
 static void name_row(struct db_rows *rows, struct buffer *out)
 {
@@ -128,7 +130,7 @@ static void name_row(struct db_rows *rows, struct buffer *out)
         buffer_printf(out, ", open for %" PRId64 " s", db_get_int64(rows, 4));
 }
 
-/* Appends the rows' transactions or sessions; *count of them. */
+/* Appends the transactions or sessions in the result, and counts them. */
 static enum status name_all(struct db *db, const struct catalog *catalog,
                             enum sql_statement statement,
                             const struct db_value *params, size_t nparams,
@@ -228,8 +230,8 @@ static enum status end(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* The end was read before this: only now is an id taken, and only after that
- * the snapshot that is judged by it. */
+/* The order matters: the end was read earlier, then the transaction id is
+ * taken, and only then the snapshot that is compared with it. */
 static enum status pend(struct db *db, const struct catalog *catalog,
                         const char *topic, const struct mark_detector *detector,
                         const struct watch *watch, struct diag *diag)
@@ -285,7 +287,8 @@ static void set_blocked(struct mark_detector *detector,
                sizeof(detector->blocked));
 }
 
-/* Only holders of the sequence's lock matter; *again when there is none. */
+/* Waits only for holders of the sequence's lock. If there are none, it moves
+ * the mark and sets *again. */
 static enum status ask(struct db *db, const struct catalog *catalog,
                        const char *topic, struct mark_detector *detector,
                        const struct watch *watch, bool *again,
@@ -315,9 +318,9 @@ static enum status ask(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* Whether the sequence hands out positions in another order than it counts
- * them, or did until lately. Who is older than its repair ends one day, and
- * nobody older comes: from then on they need not be looked for. */
+/* Sets *holds if the sequence can hand out positions out of order: its CACHE is
+ * above 1, or a session from before the repair is still open. Once those
+ * sessions have ended, they need no further checks. */
 static enum status guard(struct db *db, const struct catalog *catalog,
                          const char *topic, struct mark_detector *detector,
                          const struct watch *watch, bool *holds,
@@ -340,7 +343,7 @@ static enum status guard(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* One round; *again when another look is worth it. */
+/* Runs one round. *again is true if another poll may make progress. */
 static enum status round_once(struct db *db, const struct catalog *catalog,
                               const char *topic, struct mark_detector *detector,
                               const struct watch *watch, bool *again,
@@ -380,7 +383,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
             return status;
         detector->left = watch.left;
         if (watch.mark.mark >= target || watch.left) {
-            detector->blocked[0] = '\0'; /* whoever waits tells it */
+            /* Only the host that waits reports it. */
+            detector->blocked[0] = '\0';
             break;
         }
         status = round_once(db, catalog, topic, detector, &watch, &again, diag);

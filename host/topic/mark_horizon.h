@@ -1,14 +1,14 @@
 /*
- * Mark horizon -- the high-water mark where positions come from a sequence.
+ * Mark horizon -- the high-water mark for positions that come from a sequence.
  *
- * A position is handed out before its transaction commits, and transactions
- * end in any order. The detector therefore reads the last position handed out
- * (the pending end) and then, in this order, takes a transaction id (the
- * pending horizon). Every writer owns its id before it draws a position, so a
- * position up to the end belongs to a transaction with a lower id: once none
- * of those is in flight, the end is the mark. When one is, and it never drew a
- * position, it need not be waited for: drawing locks the sequence until the
- * transaction has ended, so the locks tell who matters.
+ * A position is drawn before its transaction commits, and transactions end in
+ * any order. So the detector first reads the last position drawn (the pending
+ * end), and then takes a transaction id (the pending horizon). Every writer has
+ * its id before it draws a position, so each position up to the end belongs to
+ * a transaction with a lower id. Once all of those have ended, the end becomes
+ * the mark. Transactions that drew no position are not awaited: drawing locks
+ * the sequence until the transaction ends, so the locks identify the relevant
+ * ones.
  *
  * Only topic/high_water_mark.c calls this.
  */
@@ -28,7 +28,7 @@ enum status mark_horizon_held(struct db *db, const struct catalog *catalog,
                               const char *topic, bool *held,
                               struct diag *diag) MUST_CHECK;
 
-/** Appends who keeps the mark below the end, or nothing. */
+/** Appends what keeps the mark below the end, if anything. */
 enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
                                  const char *topic, struct buffer *out,
                                  struct diag *diag) MUST_CHECK;

@@ -11,11 +11,11 @@
 
 #define TOPIC_EVENT_STORE   "event-store"
 #define TOPIC_EVENT_CAPTURE "event-capture"
-/** Before the name of a projection: the topic of its read models. */
+/** Prefix that turns a projection's name into its read model topic's. */
 #define TOPIC_READ_MODEL "read-model:"
 
-/** Types of the messages in such a topic: the state after an apply, and a
- * tombstone, which has the last state. */
+/** Message types in such a topic: the state after an apply, and a tombstone
+ * with the last state. */
 #define READ_MODEL_CHANGED "read-model.Changed"
 #define READ_MODEL_DELETED "read-model.Deleted"
 
@@ -29,9 +29,9 @@
 struct message {
     int64_t position;
     struct uuid id;
-    struct text key; /* event store: the aggregate id; elsewhere NULL data for
-                        a message without one */
-    int partition;   /* of the key, or of the id where there is none */
+    /* The aggregate id in the event store; elsewhere it may have NULL data. */
+    struct text key;
+    int partition; /* derived from the key, or else from the id */
     struct text type;
     int revision;
     struct text payload;  /* JSON, byte for byte */
@@ -42,7 +42,7 @@ struct message {
     struct text aggregate_type;
     struct text aggregate_id;
     int64_t sequence; /* from 0 within its stream */
-    /* Applies of a chain of read models that led to it; 0: none, an event. */
+    /* Number of chained projections that led to it; 0 for an event. */
     int cascade_depth;
     const char *span; /* traceparent of the span that handles it, or NULL */
 };

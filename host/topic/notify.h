@@ -1,7 +1,7 @@
 /*
- * Notify -- tells hosts that wait for something to do (db/listener.h) that the
- * transaction has given them some, where the database can tell them. Elsewhere
- * they find out by themselves.
+ * Notify -- wakes waiting hosts (db/listener.h) when a transaction gives them
+ * work, on databases that have notifications. Other hosts find the work by
+ * themselves.
  */
 #ifndef HOST_TOPIC_NOTIFY_H
 #define HOST_TOPIC_NOTIFY_H
@@ -11,8 +11,8 @@
 /** The query for listener_open; "" where there are no channels. */
 struct text notify_channel(const struct db *db, const struct catalog *catalog);
 
-/** Queues what tells them, within the transaction; any number of times is as
- * good as once. */
+/** Queues the notification in the current transaction. Repeating it has no
+ * further effect. */
 enum status notify_send(struct db *db, const struct catalog *catalog,
                         struct diag *diag) MUST_CHECK;
 

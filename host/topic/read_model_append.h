@@ -13,16 +13,16 @@
 
 /** One message. Borrowed until the queue was sent. */
 struct read_model_message {
-    struct uuid id;       /* the message_id of the read model's row */
-    struct text key;      /* the read model's */
-    struct text state;    /* JSON: after the apply; of a deleted one the last */
-    struct text metadata; /* of the message that was applied, or NULL data */
+    struct uuid id;  /* the message_id of the read model's row */
+    struct text key; /* the read model's key */
+    /* JSON after the apply; for a tombstone, the last state. */
+    struct text state;
+    struct text metadata; /* copied from the applied message, or NULL data */
     int cascade_depth;    /* one more than that message's */
     bool deleted;         /* a tombstone */
 };
 
-/** What the writer of one projection's topic has at hand; fields are its own.
- */
+/** The writer of one projection's topic. Its fields are private. */
 struct read_model_writer {
     const char *topic; /* name of the projection, borrowed */
     const struct catalog *catalog;
@@ -31,18 +31,17 @@ struct read_model_writer {
     bool notify;
 };
 
-/** All is borrowed. `notify`: hosts that wait are told (topic/notify.h). */
+/** Borrows all arguments. `notify` wakes waiting hosts (topic/notify.h). */
 void read_model_writer_init(struct read_model_writer *writer,
                             const char *projection, const struct names *names,
                             const struct catalog *catalog, int partitions,
                             bool notify);
 
 /**
- * Queues the messages behind what is queued already, and with them their
- * positions, which are drawn in the order of `messages`: last in a transaction,
- * because where a counter numbers them its row stays locked until the end.
- * There the queue is sent first. Parameters are made in `arena`. The topic must
- * be on.
+ * Queues the messages and draws their positions in the order of `messages`.
+ * Call it last in a transaction: where a counter assigns positions, this sends
+ * the queue and locks the counter's row until the end. Parameters are allocated
+ * in `arena`. The topic must be on.
  */
 enum status read_model_append(const struct read_model_writer *writer,
                               struct db *db, int64_t now_us,

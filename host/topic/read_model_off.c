@@ -7,8 +7,8 @@
 
 #include <inttypes.h>
 
-/* Whoever subscribes meanwhile holds the row that is changed by now, and then
- * it is seen here, or asks for it later (read_model_switch_hold). */
+/* A concurrent subscriber locks the topic's row (read_model_switch_hold).
+ * Either it did so first and is visible here, or it will find the topic off. */
 static enum status check_readers(struct db *db, const struct catalog *catalog,
                                  const char *projection, struct diag *diag)
 {

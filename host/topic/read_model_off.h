@@ -1,9 +1,9 @@
 /*
- * Read-model off -- an operator switches the topic of a projection off again:
- * batches that commit after it append nothing. Its messages are deleted in
- * small batches then; until the last is gone, the topic keeps its row in
- * READ_MODEL_TOPICS, and whoever would switch it on again deletes them first.
- * What came before its end is not told to who reads it next.
+ * Read-model off -- lets an operator switch a projection's topic off. Batches
+ * that commit afterwards append nothing. The messages are then deleted in small
+ * batches. Until the last is gone, the topic keeps its row in
+ * READ_MODEL_TOPICS, and switching it on again must delete them first. A later
+ * reader never sees messages from before the topic was switched off.
  */
 #ifndef HOST_TOPIC_READ_MODEL_OFF_H
 #define HOST_TOPIC_READ_MODEL_OFF_H
@@ -11,8 +11,7 @@
 #include "db/catalog.h"
 #include "db/db.h"
 
-/** Messages that one batch deletes: batches of the projection may run between
- * two of them. */
+/** Messages deleted per batch. The projection may run between batches. */
 #define READ_MODEL_OFF_BATCH 1000
 
 /**
@@ -24,8 +23,8 @@ enum status read_model_switch_off(struct db *db, const struct catalog *catalog,
                                   const char *projection, int64_t now_us,
                                   bool *switched, struct diag *diag) MUST_CHECK;
 
-/** One batch of the messages of a topic that is off, in a transaction of its
- * own; *left is false when there are no more. CONFLICT: try again. */
+/** Deletes one batch of messages from a topic that is off, in its own
+ * transaction. *left is false once none remain. CONFLICT: try again. */
 enum status read_model_off_empty(struct db *db, const struct catalog *catalog,
                                  const char *projection, int64_t *deleted,
                                  bool *left, struct diag *diag) MUST_CHECK;
@@ -41,7 +40,7 @@ struct read_model_topic_row {
 typedef void (*read_model_topic_fn)(void *arg,
                                     const struct read_model_topic_row *row);
 
-/** The topics that are on, and those that are being emptied, by name. */
+/** Lists the topics that are on or being emptied, ordered by name. */
 enum status read_model_off_list(struct db *db, const struct catalog *catalog,
                                 read_model_topic_fn fn, void *arg,
                                 struct diag *diag) MUST_CHECK;

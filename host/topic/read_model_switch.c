@@ -61,7 +61,7 @@ enum status read_model_switch_hold(struct db *db, const struct catalog *catalog,
                           &param, 1, &one, on, diag);
 }
 
-/* Where each topic has a counter, it begins with the topic. */
+/* Creates the topic's counter, on databases without sequences. */
 static enum status seed_counter(struct db *db, const struct catalog *catalog,
                                 const char *projection, struct diag *diag)
 {

@@ -1,8 +1,7 @@
 /*
- * Read-model switch -- whether the topic of a projection is on, and how far it
- * was filled with the read models that were there before (model/
- * read_model_fill.h). Once on, a topic stays on until an operator switches it
- * off (topic/read_model_off.h).
+ * Read-model switch -- whether a projection's topic is on, and how far it has
+ * been filled with the read models that existed before (read_model_fill.h). A
+ * topic stays on until an operator switches it off (topic/read_model_off.h).
  */
 #ifndef HOST_TOPIC_READ_MODEL_SWITCH_H
 #define HOST_TOPIC_READ_MODEL_SWITCH_H
@@ -13,7 +12,7 @@
 
 struct read_model_switch {
     bool on;
-    bool filled;         /* all that was there is in it */
+    bool filled;         /* all earlier read models are in the topic */
     struct text through; /* the last key that was filled in, or NULL data */
 };
 
@@ -23,28 +22,30 @@ enum status read_model_switch_read(struct db *db, const struct catalog *catalog,
                                    struct read_model_switch *state,
                                    struct diag *diag) MUST_CHECK;
 
-/** Whether a topic is on; nobody switches it off until the transaction ends. */
+/** Reads whether a topic is on, and prevents switching it off until the
+ * transaction ends. */
 enum status read_model_switch_hold(struct db *db, const struct catalog *catalog,
                                    const char *projection, bool *on,
                                    struct diag *diag) MUST_CHECK;
 
 /**
- * Switches a topic on, in a transaction of its own: every batch of the
- * projection that commits after it appends to the topic. *switched is false
- * when it was on already. CONFLICT: try again, with read_model_off_empty before
- * it, for a topic that was switched off and holds messages still.
+ * Switches a topic on, in its own transaction. Every batch of the projection
+ * that commits afterwards appends to the topic. *switched is false if it was
+ * already on. After CONFLICT, call read_model_off_empty and try again, because
+ * the topic may still hold messages from before it was switched off.
  */
 enum status read_model_switch_on(struct db *db, const struct catalog *catalog,
                                  const char *projection, int64_t now_us,
                                  bool *switched, struct diag *diag) MUST_CHECK;
 
-/** Keeps every batch of the projection out until the transaction ends. */
+/** Blocks all batches of the projection until the transaction ends. */
 enum status read_model_switch_lock(struct db *db, const struct catalog *catalog,
                                    const char *projection,
                                    struct diag *diag) MUST_CHECK;
 
-/** Queues how far the topic is filled now (`last`: to its end at `now_us`); the
- * commit is a CONFLICT when somebody else has filled it from `before`. */
+/** Queues the fill's progress from `before` to `through`. `last` marks the fill
+ * as complete at `now_us`. The commit returns CONFLICT if another process has
+ * moved it past `before`. */
 enum status read_model_switch_filled(struct db *db,
                                      const struct catalog *catalog,
                                      const char *projection, struct text before,
@@ -55,16 +56,15 @@ enum status read_model_switch_filled(struct db *db,
 /** Receives the name of a projection; valid during the call. */
 typedef void (*read_model_unfilled_fn)(void *arg, struct text projection);
 
-/** The projections whose topics lack read models from before. */
+/** Lists the projections whose topics still lack earlier read models. */
 enum status read_model_switch_unfilled(struct db *db,
                                        const struct catalog *catalog,
                                        read_model_unfilled_fn fn, void *arg,
                                        struct diag *diag) MUST_CHECK;
 
-/** Moves the positions of topics past what is stored of them, where they are
- * behind it (a table or sequence that was made anew), outside of a transaction.
- * Of the topic of a projection, where each has a counter; of all, where one
- * sequence numbers them. */
+/** Moves a counter or sequence past the stored positions if it is below them,
+ * as after it was recreated. A counter covers this projection's topic, and a
+ * sequence covers all topics. Call it outside a transaction. */
 enum status read_model_positions_mend(struct db *db,
                                       const struct catalog *catalog,
                                       const char *projection,

@@ -7,7 +7,7 @@
 struct read_model_topic {
     struct topic topic;
     struct read_model_topic *next;
-    char name[]; /* the label is the end of it */
+    char name[]; /* the topic's label points into its end */
 };
 
 struct read_model_topics {
@@ -75,8 +75,8 @@ void read_model_topics_free(struct read_model_topics *topics)
     mem_free(topics);
 }
 
-/* The statements are the program's own and the names were checked, so filling
- * them fails only for a name that no table may have. */
+/* The statements are built in and the names were checked, so this fails only
+ * for an invalid table name. */
 static struct topic *open_topic(struct read_model_topics *topics,
                                 const char *name)
 {

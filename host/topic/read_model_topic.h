@@ -1,10 +1,10 @@
 /*
- * Read-model topic -- the states of a projection's read models, one message per
- * apply, as other consumers read them: `read-model:<projection>`. All of them
- * share one table. Written through topic/read_model_append.h, switched on by
- * topic/read_model_switch.h, read as any topic is (topic/event_page.h): the key
- * is the read model's, the type READ_MODEL_CHANGED or READ_MODEL_DELETED, the
- * payload its state.
+ * Read-model topic -- `read-model:<projection>`, the states of a projection's
+ * read models, with one message per apply. The key is the read model's key, the
+ * type is READ_MODEL_CHANGED or READ_MODEL_DELETED, and the payload is the
+ * state. All such topics share one table. topic/read_model_append.h writes
+ * them, topic/read_model_switch.h switches them on, and topic/event_page.h
+ * reads them.
  */
 #ifndef HOST_TOPIC_READ_MODEL_TOPIC_H
 #define HOST_TOPIC_READ_MODEL_TOPIC_H
@@ -15,7 +15,7 @@
 
 struct read_model_topics; /* topic/read_model_topic.c */
 
-/** The projection whose topic has that name, a part of it; NULL: it is another
+/** Returns the projection's name as a pointer into `topic`, or NULL for another
  * kind of topic. */
 const char *read_model_topic_projection(const char *topic);
 
@@ -27,8 +27,8 @@ struct read_model_topics *read_model_topics_new(const char *dialect,
 /** NULL is allowed. */
 void read_model_topics_free(struct read_model_topics *topics);
 
-/** Opens the topic of that name when it is first asked for; it lives as long as
- * `topics`. NULL: that is no name of such a topic. */
+/** Returns the named topic, opening it on first use. It lives as long as
+ * `topics`. NULL if the name is not that of a read model topic. */
 struct topic *read_model_topics_find(struct read_model_topics *topics,
                                      const char *name);
 

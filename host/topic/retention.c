@@ -6,17 +6,18 @@
 
 #include <assert.h>
 
-/* Messages of one batch: a delete of so many holds no other writer up. */
+/* Messages per batch, few enough not to delay other writers. */
 #define BATCH INT64_C(1000)
 
-/* What is decided under the lock of the mark's row. */
+/* Values chosen while the mark's row is locked. */
 struct choice {
     struct high_water_mark mark;
-    int64_t wanted;  /* by age and rows; at most BATCH messages further */
-    int64_t slowest; /* lowest checkpoint; INT64_MAX: nobody is subscribed */
+    /* New start by age and rows, at most BATCH messages ahead. */
+    int64_t wanted;
+    int64_t slowest; /* lowest checkpoint; INT64_MAX: no subscribers */
 };
 
-/* The goal by rows: the newest message that is one too many. */
+/* Finds the newest message that exceeds max_rows. */
 static enum status find_goal(struct db *db, const struct catalog *catalog,
                              const struct retention_policy *policy,
                              const struct high_water_mark *mark,
@@ -29,7 +30,7 @@ static enum status find_goal(struct db *db, const struct catalog *catalog,
     bool found;
     enum status status;
 
-    /* no more messages than positions */
+    /* A range cannot hold more messages than positions. */
     if (mark->mark - mark->start <= policy->max_rows)
         return STATUS_OK;
     status = db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_GOAL),
@@ -39,8 +40,7 @@ static enum status find_goal(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* The oldest BATCH messages: up to where they are too old, and where they end
- * by number. */
+/* Finds how many of the oldest BATCH messages exceed the age or row limit. */
 static enum status choose(struct db *db, const struct catalog *catalog,
                           const struct retention_policy *policy, int64_t now_us,
                           const struct retention *retention,
@@ -96,7 +96,7 @@ static enum status decide(struct db *db, const struct catalog *catalog,
     bool found;
     enum status status;
 
-    /* one that subscribes meanwhile finds the start where it is written */
+    /* The lock makes a concurrent subscriber see the new start. */
     status = db_query_int64(db, catalog_sql(catalog, SQL_RETENTION_LOCK),
                             &param, 1, &held, &found, diag);
     if (status == STATUS_OK)
@@ -123,8 +123,8 @@ static enum status decide(struct db *db, const struct catalog *catalog,
     return move_start(db, catalog, start, diag);
 }
 
-/* Rows up to topic_start, which is committed. Where the last sweep ended the
- * next one begins: it walks over nothing that is deleted. */
+/* Deletes rows up to the committed topic_start. It continues where the last
+ * sweep ended, so it never scans deleted rows. */
 static enum status sweep(struct db *db, const struct catalog *catalog,
                          struct retention *retention,
                          struct retention_report *report, struct diag *diag)

@@ -1,8 +1,8 @@
 /*
  * Retention -- deletes the oldest messages of the capture topic, in small
- * batches. topic_start moves first and by itself: whoever reads knows from it
- * what is gone. Never past the slowest checkpoint of the consumers that are
- * subscribed, unless it is forced.
+ * batches. topic_start moves first, in its own transaction, so readers know
+ * which messages are gone. Unless forced, it never passes the lowest checkpoint
+ * of the subscribed consumers.
  */
 #ifndef HOST_TOPIC_RETENTION_H
 #define HOST_TOPIC_RETENTION_H
@@ -16,25 +16,25 @@ struct retention_policy {
     bool force;         /* past checkpoints, too */
 };
 
-/** What is kept from batch to batch. Starts as all zero. */
+/** State kept between batches. Starts as all zeros. */
 struct retention {
     int64_t swept; /* nothing is left up to here */
-    int64_t goal;  /* max_rows wants everything up to here gone */
+    int64_t goal;  /* max_rows requires deleting up to here */
 };
 
 struct retention_report {
     int64_t deleted;
-    int64_t start;   /* topic_start, as it is now */
+    int64_t start;   /* the current topic_start */
     bool passed;     /* the start passed a checkpoint, by force */
     int64_t slowest; /* the lowest checkpoint; INT64_MAX: there is none */
     bool more;       /* another batch is due at once */
 };
 
 /**
- * One batch, in two short transactions of its own: topic_start, then the rows.
- * `counted` lets it count rows, which walks as many entries of an index as are
- * kept; without it the goal found last still holds. `now_us` judges the age.
- * What was left behind by one that was interrupted is deleted first.
+ * Runs one batch in two short transactions: it moves topic_start, then deletes
+ * the rows. `counted` allows counting rows for max_rows, which scans an index
+ * entry per kept row; otherwise the previous goal applies. Ages are measured
+ * from `now_us`. Rows left by an interrupted batch are deleted first.
  */
 enum status retention_step(struct db *db, const struct catalog *catalog,
                            const struct retention_policy *policy,

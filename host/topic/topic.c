@@ -57,7 +57,7 @@ void topic_add_tables(struct topic *topic, const struct topic_kind *kind,
     topic->ntables = 1;
 }
 
-/* Gives a placeholder of a table's statements another value. */
+/* Overrides one placeholder's value in a table's statements. */
 static void refill(struct catalog_name *fill, enum table_id id,
                    const char *value)
 {
@@ -82,7 +82,8 @@ static void fill_names(const struct topic *topic, struct topic_table *table,
     };
 }
 
-/* Positions are drawn by one statement, whatever they number. */
+/* All topics use the same statement to draw positions, each with its own
+ * counter or sequence. */
 static enum status fill_positions(struct topic *topic,
                                   const struct names *names, struct diag *diag)
 {
@@ -114,7 +115,7 @@ enum status topic_open(struct topic *topic, const struct topic_kind *kind,
     topic->dialect = mem_copy_text(dialect, strlen(dialect));
     topic->catalog = catalog;
     topic->partitions = partitions;
-    if (!kind->shared) /* else they are drawn with the rows */
+    if (!kind->shared) /* shared tables draw them in the insert */
         status = fill_positions(topic, names, diag);
     for (size_t t = 0; t < topic->ntables && status == STATUS_OK; t++) {
         struct topic_table *table = &topic->tables[t];

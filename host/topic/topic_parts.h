@@ -1,6 +1,5 @@
 /*
- * Topic, its parts -- what the files of this folder share of an open topic.
- * Nothing outside this folder includes it.
+ * Topic parts -- the internals of an open topic. Only this folder includes it.
  */
 #ifndef HOST_TOPIC_TOPIC_PARTS_H
 #define HOST_TOPIC_TOPIC_PARTS_H
@@ -16,7 +15,8 @@
 /** One table that holds messages, with the statements filled for it. */
 struct topic_table {
     char name[TABLE_NAME_MAX + 1];
-    struct catalog_name fill[TABLE_COUNT + 1]; /* its name, then the others */
+    /* Placeholder values for this table. */
+    struct catalog_name fill[TABLE_COUNT + 1];
     struct db_table rows; /* every column; the id is the key */
     struct db_sql count;
     struct db_sql census;
@@ -24,8 +24,8 @@ struct topic_table {
     struct buffer census_text;
 };
 
-/** Columns of struct topic_table.rows in order: those that all topics have,
- * then the event store's, or the capture topic's. */
+/** The columns of struct topic_table.rows, in order: the common ones, then
+ * those of the event store or of the capture topic. */
 enum topic_column {
     TOPIC_ID,
     TOPIC_TYPE,
@@ -44,8 +44,8 @@ enum topic_column {
     CAPTURE_COLUMNS
 };
 
-/** The statement that reads a page of one set of tables; made when the set is
- * first asked for, kept until the topic closes. */
+/** The page statement for one set of tables. It is built on first use and kept
+ * until the topic closes. */
 struct topic_page_sql {
     struct topic_page_sql *next;
     bool by_key;  /* for one key */
@@ -61,9 +61,11 @@ struct topic_kind {
     enum table_id positions; /* sequence or counter */
     const struct db_column *columns;
     size_t ncolumns;
-    bool deletes; /* it has retention; its pages tell the topic's start */
-    bool shared;  /* its table has other topics, too: statements take a label,
-                     and pages tell the depth of the cascade */
+    /* It has retention, and its pages include the topic's start. */
+    bool deletes;
+    /* Topics share its table: statements take a label, and pages include the
+     * cascade depth. */
+    bool shared;
     enum sql_statement page;
     enum sql_statement page_key;
     enum sql_statement count;
@@ -72,29 +74,29 @@ struct topic_kind {
 
 struct topic {
     const struct topic_kind *kind;
-    const char *name;  /* of the kind, where there is one of it */
-    const char *label; /* in the rows of a table that topics share */
+    const char *name;  /* the kind's name, if the kind has one topic */
+    const char *label; /* identifies its rows in a shared table */
     char *dialect;
     const struct catalog *catalog;
     int partitions;
-    bool mark_checked;          /* by the first append */
+    bool mark_checked;          /* the first append checks the mark */
     struct topic_table *tables; /* [0] is the shared one */
     size_t ntables;
-    struct map own; /* aggregate type -> its table, where it has its own */
+    struct map own; /* aggregate type -> index of its own table */
     struct buffer positions_text;
-    struct db_sql positions; /* draws them */
+    struct db_sql positions; /* draws positions */
     struct topic_page_sql *pages;
     struct arena scratch; /* of one append call */
     struct map scratch_ids;
 };
 
-/** Fills the statements for the tables, whose names are there. Where topics
- * share a table, name and label are, too. */
+/** Fills the statements for the topic's tables. The tables' names must be set,
+ * and for a shared table also the topic's name and label. */
 enum status topic_open(struct topic *topic, const struct topic_kind *kind,
                        const char *dialect, const struct names *names,
                        const struct catalog *catalog, int partitions,
                        struct diag *diag) MUST_CHECK;
-/** Also after an open that failed. */
+/** Also call it after a failed open. */
 void topic_close(struct topic *topic);
 
 /** Makes room for `count` tables and adds the shared one. Tables are never
@@ -102,8 +104,8 @@ void topic_close(struct topic *topic);
 void topic_add_tables(struct topic *topic, const struct topic_kind *kind,
                       const struct names *names, size_t count);
 
-/** Index of the table that holds the aggregate's events; of the shared one for
- * all others. */
+/** Returns the index of the aggregate type's own table, or else of the shared
+ * one. */
 size_t topic_table_of(const struct topic *topic, struct text aggregate_type);
 
 /** Fills a statement for one table and appends it to `out`. */
@@ -111,12 +113,12 @@ enum status topic_fill(const struct topic *topic, size_t table,
                        enum sql_statement statement, struct buffer *out,
                        struct diag *diag) MUST_CHECK;
 
-/** Copies a row of a page's or a stream's statement. The texts of a message
- * lie in one piece of the arena. */
+/** Copies a row of a page or stream statement. The message's texts share one
+ * arena allocation. */
 void topic_message_copy(struct arena *arena, struct db_rows *rows,
                         struct message *message);
 
-/** The same as a statement that lives as long as `text`. */
+/** Like topic_fill, but also makes a statement that lives as long as `text`. */
 enum status topic_statement(const struct topic *topic, size_t table,
                             enum sql_statement statement, struct buffer *text,
                             struct db_sql *sql, struct diag *diag) MUST_CHECK;
