@@ -3,7 +3,7 @@
 #include "db/catalog.h"
 #include "sql_statements.h"
 
-#define WANTED_MAX 24 /* columns of the widest table, and NULL */
+#define WANTED_MAX 24 /* columns of the widest table, plus the NULL */
 
 static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
     [TABLE_EVENT_STORE] = {"id", "aggregate_id", "aggregate_type",
@@ -114,7 +114,8 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
     [TABLE_SCHEMA_VERSION] = {"id", "version", "installed_at", "upgraded_at"},
 };
 
-/* Wherever they stand they are keys: A-1, a-1 and "A-1 " are three. */
+/* These columns are keys in every table, so "A-1", "a-1" and "A-1 " must be
+ * distinct. */
 static const char *const IDENTITIES[] = {
     "aggregate_id", "aggregate_type", "consumer_name", "consumer_type",
     "event_type",   "instance_id",    "message_key",   "name",
@@ -138,7 +139,7 @@ static void append_lower(struct buffer *out, struct text name)
     }
 }
 
-/* A dot cannot be part of a host's name, so the two kinds of key differ. */
+/* Host table names contain no dot, so the two kinds of key cannot collide. */
 static void append_key(struct buffer *out, struct text table,
                        struct text column)
 {

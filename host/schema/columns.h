@@ -1,7 +1,7 @@
 /*
- * Columns -- which columns the host's tables have, which ones are missing from
- * a database, and which ones merge keys that differ. Types are the business of
- * the scripts.
+ * Columns -- the columns that the host's tables need, and checks for missing
+ * ones and for collations that merge distinct keys. Types are not checked; the
+ * schema scripts define them.
  */
 #ifndef HOST_SCHEMA_COLUMNS_H
 #define HOST_SCHEMA_COLUMNS_H
@@ -16,20 +16,21 @@
 struct columns {
     struct arena arena;
     struct map found; /* "table" and "table.column", lower case */
-    /* the keys of `found` whose collation merges values, and its name */
+    /* Keys of `found` whose collation merges values -> offset of its name. */
     struct map merging;
-    struct buffer collations; /* strings at the offsets that `merging` has */
+    struct buffer collations; /* the collation names for `merging` */
 };
 
 #define COLUMNS_EMPTY                                                          \
     ((struct columns){ARENA_EMPTY, MAP_EMPTY, MAP_EMPTY, BUFFER_EMPTY})
 
-/** Reads what is there. */
+/** Reads the database's tables and columns. */
 enum status columns_read(struct db *db, struct columns *columns,
                          struct diag *diag) MUST_CHECK;
 void columns_free(struct columns *columns);
 
-/** `column` NULL: the table itself. Upper and lower case are one. */
+/** Whether the column exists, or the table if `column` is NULL. Ignores
+ * case. */
 bool columns_has(const struct columns *columns, const char *table,
                  const char *column);
 
@@ -40,8 +41,8 @@ const char *const *columns_wanted(enum table_id id);
 const char *columns_lacking(const struct columns *columns, const char *table,
                             enum table_id like);
 
-/** The first column of an existing table that must compare its values byte by
- * byte and does not, with the name of its collation; or NULL. */
+/** Returns the first key column of an existing table that does not compare byte
+ * by byte, and its collation. NULL if there is none. */
 const char *columns_merging(const struct columns *columns, const char *table,
                             enum table_id like, const char **collation);
 

@@ -25,7 +25,7 @@ static bool is_name_char(char c)
            (c >= '0' && c <= '9') || c == '_';
 }
 
-/* A name is a run of name characters; comments may hold anything. */
+/* Checks the length of every name outside comments. */
 static enum status check_lengths(struct text filled, struct diag *diag)
 {
     const char *at = filled.data;

@@ -1,9 +1,9 @@
 /*
- * Fill -- scripts and statements of the schema with table names filled in, as
- * they are before a catalog is open.
+ * Fill -- fills table names into schema scripts and statements, for use before
+ * a catalog is open.
  *
  * A text that names the event table or the snapshot table is filled once with
- * the shared name and once more for each aggregate type that has its own.
+ * the shared name, and once for each aggregate type that has its own table.
  */
 #ifndef HOST_SCHEMA_FILL_H
 #define HOST_SCHEMA_FILL_H
@@ -15,19 +15,19 @@
 #define FILL_ROUTINE     "append_routine" /* its placeholder */
 #define FILL_ROUTINE_MAX (TABLE_NAME_MAX + 8)
 
-/** The routine by which programs in other languages append to an event table,
- * where the database gives each table one of its own. */
+/** Writes the name of an event table's append routine, which other programs
+ * call, for databases that have one routine per table. */
 void fill_routine(const char *table, char out[FILL_ROUTINE_MAX + 1]);
 
-/** `table` is the own table that the text was filled for, NULL for the shared
- * names. */
+/** `table` is the type's own table that the text was filled for, or NULL for
+ * the shared tables. */
 typedef enum status (*fill_fn)(void *arg, struct text filled, const char *table,
                                struct diag *diag);
 
 /**
- * Calls `fn` with each filling of `raw`. CONFIG when a name that is derived
- * from a table's (of an index, say) gets longer than TABLE_NAME_MAX: some
- * databases would cut it, and two names might become one.
+ * Calls `fn` with each filled version of `raw`. CONFIG if a derived name, such
+ * as an index's, exceeds TABLE_NAME_MAX. Some databases would truncate it, and
+ * two names could then collide.
  */
 enum status fill_each(struct text raw, const struct names *names, fill_fn fn,
                       void *arg, struct diag *diag) MUST_CHECK;
@@ -38,8 +38,8 @@ enum status fill_execute(struct db *db, const struct names *names,
                          const struct db_value *params, size_t nparams,
                          struct diag *diag) MUST_CHECK;
 
-/** Runs a statement on one table, whichever it is: the text names the event
- * table in its place. */
+/** Runs a statement on any table, which replaces the event table's
+ * placeholder. */
 enum status fill_execute_on(struct db *db, const char *table,
                             enum sql_statement statement,
                             struct diag *diag) MUST_CHECK;

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#define SHOWN_SIZE 96 /* of a faulty name inside a message */
+#define SHOWN_SIZE 96 /* buffer size for a bad name in a message */
 
 struct table_row {
     const char *placeholder;
@@ -20,9 +20,8 @@ static const struct table_row TABLES[TABLE_COUNT] = {
 #undef TABLE_ROW
 };
 
-/* Words that at least one database does not take as a bare table name. The
- * statements name tables without quotes, so that a name written in either
- * case is the same table everywhere. */
+/* Words that at least one database refuses as an unquoted table name.
+ * Statements leave table names unquoted, so that case does not matter. */
 static const char *const RESERVED[] = {
     "add",
     "all",
@@ -242,7 +241,7 @@ void names_default(struct names *names)
     }
 }
 
-/* Puts prefix and name together; `out` is written only when they fit. */
+/* Joins prefix and name. `out` is written only if the result is valid. */
 static enum status join(const char *prefix, const char *name,
                         char out[TABLE_NAME_MAX + 1], struct diag *diag)
 {
@@ -274,7 +273,7 @@ enum status names_prefix(struct names *names, const char *prefix,
     return STATUS_OK;
 }
 
-/* "CONSUMER_CHECKPOINTS" in either case, or the placeholder's own part. */
+/* Matches the default name or the placeholder without "_table", in any case. */
 static bool answers_to(const struct table_row *row, const char *word)
 {
     size_t len = strlen(row->placeholder) - strlen("_table");
@@ -442,7 +441,8 @@ const char *names_owner(const struct names *names, size_t index)
                : names->aggregates[(index - TABLE_COUNT) / 2].aggregate_type;
 }
 
-/* "EVENT_STORE", or whose own table it is, for a message. */
+/* Describes a table for a message: its default name, or the type that owns
+ * it. */
 static void describe(const struct names *names, size_t index, char *out,
                      size_t size)
 {

@@ -11,7 +11,8 @@
 #include "base/status.h"
 #include "db/catalog.h"
 
-/* id, placeholder, default name, area (prefixes may differ by area) */
+/* Columns: id, placeholder, default name, area (prefixes may differ by
+ * area). */
 #define TABLE_MAP(X)                                                           \
     X(EVENT_STORE, "event_store_table", "EVENT_STORE", "event-store")          \
     X(SNAPSHOTS, "aggregate_snapshots_table", "AGGREGATE_SNAPSHOTS",           \
@@ -111,7 +112,7 @@ struct names { /* never moved or copied: `fill` points into `table` */
     size_t naggregates;
     struct saga_table *sagas;
     size_t nsagas;
-    /* the same as placeholder values for the catalog, NULL-terminated */
+    /* The same names as catalog placeholders, NULL-terminated. */
     struct catalog_name fill[TABLE_COUNT + 1];
     struct catalog_name *guarded; /* `fill` and the sagas' tables, if any */
 };
@@ -119,14 +120,14 @@ struct names { /* never moved or copied: `fill` points into `table` */
 /** Default names without a prefix. */
 void names_default(struct names *names);
 
-/** Puts `prefix` before every table. CONFIG when a name gets too long or has
- * other characters. Call before names_set. */
+/** Puts `prefix` before every table name. CONFIG if a name becomes too long or
+ * invalid. Call before names_set. */
 enum status names_prefix(struct names *names, const char *prefix,
                          struct diag *diag) MUST_CHECK;
 
-/** Sets one table by its default name in either case or its placeholder
- * without "_table" ("CONSUMERS", "consumers"). A set name takes the prefix
- * too. CONFIG for an unknown table (with the nearest known one). */
+/** Renames one table. `table` is its default name or its placeholder without
+ * "_table", in any case ("CONSUMERS", "consumers"). The new name gets the
+ * prefix too. CONFIG for an unknown table, suggesting the closest one. */
 enum status names_set(struct names *names, const char *table, const char *value,
                       struct diag *diag) MUST_CHECK;
 
@@ -147,18 +148,19 @@ const char *names_saga_table(const struct names *names, const char *saga_type);
  * tables are left out, because scripts for 0.1.0 may write them. */
 const struct catalog_name *names_guarded(const struct names *names);
 
-/** CONFIG unless all names are distinct (two tables of one name). */
+/** CONFIG if two tables have the same name. */
 enum status names_check(const struct names *names,
                         struct diag *diag) MUST_CHECK;
 
 void names_free(struct names *names);
 
 /**
- * All tables, own ones included: index 0 .. names_tables - 1, the first
- * TABLE_COUNT of them in the order of enum table_id. names_table gives the
- * name and which table of TABLE_MAP it is shaped like; NULL for a snapshot
- * table that an aggregate type does not have of its own. names_owner gives the
- * aggregate or saga type of an own table, NULL for a shared one.
+ * These iterate over all tables, including the types' own. Indexes run from 0
+ * to names_tables() - 1, and the first TABLE_COUNT follow enum table_id.
+ *
+ * names_table returns the name, and in *like the shared table with the same
+ * shape. It returns NULL for an aggregate type without its own snapshot table.
+ * names_owner returns the aggregate or saga type, or NULL for a shared table.
  */
 size_t names_tables(const struct names *names);
 const char *names_table(const struct names *names, size_t index,
@@ -173,8 +175,8 @@ const char *names_placeholder(enum table_id id);
 enum status names_identifier(const char *what, const char *name,
                              struct diag *diag) MUST_CHECK;
 
-/** The same for a table, whose name must not begin as the names that databases
- * keep for themselves do ("sqlite_", "pg_"). */
+/** The same for a table, whose name also must not have a reserved prefix
+ * ("sqlite_", "pg_"). */
 enum status names_table_name(const char *what, const char *name,
                              struct diag *diag) MUST_CHECK;
 

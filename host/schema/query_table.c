@@ -20,7 +20,7 @@ enum status query_table_name(const char *projection, char out[], size_t size,
                     (*at >= '0' && *at <= '9');
 
         if (((unsigned char)*at & 0xc0) == 0x80)
-            continue; /* one character, however many bytes, becomes one _ */
+            continue; /* a multi-byte character becomes one _ */
         if (len + 1 >= size)
             return diag_set(diag, STATUS_CONFIG,
                             "projection \"%s\": its table's name would be "
@@ -86,7 +86,7 @@ enum status query_table_check(const struct query_table *table,
     return STATUS_OK;
 }
 
-/* A database may tell upper from lower case in a table's name, or not. */
+/* Ignores case, because some databases do so in table names. */
 static enum status check_not_hosts(const struct query_table *table,
                                    const struct names *names, struct diag *diag)
 {
@@ -106,7 +106,7 @@ static enum status check_not_hosts(const struct query_table *table,
 
 /* --- the declared shape -------------------------------------------------- */
 
-/* The columns are the caller's to free. */
+/* The caller frees the columns. */
 static struct db_shape declared_shape(const struct query_table *table)
 {
     size_t ncolumns = QUERY_TABLE_HOST_COLUMNS + table->nfields;
@@ -154,7 +154,7 @@ static enum status missing(struct db *db, const struct query_table *table,
     return STATUS_CONFIG;
 }
 
-/* Checks the table, or says that there is none. */
+/* Checks the table if it exists. */
 static enum status check_table(struct db *db, const struct names *names,
                                const struct query_table *table,
                                const struct db_shape *wanted, bool create,
@@ -181,8 +181,8 @@ static enum status check_table(struct db *db, const struct names *names,
     return status;
 }
 
-/* A new table beside an old checkpoint would hold what comes from now on and
- * look as if it were all. */
+/* Refuses to create a table for a projection that has checkpoints. The table
+ * would look complete but hold only later events. */
 static enum status check_progress(struct db *db, const struct names *names,
                                   const struct query_table *table,
                                   struct diag *diag)
@@ -212,8 +212,8 @@ static enum status check_progress(struct db *db, const struct names *names,
     return status;
 }
 
-/* Another program may create the table at the same time: look again under the
- * writer's lock. */
+/* Checks again under the schema lock, because another program may be creating
+ * the table. */
 static enum status create_table(struct db *db, const struct names *names,
                                 const struct query_table *table,
                                 const struct db_shape *wanted,
@@ -274,7 +274,7 @@ enum status query_table_prepare(struct db *db, const struct names *names,
         db_rollback(db);
     }
     if (status == STATUS_CONFLICT && create) {
-        exists = false; /* it is being made: look again under the lock */
+        exists = false; /* being created: check again under the lock */
         status = STATUS_OK;
     }
     if (status == STATUS_OK && !exists)
@@ -284,7 +284,7 @@ enum status query_table_prepare(struct db *db, const struct names *names,
     return status;
 }
 
-/* --- another shape on purpose -------------------------------------------- */
+/* --- intentional shape changes -------------------------------------------- */
 
 enum status query_table_inspect(struct db *db, const struct names *names,
                                 const struct query_table *table,

@@ -2,8 +2,8 @@
  * Query table -- the table of one keyed projection: read_model_id, message_id,
  * state, and a column per declared field.
  *
- * An existing table is never altered, only checked; each fault has its own
- * error that names table, column, both shapes and the remedy.
+ * An existing table is never altered, only checked. Each mismatch has its own
+ * error, which names the table, the column, both shapes and the remedy.
  */
 #ifndef HOST_SCHEMA_QUERY_TABLE_H
 #define HOST_SCHEMA_QUERY_TABLE_H
@@ -26,9 +26,9 @@ struct query_table {
     size_t nfields;
 };
 
-/** Table name of a projection: every character other than an ASCII letter, a
- * digit or _ becomes _. CONFIG when it (or an index name) gets longer than
- * 63 characters, or starts with a digit. */
+/** Derives a projection's table name by replacing every character but ASCII
+ * letters, digits and _ with _. CONFIG if it starts with a digit, or if it or
+ * an index name exceeds 63 characters. */
 enum status query_table_name(const char *projection, char out[], size_t size,
                              struct diag *diag) MUST_CHECK;
 
@@ -43,26 +43,25 @@ enum query_table_state {
     QUERY_TABLE_WRONG, /* a query table of another shape */
 };
 
-/** How it stands with the table; of a wrong one `diag` says what is. CONFIG
- * when the projection cannot have it at
- * all: a table of the host, or no query table. */
+/** Compares the table with the declaration. For QUERY_TABLE_WRONG, `diag`
+ * describes the difference. CONFIG if the name belongs to a host table or to a
+ * table that is not a query table. */
 enum status query_table_inspect(struct db *db, const struct names *names,
                                 const struct query_table *table,
                                 enum query_table_state *state,
                                 struct diag *diag) MUST_CHECK;
 
-/** Drops the table if it is a query table of another shape. Who reads or
- * writes it must have stopped. */
+/** Drops the table if it is a query table of another shape. Its readers and
+ * writers must have stopped. */
 enum status query_table_drop(struct db *db, const struct names *names,
                              const struct query_table *table,
                              struct diag *diag) MUST_CHECK;
 
 /**
- * Creates the table when it is missing and `create`, else checks it; makes its
- * own transactions. CONFIG with the fault: a table of the host; missing table;
- * no query table;
- * message_id of a wrong type; a field's column missing or too narrow; unique
- * index missing or surplus.
+ * Checks the table, or creates a missing one if `create` is set, in its own
+ * transactions. CONFIG if it is a host table, is missing or is not a query
+ * table, if message_id has the wrong type, if a field's column is missing or
+ * too narrow, or if a unique index is missing or unexpected.
  */
 enum status query_table_prepare(struct db *db, const struct names *names,
                                 const struct query_table *table, bool create,

@@ -14,8 +14,8 @@ static const struct db_shape_column *find_column(const struct db_shape *shape,
     return NULL;
 }
 
-/* The type a column is declared with: what it should be instead of a column
- * that holds nothing of use. */
+/* Returns the type that a column should have, by comparing it with a column
+ * that fits nothing. */
 static const char *declared_type(const struct query_table_fit *check,
                                  const struct db_shape_column *wanted)
 {

@@ -1,7 +1,7 @@
 /*
- * Query table fit -- whether a table that is there holds every value that a
- * declaration may give it, and what to do where it does not. Part of
- * query_table.c; it runs no statement.
+ * Query table fit -- checks that an existing table can hold every value of a
+ * declaration, and advises on a mismatch. Only query_table.c uses it. It runs
+ * no statements.
  */
 #ifndef HOST_SCHEMA_QUERY_TABLE_FIT_H
 #define HOST_SCHEMA_QUERY_TABLE_FIT_H
@@ -15,9 +15,9 @@ struct query_table_fit {
     const struct names *names;
     const struct query_table *table;
     const struct db_shape *wanted; /* what the declaration asks for */
-    const struct db_shape *actual; /* what is there */
-    bool create;                   /* schema.create, for what is to be done */
-    bool *wrong; /* set when the fault is that of a query table */
+    const struct db_shape *actual; /* the existing table */
+    bool create;                   /* schema.create, which selects the advice */
+    bool *wrong; /* set if it is a query table of another shape */
     struct diag *diag;
 };
 

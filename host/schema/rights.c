@@ -62,8 +62,8 @@ static enum status ask(struct db *db, const struct rights_wanted *wanted,
     return status;
 }
 
-/* Where the right to delete is told by trying only: a statement that finds no
- * row. Why it was refused the server says in its words. */
+/* Tests the DELETE privilege with a statement that matches no row, on databases
+ * that have no other way to check it. */
 static enum status try_delete(struct db *db, const char *table,
                               struct diag *diag)
 {
@@ -88,7 +88,7 @@ enum status rights_check(struct db *db, const struct rights_wanted *wanted,
 {
     enum status status;
 
-    /* whoever may open a file may do all to it */
+    /* A file database has no privileges. */
     if (catalog_raw(db_dialect(db), SQL_RIGHTS_LACKING).data == NULL)
         return STATUS_OK;
     status = db_begin(db, diag);

@@ -1,8 +1,7 @@
 /*
- * Rights -- what the session's user may do to tables, asked before it is done:
- * a host that lacks a right would otherwise find out in the middle of its work.
- *
- * It looks, and changes nothing. What is needed, the caller says.
+ * Rights -- checks the user's table privileges in advance, so that a host does
+ * not discover a missing one in the middle of its work. It changes nothing. The
+ * caller lists the privileges that it needs.
  */
 #ifndef HOST_SCHEMA_RIGHTS_H
 #define HOST_SCHEMA_RIGHTS_H
@@ -11,7 +10,7 @@
 
 #define RIGHT_SELECT 1u
 #define RIGHT_INSERT 2u
-#define RIGHT_UPDATE 4u /* of a sequence both: to draw from it */
+#define RIGHT_UPDATE 4u /* drawing from a sequence needs this and SELECT */
 #define RIGHT_DELETE 8u
 
 struct rights_wanted {
@@ -19,7 +18,7 @@ struct rights_wanted {
     unsigned rights;
 };
 
-/** REFUSED when one is lacking: the message names user, table and right. No
+/** REFUSED if a privilege is missing, naming the user, table and privilege. No
  * transaction may be open. */
 enum status rights_check(struct db *db, const struct rights_wanted *wanted,
                          size_t count, struct diag *diag) MUST_CHECK;

@@ -10,12 +10,12 @@
 
 #include <inttypes.h>
 
-/* What a database holds of the schema, as one transaction saw it. */
+/* The state of the schema, as one transaction saw it. */
 struct finding {
     struct columns columns;
     int64_t version; /* SCHEMA_VERSION when there is no row yet */
-    size_t tables;   /* of the wanted ones that are there */
-    size_t missing;  /* of the wanted ones that are not */
+    size_t tables;   /* wanted tables that exist */
+    size_t missing;  /* wanted tables that are missing */
     size_t first;    /* index of the first missing table */
     uint64_t wanted; /* TABLE_BIT of the tables that must exist */
     uint64_t absent; /* TABLE_BIT of the missing ones */
@@ -133,8 +133,8 @@ static enum status check_columns(const struct names *names,
     return STATUS_OK;
 }
 
-/* Looks at everything and refuses what no start can mend. The caller owns the
- * transaction; columns_free is owed in any case. */
+/* Inspects the schema and refuses problems that startup cannot fix. The caller
+ * owns the transaction and must always call columns_free. */
 static enum status inspect(struct db *db, const struct schema_options *options,
                            struct finding *finding, struct diag *diag)
 {
@@ -150,7 +150,7 @@ static enum status inspect(struct db *db, const struct schema_options *options,
     if (status != STATUS_OK)
         return status;
     find_tables(options->names, finding);
-    /* The columns of an older version are the upgrade's business. */
+    /* The upgrade handles an older version's columns. */
     if (finding->version < SCHEMA_VERSION)
         return STATUS_OK;
     status = check_columns(options->names, finding, diag);
@@ -190,7 +190,7 @@ static enum status is_missing(struct db *db, const struct names *names,
         script != NULL ? script : "?");
 }
 
-/* --- making ready -------------------------------------------------------- */
+/* --- preparing ------------------------------------------------------------ */
 
 static enum status apply_one(void *arg, struct text filled, const char *table,
                              struct diag *diag)
@@ -246,8 +246,8 @@ static void report_tables(struct db *db, const struct names *names,
     }
 }
 
-/* Upgrades, creates and seeds what `finding` says, in a transaction that
- * writes. `finding` is what holds afterwards. */
+/* Upgrades, creates and seeds as `finding` requires, inside a write
+ * transaction. It then updates `finding`. */
 static enum status mend(struct db *db, const struct schema_options *options,
                         struct finding *finding, struct buffer *report,
                         struct diag *diag)
@@ -293,7 +293,7 @@ static bool in_place(const struct finding *finding)
            finding->seeded;
 }
 
-/* How long to look at tables that another program is creating. */
+/* How long to retry while another program is creating tables. */
 #define SEARCH_FOR (2 * CLOCK_SECOND)
 
 static enum status check_once(struct db *db,
@@ -309,8 +309,8 @@ static enum status check_once(struct db *db,
     return status;
 }
 
-/* A first look without the writer's lock, which is all when everything is in
- * place. A view of tables that change meanwhile is a conflict. */
+/* Inspects without the write lock, which suffices if everything is in place.
+ * Retries the CONFLICT that concurrent table changes cause. */
 static enum status check_unlocked(struct db *db,
                                   const struct schema_options *options,
                                   struct finding *finding, struct diag *diag)
@@ -356,7 +356,8 @@ static enum status make_ready(struct db *db,
     if (status != STATUS_OK || ready)
         return status;
 
-    /* Somebody else may have been faster: look again under the lock. */
+    /* Check again under the lock, because another program may have been
+     * faster. */
     status = db_begin_schema(db, diag);
     if (status != STATUS_OK)
         return status;

@@ -19,19 +19,20 @@ struct schema_options {
 };
 
 /**
- * Makes the database ready: creates what is missing (when `create`), inserts
- * and verifies the seed rows whatever `create` says, checks the version and
- * the partition count. Safe when several programs start at once. Does nothing
- * but read when all is in place.
- * CONFIG: a table is missing and creation is off (names table and script).
- * REFUSED: partition count differs; the schema is newer than this program;
- * the schema is older and `create` is off (says `moontide schema upgrade`).
+ * Prepares the database. It creates missing tables if `create` is set, always
+ * inserts and verifies the seed rows, and checks the version and the partition
+ * count. Several programs may call it at once. It only reads if everything is
+ * in place.
+ *
+ * CONFIG if a table is missing and `create` is off, naming the table and
+ * script. REFUSED if the partition count differs, if the schema is newer than
+ * this program, or if it is older and `create` is off.
  */
 enum status schema_prepare(struct db *db, const struct schema_options *options,
                            struct diag *diag) MUST_CHECK;
 
-/** The same checks, but writes nothing (read-only verbs). A database without
- * the tables is REFUSED with a hint. */
+/** The same checks without any writes, for read-only subcommands. A database
+ * without the tables is REFUSED with a hint. */
 enum status schema_verify(struct db *db, const struct schema_options *options,
                           struct diag *diag) MUST_CHECK;
 
@@ -46,14 +47,14 @@ enum status schema_has_table(struct db *db, const struct names *names,
 enum status schema_upgrade(struct db *db, const struct schema_options *options,
                            struct buffer *report, struct diag *diag) MUST_CHECK;
 
-/** The DDL of a dialect: filled with `names`, or raw with placeholders when
- * names is NULL. Per-table scripts appear once per own table too. It runs as
- * it is in the database's client, in Flyway and in Liquibase. */
+/** Appends a dialect's DDL, filled with `names`, or with placeholders if
+ * `names` is NULL. Per-table scripts repeat for each type's own table. The
+ * output runs unchanged in the database's client, Flyway and Liquibase. */
 enum status schema_print(const char *dialect, const struct names *names,
                          struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/** What stands for the placeholders of the raw DDL: a line PLACEHOLDER=NAME for
- * each, or one JSON object. */
+/** Appends the values for the raw DDL's placeholders, as PLACEHOLDER=NAME lines
+ * or as one JSON object. */
 void schema_names(const struct names *names, bool json, struct buffer *out);
 
 #endif

@@ -5,9 +5,9 @@
 
 #include <assert.h>
 
-/* The output is plain SQL to people, to clients and to Flyway. Its comments
- * also make it a changelog of Liquibase: each script is a changeset, and what
- * a script's first line has behind this are the changeset's attributes. */
+/* The output is plain SQL for people, clients and Flyway. Its comments also
+ * make it a Liquibase changelog with one changeset per script. A script's first
+ * line may give the changeset's attributes after ATTRIBUTES. */
 #define CHANGELOG  "-- liquibase formatted sql\n"
 #define ATTRIBUTES "-- changeset attributes: "
 
@@ -17,7 +17,7 @@ struct print {
     struct text attributes; /* of its changeset, may be empty */
 };
 
-/* Takes the line of attributes off the script. */
+/* Removes the attribute line from the script and returns the attributes. */
 static struct text take_attributes(struct text *script)
 {
     size_t skip = strlen(ATTRIBUTES);
@@ -35,7 +35,7 @@ static struct text take_attributes(struct text *script)
     return line;
 }
 
-/* A script may say only why there is nothing to do. */
+/* A script may consist only of a comment that explains why it is empty. */
 static bool has_statement(struct text script)
 {
     const char *at = script.data;

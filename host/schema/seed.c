@@ -6,7 +6,7 @@
 
 #include <inttypes.h>
 
-#define SEED_ROWS 6 /* that schema_seeds_read counts */
+#define SEED_ROWS 6 /* the rows that schema_seeds_read counts */
 
 enum status seed_complete(struct db *db, const struct names *names,
                           bool *complete, struct diag *diag)
@@ -133,8 +133,8 @@ check_counter(struct db *db, const struct names *names, enum table_id table,
         names->table[counter], value, last.table, last.position, last.position);
 }
 
-/* A mark above the counter is told by whoever reads it. Read in the same order,
- * for the same reason. */
+/* Refuses checkpoints above the counter, reading in the same order as
+ * check_counter. A mark above the counter is reported when it is read. */
 static enum status check_checkpoints(struct db *db, const struct names *names,
                                      struct diag *diag)
 {

@@ -1,7 +1,7 @@
 /*
- * Seed -- the rows the host cannot work without: schema version, partition
- * count, position counters, marks. Inserted where they are missing, whoever
- * created the tables; a row that is there is never overwritten.
+ * Seed -- the rows that the host needs: schema version, partition count,
+ * position counters and marks. Missing rows are inserted, even if another
+ * program created the tables. Existing rows are never overwritten.
  *
  * All tables must exist. The caller owns the transaction.
  */
@@ -23,13 +23,13 @@ enum status seed_insert(struct db *db, const struct names *names,
 enum status seed_check_partitions(struct db *db, const struct names *names,
                                   int partitions, struct diag *diag) MUST_CHECK;
 
-/** REFUSED when a counter stands below a position that its topic holds: it
- * would hand that position out again. */
+/** REFUSED if a counter is below a position in its topic, because it would
+ * assign that position again. */
 enum status seed_check_counters(struct db *db, const struct names *names,
                                 struct diag *diag) MUST_CHECK;
 
-/** REFUSED when an aggregate that has a table of its own has events in the
- * shared one: they would be lost to its readers. */
+/** REFUSED if an aggregate type with its own table has events in the shared
+ * one, where readers would miss them. */
 enum status seed_check_aggregates(struct db *db, const struct names *names,
                                   struct diag *diag) MUST_CHECK;
 

@@ -4,7 +4,7 @@
 #include "schema/fill.h"
 #include "sql_statements.h"
 
-/* *grown are the places in the list of names. */
+/* Fills `grown` with indexes into `tables`. */
 static enum status find_grown(struct db *db, const struct text *tables,
                               size_t count, int64_t *grown, size_t *ngrown,
                               struct diag *diag)

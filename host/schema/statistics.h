@@ -1,10 +1,11 @@
 /*
- * Statistics -- what the planner knows of the host's tables. PostgreSQL looks
- * at a new table within a minute; until then it takes a page of 20,000 stored
- * events for some dozens, and reads and sorts all of them for each page.
+ * Statistics -- refreshes the planner's statistics for the host's tables.
+ * PostgreSQL may take a minute to analyze a new table. Until then it estimates
+ * a few dozen rows for 20,000 events, and reads and sorts them all for each
+ * page.
  *
- * It asks the server to look, once at a start, where a table has grown much
- * since the last time; the servers that need no such look are left alone.
+ * At startup, the host analyzes the tables that have grown a lot since their
+ * last analysis. Other databases do not need this.
  */
 #ifndef HOST_SCHEMA_STATISTICS_H
 #define HOST_SCHEMA_STATISTICS_H
@@ -12,8 +13,8 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** A table that another session is working on, or that belongs to somebody
- * else, is left to the server. No transaction may be open. */
+/** Skips tables that another session has locked or another user owns. No
+ * transaction may be open. */
 enum status statistics_refresh(struct db *db, const struct names *names,
                                struct diag *diag) MUST_CHECK;
 

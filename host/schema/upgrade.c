@@ -7,7 +7,7 @@
 #define STEP_STATEMENTS_MAX 8
 
 struct upgrade_step {
-    int version;      /* that the step leads to */
+    int version;      /* the version after the step */
     const char *what; /* for the report */
     size_t nstatements;
     enum sql_statement statements[STEP_STATEMENTS_MAX]; /* in this order */

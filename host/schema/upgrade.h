@@ -1,10 +1,10 @@
 /*
  * Upgrade -- the ordered steps from one schema version to the next.
  *
- * A step changes tables that are there; tables that a version adds are only
- * scripts in sql/<dialect>/schema/, which schema.c applies after the steps.
- * So a new version is a row in upgrade.c, its statements in
- * sql/<dialect>/statement/, and changed or new scripts.
+ * A step changes existing tables. New tables need only scripts in
+ * sql/<dialect>/schema/, which schema.c applies after the steps. A new version
+ * is therefore a row in upgrade.c, its statements in sql/<dialect>/statement/,
+ * and new or changed scripts.
  */
 #ifndef HOST_SCHEMA_UPGRADE_H
 #define HOST_SCHEMA_UPGRADE_H
@@ -14,7 +14,7 @@
 #include "schema/names.h"
 
 /**
- * Takes the tables from version `from` to the newest in the caller's
+ * Upgrades the tables from version `from` to the newest, in the caller's
  * transaction. Appends a line per step to `report` (may be NULL).
  */
 enum status upgrade_run(struct db *db, const struct names *names, int64_t from,
