@@ -17,7 +17,7 @@ struct arena_block {
     alignas(max_align_t) char data[];
 };
 
-/* With AddressSanitizer, memory that is not handed out cannot be touched. */
+/* With AddressSanitizer, unallocated arena memory is poisoned. */
 #if defined(__SANITIZE_ADDRESS__)
 #define ARENA_WATCHED 1
 #elif defined(__has_feature)
@@ -102,7 +102,7 @@ void *arena_grow(struct arena *arena, void *items, size_t count, size_t size)
     size_t bytes;
     void *bigger;
 
-    /* full whenever the count is a power of two: then its room doubles */
+    /* The array is full, and doubles, whenever the count is a power of two. */
     if (items != NULL && (count & (count - 1)) != 0)
         return items;
     if (__builtin_mul_overflow(count == 0 ? 1 : count, size, &bytes) ||
@@ -132,8 +132,8 @@ const char *arena_string(struct arena *arena, struct text text)
 }
 
 /*
- * Several blocks become one of their common size, so the next batch of that
- * size fits. A batch beyond KEEP_MAX is the exception and keeps no memory.
+ * Merges several blocks into one of their total size, so that an equal batch
+ * fits. Above KEEP_MAX, it keeps no memory.
  */
 void arena_reset(struct arena *arena)
 {

@@ -1,8 +1,8 @@
 /*
- * Arena -- memory of one batch: allocated piece by piece, given back at once.
- * arena_reset keeps one block, so a steady stream of batches allocates nothing.
- * Memory is valid until the next reset; a build with AddressSanitizer reports
- * every use after it.
+ * Arena -- memory for one batch, allocated piece by piece and freed all at
+ * once. arena_reset keeps one block, so a steady stream of batches allocates
+ * nothing. Memory is valid until the next reset, and AddressSanitizer reports
+ * any later use.
  */
 #ifndef HOST_BASE_ARENA_H
 #define HOST_BASE_ARENA_H
@@ -20,11 +20,11 @@ struct arena {
 
 void *arena_alloc(struct arena *arena, size_t size); /* aligned, not zeroed */
 void *arena_alloc_zero(struct arena *arena, size_t size);
-/** Room for one more item of `size` bytes behind the `count` there are in
- * `items`, which this function made (NULL: none). They may move; the place for
- * a new one is zero. */
+/** Makes room for one more zeroed item of `size` bytes after the `count` in
+ * `items`, and returns the array, which may have moved. `items` must be NULL or
+ * come from this function. */
 void *arena_grow(struct arena *arena, void *items, size_t count, size_t size);
-/** Both add a NUL, and keep TEXT_NONE what it is (NULL). */
+/** Both append a NUL. TEXT_NONE stays TEXT_NONE, or becomes NULL. */
 struct text arena_copy(struct arena *arena, struct text text);
 const char *arena_string(struct arena *arena, struct text text);
 void arena_reset(struct arena *arena);

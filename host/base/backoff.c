@@ -5,8 +5,8 @@
 #include <sys/random.h>
 #include <unistd.h>
 
-/* Two that are made at the same moment, in one process or in two, are not to
- * wait alike. A system without random numbers yet only makes that less sure. */
+/* Backoffs created at the same moment, even in different processes, must not
+ * have equal delays. Early in boot, the weaker fallback is good enough. */
 static uint64_t seed(void)
 {
     uint64_t random;

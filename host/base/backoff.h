@@ -1,6 +1,7 @@
 /*
- * Backoff -- the waiting times between tries: doubled up to a cap, each
- * shortened at random by up to a half so that many do not try at once.
+ * Backoff -- delays between retries. The delay doubles up to a cap, and each is
+ * shortened by a random amount of up to half, so that clients do not all retry
+ * at once.
  */
 #ifndef HOST_BASE_BACKOFF_H
 #define HOST_BASE_BACKOFF_H
@@ -13,16 +14,16 @@
 struct backoff {
     int64_t first_us;
     int64_t cap_us;
-    int64_t next_us; /* before it is shortened */
+    int64_t next_us; /* the next delay, before jitter */
     uint64_t random;
 };
 
 struct backoff backoff_make(int64_t first_us, int64_t cap_us);
-/** The next wait, in microseconds; at least half of what was doubled. */
+/** Returns the next delay in microseconds: between half and all of next_us. */
 int64_t backoff_next(struct backoff *backoff);
 void backoff_reset(struct backoff *backoff);
 
-/** Whether waiting helps: what ended like this may end well later. */
+/** Whether a failure with this status may succeed on a later try. */
 bool backoff_helps(enum status status);
 
 #endif

@@ -15,7 +15,7 @@ void buffer_reserve(struct buffer *buffer, size_t more)
     size_t need;
     size_t capacity = buffer->capacity;
 
-    /* mem_grow ends the process for a size that cannot be. */
+    /* mem_grow aborts the process for an impossible size. */
     if (__builtin_add_overflow(buffer->len, more, &need) ||
         __builtin_add_overflow(need, 1, &need))
         need = SIZE_MAX;

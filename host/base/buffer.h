@@ -1,7 +1,7 @@
 /*
- * Buffer -- bytes that grow. The owner calls buffer_free; buffer_clear keeps
- * the memory for the next use. The content is always followed by a NUL that
- * does not count in `len`.
+ * Buffer -- a growing byte array. The owner calls buffer_free; buffer_clear
+ * keeps the memory for reuse. The content is always followed by a NUL that does
+ * not count in `len`.
  */
 #ifndef HOST_BASE_BUFFER_H
 #define HOST_BASE_BUFFER_H
@@ -20,8 +20,8 @@ struct buffer {
 
 #define BUFFER_EMPTY ((struct buffer){NULL, 0, 0})
 
-void buffer_reserve(struct buffer *buffer, size_t more); /* and the NUL */
-/* What is appended must not lie in the buffer itself. */
+void buffer_reserve(struct buffer *buffer, size_t more); /* plus the NUL */
+/* The appended data must not point into the buffer itself. */
 void buffer_append_string(struct buffer *buffer, const char *string);
 void buffer_printf(struct buffer *buffer, const char *format, ...)
     PRINTF_LIKE(2, 3);
@@ -60,8 +60,8 @@ static inline struct text buffer_text(const struct buffer *buffer)
 }
 
 /**
- * Appends a whole file of at most `limit` bytes. INVALID names path and why;
- * the buffer is as before then.
+ * Appends a whole file of at most `limit` bytes. INVALID names the path and the
+ * reason, and leaves the buffer unchanged.
  */
 enum status buffer_read_file(struct buffer *buffer, const char *path,
                              size_t limit, struct diag *diag) MUST_CHECK;

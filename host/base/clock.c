@@ -135,7 +135,7 @@ void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE])
     out[27] = '\0';
 }
 
-/* What is read so far; `why` is set by the step that failed. */
+/* The parser's position. The step that fails sets `why`. */
 struct reader {
     const char *at;
     const char *end;
@@ -299,7 +299,7 @@ static inline int two_digits(const char *at, unsigned *bad)
     return (int)(tens * 10 + ones);
 }
 
-/* The form that clock_format writes, which nearly every row has. */
+/* A fast path for clock_format's output, which nearly every row has. */
 static bool parse_own_form(const char *at, int64_t *time_us)
 {
     unsigned bad = (unsigned)(at[4] != '-') | (unsigned)(at[7] != '-') |

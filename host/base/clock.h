@@ -18,27 +18,27 @@
 /** The host's wall clock, shifted for tests (clock_offset). */
 struct clock {
     int64_t offset_us;
-    int64_t stands_at; /* where `stands` says so */
-    bool stands;       /* for tests: time passes only by clock_advance */
+    int64_t stands_at; /* the fixed time, if `stands` */
+    bool stands;       /* for tests: only clock_advance moves the time */
 };
 
 int64_t clock_now(const struct clock *clock); /* NULL: no shift */
 
-/** What it is by this clock when another one, such as the database's, says
- * `time_us`. */
+/** Converts another clock's time, such as the database's, to this clock. */
 int64_t clock_shift(const struct clock *clock, int64_t time_us);
 
-/** Moves it on; never back. */
+/** Moves the clock forward, never back. */
 void clock_advance(struct clock *clock, int64_t us);
 
-/** From here on it stands, or goes on with what has passed in the meantime. */
+/** Freezes or unfreezes the clock. Unfreezing adds the time that has passed
+ * meanwhile. */
 void clock_stand(struct clock *clock, bool stands);
 
 /** For time limits and rates; unrelated to the wall clock. */
 int64_t clock_monotonic(void);
 
-/** YYYY-MM-DDTHH:MM:SS.ffffffZ. A time outside CLOCK_MIN to CLOCK_MAX, which
- * clock_parse never gives, is written as the nearer of the two. */
+/** Writes YYYY-MM-DDTHH:MM:SS.ffffffZ. A time outside CLOCK_MIN to CLOCK_MAX,
+ * which clock_parse never returns, is clamped. */
 void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
 
 /**
@@ -53,7 +53,7 @@ enum status clock_parse(struct text t, int64_t *time_us,
 enum status clock_parse_duration(struct text t, int64_t *us,
                                  struct diag *diag) MUST_CHECK;
 
-/** As clock_parse_duration takes it, in the largest unit that is exact. */
+/** Formats for clock_parse_duration, in the largest unit that is exact. */
 #define CLOCK_DURATION_SIZE 24
 void clock_format_duration(int64_t us, char out[CLOCK_DURATION_SIZE]);
 

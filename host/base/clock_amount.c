@@ -1,9 +1,10 @@
-/* Durations and sizes: a decimal number and a unit, exact or refused. */
+/* Durations and sizes: a decimal number and a unit. Inexact values are
+ * refused. */
 #include "base/clock.h"
 
 #include <stdio.h>
 
-#define FRACTION_MAX 9 /* digits after the point, zeros at the end aside */
+#define FRACTION_MAX 9 /* digits after the point, ignoring trailing zeros */
 
 struct unit {
     const char *name;
@@ -12,7 +13,7 @@ struct unit {
 
 struct amount_kind {
     const char *what;         /* "duration" */
-    const char *examples;     /* how to write it right */
+    const char *examples;     /* valid examples, for errors */
     const char *too_fine;     /* why a remainder is refused */
     int64_t bare;             /* the size of a number without a unit */
     const struct unit *units; /* ends with a NULL name */
@@ -69,7 +70,7 @@ static int64_t unit_size(const struct amount_kind *kind, struct text name)
     return 0;
 }
 
-/* NULL, or why `t` is no amount. */
+/* Returns NULL, or the reason why `t` is not an amount. */
 static const char *read_amount(const struct amount_kind *kind, struct text t,
                                int64_t *amount)
 {
@@ -113,7 +114,8 @@ static const char *read_amount(const struct amount_kind *kind, struct text t,
         return "its unit is unknown";
     if (__builtin_mul_overflow(whole, unit, &whole))
         return "it is too large";
-    /* Common powers of ten go first: then a day times nine digits fits. */
+    /* Cancel common powers of ten first, so that a day times nine digits
+     * fits. */
     while (scale > 1 && unit % 10 == 0) {
         scale /= 10;
         unit /= 10;

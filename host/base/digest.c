@@ -18,7 +18,7 @@ static void add(struct digest *digest, const void *data, size_t len)
     (void)failed;
 }
 
-/* The same bytes on every machine. */
+/* Uses a fixed byte order, so that all machines agree. */
 void digest_integer(struct digest *digest, int64_t value)
 {
     unsigned char bytes[sizeof(value)];

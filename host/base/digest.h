@@ -1,6 +1,6 @@
 /*
- * Digest -- BLAKE2b of a sequence of texts, as short text. For what must tell
- * two contents apart for good; partitions and maps have base/hash.h.
+ * Digest -- BLAKE2b of a sequence of texts, as a short string. Use it where
+ * collisions must not happen. Partitions and maps use base/hash.h.
  */
 #ifndef HOST_BASE_DIGEST_H
 #define HOST_BASE_DIGEST_H
@@ -13,20 +13,20 @@
 #define DIGEST_BYTES 18 /* 144 bits */
 #define DIGEST_LEN   24 /* characters of its text: letters, digits, - and _ */
 
-/** Plain data; nothing is owed. */
+/** Plain data; it needs no freeing. */
 struct digest {
     crypto_generichash_state state;
 };
 
 void digest_begin(struct digest *digest);
 
-/** Adds a text with its length, so that "ab", "c" is not "a", "bc"; a text
- * that is no value (NULL) differs from an empty one. */
+/** Adds a text with its length, so that "ab", "c" differs from "a", "bc". NULL
+ * data differs from an empty text. */
 void digest_text(struct digest *digest, struct text text);
 
 void digest_integer(struct digest *digest, int64_t value);
 
-/** The text of what was added, with a NUL. Begin before the next use. */
+/** Writes the digest and a NUL. Call digest_begin before using it again. */
 void digest_end(struct digest *digest, char out[DIGEST_LEN + 1]);
 
 #endif

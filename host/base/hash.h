@@ -1,5 +1,6 @@
 /*
- * Hash -- FNV-1a over bytes, as the table reference says, and partitions.
+ * Hash -- FNV-1a over bytes, as the manual's table reference specifies, and the
+ * partition of a key.
  */
 #ifndef HOST_BASE_HASH_H
 #define HOST_BASE_HASH_H

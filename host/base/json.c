@@ -1,5 +1,5 @@
-/* Reading text that json_check accepted. Wrong text gives wrong values, but
- * nothing here reads past its end. */
+/* Reads text that json_check accepted. Invalid text gives wrong values, but is
+ * never read past its end. */
 #include "base/json.h"
 
 #include "base/json_scan.h"
@@ -49,7 +49,7 @@ static const char *skip_container(const char *at, const char *end)
     return end;
 }
 
-/* Numbers and words end where a separator stands. */
+/* Numbers and words end at a separator. */
 static const char *skip_scalar(const char *at, const char *end)
 {
     while (at < end && *at != ',' && *at != '}' && *at != ']' && *at != ' ' &&
@@ -229,7 +229,7 @@ bool json_decode_int64(struct json_value v, int64_t *out)
     at += negative;
     if (at == end)
         return false;
-    /* Downwards, because the negative side reaches one further. */
+    /* Accumulate as a negative number, so that INT64_MIN fits. */
     for (; at < end; at++) {
         if (*at < '0' || *at > '9')
             return false;

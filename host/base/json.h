@@ -45,9 +45,9 @@ enum status json_check_envelope(struct text t, size_t *offset,
 
 /**
  * Checks an object and finds the raw value of its last member called `name`, in
- * one pass. Returns false if that member is missing or no scalar, and whenever
- * a decoder has to decide: for invalid text, escaped names, deep nesting and
- * numbers that might overflow.
+ * one pass. Returns false if that member is missing or not a scalar. It also
+ * returns false for cases that need a full decoder: invalid text, escaped
+ * names, deep nesting and numbers that might overflow.
  */
 bool json_find_scalar(struct text t, struct text name, struct text *raw);
 

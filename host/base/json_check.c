@@ -3,15 +3,15 @@
 #include "base/json_scan.h"
 #include "base/utf8.h"
 
-/* What may stand at `at`. */
+/* The tokens allowed at `at`. */
 enum expect {
     EXPECT_VALUE,
     EXPECT_FIRST_VALUE, /* or the end of the array */
     EXPECT_KEY,
     EXPECT_FIRST_KEY, /* or the end of the object */
-    EXPECT_NEXT,      /* a comma, or the end of what is open */
+    EXPECT_NEXT,      /* a comma, or the end of the open container */
     EXPECT_NOTHING,   /* the value is complete */
-    EXPECT_FAILED,    /* `why` is set, `at` is where */
+    EXPECT_FAILED,    /* `why` is the reason and `at` the place */
 };
 
 struct checker {
@@ -19,7 +19,8 @@ struct checker {
     const char *end;
     const char *why;
     unsigned depth, depth_max;
-    uint64_t objects[JSON_DEPTH_MAX / 64 + 1]; /* bit per level: an object */
+    /* A bit per level, set for objects. */
+    uint64_t objects[JSON_DEPTH_MAX / 64 + 1];
 };
 
 static inline enum expect fail(struct checker *c, const char *why)
@@ -69,7 +70,7 @@ static inline enum expect close_level(struct checker *c)
     return after_value(c);
 }
 
-/* Four hex digits at `at`, -1 when they are none. */
+/* Reads four hex digits at `at`, or returns -1. */
 static int32_t read_hex4(const char *at, const char *end)
 {
     int32_t value = 0;

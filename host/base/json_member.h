@@ -1,7 +1,7 @@
 /*
- * JSON members -- one member of a JSON object, its key and its value, as C
- * writes it. *first is that of json_write_key. A value that is not there is
- * null; whoever leaves such a member out asks before.
+ * JSON members -- writes one key and value of a JSON object. *first is as for
+ * json_write_key. A missing value is written as null; to omit the member, the
+ * caller must check first.
  */
 #ifndef HOST_BASE_JSON_MEMBER_H
 #define HOST_BASE_JSON_MEMBER_H
@@ -27,7 +27,7 @@ void json_member_int64_if(struct buffer *out, bool *first, const char *key,
 void json_member_bool(struct buffer *out, bool *first, const char *key,
                       bool value);
 
-/** As text of clock_format. */
+/** Formatted with clock_format. */
 void json_member_time(struct buffer *out, bool *first, const char *key,
                       int64_t time_us);
 /** Null when it is 0. */
@@ -38,13 +38,12 @@ void json_member_time_or_null(struct buffer *out, bool *first, const char *key,
 void json_member_id(struct buffer *out, bool *first, const char *key,
                     const struct uuid *id);
 
-/** `json` byte for byte, which the caller knows to be JSON; null when its data
- * is NULL. */
+/** Copies `json`, which must be valid JSON. Writes null if its data is NULL. */
 void json_member_raw(struct buffer *out, bool *first, const char *key,
                      struct text json);
 
-/** The same for text that somebody may have written by hand: what is no JSON
- * becomes a string. */
+/** The same for text that may have been edited by hand. Invalid JSON becomes a
+ * string. */
 void json_member_document(struct buffer *out, bool *first, const char *key,
                           struct text json);
 

@@ -1,6 +1,6 @@
 /*
- * JSON scan -- finds the next byte of a string that is not taken as it is,
- * eight bytes at a time. For the readers and writers of JSON only.
+ * JSON scan -- finds the next byte of a string that needs special handling,
+ * eight bytes at a time. Only JSON readers and writers use it.
  */
 #ifndef HOST_BASE_JSON_SCAN_H
 #define HOST_BASE_JSON_SCAN_H

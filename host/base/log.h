@@ -1,9 +1,8 @@
 /*
- * Log -- lines on standard error: text on a terminal, logfmt or JSON
- * otherwise. Times are UTC. Whatever a message or a value contains, an entry
- * cannot look like two: control characters are written as escapes, bytes that
- * are no UTF-8 as '?', and only text for people has further lines, indented.
- * Payloads are never logged.
+ * Log -- lines on standard error: text on a terminal, logfmt or JSON otherwise.
+ * Times are UTC. No content can make one entry look like two: control
+ * characters are escaped, invalid UTF-8 becomes '?', and only the text format
+ * has continuation lines, which are indented. Payloads are never logged.
  */
 #ifndef HOST_BASE_LOG_H
 #define HOST_BASE_LOG_H
@@ -28,15 +27,15 @@ struct log {
     struct log_limit *limit; /* NULL: every line is written */
 };
 
-/** What a line is about; unused fields are NULL or 0. */
+/** The subject of a line. Unused fields are NULL or 0. */
 struct log_about {
     const char *consumer;
     const char *topic;
     int64_t position;       /* 0: none */
     const char *message_id; /* text form */
     const char *fields;     /* more logfmt pairs, already encoded, or NULL */
-    const char *alike;      /* tells lines of one place apart, or NULL */
-    bool every;             /* asked for line by line: there is no limit */
+    const char *alike; /* subdivides a call site for rate limiting, or NULL */
+    bool every;        /* exempt from rate limiting */
 };
 
 #define LOG_TEXT_OF_(x) #x
@@ -50,11 +49,11 @@ void log_write_at(const char *place, const struct log *log,
                   enum log_level level, const struct log_about *about,
                   const char *format, ...) PRINTF_LIKE(5, 6);
 
-/** Writes what the limit has left out and whose time has come; whoever goes on
- * for long calls it now and then, and at the end with `all`. */
+/** Writes the suppressed lines that are due. Long-running callers call it
+ * periodically, and with `all` at the end. */
 void log_report(const struct log *log, bool all);
 
-/** Appends a pair for log_about.fields, the value quoted where it must be. */
+/** Appends a pair for log_about.fields, quoting the value if needed. */
 void log_field(struct buffer *fields, const char *key, struct text value);
 
 /** "debug", "info", "warn", "error"; false for another word. */

@@ -4,19 +4,19 @@
 
 #include <pthread.h>
 
-/* Lines that are alike. */
+/* The state of one kind of similar lines. */
 struct kind {
     uint64_t id;
-    int passed;        /* of the first few */
-    int64_t logged_at; /* when one passed last */
-    int64_t seen_at;   /* when there was one at all */
-    int64_t left_out;  /* since then */
+    int passed;        /* counts up to LOG_LIMIT_FIRST */
+    int64_t logged_at; /* when a line last passed */
+    int64_t seen_at;   /* when a line last occurred */
+    int64_t left_out;  /* lines suppressed since one passed */
     bool kept;         /* `newest` is the last of them */
     struct log_line newest;
 };
 
 struct log_limit {
-    pthread_mutex_t lock; /* of all below */
+    pthread_mutex_t lock; /* guards the fields below */
     struct kind kinds[LOG_LIMIT_KINDS];
     size_t count;
 };
@@ -62,7 +62,7 @@ void log_limit_free(struct log_limit *limit)
     mem_free(limit);
 }
 
-/* What nobody has seen for a while, and of which all is told. */
+/* Drops idle entries that have no suppressed lines. */
 static void forget_old(struct log_limit *limit, int64_t now)
 {
     size_t left = 0;
@@ -87,7 +87,7 @@ static struct kind *find(struct log_limit *limit, uint64_t id)
     return NULL;
 }
 
-/* When there is no place left, all further kinds share the last one. */
+/* When the table is full, all further kinds share the last entry. */
 static struct kind *find_or_add(struct log_limit *limit, uint64_t id,
                                 int64_t now)
 {
@@ -144,7 +144,7 @@ void log_limit_keep(struct log_limit *limit, uint64_t id, struct log_line *line)
     kind = find(limit, id);
     if (kind == NULL && limit->count == LOG_LIMIT_KINDS)
         kind = &limit->kinds[LOG_LIMIT_KINDS - 1];
-    /* another thread may have told them meanwhile */
+    /* Another thread may have written the suppressed lines meanwhile. */
     if (kind != NULL && kind->left_out > 0) {
         log_line_free(&kind->newest);
         kind->newest = *line;

@@ -18,7 +18,8 @@ static uint64_t mix(uint64_t hash, uint64_t word)
     return hash ^ (hash >> 29);
 }
 
-/* Eight bytes a step; the last step overlaps or is padded by the length. */
+/* Hashes eight bytes per step. The last step is padded with zeros, and the seed
+ * includes the length. */
 static uint64_t hash_key(struct text key)
 {
     uint64_t hash = UINT64_C(0x243F6A8885A308D3) ^ key.len;

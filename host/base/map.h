@@ -24,12 +24,12 @@ struct map {
 int64_t map_get(const struct map *map, struct text key);
 
 /**
- * The value under `key`; when there is none stores `value` (>= 0) first and
- * sets *added. So one probe finds or inserts.
+ * Returns the value under `key`. If there is none, it first stores `value` (>=
+ * 0) and sets *added. One probe thus finds or inserts.
  */
 int64_t map_put(struct map *map, struct text key, int64_t value, bool *added);
 
-/** Another value (>= 0) for a key that is there. */
+/** Replaces the value (>= 0) of an existing key. */
 void map_set(struct map *map, struct text key, int64_t value);
 
 void map_clear(struct map *map); /* keeps the memory */

@@ -20,8 +20,8 @@ const char *status_word(enum status status)
 }
 
 /*
- * Stores `text` as the message. Text from drivers and scripts may be no valid
- * UTF-8; a message that does not fit ends with a visible mark.
+ * Stores `text` as the message, replacing invalid UTF-8 from drivers and
+ * scripts. A truncated message ends with a visible mark.
  */
 static void store_message(struct diag *diag, struct text text)
 {
@@ -38,13 +38,14 @@ static void store_message(struct diag *diag, struct text text)
 static struct text format_text(char *out, size_t size, const char *format,
                                va_list args) PRINTF_LIKE(3, 0);
 
-/* The arguments may point into the old message, hence an array beside it. */
+/* Formats into a separate array, because the arguments may point into the old
+ * message. */
 static struct text format_text(char *out, size_t size, const char *format,
                                va_list args)
 {
     int len = vsnprintf(out, size, format, args);
 
-    if (len < 0) /* the sentence without its values is better than none */
+    if (len < 0) /* fall back to the bare format string */
         len = snprintf(out, size, "%s", format);
     return (struct text){out, (size_t)len < size ? (size_t)len : size - 1};
 }
@@ -52,7 +53,7 @@ static struct text format_text(char *out, size_t size, const char *format,
 enum status diag_set(struct diag *diag, enum status status, const char *format,
                      ...)
 {
-    char text[DIAG_MESSAGE_SIZE + 4]; /* room to see a cut character whole */
+    char text[DIAG_MESSAGE_SIZE + 4]; /* room for a character at the limit */
     va_list args;
 
     if (diag == NULL)

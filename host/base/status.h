@@ -1,8 +1,9 @@
 /*
- * Status -- the one vocabulary of outcomes, and the error that goes with it.
+ * Status -- the outcomes that functions return, and the error that goes with
+ * them.
  *
  * Every function that can fail returns an enum status and fills a struct diag
- * with a sentence for a person. Code decides by the status, never by the text.
+ * with a message for the user. Code decides by the status, never by the text.
  */
 #ifndef HOST_BASE_STATUS_H
 #define HOST_BASE_STATUS_H
@@ -12,9 +13,7 @@
 #define MUST_CHECK             __attribute__((warn_unused_result))
 #define PRINTF_LIKE(fmt, args) __attribute__((format(printf, fmt, args)))
 
-/*
- * name, value, word, what the caller does with it
- */
+/* Columns: name, value, word. The comments give the meaning or the response. */
 #define STATUS_MAP(X)                                                          \
     X(OK, 0, "ok")                                                             \
     X(CONFLICT, -1, "conflict")       /* run the transaction again */          \
@@ -45,8 +44,8 @@ enum status {
 struct diag {
     enum status status;
     char message[DIAG_MESSAGE_SIZE]; /* UTF-8, never cut inside a character */
-    /* UNIQUE: constraint, index or columns; PERMANENT: the table that is not
-     * there, if that is why */
+    /* UNIQUE: the constraint, index or columns. PERMANENT: the missing table,
+     * if that is the cause. */
     char constraint[DIAG_NAME_SIZE];
 };
 
@@ -57,15 +56,15 @@ const char *status_word(enum status status);
 enum status diag_set(struct diag *diag, enum status status, const char *format,
                      ...) PRINTF_LIKE(3, 4);
 
-/** Puts "context: " before the message that is there; returns its status. */
+/** Prefixes the message with "context: ". Returns its status. */
 enum status diag_wrap(struct diag *diag, const char *format, ...)
     PRINTF_LIKE(2, 3);
-/** Puts more behind the message that is there; returns its status. */
+/** Appends to the message. Returns its status. */
 enum status diag_append(struct diag *diag, const char *format, ...)
     PRINTF_LIKE(2, 3);
 
-/** Keeps in diag->constraint the first name that a message has in quotes,
- * without its schema; nothing when it has none. */
+/** Stores the message's first quoted name, without its schema, in
+ * diag->constraint. Does nothing if there is none. */
 void diag_name_quoted(struct diag *diag, const char *message, char quote);
 
 #endif

@@ -50,7 +50,7 @@ size_t text_utf8_prefix(struct text t, size_t bytes)
 
     if (t.len <= bytes)
         return t.len;
-    /* A character has at most three tail bytes; more is no UTF-8. */
+    /* A character has at most three tail bytes; more are invalid UTF-8. */
     while (cut > 0 && bytes - cut < 4 && UTF8_IS_TAIL(t.data[cut]))
         cut--;
     return bytes - cut < 4 ? cut : bytes;
@@ -96,7 +96,7 @@ void text_clean(struct text t, char *out, size_t size)
     out[used] = '\0';
 }
 
-#define WORD_MAX 63 /* longer words are no typing errors of ours */
+#define WORD_MAX 63 /* longer words get no suggestion */
 
 static size_t least(size_t a, size_t b)
 {

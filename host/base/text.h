@@ -30,7 +30,7 @@ static inline bool text_equal(struct text a, struct text b)
     return a.len == b.len && (a.len == 0 || memcmp(a.data, b.data, a.len) == 0);
 }
 
-/** Order by bytes; a shorter text stands before one that it begins. */
+/** Orders by bytes. A prefix sorts before the longer text. */
 static inline int text_compare(struct text a, struct text b)
 {
     size_t len = a.len < b.len ? a.len : b.len;
@@ -41,7 +41,7 @@ static inline int text_compare(struct text a, struct text b)
     return a.len < b.len ? -1 : a.len > b.len;
 }
 
-/** Behind the last byte; NULL for TEXT_NONE, where nothing may be added. */
+/** Returns the end of the text. It avoids adding to the NULL of TEXT_NONE. */
 static inline const char *text_end(struct text t)
 {
     return t.len > 0 ? t.data + t.len : t.data;
@@ -70,7 +70,7 @@ void text_clean(struct text t, char *out, size_t size);
  * enough to be worth suggesting. `candidates` ends with NULL.
  */
 const char *text_nearest(const char *word, const char *const *candidates);
-/** The same, with at most `wrong` letters wrong, missing or too many. */
+/** The same, with an edit distance of at most `wrong`. */
 const char *text_nearest_within(const char *word, const char *const *candidates,
                                 size_t wrong);
 

@@ -1,6 +1,6 @@
 /*
- * UTF-8 -- one character at a time, for the loops of base that look at bytes.
- * Everybody else asks text.h.
+ * UTF-8 -- single-character helpers for the byte loops in this folder. Other
+ * code uses text.h.
  */
 #ifndef HOST_BASE_UTF8_H
 #define HOST_BASE_UTF8_H

@@ -15,9 +15,9 @@ struct uuid {
 };
 
 /**
- * Makes version 7 ids that rise within one source, also when the clock stands
- * still or goes back. Starts as all zero. One owner, no locking; a forked
- * child starts its own, or it would repeat the random bits of its parent.
+ * Generates version 7 ids that increase within one source, even if the clock
+ * stops or goes back. Starts as all zeros, and is not thread-safe. A forked
+ * child needs its own source, or it would repeat its parent's random bits.
  */
 struct uuid_source {
     int64_t last_ms;
@@ -29,7 +29,7 @@ struct uuid_source {
 /** Time-ordered id for `now_us` (microseconds since 1970, UTC). */
 struct uuid uuid_v7(struct uuid_source *source, int64_t now_us);
 
-/** The id that a name has within a namespace: the same for ever. */
+/** Derives the fixed id of a name within a namespace. */
 struct uuid uuid_v5(const struct uuid *space, struct text name);
 
 /**
