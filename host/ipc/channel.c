@@ -8,7 +8,7 @@
 #include <poll.h>
 #include <sys/socket.h>
 
-/* What a message of each type may be. */
+/* The limits of one message type. */
 struct channel_rule {
     enum channel_type type;
     enum channel_side from;

@@ -1,11 +1,11 @@
 /*
  * Channel -- frames between the supervisor and one worker, over a socket pair.
  *
- * A frame is the length of its body (4 bytes), and the body: a type (1 byte),
- * a number (8 bytes), a text; integers are little-endian. Each side accepts
- * only what the other one may send, with a number and a text within the bounds
- * of its type. A script may have got hold of the worker's side, so what comes
- * from there is data of a stranger.
+ * A frame is the body's length (4 bytes) and the body: a type (1 byte), a
+ * number (8 bytes) and a text. Integers are little-endian. Each side accepts
+ * only the types that the other may send, with the number and text within that
+ * type's bounds. A script may have gained access to the worker's end, so its
+ * data is untrusted.
  */
 #ifndef HOST_IPC_CHANNEL_H
 #define HOST_IPC_CHANNEL_H
@@ -20,20 +20,22 @@
 enum channel_side { CHANNEL_SUPERVISOR, CHANNEL_WORKER };
 
 enum channel_type {
-    /* from a worker */
-    CHANNEL_READY = 1,    /* it runs; number of consumers, database as shown */
-    CHANNEL_FAILED = 2,   /* it ends; enum status, why */
-    CHANNEL_STOPPED = 3,  /* it has given back all it had and ends */
-    CHANNEL_SWITCHED = 4, /* it runs the version that it was told to; which */
-    CHANNEL_KEPT = 5,     /* it does not; enum status, why */
-    CHANNEL_LOADED = 6,   /* from a script check: all is good */
-    CHANNEL_ERROR = 7,    /* the database is away; enum status, why */
-    CHANNEL_WELL = 8,     /* ... and is there again */
-    /* from the supervisor */
-    CHANNEL_STOP = 16, /* finish the batch in hand and end */
-    CHANNEL_WAKE = 17, /* look at once */
-    /* take the scripts of a version, first worker of all or not, changed
-     * declarations accepted or not: enum channel_switch; where they lie */
+    /* From a worker. The comments give the meaning, then the number and
+     * text. */
+    CHANNEL_READY = 1,    /* running; consumer count, masked database URL */
+    CHANNEL_FAILED = 2,   /* exiting; enum status, reason */
+    CHANNEL_STOPPED = 3,  /* released everything and is exiting */
+    CHANNEL_SWITCHED = 4, /* switched scripts; the version */
+    CHANNEL_KEPT = 5,     /* kept the old scripts; enum status, reason */
+    CHANNEL_LOADED = 6,   /* a script check succeeded */
+    CHANNEL_ERROR = 7,    /* database unavailable; enum status, reason */
+    CHANNEL_WELL = 8,     /* database available again */
+    /* From the supervisor. */
+    CHANNEL_STOP = 16, /* finish the current batch and exit */
+    CHANNEL_WAKE = 17, /* poll now */
+    /* Switch to a script version. The number has enum channel_switch flags
+     * (first worker to switch, accept changed declarations), and the text is
+     * the version's place in the script store. */
     CHANNEL_SWITCH = 18,
 };
 
@@ -53,14 +55,14 @@ struct channel_message {
     struct text text; /* UTF-8 */
 };
 
-/** Bytes that have come and are no message yet. Starts as all zero. */
+/** Received bytes that are not parsed yet. Starts as all zeros. */
 struct channel_reader {
     struct buffer bytes;
-    size_t start; /* of what is not read yet */
+    size_t start; /* offset of the first unread byte */
 };
 
-/** Appends a frame. The message must be one that its side may send; a text
- * that is too long is cut. */
+/** Appends a frame. The message must be valid for the sender's side. A text
+ * that is too long is truncated. */
 void channel_write(struct buffer *out, const struct channel_message *message);
 
 /** Sends one frame, waiting until there is room. LOST when the other side is
@@ -68,14 +70,14 @@ void channel_write(struct buffer *out, const struct channel_message *message);
 enum status channel_send(int fd, const struct channel_message *message,
                          struct diag *diag) MUST_CHECK;
 
-/** Takes bytes as they came. */
+/** Adds received bytes. */
 void channel_reader_add(struct channel_reader *reader, const void *bytes,
                         size_t len);
 
 /**
- * The next message that `from` has sent; *found is false when there is none
- * yet. Its text is valid until the next call with this reader. INVALID when
- * `from` does not keep to the above: nothing more can be read then.
+ * Reads the next message from `from`; *found is false if none is complete. Its
+ * text is valid until the next call with this reader. INVALID if the sender
+ * broke the protocol, after which nothing more can be read.
  */
 enum status channel_reader_next(struct channel_reader *reader,
                                 enum channel_side from,

@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* No set of scripts is larger together. */
+/* Maximum total size of one version's scripts. */
 #define BYTES_MAX (INT64_C(256) << 20)
 
 enum status script_store_open(struct script_store *store, struct diag *diag)
@@ -18,7 +18,7 @@ enum status script_store_open(struct script_store *store, struct diag *diag)
     *store = SCRIPT_STORE_NONE;
     store->write_fd = memfd_create("moontide scripts", MFD_CLOEXEC);
     if (store->write_fd >= 0) {
-        /* opened anew, so that nobody who gets it can write */
+        /* Reopen it read-only, so that workers cannot write. */
         (void)snprintf(path, sizeof(path), "/proc/self/fd/%d", store->write_fd);
         store->read_fd = open(path, O_RDONLY | O_CLOEXEC);
     }
@@ -63,7 +63,7 @@ enum status script_store_add(struct script_store *store, struct text bytes,
 void script_store_drop(struct script_store *store,
                        const struct script_place *place)
 {
-    /* what cannot be given back is a little memory */
+    /* A failure only wastes a little memory. */
     if (place->length > 0)
         (void)fallocate(store->write_fd,
                         FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,

@@ -1,7 +1,7 @@
 /*
- * Script store -- the bytes of script versions in memory that the supervisor
- * shares with its workers, who can only read it. Versions are added at the end
- * and never changed, so a worker may read one while the next is written.
+ * Script store -- script versions in memory that the supervisor shares
+ * read-only with its workers. Versions are appended and never changed, so a
+ * worker may read one while the next is written.
  */
 #ifndef HOST_IPC_SCRIPT_STORE_H
 #define HOST_IPC_SCRIPT_STORE_H
@@ -12,7 +12,7 @@
 
 #include <stdint.h>
 
-/** Where the bytes of one version lie, and which version it is. */
+/** The location and hash of one version. */
 struct script_place {
     int64_t offset, length;
     char hash[DIGEST_LEN + 1];
@@ -33,19 +33,20 @@ enum status script_store_open(struct script_store *store,
                               struct diag *diag) MUST_CHECK;
 void script_store_close(struct script_store *store);
 
-/** Adds the bytes of a version; place->hash is the caller's. */
+/** Appends a version's bytes. The caller sets place->hash. */
 enum status script_store_add(struct script_store *store, struct text bytes,
                              struct script_place *place,
                              struct diag *diag) MUST_CHECK;
-/** Nobody will read it any more. */
+/** Frees the memory of a version that will not be read again. */
 void script_store_drop(struct script_store *store,
                        const struct script_place *place);
 
-/** A worker's side: appends the bytes. INVALID when they are not there. */
+/** For workers: appends a version's bytes. INVALID if they are missing. */
 enum status script_store_read(int fd, const struct script_place *place,
                               struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/** As text, for an argument or a message, and back. INVALID: it is none. */
+/** These convert a place to text, for an argument or a message, and back.
+ * INVALID for malformed text. */
 void script_place_write(const struct script_place *place,
                         char out[SCRIPT_PLACE_TEXT_SIZE]);
 enum status script_place_read(const char *text, struct script_place *place,
