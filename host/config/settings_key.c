@@ -472,7 +472,7 @@ const struct settings_key settings_keys[] = {
     {.name = NULL},
 };
 
-/* Tables whose keys are free. */
+/* Tables in which the user chooses the keys. */
 static const char *const open_tables[] = {
     "admin.tokens",      "app",         "brokers", "secrets", "schema.tables",
     "schema.aggregates", "schema.sagas"};
@@ -493,7 +493,7 @@ const struct settings_key *settings_key_find(const char *name)
     return NULL;
 }
 
-/* All names a key may have, for the nearest one; ends with NULL. */
+/* Lists all valid names, for suggestions. The list ends with NULL. */
 static void known_names(const char *names[])
 {
     size_t count = 0;

@@ -1,7 +1,7 @@
 /*
- * Settings key -- the table of configuration keys, and what is said about a
- * name that is none. Part of settings.c, as are settings_value.h and
- * settings_origins.h.
+ * Settings key -- the table of configuration keys, and the errors for unknown
+ * ones. Like settings_value.h and settings_origins.h, it is private to the
+ * settings.
  */
 #ifndef HOST_CONFIG_SETTINGS_KEY_H
 #define HOST_CONFIG_SETTINGS_KEY_H
@@ -34,14 +34,14 @@ struct settings_key {
     const char *name;
     enum settings_kind kind;
     size_t target;        /* offset in struct settings */
-    const char *fallback; /* as text; NULL: decided when it is needed */
+    const char *fallback; /* the default, as text; NULL: computed later */
     bool or_none;         /* "none" is stored as 0 */
-    int64_t min, max;     /* of numbers; units as stored */
+    int64_t min, max;     /* limits of a number, in its stored unit */
     const char *allowed;  /* for the message: "a whole number from 1 to 9" */
     const char *doc;
 };
 
-/** The keys that work; ends with a NULL name. */
+/** All keys; ends with a NULL name. */
 extern const struct settings_key settings_keys[];
 #define SETTINGS_KEY_MAX 96
 
@@ -49,9 +49,9 @@ extern const struct settings_key settings_keys[];
 const struct settings_key *settings_key_find(const char *name);
 
 /**
- * OK when `name` may be passed over in silence: an empty table of known keys.
- * Otherwise CONFIG: a table where a value is wanted, or
- * unknown, with the nearest known key. `where` starts the message.
+ * Handles an entry that matches no key. OK if it is an empty table of known
+ * keys. Otherwise CONFIG: it is a table where a value is expected, or an
+ * unknown key (suggesting the closest one). `where` starts the message.
  */
 enum status settings_key_unknown(const char *where,
                                  const struct table_entry *entry,

@@ -21,7 +21,7 @@ struct settings_origins {
     size_t count;
 };
 
-/** Remembers value and origin of a key, in place of what was there. */
+/** Records a key's value and origin, replacing any earlier ones. */
 void settings_origins_set(struct settings_origins *origins, const char *name,
                           const struct table_entry *entry, const char *where);
 
@@ -29,7 +29,7 @@ void settings_origins_set(struct settings_origins *origins, const char *name,
 const char *settings_origins_where(const struct settings_origins *origins,
                                    const char *name);
 
-/** Frees them and what they are in; NULL is allowed. */
+/** Frees the entries and the struct. NULL is allowed. */
 void settings_origins_free(struct settings_origins *origins);
 
 #endif

@@ -202,7 +202,7 @@ static bool set_value(const struct settings_key *key,
     case SETTINGS_OPTIONAL:
     case SETTINGS_SECRET:
         return set_text(key, entry, target);
-    case SETTINGS_PREFIX: /* names_prefix judges it */
+    case SETTINGS_PREFIX: /* names_prefix validates it */
         return entry->kind == TABLE_STRING;
     case SETTINGS_INTEGER:
         if (!read_integer(entry, loose, &number) || number < key->min ||

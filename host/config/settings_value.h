@@ -1,6 +1,6 @@
 /*
- * Settings value -- what a value of each kind of key may be, and storing it.
- * Part of settings.c.
+ * Settings value -- validates and stores a value for each kind of key. It is
+ * private to the settings.
  */
 #ifndef HOST_CONFIG_SETTINGS_VALUE_H
 #define HOST_CONFIG_SETTINGS_VALUE_H
@@ -8,9 +8,9 @@
 #include "config/settings_key.h"
 
 /**
- * Checks a value and stores it. `loose` takes every kind from a string, for
- * the environment and the command line. CONFIG says what is allowed;
- * `settings` is unchanged then.
+ * Checks a value and stores it. `loose` accepts a string for every kind, for
+ * the environment and the command line. CONFIG states the allowed values and
+ * leaves `settings` unchanged.
  */
 enum status settings_value_set(const struct settings_key *key,
                                const struct table_entry *entry, bool loose,
@@ -18,8 +18,8 @@ enum status settings_value_set(const struct settings_key *key,
                                struct diag *diag) MUST_CHECK;
 
 /**
- * Appends the value as JSON; passwords of URLs are masked. A number or a
- * boolean that came as text is shown as what it is. `key` may be NULL.
+ * Appends the value as JSON, masking passwords in URLs. A number or boolean
+ * that was given as text is shown with its real type. `key` may be NULL.
  */
 void settings_value_write(const struct settings_key *key,
                           const struct table_entry *entry, struct buffer *out);
