@@ -11,7 +11,7 @@
 
 #define EXPOSITION_TYPE "text/plain; version=0.0.4; charset=utf-8"
 
-/** Starts as all zero; exposition_finish is owed. */
+/** Starts as all zeros. The caller must call exposition_finish. */
 struct exposition {
     struct exposition_family *families;
     size_t count, current;

@@ -24,9 +24,9 @@ struct span {
     struct buffer json;
 };
 
-/** Begins a span, in a new trace unless `parent` is valid. False: there is no
- * tracer, or the trace is not sampled. The other functions are called only
- * after true, and span_end is then owed. */
+/** Begins a span, in a new trace unless `parent` is valid. Returns false if
+ * there is no tracer or the trace is not sampled. Call the other functions only
+ * after true, and then always call span_end. */
 bool span_begin(struct span *span, struct tracer *tracer, enum span_kind kind,
                 struct text parent);
 /** The same, but it never starts a trace. */
