@@ -25,7 +25,7 @@
 #define RETRY_FIRST_US (CLOCK_SECOND / 20)
 #define RETRY_CAP_US   (5 * CLOCK_SECOND)
 
-/* The topics whose marks are moved. */
+/* Number of topics whose marks this thread advances. */
 #define MAINTENANCE_TOPICS 3
 
 struct dead_list {
@@ -34,44 +34,44 @@ struct dead_list {
 };
 
 struct maintenance {
-    const struct settings *settings; /* not changed while the thread runs */
-    bool quiet;                      /* neither is this */
+    const struct settings *settings; /* constant while the thread runs */
+    bool quiet;                      /* also constant */
     struct maintenance_events events;
-    char id[UUID_TEXT_LEN + 1]; /* who moves the marks, of all hosts */
-    uv_async_t wake;            /* the thread's way into the loop */
+    char id[UUID_TEXT_LEN + 1]; /* identifies this mover of the marks */
+    uv_async_t wake;            /* lets the thread wake the loop */
     uv_thread_t thread;
 
-    /* Behind the mutex: what the loop asks, and what it is told. */
-    int asked; /* an eventfd: there is something new here */
+    /* Protected by the mutex: the loop's requests and the thread's results. */
+    int asked; /* eventfd that signals a new request */
     pthread_mutex_t mutex;
     char (*kept_alive)[UUID_TEXT_LEN + 1];
     size_t nkept_alive;
     int64_t kept_alive_at; /* monotonic */
-    int64_t beaten_at;     /* monotonic: the last heartbeat that was written */
+    int64_t beaten_at;     /* monotonic time of the last written heartbeat */
     struct dead_list dead;
     struct script_queue scripts; /* has a mutex of its own */
     bool stop;
-    bool moved; /* not told yet */
+    bool moved; /* a mark advanced; the loop is not yet notified */
     bool ended;
 
-    /* Of the thread alone. */
+    /* Used only by the thread. */
     struct application app;
-    struct wake *hearing; /* of what others have appended */
+    struct wake *hearing; /* notifications of appended events */
     bool connected;
-    bool logged; /* that the database is away */
+    bool logged; /* the current outage has been logged */
     struct backoff backoff;
     struct mark_watch watches[MAINTENANCE_TOPICS];
     struct wal_growth_watch wal_growth;
     struct retainer retainer;
     struct saga_retainer sagas;
     struct compactor compactor;
-    struct pace pace;   /* of the looks at the marks */
-    int64_t mark_at;    /* monotonic: when that is */
-    int64_t beat_at;    /* monotonic: when the next heartbeat is due */
-    int64_t blocked_at; /* monotonic: nothing is tried before; 0: at once */
+    struct pace pace;   /* interval between polls of the marks */
+    int64_t mark_at;    /* monotonic time of the next poll */
+    int64_t beat_at;    /* monotonic time of the next heartbeat */
+    int64_t blocked_at; /* monotonic end of the backoff; 0: none */
 };
 
-/* --- what the loop asks -------------------------------------------------- */
+/* --- requests from the loop ----------------------------------------------- */
 
 int64_t maintenance_keep_alive(struct maintenance *maintenance,
                                const char *const *ids, size_t count)
@@ -97,7 +97,7 @@ static void ask(struct maintenance *maintenance)
     const uint64_t one = 1;
     ssize_t written = write(maintenance->asked, &one, sizeof(one));
 
-    (void)written; /* it can only be full, and then it is set */
+    (void)written; /* fails only if full, and then it is signalled */
 }
 
 void maintenance_record_exit(struct maintenance *maintenance,
@@ -137,7 +137,7 @@ void maintenance_stop(struct maintenance *maintenance)
     ask(maintenance);
 }
 
-/* --- what the loop hears ------------------------------------------------- */
+/* --- notifications to the loop -------------------------------------------- */
 
 static void on_closed(uv_handle_t *handle)
 {
@@ -175,8 +175,8 @@ static void log_loop(struct maintenance *maintenance, bool moved, bool ended)
 
 /* --- the thread's work --------------------------------------------------- */
 
-/* Another file lies where the database was: what is known is known of the old
- * one, and workers have begun anew with this one. */
+/* Drops all cached state after the database file was replaced. The workers have
+ * restarted with the new file. */
 static void forget(struct maintenance *maintenance)
 {
     for (size_t i = 0; i < MAINTENANCE_TOPICS; i++)
@@ -273,7 +273,7 @@ static enum status poll_marks(struct maintenance *maintenance,
         held |= watch->mark.mark < watch->mark.end;
         if (watch->mark.mark == before)
             continue;
-        log_loop(maintenance, true, false); /* who waits for it, at once */
+        log_loop(maintenance, true, false); /* wake waiting workers at once */
         pace_begin(&maintenance->pace);
     }
     if (status == STATUS_OK)
@@ -282,9 +282,9 @@ static enum status poll_marks(struct maintenance *maintenance,
     return status;
 }
 
-/* First: as long as the dead one's leases are its own nobody else makes the
- * attempt again. What cannot be done for a reason that does not pass must not
- * keep the others from it: the lease lapses by itself. */
+/* Runs before the dead worker's leases are released, so that no other worker
+ * repeats the attempt uncounted. A permanent error is only logged, because it
+ * must not block the records of other exits. */
 static enum status count_attempt(struct maintenance *maintenance,
                                  const struct dead_worker *dead,
                                  struct diag *diag)
@@ -383,7 +383,7 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
     return status;
 }
 
-/* Told once; the next try comes after a while. */
+/* Logs the error once per outage and starts the backoff. */
 static void note_error(struct maintenance *maintenance, const struct diag *diag)
 {
     if (!maintenance->logged && diag->status != STATUS_CONFLICT)
@@ -407,7 +407,7 @@ static void note_success(struct maintenance *maintenance)
     backoff_reset(&maintenance->backoff);
 }
 
-/* When there is something to do that nobody asks for. */
+/* Monotonic time at which periodic work is next due. */
 static int64_t next_due(struct maintenance *maintenance)
 {
     int64_t due = maintenance->beat_at < maintenance->mark_at
@@ -426,8 +426,8 @@ static int64_t next_due(struct maintenance *maintenance)
     return compaction < due ? compaction : due;
 }
 
-/* What others have appended may be there a moment later only, so the looks at
- * the mark begin anew. */
+/* A notified event may become visible only a moment later, so a notification
+ * resets the poll interval. */
 static void wait_until(struct maintenance *maintenance, int64_t until)
 {
     struct pollfd asked = {.fd = maintenance->asked, .events = POLLIN};
@@ -443,7 +443,8 @@ static void wait_until(struct maintenance *maintenance, int64_t until)
     (void)!read(maintenance->asked, &times, sizeof(times));
 }
 
-/* Until something is due or asked for; false when the thread is to end. */
+/* Waits until work is due or requested. Returns false if the thread must
+ * stop. */
 static bool wait_for_work(struct maintenance *maintenance)
 {
     for (;;) {
@@ -458,7 +459,7 @@ static bool wait_for_work(struct maintenance *maintenance)
         pthread_mutex_unlock(&maintenance->mutex);
         if (stop || due)
             return !stop;
-        /* also without a wait: what is told is taken */
+        /* consume pending notifications even if work is already due */
         over = clock_monotonic() >= until;
         wait_until(maintenance, until);
         if (over)
@@ -478,7 +479,7 @@ static void run(void *arg)
             note_success(maintenance);
         log_report(&maintenance->app.log, false);
     }
-    /* once: nobody waits here for a database that is away */
+    /* try only once, so that an outage cannot delay the shutdown */
     if (connect_once(maintenance, &diag) == STATUS_OK &&
         record_exits(maintenance, &diag) != STATUS_OK)
         log_write(&maintenance->app.log, LOG_WARN, NULL,
@@ -547,7 +548,7 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
         *maintenance_out = maintenance;
         return STATUS_OK;
     }
-    /* the handle is closed by the loop only, and this is memory of its own */
+    /* only the loop can close the handle; the callback frees the memory */
     uv_close((uv_handle_t *)&maintenance->wake, on_abandoned);
     return diag_set(diag, STATUS_FAILED, "cannot start a thread: %s",
                     uv_strerror(failure));

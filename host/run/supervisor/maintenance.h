@@ -1,11 +1,11 @@
 /*
- * Duties -- the supervisor's work with the database, on a thread of its own so
- * that the loop never waits for it: heartbeats of all workers that live, the
- * high-water marks, the retention of captured events, and the end of instances
- * that died, with the attempts that are theirs. It runs no script.
+ * Maintenance -- the supervisor's database work: it writes the heartbeats of
+ * live workers, advances the high-water marks, expires captured events, and
+ * records the exits and failed attempts of dead workers. It has its own thread,
+ * so that the event loop never waits for the database. It runs no script.
  *
- * All functions here belong to the loop's thread. The thread and the loop
- * share what is behind one mutex, and nothing else.
+ * Call these functions on the loop's thread. The two threads share only the
+ * fields that one mutex protects.
  */
 #ifndef HOST_RUN_SUPERVISOR_MAINTENANCE_H
 #define HOST_RUN_SUPERVISOR_MAINTENANCE_H
@@ -19,12 +19,14 @@
 
 struct maintenance; /* run/supervisor/maintenance.c */
 
-/** What the loop hears, on its own thread. */
+/** Callbacks, which run on the loop's thread. */
 struct maintenance_events {
-    /** The mark has moved: there may be something to apply. */
+    /** A mark has advanced, so there may be new messages. */
     void (*moved)(void *arg);
-    /** Its thread has ended and the handle is closed: maintenance_close may
-     * come. */
+    /**
+     * The thread has ended and its handle is closed; maintenance_close is
+     * allowed.
+     */
     void (*ended)(void *arg);
     void *arg;
 };
@@ -36,36 +38,42 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
                              struct maintenance **maintenance,
                              struct diag *diag) MUST_CHECK;
 
-/** Whose heartbeats are due, as of now. It is to be said again before the next
- * heartbeat, or there is none: nobody vouches for them then. Gives when the
- * last one began that has reached the database (monotonic; 0: none). */
+/**
+ * Sets the instances that get the next heartbeat. Call it again before each
+ * heartbeat, or none is written. Returns the monotonic start time of the last
+ * heartbeat that reached the database, or 0.
+ */
 int64_t maintenance_keep_alive(struct maintenance *maintenance,
                                const char *const *ids, size_t count);
 
-/** One that is dead. */
+/** A worker that has died. */
 struct dead_worker {
     char instance[UUID_TEXT_LEN + 1];
-    int number;       /* of the worker, for the log */
-    bool has_attempt; /* an attempt is to be counted: */
+    int number;       /* worker number, for the log */
+    bool has_attempt; /* record the following failed attempt */
     struct attempt attempt;
     struct attempt_end end;
 };
 
-/** Counts its attempt, gives back its leases and deletes its row; tried again
- * until the database has answered. */
+/**
+ * Records the worker's failed attempt, releases its leases and deletes its
+ * instance row. Retries until the database responds.
+ */
 void maintenance_record_exit(struct maintenance *maintenance,
                              const struct dead_worker *dead);
 
-/** Whether one that is dead is not recorded yet. */
+/** Whether a worker's exit is still to be recorded. */
 bool maintenance_exits_pending(struct maintenance *maintenance);
 
-/** Writes down which version of the scripts the host has taken or refused; the
- * record's texts are taken over. While a live one was written it is said now
- * and then that the host still runs it. */
+/**
+ * Records a script version that the host accepted or refused, and takes
+ * ownership of the record's buffers. The row of the live version is then
+ * refreshed periodically.
+ */
 void maintenance_record(struct maintenance *maintenance,
                         struct script_record *record);
 
-/** Does what is left, once, and ends the thread; `ended` tells when. */
+/** Tries the remaining work once and ends the thread; `ended` follows. */
 void maintenance_stop(struct maintenance *maintenance);
 void maintenance_close(struct maintenance *maintenance);
 

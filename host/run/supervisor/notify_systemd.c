@@ -9,7 +9,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* WATCHDOG_USEC counts for us when WATCHDOG_PID is missing or ours. */
+/* WATCHDOG_USEC applies if WATCHDOG_PID is unset or names this process. */
 static int64_t watchdog_from_environment(void)
 {
     const char *usec = getenv("WATCHDOG_USEC");
@@ -25,7 +25,7 @@ static int64_t watchdog_from_environment(void)
     value = strtoll(usec, &end, 10);
     if (errno != 0 || *end != '\0' || value <= 0)
         return 0;
-    return value / 2; /* twice within the time, as systemd advises */
+    return value / 2; /* half the timeout, as systemd advises */
 }
 
 static enum status connect_to(const char *name, int *fd_out, struct diag *diag)

@@ -1,7 +1,7 @@
 /*
  * Notify systemd -- datagrams to the service manager that started the host
- * (NOTIFY_SOCKET): ready, reloading, stopping, and the sign of life that its
- * watchdog waits for. Without such a manager all of this does nothing.
+ * (NOTIFY_SOCKET): ready, reloading, stopping and watchdog pings. Without a
+ * service manager, these functions do nothing.
  */
 #ifndef HOST_RUN_SUPERVISOR_NOTIFY_SYSTEMD_H
 #define HOST_RUN_SUPERVISOR_NOTIFY_SYSTEMD_H
@@ -11,16 +11,17 @@
 #include <stdint.h>
 
 struct notify_systemd {
-    int fd;              /* -1: nobody wants to know */
-    int64_t watchdog_us; /* a sign of life is due so often; 0: never */
+    int fd;              /* -1: no service manager */
+    int64_t watchdog_us; /* interval between pings; 0: no watchdog */
 };
 
-/** Reads the environment and takes its variables away, so that no child speaks
- * in the host's name. CONFIG when the socket's name is none. */
+/**
+ * Reads the environment variables and unsets them, so that no child can notify
+ * on behalf of the host. CONFIG if the socket name is invalid.
+ */
 enum status notify_systemd_open(struct notify_systemd *notify,
                                 struct diag *diag) MUST_CHECK;
-/** Sends lines such as "READY=1\nSTATUS=...". A manager that does not listen
- * is not waited for. */
+/** Sends lines such as "READY=1\nSTATUS=...". Never blocks. */
 void notify_systemd_send(const struct notify_systemd *notify,
                          const char *format, ...) PRINTF_LIKE(2, 3);
 void notify_systemd_close(struct notify_systemd *notify);

@@ -1,10 +1,10 @@
 /*
- * Outage -- the trouble that the workers of a host have with their database, in
- * one line for each kind of it, with the number of workers, however many there
- * are: they lose it together. Decides only what is said, and when; the
- * supervisor tells it what workers say, and writes the lines.
+ * Outage -- merges the database errors of a host's workers, which usually fail
+ * together, into one log line per kind of error with the number of affected
+ * workers.
  *
- * Times are clock_monotonic's.
+ * The supervisor passes in the workers' reports and writes the lines; this
+ * module decides their text and timing. Times come from clock_monotonic.
  */
 #ifndef HOST_RUN_SUPERVISOR_OUTAGE_H
 #define HOST_RUN_SUPERVISOR_OUTAGE_H
@@ -15,38 +15,43 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Others have this long to meet the same before the line is written. */
+/* Delay before a line is written, so that other workers can report too. */
 #define OUTAGE_GATHER_US INT64_C(300000)
 
 #define OUTAGE_KINDS     4 /* by status: lost, busy, conflicts, any other */
 #define OUTAGE_LINE_SIZE (DIAG_MESSAGE_SIZE + 64)
 
 struct outage_kind {
-    int workers;   /* that have met it; 0: nobody */
-    int64_t since; /* when the first one did */
+    int workers;   /* number of affected workers */
+    int64_t since; /* time of the first report */
     bool logged;
-    char why[DIAG_MESSAGE_SIZE]; /* of the first one */
+    char why[DIAG_MESSAGE_SIZE]; /* message of the first report */
 };
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct outage {
     struct outage_kind kinds[OUTAGE_KINDS];
-    int now; /* workers that are in trouble */
-    int met; /* ... or have been since somebody was */
+    int now; /* workers that are affected now */
+    int met; /* workers affected since the outage began */
 };
 
-/** A worker that was well is in trouble, and tries again. */
+/** Records that a healthy worker has met a database error and is retrying. */
 void outage_begin(struct outage *outage, enum status status, struct text why,
                   int64_t now);
-/** One that was in trouble is well, or gone. True when nobody is in trouble any
- * more: the rest is to be told with outage_line, and then outage_over. */
+/**
+ * Records that an affected worker has recovered or exited. Returns true if it
+ * was the last one. The caller then logs the remaining lines with outage_line,
+ * and calls outage_over.
+ */
 bool outage_end(struct outage *outage);
 
-/** The next line that is due of a host with so many workers; false: none is. At
- * INT64_MAX all are. */
+/**
+ * Formats the next line that is due, or returns false. `workers` is the host's
+ * total. With `now` = INT64_MAX, every line is due.
+ */
 bool outage_line(struct outage *outage, int workers, int64_t now,
                  char line[OUTAGE_LINE_SIZE]);
-/** The line with which it ends; all starts anew. */
+/** Formats the line that reports the recovery, and resets the outage. */
 void outage_over(struct outage *outage, int workers,
                  char line[OUTAGE_LINE_SIZE]);
 

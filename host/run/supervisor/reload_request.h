@@ -13,29 +13,28 @@
 struct control_asker;  /* ipc/control.h */
 struct reload_waiting; /* run/supervisor/reload_request.c */
 
-/** All zero: nobody has asked. */
+/** A zeroed struct means that no reload is requested. */
 struct reload_request {
     bool wanted;
     bool accept;
-    bool reported; /* somebody asked who wants to know, even if nothing changed
-                    */
-    struct reload_waiting *waiting; /* owned until they are answered */
+    bool reported;                  /* log the result even if nothing changed */
+    struct reload_waiting *waiting; /* clients; owned until answered */
 };
 
-/** What became of it; strings are borrowed. */
+/** The result of a reload. Strings are borrowed. */
 struct reload_answer {
     enum status status;
-    const char *version; /* that runs now */
+    const char *version; /* the version that runs now */
     bool changed;
     const char *changes;
-    const char *message; /* why not; empty: there is nothing to say */
+    const char *message; /* reason for a refusal, or empty */
 };
 
-/** The asker waits for the answer, which comes in any case. */
+/** Adds a client that waits for the result. It always gets an answer. */
 void reload_request_wait(struct reload_request *request,
                          struct control_asker *asker);
 
-/** Answers all who wait. */
+/** Answers all waiting clients. */
 void reload_request_answer(struct reload_request *request,
                            const struct reload_answer *answer);
 

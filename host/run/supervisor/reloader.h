@@ -20,28 +20,29 @@ struct reloader; /* run/supervisor/reloader.c */
 struct supervisor;
 struct worker_process;
 
-/** Makes its handles in the supervisor's loop. */
+/** Creates the reloader and its handles in the supervisor's loop. */
 enum status reloader_open(struct supervisor *supervisor,
                           struct reloader **reloader,
                           struct diag *diag) MUST_CHECK;
-/** Checks the scripts for the first time, and then starts the first worker;
- * scripts that are not good stop the supervisor. */
+/**
+ * Checks the scripts and then starts the first worker. Invalid scripts stop the
+ * supervisor.
+ */
 void reloader_start(struct reloader *reloader);
-/** Nothing is reloaded any more; its handles are closed with the loop. May be
- * called twice. */
+/** Stops reloading and closes the handles. May be called twice. */
 void reloader_stop(struct reloader *reloader);
-/** When the loop has ended. NULL is allowed. */
+/** Call after the loop has ended. NULL is allowed. */
 void reloader_free(struct reloader *reloader);
 
-/** What a worker that is started now loads. */
+/** Location of the scripts that a newly started worker loads. */
 const struct script_place *reloader_place(const struct reloader *reloader);
-/** The descriptor that it reads it from. */
+/** Descriptor from which workers read the scripts. */
 int reloader_fd(const struct reloader *reloader);
 
-/** There are duties: they are to know what runs. */
+/** Records the live version. Call when the maintenance thread has started. */
 void reloader_record_start(struct reloader *reloader);
 
-/** A worker runs, answers an order to switch, or has ended. */
+/** Called when a worker is ready, answers a switch order, or has exited. */
 void reloader_worker_ready(struct reloader *reloader,
                            struct worker_process *worker);
 void reloader_worker_answer(struct reloader *reloader,

@@ -40,7 +40,7 @@ bool script_queue_waits(struct script_queue *queue)
     return waits;
 }
 
-/* The oldest that waits; false: none. Its texts are borrowed. */
+/* Gets the oldest queued record, with borrowed buffers; false if none. */
 static bool first(struct script_queue *queue, struct script_record *record)
 {
     bool found;

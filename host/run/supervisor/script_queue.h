@@ -12,28 +12,34 @@
 
 struct script_queue {
     pthread_mutex_t mutex;
-    struct script_record *items; /* behind it: to be written, in this order */
+    /* under the mutex: records to write, in order */
+    struct script_record *items;
     size_t count;
-    /* of the thread alone */
-    struct uuid host; /* of this run */
-    bool logged;      /* of the first that waits: what it does not declare */
-    bool live;        /* a live one was written */
-    int64_t seen_at;  /* monotonic: when that was last said */
+    /* used only by the maintenance thread */
+    struct uuid host; /* id of this run */
+    bool logged;      /* the first record's undeclared consumers were logged */
+    bool live;        /* a live version has been recorded */
+    int64_t seen_at;  /* monotonic time of its last refresh */
 };
 
 void script_queue_open(struct script_queue *queue);
 void script_queue_close(struct script_queue *queue);
 
-/** The loop's side; takes the texts over. */
+/**
+ * Queues a record and takes ownership of its buffers. For the loop's thread.
+ */
 void script_queue_add(struct script_queue *queue, struct script_record *record);
 
-/** Whether something waits to be written. Any thread. */
+/** Whether a record is queued. Safe on any thread. */
 bool script_queue_waits(struct script_queue *queue);
-/** The thread's side: writes what waits, and says that the host still runs. */
+/**
+ * Writes the queued records and refreshes the row of the live version. For the
+ * maintenance thread.
+ */
 enum status script_queue_step(struct script_queue *queue,
                               struct application *app,
                               struct diag *diag) MUST_CHECK;
-/** The host ends. */
+/** Records that the host has stopped. */
 enum status script_queue_end(struct script_queue *queue,
                              struct application *app,
                              struct diag *diag) MUST_CHECK;

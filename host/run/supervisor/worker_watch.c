@@ -8,18 +8,18 @@
 #include <string.h>
 #include <unistd.h>
 
-/* A handler that uses the processor ends its own call at the limit, unless
- * something keeps it from that. */
+/* Time allowed beyond the limit for a running handler, which normally aborts
+ * its own call at the limit. */
 #define HANDLER_GRACE_US (CLOCK_SECOND / 10)
 
-/* A statement ends by itself after the limit: it waits for a lock, or for the
- * answer to an interruption. The worker says that it is one. */
+/* Time allowed beyond the limit while the slot shows a wait. A statement may be
+ * waiting for a lock or for its cancellation. */
 #define WAIT_GRACE_US (8 * CLOCK_SECOND)
 
-/* Longer between two looks, and it was the looking that stood still. */
+/* A longer gap between two checks means that the supervisor itself stalled. */
 #define BLINK_US CLOCK_SECOND
 
-/* What the system says of a process. */
+/* Process state as read from /proc. */
 struct process_state {
     char state;  /* 'R', 'S', 'D', 'T', ...; 0: it is gone */
     int64_t cpu; /* ticks */
@@ -44,11 +44,11 @@ static struct process_state read_state(pid_t pid)
     if (n <= 0)
         return found;
     text[n] = '\0';
-    at = strrchr(text, ')'); /* the name before it may hold anything */
+    at = strrchr(text, ')'); /* the command name may contain any character */
     if (at == NULL || at[1] != ' ' || at[2] == '\0')
         return found;
     found.state = at[2];
-    /* pgrp and so on lie between the state and the times */
+    /* skip the fields between the state and the CPU times */
     at += 3;
     for (int field = 0; field < 10 && at != NULL; field++)
         at = strchr(at + 1, ' ');
@@ -60,7 +60,7 @@ static struct process_state read_state(pid_t pid)
     return found;
 }
 
-/* Looks at a call that the last look has seen, too. */
+/* Judges a call that was already running at the last check. */
 static enum worker_life judge_call(struct worker_watch *watch, pid_t pid,
                                    const struct attempt_slot *slot, int64_t gap,
                                    const struct worker_watch_limits *limits,
@@ -78,10 +78,10 @@ static enum worker_life judge_call(struct worker_watch *watch, pid_t pid,
         watch->excused += gap;
     watch->cpu = process.cpu;
     if (process.state != 'T')
-        watch->stopped = 0; /* one that is debugged has all the time */
+        watch->stopped = 0; /* no time limit under a debugger */
     else if (gap <= BLINK_US)
         watch->stopped += gap;
-    if (stopped) /* it may hold the only lock that there is to write */
+    if (stopped) /* it may hold the database's only write lock */
         return watch->stopped > limits->hung ? LIFE_HUNG : LIFE_SILENT;
     ran = now - watch->called_at - watch->excused;
     if (ran <= limit + HANDLER_GRACE_US ||
@@ -90,7 +90,7 @@ static enum worker_life judge_call(struct worker_watch *watch, pid_t pid,
     return LIFE_HANDLER;
 }
 
-/* When the call began: as the slot says, if that can be. */
+/* Start time of the call: the slot's value if plausible, otherwise `now`. */
 static int64_t call_began(int64_t started, int64_t moved_at, int64_t now)
 {
     return started > now || started < moved_at ? now : started;

@@ -1,7 +1,7 @@
 /*
- * Worker watch -- judges from a worker's slot, and from what the system says
- * of its process, whether it lives and whether a handler of its hangs. The
- * slot is a stranger's: no value in it is trusted.
+ * Worker watch -- determines whether a worker is alive and whether one of its
+ * handlers hangs, from its attempt slot and its process state. Another process
+ * writes the slot, so no value in it is trusted.
  */
 #ifndef HOST_RUN_SUPERVISOR_WORKER_WATCH_H
 #define HOST_RUN_SUPERVISOR_WORKER_WATCH_H
@@ -12,34 +12,34 @@
 
 enum worker_life {
     LIFE_WELL,
-    LIFE_SILENT,  /* it may be stopped: nobody vouches for it */
-    LIFE_HANDLER, /* a handler has run past its time: to be ended */
-    LIFE_HUNG,    /* silent for too long, in no handler or stopped in one: to
-                   * be ended */
+    LIFE_SILENT,  /* possibly stopped; gets no heartbeat */
+    LIFE_HANDLER, /* a handler exceeded its time limit; kill it */
+    /* silent too long, outside a handler or stopped in one; kill it */
+    LIFE_HUNG,
 };
 
 /** Durations, in microseconds. */
 struct worker_watch_limits {
     int64_t handler; /* limits.time */
-    int64_t silent;  /* without a tick */
-    int64_t hung;    /* ... and it is ended */
+    int64_t silent;  /* time without a tick until LIFE_SILENT */
+    int64_t hung;    /* time without a tick until LIFE_HUNG */
 };
 
-/** What is kept from look to look. Starts as all zero with each process. */
+/** State kept between checks. Zero it for each new process. */
 struct worker_watch {
     int64_t polled_at;             /* monotonic; 0: not yet */
     int64_t moved_at;              /* monotonic: when the slot last changed */
-    int64_t ticked_at, started_at; /* what the slot said then */
+    int64_t ticked_at, started_at; /* the slot's values at that time */
     int64_t called_at;             /* monotonic: when the call began */
-    int64_t excused;               /* time in which that call could not run */
-    int64_t stopped;               /* time for which it is stopped by now */
-    int64_t cpu; /* ticks that the process had used by the last look */
+    int64_t excused; /* microseconds in which that call could not run */
+    int64_t stopped; /* microseconds for which the process has been stopped */
+    int64_t cpu;     /* CPU ticks used as of the last check */
 };
 
 /**
- * To be called often: what happens between two looks is not seen. A process
- * that is stopped, and one that nobody looked at, is not what hangs; one that
- * waits, as for the database, has the time that such a wait may take.
+ * Call this often, because events between two checks are not seen. Time in
+ * which the process was stopped or unobserved does not count against a handler.
+ * A handler that waits, for example for the database, gets extra time.
  */
 enum worker_life worker_watch_poll(struct worker_watch *watch, pid_t pid,
                                    const struct attempt_slot *slot,
