@@ -13,7 +13,7 @@
 
 #define HEAD 4
 
-/* The bundle of no sane application is larger. */
+/* Size limit in bytes, far above any realistic bundle. */
 #define OUT_MAX ((off_t)256 << 20)
 
 enum status script_check_attach(pid_t supervisor, struct diag *diag)
@@ -27,7 +27,7 @@ enum status script_check_attach(pid_t supervisor, struct diag *diag)
                         "`moontide check`");
     (void)fcntl(SCRIPT_CHECK_CHANNEL_FD, F_SETFD, FD_CLOEXEC);
     (void)fcntl(SCRIPT_CHECK_OUT_FD, F_SETFD, FD_CLOEXEC);
-    (void)signal(SIGINT, SIG_IGN); /* it is the supervisor's */
+    (void)signal(SIGINT, SIG_IGN); /* the supervisor handles it */
     (void)signal(SIGHUP, SIG_IGN);
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != supervisor)
         return diag_set(diag, STATUS_USAGE, "the supervisor %d has exited",
@@ -97,7 +97,7 @@ void script_check_report_failure(const struct diag *diag)
     };
     struct diag gone;
 
-    /* without a supervisor there is nobody to tell */
+    /* a failed send means that the supervisor is gone */
     (void)!channel_send(SCRIPT_CHECK_CHANNEL_FD, &failed, &gone);
 }
 
