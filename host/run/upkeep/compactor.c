@@ -3,12 +3,12 @@
 #include "base/memory.h"
 #include "topic/high_water_mark.h"
 
-/* After a start the first run does not wait for a long schedule. */
+/* Longest delay before the first run, whatever the schedule. */
 #define FIRST_US (5 * CLOCK_SECOND)
 
-/* A batch shall hold nobody up: so long its work may take, whatever its commit
- * takes. Of the time that passes it has one part in so many, but where a disk
- * was waited for it does not rest for minutes. */
+/* BATCH_US is the target duration of a batch without its commit, short enough
+ * not to delay consumers. Compaction uses 1/SHARE of the time, but LONGEST_US
+ * caps the pause after a slow disk write. */
 #define BATCH_US   (CLOCK_SECOND / 50)
 #define SHARE      10
 #define PAUSE_US   (CLOCK_SECOND / 1000)
@@ -17,7 +17,7 @@
 #define FIRST_SIZE 1000
 #define MOST       5000
 
-/* How far a topic's tombstones were swept, which no table holds. */
+/* The position through which a topic's tombstones were swept; not stored. */
 struct compactor_swept {
     char *topic;
     int64_t through;
@@ -82,7 +82,7 @@ static enum status policy_of(const struct compactor *compactor,
     return STATUS_OK;
 }
 
-/* Only a whole batch tells anything of the size. */
+/* Adjusts the batch size. Only a full batch is a useful measurement. */
 static void adapt(struct compactor *compactor,
                   const struct compaction_report *report)
 {
@@ -102,7 +102,8 @@ static void adapt(struct compactor *compactor,
 
 /* --- one batch ----------------------------------------------------------- */
 
-/* Where one mark serves all topics, nobody may have moved it who reads one. */
+/* Where all topics share one mark, advance it first, since there may be no
+ * consumer that does. */
 static enum status begin(struct compactor *compactor, struct application *app,
                          struct diag *diag)
 {
@@ -223,8 +224,8 @@ static void plan(struct compactor *compactor, const struct application *app,
         compactor->due_at = now + PAUSE_US;
 }
 
-/* What another host is at, or what the database refuses, is left out in this
- * run; the topics behind it have their turn. */
+/* Skips a topic that another host is compacting or that the database refuses.
+ * The run continues with the next topic. */
 static enum status leave_out(struct compactor *compactor,
                              const struct application *app, enum status status,
                              struct diag *diag)

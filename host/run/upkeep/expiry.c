@@ -8,14 +8,14 @@
 #define BUSY_WAIT_US  2
 #define BATCH         1000
 
-/* Deletes up to `limit` rows that are older than `before_us`; how many. */
+/* Deletes up to `limit` rows older than `before_us`, and sets *deleted. */
 typedef enum status (*expire_fn)(struct db *db, const struct catalog *catalog,
                                  int64_t before_us, int64_t limit,
                                  int64_t *deleted, struct diag *diag);
 
 struct expiry_kind {
     const char *what; /* for the log */
-    size_t keep;      /* place of the age in struct settings */
+    size_t keep;      /* offset of the maximum age in struct settings */
     expire_fn expire;
 };
 

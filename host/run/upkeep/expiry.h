@@ -8,18 +8,20 @@
 
 #include "app/application.h"
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct expiry {
-    bool polled; /* once */
-    bool more;   /* there was more than a batch to delete */
+    bool polled; /* has run at least once */
+    bool more;   /* more than one batch was due for deletion */
     int64_t polled_at;
 };
 
-/** Whether a look is due at `now`, which may be any clock that never goes
- * back. While `busy`, that waits longer. */
+/**
+ * Whether a step is due at `now`, on any monotonic clock. The interval is
+ * longer while `busy`.
+ */
 bool expiry_is_due(const struct expiry *expiry, int64_t now, bool busy);
 
-/** One batch of each kind. */
+/** Deletes one batch of each kind of expired row. */
 enum status expiry_step(struct expiry *expiry, struct application *app,
                         int64_t now, struct diag *diag) MUST_CHECK;
 

@@ -1,6 +1,6 @@
 #include "run/upkeep/mark_watch.h"
 
-/* The log names who keeps the mark back after a while, and then this often. */
+/* Delay before a blocker of the mark is logged, and the repeat interval. */
 #define BLOCKED_TIMEOUT_US CLOCK_SECOND
 #define BLOCKED_AGAIN_US   (30 * CLOCK_SECOND)
 

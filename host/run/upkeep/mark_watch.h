@@ -1,6 +1,6 @@
 /*
- * Mark watch -- what whoever moves a high-water mark keeps from look to look,
- * and tells the log: who or what keeps the mark back.
+ * Mark watch -- advances a high-water mark, keeps the state needed between
+ * polls, and logs what is holding the mark back.
  */
 #ifndef HOST_RUN_UPKEEP_MARK_WATCH_H
 #define HOST_RUN_UPKEEP_MARK_WATCH_H
@@ -9,17 +9,19 @@
 #include "base/log.h"
 #include "topic/high_water_mark.h"
 
-/** Starts as all zero, but for the topic and what the detector takes. */
+/** Zero-initialize, then set the topic and the detector's inputs. */
 struct mark_watch {
     const char *topic;
-    struct high_water_mark mark; /* as found last */
+    struct high_water_mark mark; /* as of the last poll */
     struct mark_detector detector;
-    int64_t blocked_since;  /* monotonic: since when the mark is held back */
-    int64_t blocked_logged; /* ... and when the log named who holds it */
+    int64_t blocked_since;  /* monotonic time since the mark is held back */
+    int64_t blocked_logged; /* monotonic time at which the blocker was logged */
 };
 
-/** Moves the mark as far as it can be, and tells who keeps it back when that
- * has lasted for a moment, and again now and then. */
+/**
+ * Advances the mark as far as possible. If it is held back for more than a
+ * moment, logs the blocker and repeats that periodically.
+ */
 enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag) MUST_CHECK;
 

@@ -2,10 +2,10 @@
 
 #include "base/clock.h"
 
-/* The first wait, where the settings want a longer one. */
+/* Upper limit of the first wait, whatever the settings. */
 #define SOON_US (CLOCK_SECOND / 200)
 
-/* The longest one for what is kept back, where they do. */
+/* Upper limit of the wait while messages are held back. */
 #define HELD_US CLOCK_SECOND
 
 static int64_t least(int64_t a, int64_t b)

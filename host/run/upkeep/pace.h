@@ -1,11 +1,11 @@
 /*
- * Pace -- how long to wait between two looks for something new. The waits
- * double, up to the longest that the settings allow.
+ * Pace -- the wait between two polls for new messages.
  *
- * After what was found or told they begin anew, and are short whatever the
- * settings say: what was told may be there a moment later only, and it is not
- * told a second time. What is known to be there, and is kept back by somebody
- * who may end without a word, is never waited for for long.
+ * The wait doubles up to the configured maximum. A result or a notification
+ * resets it to a short value, whatever the settings, because a notified message
+ * may become visible a moment later and is not notified again. The wait also
+ * stays short while messages are held back, because the blocking transaction
+ * may end without a notification.
  */
 #ifndef HOST_RUN_UPKEEP_PACE_H
 #define HOST_RUN_UPKEEP_PACE_H
@@ -19,14 +19,16 @@ struct pace {
     int64_t next_us;
 };
 
-/** As after something that was found. */
+/** Returns a pace that starts with the shortest wait. */
 struct pace pace_make(int64_t first_us, int64_t longest_us);
 
-/** Something was found or told: the waits begin anew. */
+/** Resets the wait after a result or a notification. */
 void pace_begin(struct pace *pace);
 
-/** How long to wait from a look that found nothing, or all that it could.
- * `held`: it has seen that there is more, and could not have it. */
+/**
+ * Microseconds to wait after a poll that read all available messages. `held`
+ * means that more messages exist but are held back.
+ */
 int64_t pace_next(struct pace *pace, bool held);
 
 #endif

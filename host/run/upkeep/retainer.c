@@ -2,8 +2,8 @@
 
 #include "topic/message.h"
 
-/* How often the age and number of captured events are looked at, and how late
- * that may be while consumers are busy. */
+/* Interval between checks of the age and number of captured events, and the
+ * factor that extends it while consumers are busy. */
 #define POLL_PAUSE_US (10 * CLOCK_SECOND)
 #define BUSY_WAIT_US  2
 #define FORCED_LOG_US (30 * CLOCK_SECOND)
@@ -29,9 +29,10 @@ bool retainer_is_due(const struct retainer *retainer,
            expiry_is_due(&retainer->expiry, now, busy);
 }
 
-/* A consumer that has read on over messages that are not for it saves that when
- * it sees the topic's start above it: only who is below still at the next look
- * has lost something. One that has come since stands lower than that. */
+/* Whether forced retention deleted unread messages. A consumer that only
+ * skipped irrelevant messages saves its progress when the topic's start passes
+ * it, so a loss is certain only if it still lags at the next check. A
+ * checkpoint below the one that was passed belongs to a newer consumer. */
 static bool has_lost(struct retainer *retainer,
                      const struct retention_report *report, bool later)
 {
@@ -71,7 +72,7 @@ static enum status step_events(struct retainer *retainer,
                                struct diag *diag)
 {
     struct retention_report report;
-    bool later = !retainer->more_events; /* than the look before */
+    bool later = !retainer->more_events; /* a new check, not a further batch */
     int64_t clock;
     enum status status = application_clock(app, &clock, diag);
 

@@ -10,27 +10,30 @@
 #include "run/upkeep/expiry.h"
 #include "topic/retention.h"
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct retainer {
     struct retention retention;
     struct expiry expiry;
-    bool polled;       /* once */
-    bool more_events;  /* there was more than a batch of them */
-    bool more;         /* there is more than a batch of anything to delete */
-    int64_t polled_at; /* when the last look had ended */
-    int64_t forced_logged; /* monotonic: when it was told what force does */
-    /* By force the topic's start has passed the lowest checkpoint, which was
-     * here: nobody knows yet whether only its save was missing. */
+    bool polled;           /* has run at least once */
+    bool more_events;      /* more than one batch of events is due */
+    bool more;             /* more than one batch of any kind is due */
+    int64_t polled_at;     /* when the last check ended */
+    int64_t forced_logged; /* monotonic time of the last warning about force */
+    /* The topic's start and the lowest checkpoint, when forced retention passed
+     * that checkpoint. It may only have been unsaved, so the next check decides
+     * whether messages were lost. */
     int64_t passed_start, passed_at;
-    bool once; /* there is no later look: that is told at once */
+    bool once; /* no check follows, so report a loss at once */
 };
 
-/** Whether a batch is due at `now`, which may be any clock that never goes
- * back. While `busy`, that waits longer. */
+/**
+ * Whether a batch is due at `now`, on any monotonic clock. The interval is
+ * longer while `busy`.
+ */
 bool retainer_is_due(const struct retainer *retainer,
                      const struct application *app, int64_t now, bool busy);
 
-/** One batch of what is due. */
+/** Deletes one batch of the rows that are due. */
 enum status retainer_step(struct retainer *retainer, struct application *app,
                           int64_t now, struct diag *diag) MUST_CHECK;
 

@@ -7,18 +7,17 @@
 
 #include "app/application.h"
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct saga_retainer {
-    bool polled;       /* once */
-    bool more;         /* there was more than a batch to delete */
-    int64_t polled_at; /* when the last look had ended */
+    bool polled;       /* has run at least once */
+    bool more;         /* more than one batch was due for deletion */
+    int64_t polled_at; /* when the last check ended */
 };
 
-/** Whether a batch is due at `now`, which may be any clock that never goes
- * back. */
+/** Whether a batch is due at `now`, on any monotonic clock. */
 bool saga_retainer_is_due(const struct saga_retainer *retainer, int64_t now);
 
-/** One batch, a transaction of its own. */
+/** Deletes one batch in its own transaction. */
 enum status saga_retainer_step(struct saga_retainer *retainer,
                                struct application *app, int64_t now,
                                struct diag *diag) MUST_CHECK;

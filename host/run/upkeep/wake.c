@@ -6,10 +6,10 @@
 
 #include <poll.h>
 
-/* Who should be told and is not looks at least so often. */
+/* Longest poll interval while the listener is not working. */
 #define DEAF_US CLOCK_SECOND
 
-/* A listener that does not hear by then is begun anew. */
+/* A listener that is not ready after this time is reopened. */
 #define WAIT_TIMEOUT_US (10 * CLOCK_SECOND)
 
 #define RETRY_FIRST_US (CLOCK_SECOND / 10)
@@ -17,16 +17,17 @@
 
 struct wake {
     const struct log *log;
-    const char *url; /* NULL: nothing tells */
+    const char *url; /* NULL: no notifications */
     char *channel;
     struct listener *listener; /* NULL: to be opened at `retry_at` */
-    int64_t opened_at;         /* monotonic, as all times here */
+    int64_t opened_at;         /* monotonic, like all times here */
     int64_t retry_at;
     struct backoff backoff;
     bool error_logged;
 };
 
-/* Behind a pooler LISTEN would stay with a session that others use next. */
+/* Without a notify URL, do not LISTEN through a pooler: the subscription would
+ * stay with a session that other clients use next. */
 static const char *url_to_hear(const struct settings *settings)
 {
     if (!settings->notify)
@@ -84,7 +85,7 @@ static void try_open(struct wake *wake, int64_t now)
         wake->url = NULL;
 }
 
-/* All is well: the next trouble is a new one. */
+/* Resets the backoff and logs the recovery. */
 static void settle(struct wake *wake)
 {
     backoff_reset(&wake->backoff);
@@ -94,7 +95,7 @@ static void settle(struct wake *wake)
     wake->error_logged = false;
 }
 
-/* Takes what has come; true when there is something to look at. */
+/* Consumes pending notifications. Returns true if the caller should poll. */
 static bool hear(struct wake *wake, int64_t now)
 {
     struct diag diag;
@@ -119,7 +120,7 @@ static bool hear(struct wake *wake, int64_t now)
     if (status == STATUS_OK)
         return heard;
     give_up(wake, now, &diag);
-    return true; /* the last ones may not have been heard */
+    return true; /* notifications may have been missed */
 }
 
 /* --- waiting -------------------------------------------------------------- */
@@ -132,7 +133,7 @@ static int64_t wait_until(const struct wake *wake, int64_t until, int64_t now)
     return deaf && until > now + DEAF_US ? now + DEAF_US : until;
 }
 
-/* How long poll(2) may take: the listener may have to be opened before. */
+/* Timeout for poll(2), shortened if the listener is due to be reopened. */
 static int timeout_ms(const struct wake *wake, int64_t until, int64_t now)
 {
     int64_t us = until - now;

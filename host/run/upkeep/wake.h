@@ -1,11 +1,10 @@
 /*
- * Wake -- what a host waits on when there is nothing to do: that the database
- * tells of something new (db/listener.h), or that the time is over, which is
- * how it finds out where nothing tells, or where it was not heard. A lost
- * connection is made again in between, and told in the log once.
+ * Wake -- the wait of an idle host. It ends on a database notification
+ * (db/listener.h) or on a timeout, which covers missing or lost notifications.
+ * A lost connection is logged once and reopened during the waits.
  *
- * What was committed before a wait begins and not taken yet ends it at once:
- * nothing is lost between a look and the wait after it.
+ * A notification that arrived before the wait ends it at once, so none is lost
+ * between a poll and the following wait.
  */
 #ifndef HOST_RUN_UPKEEP_WAKE_H
 #define HOST_RUN_UPKEEP_WAKE_H
@@ -17,9 +16,11 @@
 
 struct wake; /* run/upkeep/wake.c */
 
-/** `channel` is notify_channel's (topic/notify.h), copied; settings and log are
- * borrowed. Where nothing tells, or `notify` is off, it waits for the time
- * only. */
+/**
+ * `channel` comes from notify_channel (topic/notify.h) and is copied. The
+ * settings and the log are borrowed. If the database has no notifications or
+ * `notify` is off, a wait ends only on its timeout.
+ */
 struct wake *wake_open(const struct settings *settings, struct text channel,
                        const struct log *log);
 void wake_close(struct wake *wake); /* NULL is allowed */

@@ -17,7 +17,7 @@ void wal_growth_watch_poll(struct wal_growth_watch *watch,
     seen = sentence.len > 0;
     if (!seen)
         watch->logged_at = 0;
-    /* what is gone by the second look was nobody's fault */
+    /* warn only if two checks in a row find growth */
     if (seen && watch->seen &&
         (watch->logged_at == 0 || now - watch->logged_at >= LOG_AGAIN_US)) {
         watch->logged_at = now;

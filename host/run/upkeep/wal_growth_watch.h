@@ -1,21 +1,21 @@
 /*
- * Burden watch -- tells the log when another program makes the database's files
- * grow, and again now and then while it does. Whoever moves the high-water
- * marks asks for a look; it never touches a transaction.
+ * WAL growth watch -- logs a warning when another program makes the database's
+ * files grow, and repeats it periodically. The process that advances the
+ * high-water marks calls it. It never touches a transaction.
  */
 #ifndef HOST_RUN_UPKEEP_WAL_GROWTH_WATCH_H
 #define HOST_RUN_UPKEEP_WAL_GROWTH_WATCH_H
 
 #include "app/application.h"
 
-/** Starts as all zero. Times are monotonic. */
+/** Zero-initialize. Times are monotonic. */
 struct wal_growth_watch {
     int64_t polled_at;
-    int64_t logged_at; /* 0: the log does not know of it */
-    bool seen;         /* by the last look */
+    int64_t logged_at; /* time of the last warning, or 0 */
+    bool seen;         /* the last check found growth */
 };
 
-/** May be called as often as one likes. */
+/** Checks for growth if a check is due. May be called at any rate. */
 void wal_growth_watch_poll(struct wal_growth_watch *watch,
                            struct application *app);
 
