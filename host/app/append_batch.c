@@ -4,7 +4,7 @@
 #include "app/tries.h"
 #include "base/memory.h"
 
-#define HELD_MAX ((size_t)16 * 1024 * 1024) /* bytes of a batch, roughly */
+#define HELD_MAX ((size_t)16 * 1024 * 1024) /* approximate bytes per batch */
 
 void append_batch_init(struct append_batch *batch, enum input_kind kind,
                        size_t capacity)
@@ -54,8 +54,8 @@ enum status append_batch_read(struct append_batch *batch, struct input *reader,
     return STATUS_OK;
 }
 
-/* A commit whose answer was lost may have been done: from now on the events
- * bring the ids that they were given, and are found if they are there. */
+/* An unacknowledged commit may have succeeded. Pins the assigned ids, so that a
+ * retry recognizes the events as duplicates. */
 static void keep_ids(struct append_batch *batch)
 {
     for (size_t i = 0; i < batch->count; i++) {
@@ -64,7 +64,7 @@ static void keep_ids(struct append_batch *batch)
     }
 }
 
-/* One batch, until it is written. */
+/* State of one batch across its tries. */
 struct writing {
     struct append_batch *batch;
     struct application *app;

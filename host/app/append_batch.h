@@ -1,6 +1,6 @@
 /*
  * Append batch -- the events of one transaction of `moontide append` or
- * `moontide emit`: read, written as a whole, tried again where that is safe.
+ * `moontide emit`. They are written atomically, and retried where that is safe.
  */
 #ifndef HOST_APP_APPEND_BATCH_H
 #define HOST_APP_APPEND_BATCH_H
@@ -11,12 +11,12 @@
 struct append_batch {
     enum input_kind kind;
     struct append_event *events;
-    struct append_result *results; /* of the last write */
+    struct append_result *results; /* results of the last write */
     struct input_place *places;    /* where each event was read */
     size_t count;
-    size_t capacity;  /* events of one transaction */
+    size_t capacity;  /* maximum events per transaction */
     size_t allocated; /* more when a record has several events */
-    bool unknown; /* the last write failed, but its commit may have been done */
+    bool unknown;     /* the last write failed, but may have committed */
 };
 
 void append_batch_init(struct append_batch *batch, enum input_kind kind,
@@ -32,10 +32,10 @@ enum status append_batch_read(struct append_batch *batch, struct input *reader,
                               bool *ended, struct diag *diag) MUST_CHECK;
 
 /**
- * Writes the events in one transaction. After a conflict or a lost connection
- * it is tried again for some seconds, under the same ids, so that a commit
- * whose answer was lost appends nothing twice. *bad as in append_events;
- * unless OK is returned nothing was kept, or batch->unknown is set.
+ * Writes the events in one transaction. After a conflict or a lost connection,
+ * it retries for some seconds with the same ids, so that a lost acknowledgement
+ * appends nothing twice. *bad is set as by append_events. On failure, nothing
+ * was stored unless batch->unknown is set.
  */
 enum status append_batch_write(struct append_batch *batch,
                                struct application *app, size_t *bad,

@@ -1,6 +1,6 @@
 /*
- * Application -- an opened configuration: database connection, schema,
- * statements, event store and scripts, as far as a verb asks for them.
+ * Application -- an open configuration: the database connection, schema,
+ * statements, event store and scripts, as far as a subcommand needs them.
  */
 #ifndef HOST_APP_APPLICATION_H
 #define HOST_APP_APPLICATION_H
@@ -26,21 +26,21 @@ enum application_need {
     APPLICATION_EVENT_TYPES = 1 << 5, /* load the handlers, if there are any */
 };
 
-/** Fields are readable by everybody; only application_* changes them. */
+/** Any code may read the fields; only application_* functions change them. */
 struct application {
     const struct settings *settings; /* borrowed */
     struct clock clock;
     struct log log;
     struct telemetry telemetry; /* set by the process that runs a host */
     struct uuid_source ids;
-    struct db *db;                      /* NULL unless asked for */
-    struct catalog *catalog;            /* with db */
-    struct event_store *store;          /* with db */
-    struct capture *capture;            /* with db */
-    struct topics topics;               /* of both, and those of read models */
-    struct outbox outbox;               /* with db */
-    struct hlc hlc;                     /* of the outbox */
-    struct http_client *http;           /* for ctx:http */
+    struct db *db;             /* NULL unless asked for */
+    struct catalog *catalog;   /* with db */
+    struct event_store *store; /* with db */
+    struct capture *capture;   /* with db */
+    struct topics topics;      /* the store, capture and read model topics */
+    struct outbox outbox;      /* with db */
+    struct hlc hlc;            /* of the outbox */
+    struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
@@ -52,7 +52,9 @@ struct application {
 enum status application_open(const struct settings *settings, unsigned needs,
                              struct application *app,
                              struct diag *diag) MUST_CHECK;
-/** Only the connection, for what comes before the schema. db_close is owed. */
+/**
+ * Only connects, without touching the schema. The caller must call db_close.
+ */
 enum status application_connect(const struct settings *settings, bool read_only,
                                 struct db **db, struct diag *diag) MUST_CHECK;
 /** What application_open does before it reaches for the database: the log, and
@@ -61,28 +63,36 @@ enum status application_connect(const struct settings *settings, bool read_only,
 enum status application_load(const struct settings *settings, unsigned needs,
                              struct text bundle, struct application *app,
                              struct diag *diag) MUST_CHECK;
-/** The rest of it, after application_load with the same needs. When it fails
- * the application is as before, and it may be called again. */
+/**
+ * Completes the opening after application_load, with the same needs. A failure
+ * leaves the application unchanged, so the call may be repeated.
+ */
 enum status application_reach(struct application *app, unsigned needs,
                               struct diag *diag) MUST_CHECK;
 /** How long the start of a host waits, in microseconds, for what others hold
  * (run/host/start.h): a host that stands still has lost its locks by then. */
 int64_t application_timeout(const struct settings *settings);
-/** Loads the scripts of a bundle, or (TEXT_NONE) as they lie there now, into a
- * state of their own; script_close is owed. CONFIG as of script_open. */
+/**
+ * Loads a bundle, or with TEXT_NONE the files on disk, into a new Lua state.
+ * The caller must call script_close. CONFIG as for script_open.
+ */
 enum status application_script(struct application *app, struct text bundle,
                                struct script **script,
                                struct diag *diag) MUST_CHECK;
-/** Prepares the tables of those declarations of `script` that are new, or
- * whose shape is another than in `former` (may be NULL). CONFIG with file and
- * line when a table does not fit; REFUSED, before anything is made, when the
- * user lacks a right that a host needs. */
+/**
+ * Prepares the tables of the declarations in `script` that are new or whose
+ * shape differs from `former` (may be NULL). CONFIG, with file and line, if a
+ * table does not match. REFUSED, before anything is created, if the user lacks
+ * a privilege that a host needs.
+ */
 enum status application_tables(struct application *app,
                                const struct script *script,
                                const struct script *former,
                                struct diag *diag) MUST_CHECK;
-/** The clock that ages are judged by, so that no host whose own is wrong
- * deletes what others keep: the database's, plus the clock_offset. */
+/**
+ * The time used to judge ages: the database's clock plus clock_offset. A host
+ * with a wrong clock therefore cannot delete rows early.
+ */
 enum status application_clock(struct application *app, int64_t *now_us,
                               struct diag *diag) MUST_CHECK;
 void application_close(struct application *app);

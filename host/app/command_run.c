@@ -5,8 +5,8 @@
 #include "base/json_member.h"
 #include "model/aggregate/command_results.h"
 
-/* Results that one command takes along on their way out: twice what it
- * brings, so that they come to an end. */
+/* Expired results that each command deletes. It adds one, so deleting two
+ * drains any backlog. */
 #define EXPIRE_LIMIT 2
 
 struct aggregates_options command_options(struct application *app)
@@ -36,7 +36,7 @@ enum status command_open(struct application *app,
     return aggregates_open(&options, aggregates, diag);
 }
 
-/* One command, until it is dispatched. */
+/* State of one command across its tries. */
 struct running {
     struct application *app;
     struct aggregates *aggregates;
@@ -78,8 +78,8 @@ static enum status run_once(void *arg, struct diag *diag)
     return status;
 }
 
-/* Its id is there before the first try, so that a later one finds what an
- * earlier one has written. */
+/* The id is assigned before the first try, so that a retry finds the result of
+ * an earlier try. */
 enum status command_run(struct application *app, struct aggregates *aggregates,
                         const struct aggregate_command *command,
                         struct aggregate_outcome *outcome, struct diag *diag)

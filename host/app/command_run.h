@@ -1,7 +1,7 @@
 /*
- * Command run -- one command of an aggregate in a transaction of its own, as
- * `moontide command` and the testing kit give it: again when another writer
- * was faster, and under an id, so that a lost answer is found out.
+ * Command run -- runs one aggregate command in its own transaction, for
+ * `moontide command` and the testing kit. It retries if another writer was
+ * faster. The command's id lets a retry detect an unacknowledged commit.
  */
 #ifndef HOST_APP_COMMAND_RUN_H
 #define HOST_APP_COMMAND_RUN_H
@@ -9,8 +9,7 @@
 #include "app/application.h"
 #include "model/aggregate/aggregate.h"
 
-/** The application's aggregates on its connection; scripts are loaded. */
-/** What aggregates are opened with, for commands of the application. */
+/** Options for opening the application's aggregates. Scripts must be loaded. */
 struct aggregates_options command_options(struct application *app);
 
 enum status command_open(struct application *app,
@@ -18,10 +17,11 @@ enum status command_open(struct application *app,
                          struct diag *diag) MUST_CHECK;
 
 /**
- * Runs and commits, for up to ten seconds in the face of other writers. A
- * command without an id is given one; every result is kept for
- * `commands.keep`. FAILED: the script's fault. Else as aggregate_dispatch;
- * CONFLICT and LOST when trying did not help.
+ * Runs and commits the command, retrying conflicts for up to ten seconds. A
+ * command without an id gets one. Every result is kept for `commands.keep`.
+ *
+ * FAILED is an error in the script. CONFLICT and LOST mean that retrying did
+ * not help. Other statuses are those of aggregate_dispatch.
  */
 enum status command_run(struct application *app, struct aggregates *aggregates,
                         const struct aggregate_command *command,

@@ -1,7 +1,7 @@
 /*
- * Declared consumer -- a declaration of the scripts with the model and the
- * consumer that are at work for it. The host runs all of them; a verb opens
- * the one that it is about.
+ * Declared consumer -- a script declaration together with the model and the
+ * consumer that run it. The host opens all of them; a subcommand opens only the
+ * one that it needs.
  */
 #ifndef HOST_APP_DECLARED_CONSUMER_H
 #define HOST_APP_DECLARED_CONSUMER_H
@@ -19,7 +19,7 @@ struct sql_projection;
 /** Freed with declared_consumer_free. */
 struct declared_consumer {
     const struct declaration *declaration;
-    struct projection *projection; /* one of the three */
+    struct projection *projection; /* one model is set, by kind */
     struct sql_projection *sql_projection;
     struct listener *listener;
     struct caller *caller; /* with a listener */
@@ -28,7 +28,7 @@ struct declared_consumer {
     struct consumer consumer;
 };
 
-/** What all consumers of the application share. */
+/** The environment that all consumers of the application share. */
 struct consumer_env declared_consumer_env(const struct application *app);
 
 /** What listeners and sagas may cause. */
@@ -42,8 +42,10 @@ void declared_consumer_init(struct declared_consumer *declared,
                             const struct declaration *declaration);
 void declared_consumer_free(struct declared_consumer *declared);
 
-/** The declaration of a name. USAGE when there is none, with the nearest name
- * that is declared. */
+/**
+ * Finds a declaration by name. USAGE, suggesting the nearest declared name, if
+ * there is none.
+ */
 enum status declared_consumer_find(const struct application *app,
                                    const char *name,
                                    const struct declaration **declaration,

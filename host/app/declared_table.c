@@ -3,7 +3,7 @@
 #include "base/memory.h"
 #include "consumer/store/registry.h"
 
-/* The table as the schema layer knows it; free its fields. */
+/* Converts the declaration for the schema layer. The caller frees `fields`. */
 static struct query_table table_of(const struct declaration *declaration)
 {
     struct query_field *fields = mem_alloc((declaration->nfields + 1) *
@@ -68,7 +68,7 @@ enum status declared_table_create(struct application *app,
     return status;
 }
 
-/* With what is wrong with it in `diag`, unless it fits. */
+/* Inspects the table, and describes any mismatch in `diag`. */
 static enum status check_table(struct application *app,
                                const struct declaration *declaration,
                                enum query_table_state *state, struct diag *diag)
@@ -118,7 +118,7 @@ enum status declared_table_drop(struct application *app,
     return status;
 }
 
-/* A paused consumer, and one that misses history, wait for an operator. */
+/* A consumer that is paused or lacks history waits for an operator. */
 static bool would_run(const struct consumer_row *row)
 {
     return row->state == CONSUMER_RUNNING ||

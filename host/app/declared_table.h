@@ -1,8 +1,8 @@
 /*
- * Declared table -- the tables of a declaration. The query table of a
- * projection is made and checked at a start, and made anew by a rebuild when it
- * has another shape. Of an SQL projection they are made by its own SQL, which
- * leaves alone what is there.
+ * Declared table -- the tables of a declaration. A projection's query table is
+ * created and checked at startup, and a rebuild recreates it if its shape has
+ * changed. An SQL projection creates its tables with its own SQL, which leaves
+ * existing ones alone.
  */
 #ifndef HOST_APP_DECLARED_TABLE_H
 #define HOST_APP_DECLARED_TABLE_H
@@ -10,7 +10,7 @@
 #include "app/application.h"
 #include "schema/query_table.h"
 
-/** Makes or checks it, see query_table_prepare. */
+/** Creates or checks the table; see query_table_prepare. */
 enum status declared_table_prepare(struct application *app,
                                    const struct declaration *declaration,
                                    struct diag *diag) MUST_CHECK;
@@ -20,39 +20,47 @@ enum status declared_table_create(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether a rebuild has to make it anew. CONFIG when that is no way. */
+/** Whether a rebuild must recreate the table. CONFIG if that cannot fix it. */
 enum status declared_table_unfit(struct application *app,
                                  const struct declaration *declaration,
                                  bool *unfit, struct diag *diag) MUST_CHECK;
 
-/** Whether it is there as it is declared: OK, or CONFIG with what is wrong,
- * which for a table that is *missing is left to the caller to say. */
+/**
+ * OK if the table exists as declared, otherwise CONFIG with the difference. If
+ * the table is absent, sets *missing and leaves the message to the caller.
+ */
 enum status declared_table_fault(struct application *app,
                                  const struct declaration *declaration,
                                  bool *missing, struct diag *diag) MUST_CHECK;
 
-/** Drops one of another shape. */
+/** Drops the table if its shape differs from the declaration. */
 enum status declared_table_drop(struct application *app,
                                 const struct declaration *declaration,
                                 struct diag *diag) MUST_CHECK;
 
-/** Whether a start makes it anew by itself: on_change = "rebuild", its shape
- * is another one than the consumer was run with, and nothing else keeps the
- * consumer from running. */
+/**
+ * Whether startup recreates the table automatically. That requires on_change =
+ * "rebuild", a shape that differs from the stored one, and nothing else that
+ * keeps the consumer from running.
+ */
 enum status declared_table_on_change(struct application *app,
                                      const struct declaration *declaration,
                                      bool *recreate,
                                      struct diag *diag) MUST_CHECK;
 
-/** Runs the SQL of `tables`, while schema.create is on. CONFIG, with the file
- * and what is wrong with it, when it cannot be run. */
+/**
+ * Runs the SQL of `tables` if schema.create is on. CONFIG, naming the file and
+ * the error, if it cannot be run.
+ */
 enum status declared_table_script(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether what FAILED with `status` may be tried again: a table was not
- * there, and is made by now. Otherwise status and `diag` are as they were,
- * unless making it failed. */
+/**
+ * Returns true if `status` reports a missing table that has now been created,
+ * so that the caller may retry. Otherwise `status` and `diag` are unchanged,
+ * unless creating the table failed.
+ */
 bool declared_table_made(struct application *app,
                          const struct declaration *declaration,
                          enum status *status, struct diag *diag);

@@ -9,9 +9,9 @@
 #define U RIGHT_UPDATE
 #define D RIGHT_DELETE
 
-/* What every host does beside reading, and what is added by projections, by
- * sagas, and by effects: those of listeners and sagas. What only some settings
- * or an operator's verb do is not asked for. */
+/* Write privileges that every host needs, and those added by projections, sagas
+ * and the effects of listeners and sagas. Privileges needed only by some
+ * settings or by operator subcommands are not checked. */
 static const struct {
     unsigned always, projections, sagas, effects;
 } NEEDED[TABLE_COUNT] = {
@@ -90,7 +90,7 @@ enum status needed_rights_read_models(struct application *app,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < ndeclarations && status == STATUS_OK; i++) {
-        bool unfit = true; /* a rebuild makes it, and has all rights then */
+        bool unfit = true; /* a rebuild creates the table, and so owns it */
 
         if (list[i].kind == DECLARATION_PROJECTION)
             status = declared_table_unfit(app, &list[i], &unfit, diag);

@@ -6,7 +6,7 @@
 
 #define HOST_NAME_MAX_LEN 255
 
-/* So many rows stay of one machine. */
+/* Rows kept per machine. */
 #define KEPT 50
 
 void script_record_free(struct script_record *record)
@@ -42,7 +42,7 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* In the caller's transaction. */
+/* Deletes the machine's oldest rows, in the caller's transaction. */
 static enum status prune(struct application *app, const char *name,
                          struct diag *diag)
 {

@@ -1,7 +1,7 @@
 /*
- * Script record -- SCRIPT_VERSIONS: which version of the scripts a host runs,
- * since when and what changed, and what it has refused. For people, on every
- * machine that sees the database; nothing is decided by it.
+ * Script record -- the SCRIPT_VERSIONS table: the script version that each host
+ * runs, since when, what changed, and the versions that it refused. The table
+ * only informs operators; no decision depends on it.
  */
 #ifndef HOST_APP_SCRIPT_RECORD_H
 #define HOST_APP_SCRIPT_RECORD_H
@@ -9,17 +9,17 @@
 #include "app/application.h"
 #include "base/digest.h"
 
-/* The host says so often that it still runs its version. */
+/* Interval at which a host confirms that it still runs its version. */
 #define SCRIPT_RECORD_SEEN_US (30 * CLOCK_SECOND)
-/* So long after the last time it counts as gone. */
+/* A host counts as gone this long after its last confirmation. */
 #define SCRIPT_RECORD_GONE_US (4 * SCRIPT_RECORD_SEEN_US)
 
-/* Characters of the columns; what is longer is cut. */
+/* Column width in characters; longer text is truncated. */
 #define SCRIPT_RECORD_TEXT 4000
 
 struct script_record {
-    bool live;                    /* else it was refused */
-    char version[DIGEST_LEN + 1]; /* "": it could not even be loaded */
+    bool live;                    /* false: the version was refused */
+    char version[DIGEST_LEN + 1]; /* empty if the scripts could not be loaded */
     struct buffer declared;       /* of a live one (app/undeclared.h) */
     struct buffer changes;
     struct buffer error;
@@ -27,14 +27,18 @@ struct script_record {
 
 void script_record_free(struct script_record *record);
 
-/** One transaction: writes it under the host's id, and deletes the oldest of
- * its machine. */
+/**
+ * Writes the record under the host's id and deletes the machine's oldest
+ * records, in one transaction.
+ */
 enum status script_record_write(struct application *app,
                                 const struct uuid *host,
                                 const struct script_record *record,
                                 struct diag *diag) MUST_CHECK;
 
-/** The host still runs its version (`ended`: it does no more). */
+/**
+ * Confirms that the host still runs its version or, with `ended`, has stopped.
+ */
 enum status script_record_seen(struct application *app, const struct uuid *host,
                                bool ended, struct diag *diag) MUST_CHECK;
 

@@ -3,7 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 
-/* The name of a file may hold any bytes. */
+/* A file name may contain any bytes, so make it printable. */
 static const char *clean_name(struct arena *arena, const char *name)
 {
     size_t size = strlen(name) + 1;
@@ -52,8 +52,7 @@ script_version_consumer(const struct script_version *version, const char *name)
     return NULL;
 }
 
-/* --- what differs
- * ------------------------------------------------------------------------- */
+/* --- differences ---------------------------------------------------------- */
 
 static void add_change(struct buffer *out, size_t *count, const char *kind,
                        const char *name, const char *what)
@@ -66,7 +65,7 @@ static void add_change(struct buffer *out, size_t *count, const char *kind,
         buffer_printf(out, "%s %s", name, what);
 }
 
-/* Both are sorted. */
+/* Both file lists are sorted by name. */
 static size_t add_files(const struct script_version *from,
                         const struct script_version *to, struct buffer *out)
 {
@@ -132,7 +131,7 @@ void script_version_changes(const struct script_version *from,
 /* --- as JSON
  * -------------------------------------------------------------------------- */
 
-/* What keeps no history has none. */
+/* Consumers that cannot be rebuilt, such as listeners, have no fingerprint. */
 static bool has_fingerprint(const struct script_version_consumer *consumer)
 {
     return consumer->fingerprint.part[0][0] != '\0';

@@ -1,8 +1,7 @@
 /*
- * Script version -- what one set of scripts is, apart from the Lua state that
- * it was loaded into: the digests of its files and the fingerprints of what
- * they declare. For the log, for status, and for telling what a reload
- * changes.
+ * Script version -- a description of one set of scripts that needs no Lua
+ * state: the digests of its files and the fingerprints of its declarations. The
+ * log, the status report and reloads use it.
  */
 #ifndef HOST_APP_SCRIPT_VERSION_H
 #define HOST_APP_SCRIPT_VERSION_H
@@ -18,7 +17,7 @@ struct script_version_consumer {
     struct fingerprint fingerprint;
 };
 
-/** Plain data in its arena; freed with script_version_free. */
+/** All data lives in the arena. Free with script_version_free. */
 struct script_version {
     struct arena arena;
     char hash[DIGEST_LEN + 1];
@@ -28,29 +27,31 @@ struct script_version {
     size_t nconsumers;
 };
 
-/** Fills `version`, which must be empty (all zero). */
+/** Fills `version`, which must be zeroed. */
 void script_version_of(const struct script *script,
                        struct script_version *version);
 void script_version_free(struct script_version *version);
 
-/** Appends what differs, as "handlers/a.lua changed, handlers/b.lua added;
- * projection 'b' added". All of `to` is new when `from` is NULL. */
+/**
+ * Appends the differences, such as "handlers/a.lua changed, handlers/b.lua
+ * added; projection 'b' added". If `from` is NULL, everything in `to` is new.
+ */
 void script_version_changes(const struct script_version *from,
                             const struct script_version *to,
                             struct buffer *out);
 
-/** As JSON text, and back. INVALID: it is no such text. */
+/** Converts to and from JSON. INVALID if the text is malformed. */
 void script_version_write(const struct script_version *version,
                           struct buffer *out);
 enum status script_version_read(struct text json,
                                 struct script_version *version,
                                 struct diag *diag) MUST_CHECK;
 
-/** The consumer of that name, NULL when there is none. */
+/** Finds a consumer by name, or returns NULL. */
 const struct script_version_consumer *
 script_version_consumer(const struct script_version *version, const char *name);
 
-/** So many characters of a hash are shown to people. */
+/** Number of hash characters shown to users. */
 #define SCRIPT_VERSION_SHOWN 8
 
 #endif

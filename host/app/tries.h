@@ -12,14 +12,13 @@
 
 struct db;
 
-/** One transaction, from its begin to its commit. */
+/** Runs one transaction, including its begin and commit. */
 typedef enum status tries_fn(void *arg, struct diag *diag);
 
 /**
- * Calls `once` until it ends otherwise than by CONFLICT or LOST, for at most
- * ten seconds; after LOST the connection is opened anew first. Returns what the
- * last try gave. The outcome of one that ended in LOST is unknown: `once` must
- * find what an earlier try has written.
+ * Repeats `once` while it returns CONFLICT or LOST, for at most ten seconds,
+ * and reconnects after LOST. Returns the last status. A try that ended in LOST
+ * may have committed, so `once` must detect the writes of an earlier try.
  */
 enum status tries_run(struct db *db, tries_fn *once, void *arg,
                       struct diag *diag) MUST_CHECK;

@@ -66,7 +66,7 @@ static bool is_declared(struct text declared, const char *name)
     return at < end;
 }
 
-/* One of them; lives in the arena of the list. */
+/* An undeclared consumer. Its strings live in the list's arena. */
 struct undeclared {
     const char *type;
     const char *name;

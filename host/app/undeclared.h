@@ -1,31 +1,35 @@
 /*
- * Undeclared -- consumers that the database knows and the scripts do not
- * declare: their declarations were removed, or renamed, and under its new name
- * each began anew. Nothing runs them, and nobody would notice.
+ * Undeclared -- finds consumers that exist in the database but not in the
+ * scripts, because their declarations were removed or renamed. (A renamed
+ * consumer starts from scratch.) Nothing runs them, which is easy to miss.
  */
 #ifndef HOST_APP_UNDECLARED_H
 #define HOST_APP_UNDECLARED_H
 
 #include "app/application.h"
 
-/** How many sagas of a type are under way; 0 for other consumers. In the
- * caller's transaction. */
+/**
+ * Counts the active sagas of a type, in the caller's transaction. The count is
+ * 0 for other consumers.
+ */
 enum status undeclared_sagas(struct application *app, const char *type,
                              const char *name, int64_t *count,
                              struct diag *diag) MUST_CHECK;
 
-/** Appends what that means and what to do, behind "... declares it: nobody runs
- * it"; `sagas` of them are under way. */
+/**
+ * Appends the consequences and the remedy to a sentence about an undeclared
+ * consumer. `sagas` is its number of active sagas.
+ */
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,
                        struct buffer *sentence);
 
-/** A name more in a list of what is declared. */
+/** Adds a name to a list of declared consumers. */
 void undeclared_add(struct buffer *declared, const char *name);
 
-/** Warns in the log of each consumer that is not in the list. */
+/** Logs a warning for each consumer that is not in the list. */
 enum status undeclared_log(struct application *app, struct text declared,
                            struct diag *diag) MUST_CHECK;
-/** The same with what the application's scripts declare. */
+/** The same, for the consumers that the application's scripts declare. */
 enum status undeclared_log_scripts(struct application *app,
                                    struct diag *diag) MUST_CHECK;
 
