@@ -17,21 +17,23 @@
 
 enum declaration_kind {
     DECLARATION_PROJECTION,     /* keyed: state per key in a query table */
-    DECLARATION_SQL_PROJECTION, /* writes tables of its own through ctx */
-    DECLARATION_AGGREGATE,      /* no consumer: decides on commands */
+    DECLARATION_SQL_PROJECTION, /* writes its own tables through ctx */
+    DECLARATION_AGGREGATE,      /* handles commands; not a consumer */
     DECLARATION_LISTENER,       /* causes effects, once per message */
-    DECLARATION_SAGA,           /* keeps the state of processes, too */
+    DECLARATION_SAGA,           /* a listener with state per process */
     DECLARATION_ROUTE,          /* forwards messages to a publisher */
 };
 
-/** What becomes of an event that begins no saga and finds none. */
+/** What happens to an event that neither starts a saga nor finds one. */
 enum saga_unknown {
     SAGA_UNKNOWN_IGNORE,
     SAGA_UNKNOWN_DEAD_LETTER,
-    SAGA_UNKNOWN_ERROR, /* a failed attempt: the saga may begin yet */
+    SAGA_UNKNOWN_ERROR, /* fail the attempt; the saga may start later */
 };
 
-/** Type of a declared field, for columns and for the check of values. */
+/**
+ * Type of a declared field, which determines its column and its valid values.
+ */
 enum field_type {
     FIELD_TEXT,
     FIELD_INTEGER,
@@ -44,7 +46,7 @@ enum field_type {
     FIELD_UUID,
     FIELD_ENUM,
     FIELD_BYTES,
-    /* of payloads only: no column holds them */
+    /* payloads only; these have no column type */
     FIELD_LIST,
     FIELD_SET,
     FIELD_RECORD,
@@ -57,8 +59,8 @@ struct declaration_field {
     bool unique;
     bool unindexed;            /* index = false; not in the fingerprint */
     bool optional;             /* may be nil or null in the state */
-    const char *const *values; /* ENUM: the words, NULL-terminated */
-    /* LIST, SET: one, of the items; RECORD: its fields, sorted by name */
+    const char *const *values; /* ENUM: allowed values, NULL-terminated */
+    /* LIST, SET: the one item type; RECORD: its fields, sorted by name */
     const struct declaration_field *inner;
     size_t ninner;
 };
@@ -89,11 +91,11 @@ struct declaration {
     size_t nsources;
     const struct declaration *per_source; /* see declaration_source */
     int64_t revision;
-    /* wanted messages: types that have a handler; aggregate types or none */
+    /* message filter: the types that have a handler, and any aggregate types */
     const struct text *types;
     size_t ntypes;
-    /* stored types to read for that: `types` first, then those of which a part
-     * may have one of them (model/event_types.h) */
+    /* stored types to read: `types` first, then those that may split into one
+     * of them (model/event_types.h) */
     const struct text *stored;
     size_t nstored;
     const struct text *aggregates;
@@ -102,15 +104,15 @@ struct declaration {
     bool single_owner;      /* distribution = "single-owner" */
     bool rebuild_on_change; /* on_change = "rebuild" */
     bool side_by_side;      /* on_change = "side-by-side" */
-    bool own_key;           /* a key function: keys are not the message's own */
-    /* of what the declaration does not say itself, the configuration's */
+    bool own_key;           /* a key function replaces the message's key */
+    /* the configuration supplies what the declaration omits */
     struct failure_policy policy;
     /* keyed projections */
     const char *table;      /* query table */
     const char *live_table; /* only in a shadow: the table it will replace */
     const struct declaration_field *fields;
     size_t nfields;
-    bool topic;        /* topic = true: on without a reader, too */
+    bool topic;        /* topic = true: written even without a reader */
     bool every_change; /* changes = "every" */
     /* SQL projections */
     const char *tables_file; /* path of the DDL for this dialect, or NULL */
@@ -125,9 +127,9 @@ struct declaration {
     int snapshot_version;
     /* listeners */
     struct delivery_rule delivery;
-    bool starts_now; /* start = "now": what was there before is not for it */
-    /* sagas: the key function is their `id`, and they start as listeners do */
-    const bool *starts; /* one per type: it begins a saga */
+    bool starts_now; /* start = "now": skips earlier messages */
+    /* sagas: `id` is the key function; `starts_now` also applies */
+    const bool *starts; /* per type: whether it starts a saga */
     enum saga_unknown unknown;
     const struct text *deadlines; /* names that have a handler, sorted */
     size_t ndeadlines;
@@ -138,7 +140,8 @@ struct declaration {
     const struct publisher *publisher;
     bool maps; /* has a map function */
     struct fingerprint fingerprint;
-    size_t index; /* place in the script's list: names it in handler calls */
+    /* index in the script's list; identifies it in handler calls */
+    size_t index;
 };
 
 /** The declaration as it applies to sources[index], which becomes `source`. */
@@ -168,8 +171,7 @@ const char *declaration_kind_word(enum declaration_kind kind);
 /** The consumer type it runs as (consumer/store/registry.h). */
 const char *declaration_consumer_type(const struct declaration *declaration);
 
-/** Whether what it derived is compared with its fingerprint, and can be derived
- * anew. */
+/** Whether its fingerprint is checked and its data can be rebuilt. */
 static inline bool
 declaration_is_projection(const struct declaration *declaration)
 {
@@ -180,7 +182,7 @@ declaration_is_projection(const struct declaration *declaration)
 /** "ignore", "dead_letter", "error". */
 const char *declaration_unknown_word(enum saga_unknown unknown);
 
-/** Word of moontide.types: "text", "integer" ... */
+/** The name in moontide.types: "text", "integer" ... */
 const char *declaration_field_word(enum field_type type);
 
 /** The column kind a field is stored in. */

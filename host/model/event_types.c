@@ -1,7 +1,6 @@
 #include "model/event_types.h"
 
-/* Types that split into each other end somewhere: what is deeper is a circle.
- */
+/* Maximum depth of nested splits. A deeper chain is taken to be a cycle. */
 #define DEPTH_MAX 16
 
 const struct event_type *event_types_find(const struct event_types *types,

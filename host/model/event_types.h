@@ -17,17 +17,17 @@ struct event_type {
     const char *file; /* handlers/accounts.lua, relative to the app */
     int line;
     const char *returned_by; /* the file that the loader read */
-    int revision;            /* the newest; 0 where the script says none */
-    int oldest;              /* the lowest that a step starts from */
-    /* types of the parts that a step may split an event into; may be empty */
+    int revision;            /* the newest; 0 if none is declared */
+    int oldest;              /* lowest revision that has an upcast step */
+    /* types that a step may split the event into; may be empty */
     const struct text *into;
     size_t ninto;
-    bool has_fields; /* the payload is checked by them at append */
+    bool has_fields; /* appends validate the payload against `fields` */
     const struct declaration_field *fields; /* sorted by name */
     size_t nfields;
     const struct typed_layout *layout; /* NULL unless store = "typed" */
     bool recorded;
-    size_t index; /* place in the list */
+    size_t index; /* index in the list */
 };
 
 /** Sorted by name. Owned by the script until it closes. */
@@ -38,31 +38,39 @@ struct event_types {
     size_t nlisteners;
 };
 
-/** The declaration of a type, NULL when there is none. */
+/** Finds a declared type, or returns NULL. */
 const struct event_type *event_types_find(const struct event_types *types,
                                           struct text name);
 
 enum event_age {
     EVENT_CURRENT,
-    EVENT_OLDER,   /* steps lead from it to the newest */
-    EVENT_NEWER,   /* another script has written it */
-    EVENT_UNKNOWN, /* older than the first step */
+    EVENT_OLDER,   /* can be upcast to the newest revision */
+    EVENT_NEWER,   /* written by a newer script */
+    EVENT_UNKNOWN, /* older than the first upcast step */
 };
 
 enum event_age event_type_age(const struct event_type *type, int revision);
 
-/** INVALID when no script could read an event of this type and revision once
- * it is stored: "an event of type ...". A type that is not declared passes. */
+/**
+ * INVALID if the scripts could not read a stored event of this type and
+ * revision. The message starts with "an event of type". An undeclared type is
+ * accepted.
+ */
 enum status event_types_admit(const struct event_types *types, struct text name,
                               int revision, struct diag *diag) MUST_CHECK;
 
-/** Why an event of this revision cannot be read, which "is stored" so or came
- * to be in another way; a newer one waits for a script that knows it. */
+/**
+ * Fills *failure with the reason why this revision cannot be read. `how` says
+ * where it came from, for example "is stored". A newer revision waits for a
+ * script that declares it.
+ */
 void event_type_refuse(const struct event_type *type, int revision,
                        const char *how, struct failure *failure);
 
-/** Whether an event of type `name` may have a part of one of the wanted
- * types, through as many splits as it takes. */
+/**
+ * Whether an event of type `name` may split, directly or indirectly, into one
+ * of the wanted types.
+ */
 bool event_types_lead(const struct event_types *types, struct text name,
                       const struct text *wanted, size_t nwanted);
 

@@ -9,13 +9,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define DECIMAL_LENGTH 80 /* sign, point, 65 digits and some */
+#define DECIMAL_LENGTH 80 /* sign, point and 65 digits, with room to spare */
 
-/* --- types that are text ----------------------------------------------------
- */
+/* --- textual types -------------------------------------------------------- */
 
-/* Writes [-]digits[.digits] with exactly `scale` digits behind the point;
- * false when `text` is no such number or does not fit. */
+/* Writes [-]digits[.digits] with exactly `scale` decimal places. Returns false
+ * if `text` is not such a number or does not fit. */
 static bool normalise_decimal(struct text text, int precision, int scale,
                               char out[DECIMAL_LENGTH])
 {
@@ -108,7 +107,7 @@ const char *field_value_words(const struct declaration_field *field,
     return copy;
 }
 
-/* 12:00:00.500 as 12:00:00.5: one text for one time. */
+/* Turns 12:00:00.500 into 12:00:00.5, so that equal times have equal text. */
 static struct text trim_time(struct text text)
 {
     if (text.len > 15) /* servers would round the digits after the sixth */
@@ -207,7 +206,7 @@ bool field_value_from_text(const struct declaration_field *field,
         break;
     case FIELD_LIST:
     case FIELD_SET:
-    case FIELD_RECORD: /* no text stands for them */
+    case FIELD_RECORD: /* these have no text form */
         return false;
     }
     *value = db_text_value(arena_copy(arena, text));

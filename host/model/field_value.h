@@ -11,21 +11,23 @@
 #include "model/declaration.h"
 
 /**
- * The value of a field whose values are text: text, enum, decimal (with the
- * declared number of digits behind the point), date, time (zeros at the end
- * cut off), timestamp, uuid, bytes (base64). Bytes are copied to `arena`.
- * False when it is none; *wants then says what the field takes.
+ * Converts text to the value of a textual field: text, enum, decimal (padded to
+ * the declared scale), date, time (without trailing zeros), timestamp, uuid or
+ * bytes (base64). Bytes are copied to `arena`. If the text is invalid, returns
+ * false and describes the valid values in *wants.
  */
 bool field_value_from_text(const struct declaration_field *field,
                            struct text text, struct arena *arena,
                            struct db_value *value, const char **wants);
 
-/** What an enum takes, "one of open, closed", in the arena. */
+/** Describes an enum's values, as in "one of open, closed". Uses the arena. */
 const char *field_value_words(const struct declaration_field *field,
                               struct arena *arena);
 
-/** The same for every type: numbers and booleans are read from the text.
- * INVALID says what the field takes. */
+/**
+ * Converts text to a value of any field type, including numbers and booleans.
+ * INVALID describes the valid values.
+ */
 enum status field_value_parse(const struct declaration_field *field,
                               struct text text, struct arena *arena,
                               struct db_value *value,

@@ -1,6 +1,6 @@
 /*
- * Handler unit -- the calls of a declaration's functions that are the same for
- * every kind of projection: its key function and its error policy.
+ * Handler unit -- the calls that all kinds of projection share: the key
+ * function and the error policy.
  */
 #ifndef HOST_MODEL_HANDLER_UNIT_H
 #define HOST_MODEL_HANDLER_UNIT_H

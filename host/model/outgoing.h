@@ -1,7 +1,7 @@
 /*
- * Outgoing -- a message to publish, as a handler or a step of a saga causes it,
- * and the way to the one who stages it: the outbox lies above this folder, so
- * run/ hands it down as a function.
+ * Outgoing -- a message that a handler or saga step publishes, and the
+ * interface for staging it. The outbox is in a higher layer, so it is passed
+ * down as a function.
  */
 #ifndef HOST_MODEL_OUTGOING_H
 #define HOST_MODEL_OUTGOING_H
@@ -13,19 +13,21 @@
 #include "base/uuid.h"
 #include "topic/message.h"
 
-/** Characters of a route, a type, an ordering key. */
+/** Maximum characters in a route, type or ordering key. */
 #define OUTGOING_TEXT_MAX 255
 
-/** Borrowed until the queue was sent. */
+/** All data is borrowed until the queue is sent. */
 struct outgoing {
     struct text route; /* the publisher's name */
     struct text type;
     struct text payload; /* JSON, kept byte for byte */
     struct uuid event_id;
-    bool own_id; /* the caller may have staged it before under this id */
-    /** Send again, under the same id, what was staged and has been published;
-     * what still waits stays as it is. What is not there any more is staged
-     * anew from the other fields; without a payload it is refused. */
+    bool own_id; /* the caller chose the id, and may have staged it before */
+    /**
+     * Resend the message with this id. A published message is sent again, and a
+     * waiting one is left alone. A deleted one is staged again from the other
+     * fields, or refused if there is no payload.
+     */
     bool again;
     int resend; /* with `again`: how often it was sent before */
     /** It undoes the saga command `command_id`, which is cancelled if parked.
@@ -33,7 +35,7 @@ struct outgoing {
     bool compensates;
     struct uuid command_id;
     int64_t cause_hlc; /* the stamp that its cause arrived with; 0: none */
-    /* Optional ones: NULL. */
+    /* Optional fields; NULL if absent. */
     struct text ordering_key; /* messages of one key go out in order */
     const struct uuid *tenant_id;
     const struct uuid *execution_id;
@@ -49,11 +51,12 @@ enum status outgoing_check(const struct outgoing *m,
                            struct diag *diag) MUST_CHECK;
 
 /**
- * Queues the messages, in order, in the open transaction: a constant number of
- * statements, whatever `count` is. The same route and id with the same content
- * is one message.
- * LIMIT: a field is empty or too long; REFUSED: an id has other content, or
- * what is to be sent again is not there; *bad is the place of the message.
+ * Queues the messages in order, in the open transaction, with a constant number
+ * of statements. Messages with the same route, id and content count as one.
+ *
+ * LIMIT: a field is empty or too long. REFUSED: an id exists with different
+ * content, or a message to resend is missing. *bad is the index of the failed
+ * message.
  */
 struct outgoing_stage {
     enum status (*stage)(void *self, const struct outgoing *messages,
@@ -62,8 +65,10 @@ struct outgoing_stage {
     void *self;
 };
 
-/** The correlation id of a message, appended: what its metadata say, or its
- * own id, which began the chain then. */
+/**
+ * Appends a message's correlation id: the one in its metadata, or else its own
+ * id, because it then starts the chain.
+ */
 void outgoing_correlation(const struct message *cause, struct buffer *out);
 
 /** The members of metadata; none if it is absent or not a JSON object. */
@@ -93,14 +98,18 @@ struct outgoing_saga {
     struct text id;
 };
 
-/** Fills correlation_id, causation_id and metadata from the message that is
- * behind it all and the saga, which may be NULL. A correlation id that is no
- * UUID goes into the metadata instead. Memory comes from `arena`. */
+/**
+ * Fills correlation_id, causation_id and metadata from the causing message and
+ * the saga, which may be NULL. A correlation id that is not a UUID goes into
+ * the metadata instead. Memory comes from `arena`.
+ */
 void outgoing_trace(struct outgoing *outgoing, const struct message *cause,
                     const struct outgoing_saga *saga, struct arena *arena);
 
-/** The metadata, a JSON object, of what a message brings about later: it goes
- * on with the message's chain. */
+/**
+ * Returns the JSON metadata that lets a later effect continue the correlation
+ * chain of `cause`.
+ */
 struct text outgoing_chain(const struct message *cause,
                            const struct outgoing_saga *saga,
                            struct arena *arena);

@@ -1,6 +1,6 @@
 /*
- * Publisher -- a destination of messages as a script declares it: the name that
- * ctx:publish and the steps of sagas use, which is the outbox's route.
+ * Publisher -- a declared destination for messages. ctx:publish and saga steps
+ * refer to it by name, and the outbox stores that name as the route.
  */
 #ifndef HOST_MODEL_PUBLISHER_H
 #define HOST_MODEL_PUBLISHER_H
@@ -13,7 +13,7 @@ struct publisher {
     const char *name;
     const char *file;
     int line;
-    const char *to; /* "kafka:payments"; NULL: a function of the script */
+    const char *to; /* "kafka:payments"; NULL for a script function */
     int function;   /* that function, for the script */
     const char *broker, *secret, *exchange; /* optional */
     bool relay;     /* false: another program sends its rows */
@@ -59,11 +59,11 @@ struct publishers {
     size_t noutboxes;
 };
 
-/** NULL when none has that name. */
+/** Finds a publisher by name, or returns NULL. */
 const struct publisher *publishers_find(const struct publishers *publishers,
                                         struct text name);
 
-/** The name that is most like this one, or NULL. */
+/** Returns the most similar declared name, or NULL. */
 const char *publishers_nearest(const struct publishers *publishers,
                                const char *name);
 
