@@ -1,7 +1,7 @@
 /*
- * SQL unit -- one unit's call of user code whose SQL is undone when it fails:
- * statements that were only queued are taken back, and for handlers that run
- * some at once a savepoint is set, from the first time one was seen to.
+ * SQL unit -- calls user code for one unit, and undoes its SQL if it fails.
+ * Queued statements are dropped. Once a handler has run a statement
+ * immediately, every later call gets a savepoint.
  */
 #ifndef HOST_MODEL_SQL_SQL_UNIT_H
 #define HOST_MODEL_SQL_SQL_UNIT_H
@@ -11,15 +11,17 @@
 
 struct sql_unit {
     struct handler_sql *sql;
-    bool takes_savepoints; /* false at first; kept by sql_unit_run */
+    bool takes_savepoints; /* starts false; maintained by sql_unit_run */
 };
 
-/** Calls the code. FAILED with *failure is the handler's fault; anything else
- * the database's. */
+/**
+ * Calls the user code. FAILED with *failure is a handler error; any other
+ * failure is a database error.
+ */
 typedef enum status (*sql_unit_fn)(void *arg, struct failure *failure,
                                    struct diag *diag);
 
-/** Runs the call and judges it. A status other than OK is the database's. */
+/** Runs the call and sets *verdict. Any status but OK is a database error. */
 enum status sql_unit_run(struct sql_unit *unit, struct db *db, sql_unit_fn call,
                          void *arg, enum apply_verdict *verdict,
                          struct failure *failure, struct diag *diag) MUST_CHECK;
