@@ -19,16 +19,16 @@ struct projection {
     struct handler_sql *sql; /* queries only */
     const struct catalog *catalog;
     struct projection_topic topic;
-    bool retraces; /* what was applied and told before is applied again */
+    bool retraces; /* reapplying units that already reached the topic */
 
-    /* the batch in hand */
+    /* the current batch */
     bool cached; /* it uses slots.cache */
     const struct unit *units;
     size_t nunits;
     int64_t replay_epoch; /* 0: no replay */
     struct projection_slots slots;
     size_t *unit_slot; /* slot number of each unit */
-    size_t *unit_prev; /* the slot's applied unit before it */
+    size_t *unit_prev; /* previous applied unit of the same slot */
     size_t unit_capacity;
     struct arena arena;
     struct buffer json;
@@ -83,7 +83,7 @@ static struct handler_call call_of(const struct projection *p, size_t unit)
 
 static bool rebuild_slot(struct projection *p, struct projection_slot *slot);
 
-/* The state of a slot as JSON, which goes into the batch's arena. */
+/* Encodes a slot's state as JSON in the batch's arena. */
 static enum status encode(struct projection *p, size_t number, size_t unit,
                           struct db_value *fields, struct text *json,
                           struct failure *failure)
@@ -105,8 +105,9 @@ static struct db_value *new_fields(struct projection *p)
                        p->declaration->nfields * sizeof(struct db_value) + 1);
 }
 
-/* What a read model was before a handler deleted it. Its own table may be
- * anything by now, so what came before is applied once more. */
+/* Gets the state that a read model had before a handler deleted it. The handler
+ * may have changed the Lua table, so the earlier units are reapplied if
+ * necessary. */
 static enum status last_state(struct projection *p, size_t number,
                               struct text *json, struct failure *failure)
 {
@@ -129,8 +130,8 @@ static enum status last_state(struct projection *p, size_t number,
     return encode(p, number, slot->last_unit, new_fields(p), json, failure);
 }
 
-/* Tells the topic what a unit has made of a slot, unless that is told when the
- * batch is done. */
+/* Adds a unit's change to the topic. Without changes = "every", only deletes
+ * are added here, and final states at the end of the batch. */
 static enum status notify_topic(struct projection *p, size_t unit, bool existed,
                                 enum handler_outcome outcome,
                                 struct failure *failure)
@@ -163,7 +164,7 @@ static enum status run_handler(struct projection *p, size_t unit,
     struct projection_slot *slot = &p->slots.slots[number];
     struct handler_call call = call_of(p, unit);
     bool publishes = p->topic.on && !p->retraces;
-    /* what a replay has not come to yet is still there for readers */
+    /* readers still see a row that the replay has not reached */
     bool existed = slot->present ||
                    (slot->stale && slot->changed_by == PROJECTION_NO_UNIT);
     enum handler_outcome outcome;
@@ -182,7 +183,7 @@ static enum status run_handler(struct projection *p, size_t unit,
     if (status != STATUS_OK)
         return status;
     if (outcome == HANDLER_UNTOUCHED) {
-        slot->filled = slot->present; /* what `initial` gave is not kept */
+        slot->filled = slot->present; /* discard the result of `initial` */
         return STATUS_OK;
     }
     if (publishes)
@@ -193,9 +194,9 @@ static enum status run_handler(struct projection *p, size_t unit,
     return status;
 }
 
-/* Takes a slot back to what the units before the failed one had made of it:
- * from what was stored, through the same handlers again. False when that does
- * not come out the same. */
+/* Restores a slot to its state before the failed unit, by reapplying the
+ * earlier units to the stored state. Returns false if they give a different
+ * result. */
 static bool rebuild_slot(struct projection *p, struct projection_slot *slot)
 {
     size_t chain = PROJECTION_NO_UNIT;
@@ -208,7 +209,7 @@ static bool rebuild_slot(struct projection *p, struct projection_slot *slot)
     slot->present = slot->resumed || (slot->stored && !slot->stale);
     slot->changed_by = PROJECTION_NO_UNIT;
     p->retraces = true;
-    /* turn the chain round: oldest first */
+    /* reverse the chain, so that the oldest unit is first */
     for (size_t unit = slot->last_unit; unit != PROJECTION_NO_UNIT;) {
         size_t before = p->unit_prev[unit];
 
@@ -249,15 +250,14 @@ static enum status projection_apply(void *self, struct db *db, size_t unit,
     }
     if (status != STATUS_FAILED)
         return status;
-    /* a query that failed has doomed the transaction */
+    /* a failed query has aborted the transaction */
     *verdict = !handler_sql_call_undo(p->sql) || !rebuild_slot(p, slot)
                    ? APPLY_STUCK
                    : APPLY_FAILED;
     return STATUS_OK;
 }
 
-/* --- finish: what changed, in bulk
- * -------------------------------------------- */
+/* --- finish: write the changes in bulk ------------------------------------ */
 
 static enum status slot_row(struct projection *p, size_t number,
                             struct read_model_row *row, struct failure *failure)
@@ -392,7 +392,7 @@ static void sort_rows(const struct projection *p,
 static enum status projection_finish(void *self, struct db *db,
                                      struct failure *failure, struct diag *diag)
 {
-    /* rows that go make room for unique values of rows that come */
+    /* delete first, to free unique values for other rows */
     static const enum read_model_write order[] = {
         READ_MODEL_DELETE, READ_MODEL_UPDATE, READ_MODEL_INSERT};
     struct projection *p = self;
@@ -432,8 +432,7 @@ static enum status projection_finish(void *self, struct db *db,
     return status;
 }
 
-/* --- the rest
- * ------------------------------------------------------------------ */
+/* --- other applier functions ---------------------------------------------- */
 
 static enum status projection_keys(void *self, const struct message *message,
                                    int attempt, applier_key_fn emit, void *arg,
@@ -528,7 +527,7 @@ static const char *projection_where(void *self, int64_t tag)
 {
     (void)self;
     (void)tag;
-    return ""; /* its statements come from no line of a script */
+    return ""; /* its statements have no script location */
 }
 
 static void projection_end(void *self)

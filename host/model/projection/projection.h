@@ -1,10 +1,10 @@
 /*
- * Projection -- a keyed projection as an applier: the states of a batch's
- * keys are read in bulk, folded in memory by the handlers, and written in
- * bulk; of a key only the last state of the batch is written.
+ * Projection -- the applier of a keyed projection. It reads the states of a
+ * batch's keys in bulk, runs the handlers on them in memory, and writes each
+ * key's final state in bulk.
  *
- * What is written: the query table (conditional on the message_id that was
- * read) and, for read models that come or go, their row in READ_MODEL_EPOCHS.
+ * Writes to the query table are conditional on the message_id that was read.
+ * Creating or deleting a read model also writes its READ_MODEL_EPOCHS row.
  */
 #ifndef HOST_MODEL_PROJECTION_PROJECTION_H
 #define HOST_MODEL_PROJECTION_PROJECTION_H
@@ -25,8 +25,8 @@ struct projection_options {
     const struct clock *clock;
     struct db *db;
     int partitions;
-    int cascade; /* limits.cascade: applies of a chain that one event starts */
-    bool notify; /* tell hosts that wait of what goes to its topic */
+    int cascade; /* limits.cascade: longest chain of projections */
+    bool notify; /* notify waiting hosts of appends to its topic */
 };
 
 /** Everything in `options` is borrowed and must outlive the projection. */

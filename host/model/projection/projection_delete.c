@@ -25,7 +25,8 @@ static enum status row_found(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Whoever deletes past a batch has the checkpoints locked, as it has. */
+/* Reads whether the topic is on. The caller holds the checkpoint locks, as a
+ * batch does. */
 static enum status ask_topic(const struct projection_delete *d, struct db *db,
                              struct diag *diag)
 {

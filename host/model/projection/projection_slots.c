@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 
-/* A read of the slots under way. */
+/* State of projection_slots_read. */
 struct reading {
     struct projection_slots *slots;
     const struct read_model_table *table;
@@ -74,8 +74,8 @@ static enum status slot_stored(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* What an older rebuild, or none, has made counts as absent in a replay. One
- * written past the projection has no epoch, and is what it is. */
+/* During a replay, a row from an older epoch counts as absent. A row written
+ * outside the projection has no epoch, and counts as present. */
 static void slot_epoch(void *arg, size_t index, int64_t epoch)
 {
     const struct reading *reading = arg;
@@ -88,7 +88,7 @@ static void slot_epoch(void *arg, size_t index, int64_t epoch)
         rebuilt_keys_remember(&slots->made, slot->key, &slot->read_id);
 }
 
-/* Asks for the epochs of the stored slots that are not known to be new. */
+/* Reads the epochs of stored slots that are not known to be rebuilt. */
 static enum status read_epochs(struct reading *reading, struct db *db,
                                struct diag *diag)
 {

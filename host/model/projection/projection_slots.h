@@ -12,39 +12,41 @@
 #include "model/projection/rebuilt_keys.h"
 #include "model/projection/state_cache.h"
 
-/** A chain of a slot's applied units ends here. */
+/** Ends a slot's chain of applied units. */
 #define PROJECTION_NO_UNIT SIZE_MAX
 
-/** One key of the batch. Its state, once a handler has looked, lives with the
- * handlers under the slot's number. Slices live in the batch's arena. */
+/**
+ * One key of the batch. Once loaded, its state lives in the script under the
+ * slot's number. Slices live in the batch's arena.
+ */
 struct projection_slot {
     struct text key;
-    bool stored;         /* the table has it, as of the start of the batch */
-    bool stale;          /* ... from before the rebuild: it counts as absent */
-    struct uuid read_id; /* message_id that was read */
-    struct text json;    /* the state that was read */
+    bool stored; /* had a row at the start of the batch */
+    bool stale;  /* the row predates the rebuild, so it counts as absent */
+    struct uuid read_id;           /* message_id that was read */
+    struct text json;              /* the state that was read */
     const struct db_value *fields; /* the fields that were read */
-    uint64_t unknown;              /* those that cannot be compared */
+    uint64_t unknown;  /* bits of the fields that cannot be compared */
     bool predicted;    /* the fields above come from the cache, not the table */
     bool used;         /* a handler was called with its state */
-    bool present;      /* exists after what was applied so far */
-    bool filled;       /* the handlers hold its state */
+    bool present;      /* exists after the units applied so far */
+    bool filled;       /* the script holds its state */
     bool dirty;        /* has to be written */
     bool resumed;      /* `json` comes from a batch that was refused */
     size_t last_unit;  /* newest applied unit, or ..._NO_UNIT */
     size_t changed_by; /* newest unit that changed it, or ..._NO_UNIT */
-    size_t entry;      /* in the topic, of its newest state, or ..._NONE */
+    size_t entry;      /* topic entry of its newest state, or ..._NONE */
 };
 
-/** All zero at first. */
+/** Zero-initialize. */
 struct projection_slots {
     struct projection_slot *slots;
     size_t count;
-    struct rebuilt_keys made; /* by the replay under way */
+    struct rebuilt_keys made; /* keys rebuilt by the current replay */
     struct state_cache cache;
     bool any_predicted;
 
-    /* for projection_slots.c */
+    /* private */
     struct map keys; /* key -> slot number */
     size_t capacity;
     size_t *asked; /* slot of each key in the current query */
@@ -53,13 +55,17 @@ struct projection_slots {
 
 void projection_slots_begin(struct projection_slots *slots);
 
-/** The number of the key's slot, which is made when there is none. The key is
- * borrowed until the next begin. */
+/**
+ * Returns the number of the key's slot, creating it if needed. The key is
+ * borrowed until the next begin.
+ */
 size_t projection_slots_of(struct projection_slots *slots, struct text key);
 
-/** Reads what is stored of them, with so many fields; in a replay
- * (replay_epoch > 0) also what of that the replay has made. Statuses as
- * db_lookup. */
+/**
+ * Reads the slots' rows, which have `nfields` fields. During a replay
+ * (replay_epoch > 0), also determines which rows are stale. Returns the
+ * statuses of db_lookup.
+ */
 enum status projection_slots_read(struct projection_slots *slots,
                                   const struct read_model_table *table,
                                   size_t nfields, int64_t replay_epoch,

@@ -6,7 +6,7 @@
 
 struct projection_topic_entry {
     size_t unit;
-    size_t place; /* among all, as they were added */
+    size_t place; /* insertion order */
     struct read_model_message message;
 };
 

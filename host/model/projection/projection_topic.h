@@ -1,8 +1,8 @@
 /*
- * Projection topic -- what a batch of a keyed projection appends to the topic
- * of its read models: per key the last state, and every delete; with changes =
- * "every" the state after each apply. Collected while the batch runs, sent
- * behind its rows.
+ * Projection topic -- the messages that a keyed projection's batch appends to
+ * its read model topic: each key's last state and every delete, or every state
+ * with changes = "every". They are collected during the batch and queued after
+ * its rows.
  */
 #ifndef HOST_MODEL_PROJECTION_PROJECTION_TOPIC_H
 #define HOST_MODEL_PROJECTION_PROJECTION_TOPIC_H
@@ -14,51 +14,53 @@
 #include "topic/message.h"
 #include "topic/read_model_append.h"
 
-/** Entry of no batch, and unit of what no message has caused. */
+/** Stands for no entry, or for no unit. */
 #define PROJECTION_TOPIC_NONE SIZE_MAX
 
 struct projection_topic_entry; /* model/projection/projection_topic.c */
 
-/** Fields are for projection_topic.c, except `on`, which says whether anything
- * is to be collected. */
+/** Only `on` is public. It says whether messages are collected. */
 struct projection_topic {
     bool on;
     bool every;  /* changes = "every" */
-    int cascade; /* depth that is allowed: limits.cascade */
+    int cascade; /* maximum depth: limits.cascade */
     struct read_model_writer writer;
-    struct projection_topic_entry *entries; /* of the batch in hand */
+    struct projection_topic_entry *entries; /* for the current batch */
     size_t count, capacity;
 };
 
-/** `writer` as read_model_writer_init fills it. */
+/** `writer` comes from read_model_writer_init. */
 void projection_topic_init(struct projection_topic *topic,
                            const struct declaration *declaration, int cascade,
                            const struct read_model_writer *writer);
 void projection_topic_free(struct projection_topic *topic);
 
-/** Forgets what was collected. */
+/** Discards the collected entries. */
 void projection_topic_begin(struct projection_topic *topic);
 
-/** FAILED, for good, when what `message` causes would lie deeper in a chain of
- * projections than limits.cascade allows. */
+/**
+ * Fails permanently (FAILED) if a change caused by `message` would exceed
+ * limits.cascade, the maximum depth of a chain of projections.
+ */
 enum status projection_topic_check(const struct projection_topic *topic,
                                    const struct message *message,
                                    struct failure *failure) MUST_CHECK;
 
-/** Adds what `message` (the batch's unit `unit`, or NULL: none) has made of a
- * read model, and gives its place. Slices must live until the queue was sent.
+/**
+ * Adds a change to a read model and returns its index. `message` and `unit` are
+ * its cause; `message` may be NULL. Slices must live until the queue is sent.
  */
 size_t projection_topic_add(struct projection_topic *topic, size_t unit,
                             const struct message *message, struct uuid id,
                             struct text key, struct text state, bool deleted);
 
-/** Of an entry: its id and its state. */
+/** The id and the state of an entry. */
 struct uuid projection_topic_id(const struct projection_topic *topic,
                                 size_t entry);
 struct text projection_topic_state(const struct projection_topic *topic,
                                    size_t entry);
 
-/** Queues what was collected, in the order of the units. */
+/** Queues the collected entries in unit order. */
 enum status projection_topic_send(struct projection_topic *topic, struct db *db,
                                   int64_t now_us, struct arena *arena,
                                   struct diag *diag) MUST_CHECK;

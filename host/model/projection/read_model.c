@@ -8,8 +8,8 @@
 
 #define WHERE_MAX 32
 
-/* The declared field of that name; NULL (USAGE, with the nearest one) when
- * there is none. */
+/* Finds a declared field. Returns NULL and sets USAGE, suggesting the nearest
+ * name, if there is none. */
 static const struct declaration_field *
 find_field(const struct declaration *declaration, const char *name,
            bool key_too, struct diag *diag)
@@ -43,7 +43,7 @@ static void print_column(const struct db *db,
     db_print_name(db, field->name, sql);
 }
 
-/* "F=" and "F=null" ask for what is not there; a text may be these as well. */
+/* "F=" and "F=null" match an absent field, and also that literal text. */
 static bool asks_for_none(const char *value)
 {
     return value[0] == '\0' || strcmp(value, "null") == 0;

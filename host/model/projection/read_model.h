@@ -1,6 +1,6 @@
 /*
- * Read model -- reads a keyed projection's query table for people: one key, or
- * those that match fields, in order.
+ * Read model -- queries a keyed projection's table for users: one key, or the
+ * rows that match field conditions, in order.
  */
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_H
@@ -10,8 +10,8 @@
 
 struct read_model_where {
     const char *field; /* a declared field */
-    /* As text; converted to the field's type. "" and "null" also find where
-     * the field is absent. */
+    /* Converted to the field's type. "" and "null" also match an absent
+     * field. */
     const char *value;
     const char *compare; /* "!=", "<", "<=", ">" or ">="; NULL: "=" */
 };
@@ -21,7 +21,7 @@ struct read_model_request {
     const char *key; /* NULL: all */
     const struct read_model_where *where;
     size_t nwhere;
-    const char *order; /* a declared field or "key"; "-" before it: falling */
+    const char *order; /* a declared field or "key"; prefix "-" to descend */
     int64_t limit;     /* 0: no limit */
     bool paged;        /* absent values sort last on every database */
     /* The last row of the previous page; a NULL value is an absent one. */
@@ -32,8 +32,10 @@ struct read_model_request {
 typedef enum status (*read_model_fn)(void *arg, struct text key,
                                      struct text state, struct diag *diag);
 
-/** USAGE: an unknown field (with the nearest), a value of the wrong type, a
- * projection that keeps no read models. */
+/**
+ * USAGE: an unknown field (the message suggests the nearest), a value of the
+ * wrong type, or a projection without read models.
+ */
 enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg,
@@ -51,9 +53,11 @@ enum status read_model_lookup(struct db *db,
                               struct arena *arena, struct text *states,
                               struct diag *diag) MUST_CHECK;
 
-/** After read_model_read gave `failed` and its transaction is over: says so
- * when no host has made the table yet, or it is gone although the projection
- * `ran`; else leaves `diag` and gives `failed`. */
+/**
+ * Call after read_model_read has returned `failed` and its transaction has
+ * ended. Reports if the table has not been created yet, or is missing although
+ * the projection `ran`. Otherwise returns `failed` and leaves `diag` unchanged.
+ */
 enum status read_model_explain(struct db *db,
                                const struct declaration *declaration, bool ran,
                                enum status failed,

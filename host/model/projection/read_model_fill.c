@@ -5,8 +5,8 @@
 #include "topic/read_model_append.h"
 #include "topic/read_model_switch.h"
 
-/* Read models and bytes of states, about, of one batch: batches of the
- * projection wait for it. */
+/* Approximate limits on a batch's rows and state bytes. The projection waits
+ * while a batch runs. */
 #define BATCH_ROWS  500
 #define BATCH_BYTES (4 << 20)
 
@@ -14,9 +14,9 @@ struct batch {
     const struct read_model_fill *fill;
     struct db *db;
     struct read_model_switch from;
-    struct read_model_message *found; /* in the order of their keys */
+    struct read_model_message *found; /* in key order */
     size_t count;
-    bool last; /* there are none behind them */
+    bool last; /* no keys follow these */
     struct arena arena;
 };
 
@@ -94,7 +94,7 @@ static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Those whose newest change is in the topic already are left out. */
+/* Skips read models whose latest change is already in the topic. */
 static enum status leave_known(struct batch *batch, size_t *left,
                                struct diag *diag)
 {

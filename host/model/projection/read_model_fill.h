@@ -1,8 +1,8 @@
 /*
- * Read-model fill -- puts the read models that were there before their topic
- * was switched on into it, in batches: each that no message of the topic stands
- * for yet, under its own message_id. How far that has come is in the database,
- * so that any host goes on with it.
+ * Read-model fill -- copies existing read models into a topic that was switched
+ * on later, in batches. Each read model that has no message in the topic yet is
+ * appended under its own message_id. Progress is stored in the database, so any
+ * host can continue.
  */
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_FILL_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_FILL_H
@@ -22,9 +22,9 @@ struct read_model_fill {
 };
 
 /**
- * Fills one batch in, a transaction during which nobody applies for the
- * projection. *more is false when the topic has all of them now, or is off.
- * CONFLICT: another host was at it, too.
+ * Fills one batch, in a transaction that blocks the projection's own batches.
+ * *more is false if the topic is complete or off. CONFLICT if another host was
+ * filling it too.
  */
 enum status read_model_fill_batch(const struct read_model_fill *fill,
                                   struct db *db, bool *more,

@@ -20,7 +20,8 @@ static struct db_column *new_columns(struct read_model_table *table,
     return columns;
 }
 
-/* How a declared field's value travels; the driver stores what it can. */
+/* The parameter type for a declared field. The driver converts it for
+ * storage. */
 static enum db_type field_db_type(enum field_type type)
 {
     switch (type) {
@@ -42,7 +43,7 @@ static enum db_type field_db_type(enum field_type type)
     case FIELD_DATE:
     case FIELD_TIME:
     case FIELD_ENUM:
-    case FIELD_LIST: /* these three are no columns */
+    case FIELD_LIST: /* these three have no columns */
     case FIELD_SET:
     case FIELD_RECORD:
         break;
@@ -98,7 +99,7 @@ void read_model_table_free(struct read_model_table *table)
 
 /* --- what changed ---------------------------------------------------- */
 
-/* A value as stored, for comparison; false when it is of another kind. */
+/* Reads a stored value for comparison. Returns false if it has another type. */
 static bool take_value(struct db_rows *row, size_t column, enum db_type type,
                        struct arena *arena, struct db_value *value)
 {
@@ -124,7 +125,7 @@ static bool take_value(struct db_rows *row, size_t column, enum db_type type,
         *value = db_boolean(db_get_bool(row, column));
         return true;
     default:
-        return false; /* rare as fields; written whether they change or not */
+        return false; /* rare field types are always written */
     }
 }
 
@@ -225,7 +226,7 @@ static void update_values(const struct read_model_row *row, size_t nfields,
     *v = db_uuid(row->read_id);
 }
 
-/* Rows that changed the same fields go together; most batches have few such
+/* Groups the rows by their set of changed fields. Most batches have few such
  * sets. */
 static enum status write_updates(struct read_model_table *table, struct db *db,
                                  const struct read_model_row *rows,
@@ -304,7 +305,7 @@ enum status read_model_table_forget(const struct read_model_table *table,
     return db_queue(db, table->epochs_delete, params, 2, DB_ANY_ROWS, 0, diag);
 }
 
-/* Those that counted as absent and were made anew belong to this rebuild. */
+/* Moves the rebuilt stale rows to the current epoch. */
 static enum status write_recreated(const struct read_model_table *table,
                                    struct db *db,
                                    const struct read_model_row *rows,

@@ -1,6 +1,6 @@
 /*
- * Read-model table -- the bulk reads and writes of one query table and of the
- * epochs row that goes with each read model.
+ * Read-model table -- bulk reads and writes of one query table, and of each
+ * read model's epoch row.
  */
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_TABLE_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_TABLE_H
@@ -24,29 +24,28 @@ struct read_model_table {
     struct db_table insert;
     struct read_model_update *updates; /* one per set of changed fields */
     struct db_table remove;
-    struct db_table
-        epoch; /* upserted: a row may be left from a dropped table */
+    struct db_table epoch; /* upserted, as a dropped table may leave rows */
     const struct db_sql *epochs_delete;
     const struct db_sql *epochs_read;
     const struct db_sql *epochs_stale;
-    const struct db_sql *epochs_held; /* the same, of undelivered messages */
-    struct text projection;           /* its name */
+    const struct db_sql *epochs_held; /* the same, for undelivered messages */
+    struct text projection;           /* the projection's name */
 };
 
 /** One read model to write. */
 struct read_model_row {
     struct text key;
-    struct uuid message_id;        /* of this apply */
+    struct uuid message_id;        /* the new message_id */
     struct uuid read_id;           /* the message_id that was read */
     uint64_t changed;              /* UPDATE: the fields to write */
     struct text state;             /* JSON */
     const struct db_value *fields; /* one per declared field */
-    int64_t epoch;                 /* of a read model that is created */
-    bool rebuilt_keys;             /* UPDATE: of one that counted as absent */
+    int64_t epoch;                 /* for a newly created read model */
+    bool rebuilt_keys;             /* UPDATE: replaces a stale row */
     bool found;                    /* for the caller's own use */
 };
 
-/** What a batch does to the table. */
+/** The kinds of write. */
 enum read_model_write {
     READ_MODEL_INSERT,
     READ_MODEL_UPDATE,
@@ -59,31 +58,36 @@ void read_model_table_init(struct read_model_table *table,
                            const struct catalog *catalog);
 void read_model_table_free(struct read_model_table *table);
 
-/** Takes the declared fields of a looked-up row (columns message_id, state,
- * then the fields) into `fields`; bytes go to `arena`. *unknown gets a bit for
- * each field whose stored value cannot be compared. */
+/**
+ * Copies the declared fields of a looked-up row (message_id, state, then the
+ * fields) into `fields`, with bytes in `arena`. *unknown gets a bit for each
+ * field whose stored value cannot be compared.
+ */
 void read_model_table_take(const struct read_model_table *table,
                            struct db_rows *row, struct arena *arena,
                            struct db_value *fields, uint64_t *unknown);
 
-/** Bits of the fields in which two rows differ: a column that stays the same
- * is left out of the update, and so are its indexes. */
+/**
+ * Returns a bit for each field that differs. Updates omit unchanged columns,
+ * which spares their indexes.
+ */
 uint64_t read_model_table_changed(const struct read_model_table *table,
                                   const struct db_value *before,
                                   const struct db_value *after);
 
-/** Receives the epoch of the key at a place of the list; not called for keys
- * that have none. */
+/** Receives the epoch of keys[index]. Not called for a key without one. */
 typedef void (*read_model_epoch_fn)(void *arg, size_t index, int64_t epoch);
 
-/** Reads under which rebuild read models were made. */
+/** Reads the rebuild epochs in which the read models were created. */
 enum status read_model_table_epochs(const struct read_model_table *table,
                                     struct db *db, const struct text *keys,
                                     size_t count, read_model_epoch_fn fn,
                                     void *arg, struct diag *diag) MUST_CHECK;
 
-/** Keys after `after` whose read models an older epoch has made, in order, up
- * to stale->limit; bytes in `arena`. */
+/**
+ * Lists up to stale->limit keys after `after` whose read models come from an
+ * older epoch, in order. Bytes go to `arena`.
+ */
 enum status read_model_table_stale(const struct read_model_table *table,
                                    struct db *db,
                                    const struct applier_stale *stale,
@@ -91,7 +95,7 @@ enum status read_model_table_stale(const struct read_model_table *table,
                                    size_t *count, struct arena *arena,
                                    struct diag *diag) MUST_CHECK;
 
-/** Queues the delete of the epochs of keys. */
+/** Queues the deletion of the keys' epochs. */
 enum status read_model_table_forget(const struct read_model_table *table,
                                     struct db *db, const struct text *keys,
                                     size_t count, struct diag *diag) MUST_CHECK;

@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 
-/* So many keys are remembered. */
+/* Maximum number of remembered keys. */
 #define MADE_MAX 200000
 
 void rebuilt_keys_begin(struct rebuilt_keys *made, int64_t epoch)

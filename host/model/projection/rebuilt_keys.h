@@ -13,18 +13,18 @@
 
 #include <stdbool.h>
 
-/** All zero at first. Fields are for made_anew.c. */
+/** Zero-initialize. The fields are private. */
 struct rebuilt_keys {
-    struct map keys; /* key -> place in ids */
+    struct map keys; /* key -> index in ids */
     struct uuid *ids;
     size_t capacity;
     struct arena arena;
     int64_t epoch;
 };
 
-/** Forgets all when the replay is another one than before. */
+/** Forgets all keys if the replay's epoch has changed. */
 void rebuilt_keys_begin(struct rebuilt_keys *made, int64_t epoch);
-/** Of very many keys only the first ones are remembered. */
+/** Remembers a key, unless the set is full. */
 void rebuilt_keys_remember(struct rebuilt_keys *made, struct text key,
                            const struct uuid *message_id);
 bool rebuilt_keys_has(const struct rebuilt_keys *made, struct text key,

@@ -30,7 +30,7 @@ static enum status sql_projection_begin(void *self, struct db *db,
     return STATUS_OK;
 }
 
-/* A message that stands by itself has no key to show. */
+/* A message without a key of its own shows none to the handler. */
 static struct text own_key_of(const struct sql_projection *p,
                               const struct unit *unit)
 {
@@ -87,7 +87,7 @@ static enum status sql_projection_finish(void *self, struct db *db,
     return handler_sql_send(p->unit.sql, diag);
 }
 
-/* `reset` runs like a handler, of no message. */
+/* `reset` runs like a handler, with a placeholder message. */
 static enum status sql_projection_reset(void *self, struct db *db,
                                         struct failure *failure,
                                         struct diag *diag)
@@ -139,7 +139,7 @@ static bool is_word(char c)
            (c >= 'a' && c <= 'z') || (c & 0x80) != 0;
 }
 
-/* It owns what its DDL names. */
+/* The projection owns every table that its DDL mentions. */
 static bool sql_projection_owns(void *self, const char *table)
 {
     const struct sql_projection *p = self;

@@ -12,8 +12,10 @@
 
 struct sql_projection; /* model/projection/sql_projection.c */
 
-/** All is borrowed and must outlive the projection. `effects`: what handlers
- * may cause; NULL for a projection. */
+/**
+ * All arguments are borrowed and must outlive the projection. `effects`
+ * collects the handlers' effects, and is NULL for a projection.
+ */
 struct sql_projection *sql_projection_new(const struct declaration *declaration,
                                           struct handler handler, struct db *db,
                                           struct effects *effects);

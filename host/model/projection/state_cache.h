@@ -12,14 +12,14 @@
 
 struct state_cache_entry;
 
-/** All zero at first. */
+/** Zero-initialize. */
 struct state_cache {
     size_t *used;  /* bytes in all caches of the worker; set before a put */
     bool complete; /* a key without an entry is expected to have no row */
 
     /* for state_cache.c */
     struct map keys;
-    struct arena arena; /* of the keys */
+    struct arena arena; /* holds the keys */
     struct state_cache_entry **entries;
     size_t capacity, bytes, refused;
 };
