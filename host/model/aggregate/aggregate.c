@@ -34,8 +34,7 @@ void aggregates_close(struct aggregates *aggregates)
     mem_free(aggregates);
 }
 
-/* --- what is asked for
- * -------------------------------------------------------------------- */
+/* --- validating the request ----------------------------------------------- */
 
 enum status aggregate_find(const struct declaration *declarations, size_t count,
                            struct text name,
@@ -166,8 +165,9 @@ static bool is_own(const struct dispatch *d, const struct append_event *event)
            text_equal(event->aggregate_type, text_of(d->declaration->name));
 }
 
-/* Own events go behind what was loaded and nowhere else. An event that the
- * aggregate could not apply would make it unreadable: it is tried before. */
+/* The aggregate's own events must directly follow the loaded ones. Each is
+ * applied first as a test, because an event that cannot be applied would make
+ * the aggregate unreadable. */
 static enum status place_events(struct dispatch *d,
                                 struct handler_decision *decision)
 {
@@ -209,7 +209,7 @@ static enum status place_events(struct dispatch *d,
     return STATUS_OK;
 }
 
-/* Whether the refusal of an append means that somebody was faster. */
+/* Turns a refused append into CONFLICT if another writer was faster. */
 static enum status judge_refusal(struct dispatch *d, struct diag *diag)
 {
     struct diag refused = *diag;
@@ -366,7 +366,8 @@ static enum status run_traced(struct dispatch *d, struct diag *diag)
     return status;
 }
 
-/* What is queued is sent here, so that a clash is known for what it is. */
+/* Sends the queue now, so that a unique violation is recognized as a
+ * conflict. */
 static enum status send(struct dispatch *d, struct diag *diag)
 {
     struct diag clash;

@@ -21,7 +21,7 @@ struct aggregates; /* model/aggregate/aggregate.c */
 
 /** Everything is borrowed and must outlive the aggregates. */
 struct aggregates_options {
-    const struct declaration *declarations; /* of aggregates only */
+    const struct declaration *declarations; /* aggregates only */
     size_t count;
     struct handler handler;
     const char *dialect;
@@ -40,32 +40,34 @@ enum status aggregates_open(const struct aggregates_options *options,
                             struct diag *diag) MUST_CHECK;
 void aggregates_close(struct aggregates *aggregates); /* NULL is allowed */
 
-/** The declaration of that name, or USAGE with the nearest. */
+/** Finds an aggregate by name. USAGE suggests the nearest name. */
 enum status aggregate_find(const struct declaration *declarations, size_t count,
                            struct text name,
                            const struct declaration **declaration,
                            struct diag *diag) MUST_CHECK;
 
-/** USAGE with the nearest, unless the aggregate has that command. */
+/** USAGE, suggesting the nearest name, if the aggregate lacks the command. */
 enum status aggregate_has_command(const struct declaration *declaration,
                                   struct text name,
                                   struct diag *diag) MUST_CHECK;
 
-/** INVALID, unless it may be the id of an aggregate. */
+/** INVALID unless `id` is a valid aggregate id. */
 enum status aggregate_check_id(struct text id, struct diag *diag) MUST_CHECK;
 
 /** A command to run. Borrowed for the call. */
 struct aggregate_command {
     struct text aggregate; /* type: the declaration's name */
-    struct text id;        /* of the aggregate; 1 to 255 characters */
-    struct text name;      /* of the command */
+    struct text id;        /* aggregate id; 1 to 255 characters */
+    struct text name;      /* command name */
     struct text args;      /* JSON; NULL data: {} */
     struct text metadata;  /* a JSON object, or NULL data */
-    /** With an id of its own a command is done once: see command_results.h.
-     * Without one it is given an id that nobody can repeat. */
+    /**
+     * A command with an id runs only once; see command_results.h. Without one,
+     * it gets a unique id.
+     */
     bool has_command_id;
     struct uuid command_id;
-    bool has_cause; /* the message that it is dispatched for */
+    bool has_cause; /* `cause` is the message being handled */
     struct uuid cause;
     bool fresh_id; /* command_id is known to have no result */
     const struct event_stream *preloaded; /* or NULL */
@@ -73,7 +75,7 @@ struct aggregate_command {
     int64_t expected; /* sequence number of the last event; -1: none */
 };
 
-/** One event that a command has made. */
+/** An event that a command produced. */
 struct aggregate_event {
     struct uuid id;
     struct text aggregate_type, aggregate_id;
@@ -86,28 +88,29 @@ struct aggregate_event {
     int64_t position;
 };
 
-/** What became of it. Everything lives until the next dispatch. */
+/** A command's result. Its data lives until the next dispatch. */
 struct aggregate_outcome {
     struct uuid command_id;
-    bool repeated; /* it was done before; nothing was written */
+    bool repeated; /* it ran before; nothing was written */
     bool rejected;
     bool invalid;        /* FAILED because of its declared arguments */
-    struct text reason;  /* rejected: for a person */
+    struct text reason;  /* rejected: readable text */
     struct text details; /* rejected: JSON, or NULL data */
     const struct aggregate_event *events;
     size_t nevents;
-    int64_t version; /* sequence number of its last event; -1: none */
-    int64_t loaded; /* events that were read to decide; not of a repeated one */
-    int64_t snapshot; /* sequence number that loading began after; -1: none */
+    int64_t version;  /* last sequence number of the stream; -1: none */
+    int64_t loaded;   /* events read to decide; not set if `repeated` */
+    int64_t snapshot; /* sequence number of the snapshot used; -1: none */
 };
 
 /**
- * Runs one command in the caller's transaction. OK: *outcome, accepted or
- * rejected, and what is queued has been sent. FAILED: the script's fault,
- * *failure. CONFLICT: another writer was faster, run the transaction again.
- * REFUSED: the id stands for another command. INVALID: a field breaks its rule.
- * USAGE: no such aggregate or command. On anything but OK the caller rolls
- * back, at least to before the call.
+ * Runs one command in the caller's transaction.
+ *
+ * OK: *outcome is accepted or rejected, and the queue has been sent. FAILED: a
+ * script error, in *failure. CONFLICT: another writer was faster; repeat the
+ * transaction. REFUSED: the id belongs to another command. INVALID: a field is
+ * invalid. USAGE: no such aggregate or command. After any failure, the caller
+ * must roll back at least to before the call.
  */
 enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
                                const struct aggregate_command *command,

@@ -5,7 +5,7 @@
 
 #include <inttypes.h>
 
-#define PAGE_EVENTS 500 /* read at once */
+#define PAGE_EVENTS 500 /* events per read */
 
 struct handler_call aggregate_call_of(const struct dispatch *d,
                                       const struct message *message)
@@ -18,7 +18,7 @@ struct handler_call aggregate_call_of(const struct dispatch *d,
     };
 }
 
-/* What stands for the command where no event does. */
+/* A placeholder message for calls that have a command but no event. */
 struct message aggregate_command_message(const struct dispatch *d)
 {
     return (struct message){
@@ -62,8 +62,8 @@ static void log_unused(const struct dispatch *d,
                  "is not used and all events are read instead", why);
 }
 
-/* Fills the slot from the latest snapshot. *snapshot says whether there is one
- * that can be used. */
+/* Fills the slot from the latest snapshot. *snapshot says whether a usable one
+ * was found. */
 static enum status begin_with_snapshot(struct dispatch *d,
                                        struct snapshot *snapshot,
                                        struct diag *diag)
@@ -115,7 +115,7 @@ enum status aggregate_apply(struct dispatch *d, const struct message *message)
                                      d->failure);
 }
 
-/* Which of the stored events it is, for who has to mend the script. */
+/* Adds the stored event to the failure, to help the user fix the script. */
 static void name_event(const struct dispatch *d, const struct message *message)
 {
     failure_add(d->failure,
@@ -143,7 +143,7 @@ static enum status read_page(struct dispatch *d, int64_t from,
         from, PAGE_EVENTS, &a->page, messages, count, diag);
 }
 
-/* Applies what the stream has from sequence number `from` on. */
+/* Applies the stream's events, starting at sequence number `from`. */
 static enum status apply_stream(struct dispatch *d, int64_t from,
                                 const struct snapshot *snapshot, bool *ahead,
                                 struct diag *diag)
@@ -160,7 +160,7 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
         for (size_t i = 0; i < count; i++) {
             if (snapshot->found && messages[i].sequence == snapshot->sequence) {
                 d->last = snapshot->sequence;
-                continue; /* the state has it */
+                continue; /* already in the snapshot */
             }
             if (snapshot->found && d->last < 0)
                 break;
@@ -172,15 +172,14 @@ static enum status apply_stream(struct dispatch *d, int64_t from,
             d->last = messages[i].sequence;
             d->outcome->loaded++;
         }
-        /* the event of a snapshot must be there, or it is of no state that
-         * this stream has had */
+        /* a snapshot whose last event is missing does not belong to this
+         * stream */
         *ahead = snapshot->found && d->last < 0;
         from = d->last + 1;
     } while (count == PAGE_EVENTS && !*ahead);
     return STATUS_OK;
 }
 
-/* Fills the slot with the aggregate's state. */
 enum status aggregate_load(struct dispatch *d, struct diag *diag)
 {
     struct snapshot snapshot;

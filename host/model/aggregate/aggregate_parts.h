@@ -14,13 +14,13 @@
 struct aggregates {
     struct aggregates_options options;
     struct snapshots *snapshots;
-    struct arena arena; /* of one dispatch */
-    struct arena page;  /* of one page of a stream */
+    struct arena arena; /* reset for each dispatch */
+    struct arena page;  /* reset for each page of a stream */
     struct buffer json;
     int64_t now_us; /* shared by the dispatches since the last reset */
 };
 
-/* One command while it runs. */
+/* The state of a running command. */
 struct dispatch {
     struct aggregates *aggregates;
     struct db *db;
@@ -29,23 +29,28 @@ struct dispatch {
     struct uuid id;
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
-    struct snapshot snapshot; /* to be kept, when found */
+    struct snapshot snapshot; /* to be written, if `found` */
     bool outdated;            /* loaded from a snapshot that other code wrote */
     struct handler_decision decision;
     struct aggregate_outcome *outcome;
     struct failure *failure;
 };
 
-/** aggregate_load.c: fills the slot with the aggregate's state, and the
- * dispatch with where its stream ends. */
+/**
+ * aggregate_load.c: loads the aggregate's state into the slot and sets d->last.
+ */
 enum status aggregate_load(struct dispatch *d, struct diag *diag) MUST_CHECK;
 
-/** Takes a snapshot of what was loaded, once enough was: before the command
- * runs, so that what it does to the state is in none. */
+/**
+ * Takes a snapshot if enough events were loaded. Call it before the command
+ * runs, so that the snapshot has none of the command's changes.
+ */
 enum status aggregate_take_snapshot(struct dispatch *d) MUST_CHECK;
 
-/** Queues it: behind the append, whose refusal says who was faster, while that
- * of a snapshot would say nothing. */
+/**
+ * Queues the snapshot. Call it after the append, because a refused append
+ * identifies a concurrent writer and a refused snapshot does not.
+ */
 enum status aggregate_keep_snapshot(struct dispatch *d,
                                     struct diag *diag) MUST_CHECK;
 
@@ -53,18 +58,22 @@ enum status aggregate_keep_snapshot(struct dispatch *d,
 enum status aggregate_apply(struct dispatch *d,
                             const struct message *message) MUST_CHECK;
 
-/** Whether the stream has gone on since it was loaded. */
+/** Whether the stream has grown since it was loaded. */
 enum status aggregate_moved(struct dispatch *d, bool *moved,
                             struct diag *diag) MUST_CHECK;
 
-/** What stands for the command where no event does, and the call for it or for
- * an event. */
+/**
+ * The placeholder message for a command, and the handler call for that message
+ * or for an event.
+ */
 struct message aggregate_command_message(const struct dispatch *d);
 struct handler_call aggregate_call_of(const struct dispatch *d,
                                       const struct message *message);
 
-/** aggregate_result.c: looks for a result under the command's id, and fills the
- * outcome from it. */
+/**
+ * aggregate_result.c: looks up a stored result by the command's id, and fills
+ * the outcome from it.
+ */
 enum status aggregate_result_find(struct dispatch *d, bool *done,
                                   struct diag *diag) MUST_CHECK;
 

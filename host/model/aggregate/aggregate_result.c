@@ -68,7 +68,7 @@ enum status aggregate_result_keep(struct dispatch **all, size_t count,
     struct command_result *results = arena_alloc(&a->arena,
                                                  count * sizeof(*results));
     size_t kept = 0;
-    int64_t now; /* how long it is kept is judged by the database's clock */
+    int64_t now; /* retention uses the database's clock */
     enum status status;
 
     for (size_t i = 0; i < count; i++)
@@ -83,7 +83,7 @@ enum status aggregate_result_keep(struct dispatch **all, size_t count,
                                 now, &a->arena, diag);
 }
 
-/* A member of a checked object. */
+/* Finds a member of an already validated JSON object. */
 static bool member(struct json_value object, const char *name,
                    struct json_value *value)
 {
@@ -178,7 +178,6 @@ static enum status take_accepted(struct dispatch *d, struct json_value document,
     return STATUS_OK;
 }
 
-/* Looks for a result under the command's id. */
 enum status aggregate_result_find(struct dispatch *d, bool *done,
                                   struct diag *diag)
 {

@@ -1,7 +1,7 @@
 /*
- * Command results -- what became of each command that brought an id, rejected
- * ones and those without events included, so that a repeated command gives the
- * first outcome instead of deciding anew (design 5, Aggregates).
+ * Command results -- the outcome of each command that has an id, including
+ * rejected commands and those without events. A repeated command returns the
+ * first outcome instead of running again.
  */
 #ifndef HOST_MODEL_AGGREGATE_COMMAND_RESULTS_H
 #define HOST_MODEL_AGGREGATE_COMMAND_RESULTS_H
@@ -11,32 +11,38 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** A command as its result is kept. Texts are borrowed; those that were read
- * live in the arena. */
+/**
+ * A stored command result. Texts are borrowed when writing, and live in the
+ * arena after reading.
+ */
 struct command_result {
     struct uuid id;
     struct text aggregate_type;
     struct text aggregate_id;
     struct text name;
-    struct text outcome; /* JSON; NULL data: nothing is known of the id */
+    struct text outcome; /* JSON; NULL data if the id is unknown */
 };
 
-/** Looks the id up and fills the rest. */
+/** Looks up result->id and fills the other fields. */
 enum status command_result_read(struct db *db, const struct catalog *catalog,
                                 struct arena *arena,
                                 struct command_result *result,
                                 struct diag *diag) MUST_CHECK;
 
-/** Queues a result; UNIQUE when the queue is sent: the same command was done
- * at the same time. `arena` holds what is queued. */
+/**
+ * Queues results, with their data in `arena`. Sending the queue returns UNIQUE
+ * if the same command ran concurrently.
+ */
 enum status command_result_write(struct db *db, const struct names *names,
                                  const struct command_result *results,
                                  size_t count, int64_t now_us,
                                  struct arena *arena,
                                  struct diag *diag) MUST_CHECK;
 
-/** Deletes up to `limit` results that are older than `before_us`; how many it
- * were (may be NULL). */
+/**
+ * Deletes up to `limit` results older than `before_us`. `deleted` receives the
+ * count and may be NULL.
+ */
 enum status command_results_expire(struct db *db, const struct catalog *catalog,
                                    int64_t before_us, int64_t limit,
                                    int64_t *deleted,

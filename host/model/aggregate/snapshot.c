@@ -18,8 +18,7 @@ static const struct db_column COLUMNS[COLUMN_COUNT] = {
 };
 
 struct snapshot_table {
-    const char *owner; /* aggregate type; NULL: all that have none of their own
-                        */
+    const char *owner; /* aggregate type; NULL for the shared table */
     struct db_table rows;
     struct buffer read_text, forget_text;
     struct db_sql read, forget;

@@ -1,7 +1,7 @@
 /*
- * Snapshot -- the stored state of an aggregate at one of its events, so that
- * loading it need not begin at the first. It only saves time: without any the
- * same comes out. A version is the declaration's; others are not looked at.
+ * Snapshot -- an aggregate's stored state as of one event, so that loading need
+ * not start at the first event. Snapshots only save time and never change a
+ * result. Only those of the declared version are read.
  */
 #ifndef HOST_MODEL_AGGREGATE_SNAPSHOT_H
 #define HOST_MODEL_AGGREGATE_SNAPSHOT_H
@@ -20,7 +20,7 @@ enum status snapshots_open(const char *dialect, const struct names *names,
                            struct diag *diag) MUST_CHECK;
 void snapshots_close(struct snapshots *snapshots); /* NULL is allowed */
 
-/** Of which aggregate, in which version. Borrowed. */
+/** Identifies an aggregate and a snapshot version. Borrowed. */
 struct snapshot_of {
     struct text aggregate_type;
     struct text aggregate_id;
@@ -31,19 +31,21 @@ struct snapshot_of {
 struct snapshot {
     bool found;
     bool other_code;   /* known to be written by different code */
-    int64_t sequence;  /* of the last event that is in the state */
+    int64_t sequence;  /* of the last event included in the state */
     struct text state; /* JSON; lives in the arena */
 };
 
-/** Reads the latest one. */
+/** Reads the latest snapshot. */
 enum status snapshot_read(struct snapshots *snapshots, struct db *db,
                           const struct snapshot_of *of, struct arena *arena,
                           struct snapshot *snapshot,
                           struct diag *diag) MUST_CHECK;
 
-/** Queues one under the given id, and the end of those that it replaces: of
- * this version and of earlier ones. `arena` holds what is queued; the state
- * must live until the queue was sent. */
+/**
+ * Queues a snapshot with the given id, and the deletion of those that it
+ * replaces, of this and earlier versions. `arena` holds the queued data. The
+ * state must live until the queue is sent.
+ */
 enum status snapshot_write(struct snapshots *snapshots, struct db *db,
                            const struct snapshot_of *of,
                            const struct snapshot *snapshot, struct uuid id,
