@@ -8,7 +8,7 @@ struct listener {
     struct listener_options options;
     struct effects *effects;
     struct sql_projection *handlers;
-    struct applier inner; /* of `handlers` */
+    struct applier inner; /* the applier of `handlers` */
     struct listener_gate gate;
     const struct unit *units;
 };

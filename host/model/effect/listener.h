@@ -21,7 +21,7 @@ struct listener_options {
     int64_t time_limit; /* microseconds that queued statements may take */
 };
 
-/** All is borrowed and must outlive the listener. */
+/** Everything in `options` is borrowed and must outlive the listener. */
 struct listener *listener_new(const struct listener_options *options);
 void listener_free(struct listener *listener); /* NULL is allowed */
 struct applier listener_applier(struct listener *listener);
