@@ -10,7 +10,7 @@
 
 struct saga {
     struct saga_batch batch;
-    /* the page in hand */
+    /* the current page */
     const struct unit *units;
     size_t *unit_slot; /* slot of each unit */
     size_t unit_capacity;
@@ -62,8 +62,8 @@ static enum status saga_begin(void *self, struct db *db,
 
 enum admission {
     ADMIT,  /* its handler runs */
-    PASS,   /* it is none of the saga's business */
-    UNKNOWN /* there is no saga, and it begins none */
+    PASS,   /* the saga ignores it */
+    UNKNOWN /* no saga exists, and it does not start one */
 };
 
 static enum admission admit(const struct declaration *d, size_t type,
@@ -141,8 +141,8 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
 /* --- one deadline ----------------------------------------------------------
  */
 
-/* Another deadline of the saga, fired in this very transaction, may have moved
- * it or taken it back. Only a saga whose handler has run has changed any. */
+/* Whether an earlier deadline in this transaction has moved or cancelled this
+ * one. Only a dirty saga can have changed its deadlines. */
 static bool is_outdated(const struct saga_batch *batch,
                         const struct saga_slot *slot,
                         const struct deadline *deadline)
@@ -152,8 +152,8 @@ static bool is_outdated(const struct saga_batch *batch,
                                   deadline->name);
 }
 
-/* Its row goes, whatever becomes of it: of a saga that has ended, or that is
- * another one by now, it is of no use. */
+/* Fires a deadline. Its row is always deleted, even if its saga has ended or
+ * was replaced by a new instance. */
 static enum status work_deadline(void *arg, struct saga_batch *batch,
                                  size_t slot, struct failure *failure,
                                  struct diag *diag)
@@ -208,8 +208,7 @@ static enum status saga_apply(void *self, struct db *db, size_t unit,
                           (void *)&s->units[unit], verdict, failure, diag);
 }
 
-/* --- the rest ---------------------------------------------------------------
- */
+/* --- other applier functions ---------------------------------------------- */
 
 static enum status saga_finish(void *self, struct db *db,
                                struct failure *failure, struct diag *diag)

@@ -1,11 +1,11 @@
 /*
- * Saga -- a process manager as an applier: an event, or a deadline that is due,
- * is applied to the saga of its id, whose state, deadlines and effects commit
- * with the checkpoint.
+ * Saga -- the applier of a process manager. It applies an event or a due
+ * deadline to the saga with the matching id. The saga's state, deadlines and
+ * effects commit with the checkpoint.
  *
- * An event for a saga that is completed is passed over, and so is one that
- * begins none and finds none, unless the declaration's `unknown` says
- * otherwise. Sagas are never rebuilt: their effects are done.
+ * An event for a completed saga is skipped. So is an event that neither starts
+ * nor finds a saga, unless the declaration's `unknown` says otherwise. Sagas
+ * are never rebuilt, because their effects have already happened.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_H
 #define HOST_MODEL_SAGA_SAGA_H
@@ -14,7 +14,7 @@
 
 struct saga; /* model/saga/saga.c */
 
-/** All is borrowed and must outlive the saga. */
+/** Everything in `options` is borrowed and must outlive the saga. */
 struct saga *saga_new(const struct saga_batch_options *options);
 void saga_free(struct saga *saga); /* NULL is allowed */
 struct applier saga_applier(struct saga *saga);

@@ -5,7 +5,7 @@
 #include "model/effect/effects_unit.h"
 #include "model/saga/saga_flow.h"
 
-/* Of the statements that are not the handlers'. */
+/* Tag for statements that do not come from a handler. */
 #define TAG_OWN INT64_MAX
 
 void saga_batch_init(struct saga_batch *batch,
@@ -108,9 +108,8 @@ void saga_batch_begin_instance(struct saga_batch *b, size_t slot)
     s->present = true;
 }
 
-/* Set by a deadline's handler one is due so much later at the earliest: what
- * sets itself again at once, or two that set each other, would keep the host
- * from all else. */
+/* Minimum delay of a deadline set by a deadline handler. Otherwise deadlines
+ * that keep setting each other would starve all other work. */
 #define AGAIN_US CLOCK_SECOND
 
 static void report_moved(const struct saga_batch *b, struct text saga_id,
@@ -254,7 +253,8 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t slot,
     effects_call_undo(b->effects);
     saga_deadlines_call_undo(b->deadlines);
     b->slots[slot] = before;
-    b->slots[slot].held = false; /* what the handlers hold is undefined */
+    /* the script's copy of the state is undefined */
+    b->slots[slot].held = false;
     return status;
 }
 
@@ -279,7 +279,7 @@ static enum status save(struct saga_batch *b, struct db *db, struct diag *diag)
             continue;
         row->state = slot->state;
         if (slot->completed && !row->completed) {
-            /* retention judges by it, on whatever host */
+            /* retention compares this time, possibly on another host */
             status = deadline_clock(db, b->options.clock, &now, diag);
             if (status != STATUS_OK)
                 return status;

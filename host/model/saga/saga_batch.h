@@ -33,20 +33,20 @@ struct saga_batch_options {
     struct db *db;
     struct effects_options effects;
     int64_t time_limit;    /* microseconds that queued statements may take */
-    const struct log *log; /* told what needs an operator */
+    const struct log *log; /* for conditions that need an operator */
 };
 
-/** One saga of the transaction; its place in the list is its slot. */
+/** One saga of the transaction. Its index in the list is its slot number. */
 struct saga_slot {
-    struct saga_instance row; /* as stored; of a new one, what it will be */
-    int partition;            /* of its id */
-    /* after what has run so far */
+    struct saga_instance row; /* as stored, or as it will be inserted */
+    int partition;            /* partition of the saga id */
+    /* state after the units run so far */
     bool present; /* there is an instance */
     bool completed;
-    struct text state;         /* JSON, of one that is present */
-    bool held;                 /* the handlers hold that state */
+    struct text state;         /* JSON; set if present */
+    bool held;                 /* the script holds that state */
     bool dirty;                /* it has to be written */
-    struct saga_steps *steps;  /* of an orchestrated saga that is present */
+    struct saga_steps *steps;  /* set for a present orchestrated saga */
     struct saga_alert *alerts; /* model/saga/saga_flow.c */
 };
 
@@ -58,7 +58,7 @@ struct saga_batch {
     struct saga_deadlines *deadlines;
     struct sql_unit sql;
 
-    /* the transaction in hand */
+    /* the current transaction */
     struct arena arena;
     struct map ids; /* saga id -> slot */
     struct saga_slot *slots;
@@ -68,46 +68,55 @@ struct saga_batch {
     struct saga_request *requests; /* model/saga/saga_request.c */
 };
 
-/** All is borrowed and must outlive the batch. */
+/** Everything in `options` is borrowed and must outlive the batch. */
 void saga_batch_init(struct saga_batch *batch,
                      const struct saga_batch_options *options);
 void saga_batch_free(struct saga_batch *batch);
 
 void saga_batch_begin(struct saga_batch *batch);
-/** The slot of a saga id, whose bytes must live until the end. */
+/**
+ * Returns the slot for a saga id. The id's bytes must live until the batch
+ * ends.
+ */
 size_t saga_batch_add(struct saga_batch *batch, struct text saga_id,
                       int partition);
 enum status saga_batch_load(struct saga_batch *batch, struct db *db,
                             struct diag *diag) MUST_CHECK;
 
-/** One unit of work on one saga. FAILED with *failure: it is undone. Anything
- * else but OK is the database's. */
+/**
+ * One unit of work on one saga. On FAILED with *failure, the unit is undone.
+ * Any other failure is a database error.
+ */
 typedef enum status (*saga_work_fn)(void *arg, struct saga_batch *batch,
                                     size_t slot, struct failure *failure,
                                     struct diag *diag);
-/** Runs it, as applier_ops.apply. */
+/** Runs a unit of work, with the contract of applier_ops.apply. */
 enum status saga_batch_run(struct saga_batch *batch, struct db *db, size_t slot,
                            saga_work_fn work, void *arg,
                            enum apply_verdict *verdict, struct failure *failure,
                            struct diag *diag) MUST_CHECK;
-/** From within a unit of work: calls a function of the script on the slot's
- * state; an instance that is not there comes to be by it. The caller fills in
- * the call's message and attempt, and of `saga` what is called with what. */
+/**
+ * Calls a script function on the slot's state, creating the instance if there
+ * is none. Use it inside a unit of work. The caller sets the message and
+ * attempt of `call`, and the function and arguments of `saga`.
+ */
 enum status saga_batch_call(struct saga_batch *batch, size_t slot,
                             struct handler_call *call,
                             struct handler_saga *saga, struct failure *failure,
                             struct diag *diag) MUST_CHECK;
 
-/** Makes an instance for a slot that has none; from within a unit of work. */
+/** Creates an instance in an empty slot. Use it inside a unit of work. */
 void saga_batch_begin_instance(struct saga_batch *batch, size_t slot);
 
-/** Queues what the units did, and writes what they caused. FAILED with
- * *failure: some unit left what cannot be written. CONFLICT: another has begun
- * the same saga, or written it. */
+/**
+ * Queues the units' changes and writes their effects. FAILED with *failure if a
+ * unit's result cannot be written. CONFLICT if another transaction created or
+ * updated the same saga.
+ */
 enum status saga_batch_finish(struct saga_batch *batch, struct db *db,
                               struct failure *failure,
                               struct diag *diag) MUST_CHECK;
-/** "script:line" of a queued statement by its tag, or "". */
+/** Returns the "script:line" of the queued statement with this tag, or "". */
 const char *saga_batch_where(const struct saga_batch *batch, int64_t tag);
 void saga_batch_end(struct saga_batch *batch);
 

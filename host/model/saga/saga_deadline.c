@@ -16,23 +16,23 @@ enum change_kind {
     CHANGE_FIRED,
 };
 
-/* One change, in the order in which they were asked for. */
+/* One requested change. Changes are kept in request order. */
 struct change {
     enum change_kind kind;
     struct uuid id; /* FIRED, SET: the row's */
     struct saga_deadline_of of;
-    struct saga_deadline_set set; /* CANCEL: the name */
+    struct saga_deadline_set set; /* CANCEL uses only the name */
     int64_t due_at;
 };
 
 struct saga_deadlines {
     struct saga_deadlines_options options;
-    struct arena arena; /* of the batch */
+    struct arena arena; /* reset for each batch */
     struct change *changes;
     size_t count, capacity;
     size_t call; /* the first change of the running call */
     int64_t earliest;
-    /* while they are folded: saga and name that a later change is about */
+    /* while folding: the saga and name pairs that have a later change */
     struct map seen;
     struct map cleared; /* saga ids */
     struct buffer key;
@@ -84,7 +84,7 @@ int64_t saga_deadlines_earliest(struct saga_deadlines *d)
     return earliest;
 }
 
-/* --- what is asked for ---------------------------------------------------- */
+/* --- requests ------------------------------------------------------------- */
 
 static struct change *add(struct saga_deadlines *d, enum change_kind kind,
                           const struct saga_deadline_of *of)
@@ -116,7 +116,7 @@ static enum status check_name(struct text name, struct diag *diag)
         MESSAGE_KEY_MAX, chars);
 }
 
-/* Durations may be of any length, so the sum is judged before it is made. */
+/* A duration may be arbitrarily large, so check the sum before adding. */
 static enum status find_due(struct saga_deadlines *d,
                             const struct saga_deadline_set *set, int64_t *due,
                             struct diag *diag)
@@ -209,7 +209,7 @@ void saga_deadlines_fired(struct saga_deadlines *d, const struct uuid *id)
 
 /* --- the batch ------------------------------------------------------------ */
 
-/* What is left of the changes when the last word about each row counts. */
+/* The changes that remain when only the last one per row counts. */
 struct folded {
     struct text *fired; /* ids */
     struct text *cleared;
@@ -218,7 +218,8 @@ struct folded {
     size_t nfired, ncleared, ncancelled, nset;
 };
 
-/* Neither a saga's id nor a name has a NUL, which no text column keeps. */
+/* Whether no later change supersedes this one. NUL can separate the saga id
+ * from the name, because no text column stores it. */
 static bool is_last_word(struct saga_deadlines *d, const struct change *change)
 {
     bool added;
@@ -314,7 +315,7 @@ static enum status queue_set(struct saga_deadlines *d, struct db *db,
         .ncolumns = COLUMN_COUNT,
         .origin = DB_HOST,
     };
-    /* they were folded from the end, and ids rise in the order of setting */
+    /* the fold reversed the order, and ids must rise in the order of setting */
     for (size_t i = folded->nset; i-- > 0;) {
         const struct change *c = folded->set[i];
         struct db_value *v = values + (folded->nset - 1 - i) * COLUMN_COUNT;
@@ -374,8 +375,8 @@ enum status saga_deadlines_delete(struct db *db, const struct catalog *catalog,
                     DB_ANY_ROWS, -1, diag);
 }
 
-/* A row that is fired goes by its id, so it goes before one of its name comes.
- */
+/* Fired rows are deleted by id first, before a row of the same name is
+ * written. */
 enum status saga_deadlines_send(struct saga_deadlines *d, struct db *db,
                                 struct diag *diag)
 {

@@ -1,16 +1,15 @@
 /*
- * Saga deadlines -- what the handlers of a saga set, move and cancel, kept
- * until the batch ends and written together in the processing transaction, with
- * an undo for the call that failed. Each name stands once per saga: setting it
- * again moves it.
+ * Saga deadlines -- buffers the deadlines that a saga's handlers set, move and
+ * cancel, so that a failed call can be undone. They are written at the end of
+ * the batch, in its transaction. A name is unique per saga, so setting it again
+ * moves the deadline.
  *
- * Why none fires on a later instance of the same saga id: completing or
- * deleting an instance deletes its deadlines in the same transaction; every
- * setting has an id of its own, and firing deletes the row by that id and must
- * find it, so a page in flight whose row was deleted or moved meanwhile does
- * not commit; a fenced transaction has set nothing; and of what is left all the
- * same (an instance whose row somebody deleted by hand) the row tells whose it
- * was: it carries the instance's id, which the saga compares before it runs a
+ * A deadline never fires on a later instance with the same saga id. Completing
+ * or deleting an instance deletes its deadlines in the same transaction. Each
+ * setting gets a new id, and firing must delete the row with that id, so a
+ * batch cannot commit if the row was deleted or moved meanwhile. A fenced
+ * transaction sets nothing. Finally, in case an instance was deleted by hand,
+ * the row carries the instance's id, which the saga compares before it runs a
  * handler.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DEADLINE_H
@@ -25,7 +24,7 @@
 
 struct saga_deadlines; /* model/saga/saga_deadline.c */
 
-/** All is borrowed. */
+/** Everything is borrowed. */
 struct saga_deadlines_options {
     const char *saga_type; /* the consumer's name */
     struct db *db; /* whose clock counts, see consumer/store/deadline.h */
@@ -41,63 +40,77 @@ saga_deadlines_new(const struct saga_deadlines_options *options);
 void saga_deadlines_free(
     struct saga_deadlines *deadlines); /* NULL is allowed */
 
-/** Whose deadline. Copied. */
+/** The saga that a deadline belongs to. Copied. */
 struct saga_deadline_of {
     struct text saga_id;
     struct uuid instance; /* id of its row in SAGA_INSTANCES */
     int partition;
 };
 
-/** What is set. Copied. */
+/** A deadline to set. Copied. */
 struct saga_deadline_set {
     const struct uuid *id; /* of its row; NULL: a new one */
     struct text name;
-    bool relative;        /* at_us is a duration from now on */
-    int64_t at_us;        /* else microseconds since 1970 */
-    int64_t least_us;     /* due so long from now on at the earliest; 0: any */
+    bool relative;        /* at_us is a delay from now */
+    int64_t at_us;        /* otherwise microseconds since 1970 */
+    int64_t least_us;     /* minimum delay from now; 0: none */
     struct text payload;  /* JSON; NULL data: none */
-    struct text metadata; /* JSON object, as an emitted event would have it */
+    struct text metadata; /* JSON object, as for an emitted event */
 };
 
-/** Sets or moves. INVALID: a name that is empty or above 255 characters, a time
- * outside of the years 0 to 9999, a payload above the limit. *due_at (may be
- * NULL) is when it fires. Other statuses are the database's, whose clock is
- * asked now and then. */
+/**
+ * Sets or moves a deadline. `due_at` (may be NULL) receives its due time.
+ * INVALID if the name is empty or over 255 characters, the time is outside the
+ * years 0 to 9999, or the payload exceeds the limit. Other statuses come from
+ * occasional reads of the database's clock.
+ */
 enum status saga_deadlines_set(struct saga_deadlines *deadlines,
                                const struct saga_deadline_of *of,
                                const struct saga_deadline_set *set,
                                int64_t *due_at, struct diag *diag) MUST_CHECK;
-/** Takes it back; there need not be any. */
+/** Cancels a deadline, if it exists. */
 void saga_deadlines_cancel(struct saga_deadlines *deadlines,
                            const struct saga_deadline_of *of, struct text name);
-/** Takes all of a saga back, stored ones too: it is completed, or its instance
- * is deleted. What is set after that stays. */
+/**
+ * Cancels all of a saga's deadlines, including stored ones, when it completes
+ * or is deleted. Deadlines set afterwards are kept.
+ */
 void saga_deadlines_clear(struct saga_deadlines *deadlines,
                           const struct saga_deadline_of *of);
-/** Whether the name was set, moved or taken back in this batch, by calls that
- * were not undone: what was stored of it before it is out of date. */
+/**
+ * Whether a call in this batch that was not undone has set, moved or cancelled
+ * the deadline. Its stored row is then out of date.
+ */
 bool saga_deadlines_changed(const struct saga_deadlines *deadlines,
                             struct text saga_id, struct text name) MUST_CHECK;
-/** Removes the row that was fired (struct unit's deadline), or that is of no
- * use any more, before anything that its handler set under the same name. */
+/**
+ * Deletes the row of a fired or obsolete deadline (struct unit's deadline). The
+ * delete precedes any new deadline that its handler sets under that name.
+ */
 void saga_deadlines_fired(struct saga_deadlines *deadlines,
                           const struct uuid *id);
 
 void saga_deadlines_batch_begin(struct saga_deadlines *deadlines);
-/** Starts a call; what it changes can be undone until the next one. */
+/** Starts a call. Its changes can be undone until the next call starts. */
 void saga_deadlines_call_begin(struct saga_deadlines *deadlines);
 void saga_deadlines_call_undo(struct saga_deadlines *deadlines);
-/** Queues everything: four statements at most, whatever the batch's size is.
- * The commit is a CONFLICT when a row that was fired is gone. */
+/**
+ * Queues all changes in at most four statements. The commit returns CONFLICT if
+ * a fired row is missing.
+ */
 enum status saga_deadlines_send(struct saga_deadlines *deadlines, struct db *db,
                                 struct diag *diag) MUST_CHECK;
 
-/** When the earliest one is due that was set since this was asked last (also in
- * batches that did not commit), INT64_MAX for none. */
+/**
+ * The earliest due time set since the last call, even by batches that did not
+ * commit, or INT64_MAX.
+ */
 int64_t saga_deadlines_earliest(struct saga_deadlines *deadlines);
 
-/** Queues the delete of all deadlines of some sagas, for who deletes instances
- * outside of a batch, in the same transaction. */
+/**
+ * Queues the deletion of all deadlines of some sagas. Use it in a transaction
+ * that deletes instances outside a batch.
+ */
 enum status saga_deadlines_delete(struct db *db, const struct catalog *catalog,
                                   const char *saga_type,
                                   const struct text *saga_ids, size_t count,

@@ -17,7 +17,7 @@ static const struct db_column REMOVE[COLUMNS] = {
 /* --- rows -----------------------------------------------------------------
  */
 
-/* One statement for each run of rows of one type. */
+/* Uses one statement for each run of rows of the same type. */
 static enum status delete_deadlines(struct db *db,
                                     const struct catalog *catalog,
                                     const struct saga_deleted *rows,
@@ -95,8 +95,7 @@ enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* --- an operator's word ----------------------------------------------------
- */
+/* --- deletion by an operator ---------------------------------------------- */
 
 struct found {
     struct saga_deleted row;
@@ -139,7 +138,7 @@ static enum status refuse(const struct saga_step_subject *subject,
                     saga_step_state_word(awaited->state));
 }
 
-/* Locks the row first, as whoever writes a saga does. */
+/* Locks the row first, like every writer of a saga. */
 static enum status find(const struct operate_env *env,
                         const struct saga_step_subject *subject, bool force,
                         struct arena *arena, struct found *found,
@@ -202,8 +201,8 @@ static enum status delete_one(const struct operate_env *env,
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
 }
 
-/* When all is done, for it may take a while; a foreign row that cannot be read
- * makes nothing undone. */
+/* Runs after the deletion, because it may be slow, and because an unreadable
+ * row from another program must not undo the deletion. */
 static int64_t count_staged(const struct operate_env *env,
                             const struct saga_step_subject *subject)
 {

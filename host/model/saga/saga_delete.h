@@ -1,7 +1,7 @@
 /*
- * Saga delete -- takes sagas away with all that is theirs: deadlines, steps,
- * and the row, under the version that was read. What they have staged in the
- * outbox stays. Retention deletes what was completed long ago, an operator any.
+ * Saga delete -- deletes sagas with their deadlines and steps, conditional on
+ * the version that was read. Their staged outbox messages remain. Retention
+ * deletes long-completed sagas, and an operator may delete any.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DELETE_H
 #define HOST_MODEL_SAGA_SAGA_DELETE_H
@@ -19,26 +19,27 @@ struct saga_deleted {
     int64_t version;
 };
 
-/** Deletes the rows, one at least, which are locked, in the caller's
- * transaction. CONFLICT when one of them is not as it was read. */
+/**
+ * Deletes one or more locked rows in the caller's transaction. CONFLICT if a
+ * row has changed since it was read.
+ */
 enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
                              const char *table, const struct saga_deleted *rows,
                              size_t count, struct arena *arena,
                              struct diag *diag) MUST_CHECK;
 
-/** What the deletion of one took away. */
+/** What the deletion of one saga removed. */
 struct saga_deletion {
     struct uuid instance;
     bool completed;
     int64_t deadlines, steps;
-    int64_t outbox; /* messages not sent that stay; -1: it cannot be told */
+    int64_t outbox; /* unsent messages that remain; -1: unknown */
 };
 
 /**
- * Deletes one saga in a transaction of its own, which waits for the batch in
- * hand of a running host. Without `force` REFUSED when it is under way, or is
- * completed and awaits an answer still. FAILED: there is none. CONFLICT as of
- * any transaction.
+ * Deletes one saga in its own transaction, which waits for a running host's
+ * current batch. Without `force`, REFUSED if the saga is active or still awaits
+ * a reply. FAILED if it does not exist. May also return CONFLICT.
  */
 enum status saga_delete(const struct operate_env *env,
                         const struct names *names,

@@ -4,7 +4,7 @@
 #include "base/json_member.h"
 #include "model/saga/saga_local.h"
 
-/* An alarm, to be told when the batch ends. */
+/* An alarm to log when the batch ends. */
 struct saga_alert {
     struct saga_alert *next;
     size_t slot;
@@ -12,7 +12,7 @@ struct saga_alert {
     enum saga_steps_alarm alarm;
 };
 
-/* One unit of work under way. */
+/* State of the current unit of work. */
 struct flow {
     struct saga_batch *batch;
     size_t slot;
@@ -52,7 +52,7 @@ static struct saga_steps *make_steps(struct saga_batch *b,
     return steps;
 }
 
-/* Copies them, so that the unit's failure leaves those before it. */
+/* Works on a copy of the steps, so that a failed unit leaves them unchanged. */
 static void begin(struct flow *f)
 {
     const struct saga_slot *slot = slot_of(f);
@@ -183,7 +183,7 @@ enum status saga_flow_save(struct saga_batch *b, struct db *db, int64_t tag,
                                 diag);
 }
 
-/* --- what a turn asks for ------------------------------------------------- */
+/* --- carrying out a turn -------------------------------------------------- */
 
 static enum status call_script(struct flow *f, struct handler_saga *saga,
                                struct failure *failure, struct diag *diag)
@@ -194,7 +194,7 @@ static enum status call_script(struct flow *f, struct handler_saga *saga,
     return saga_batch_call(f->batch, f->slot, f->call, saga, failure, diag);
 }
 
-/* What the outbox tells of a step's message, behind what it tells of all. */
+/* Appends the step's fields to the common outbox metadata. */
 static struct text add_metadata(struct arena *arena, struct text metadata,
                                 const struct saga_step_row *row,
                                 bool compensation)
@@ -302,7 +302,7 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
     return publish(f, send, saga.message, failure, diag);
 }
 
-/* What the list of deadlines shows of it. */
+/* The payload that the list of deadlines shows for an awaited step. */
 static struct text write_awaited(struct arena *arena,
                                  const struct saga_step_row *row)
 {
@@ -411,7 +411,7 @@ static void take_reply(struct flow *f, struct text type)
     if (uuid_parse(named, &command))
         reply.command_id = &command;
     else if (named.data != NULL)
-        return; /* it is of no command of ours */
+        return; /* not a reply to any of our commands */
     if (uuid_parse(outgoing_member(arena, metadata, "causation_id"), &cause))
         reply.cause = &cause;
     saga_steps_reply(f->steps, &reply, &f->turn);
@@ -475,7 +475,8 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     row = saga_steps_awaited(f.steps);
     if (row == NULL)
         return STATUS_OK;
-    slot_of(&f)->dirty = true; /* its row is gone, and it awaits something */
+    /* the fired row is gone, but a reply is still awaited */
+    slot_of(&f)->dirty = true;
     slot_of(&f)->steps = f.steps;
     return set_deadline(&f, false, row->deadline_at, diag);
 }

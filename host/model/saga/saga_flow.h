@@ -11,27 +11,31 @@
 #include "consumer/store/deadline.h"
 #include "model/saga/saga_batch.h"
 
-/** Name of that deadline; names with this beginning are refused to scripts. */
+/** Name of the deadline for step timeouts. Scripts may not use its prefix. */
 #define SAGA_FLOW_DEADLINE DEADLINE_OF_HOST "step"
 
-/** Reads the steps of the batch's instances, which are loaded. */
+/** Reads the steps of the batch's instances, which must be loaded. */
 enum status saga_flow_load(struct saga_batch *batch, struct db *db,
                            struct diag *diag) MUST_CHECK;
-/** Queues what has changed of them, and tells the log what alarms. */
+/** Queues the changed steps and logs the alarms. */
 enum status saga_flow_save(struct saga_batch *batch, struct db *db, int64_t tag,
                            struct diag *diag) MUST_CHECK;
 
-/** A unit of work: one part of an event, for a saga that is there or is begun
- * by it. A repeated answer changes nothing, an answer to a saga that has ended
- * is still taken. FAILED as of saga_batch_call. */
+/**
+ * A unit of work: applies one part of an event to an existing saga, or starts
+ * one. A duplicate reply changes nothing, and a reply to an ended saga is still
+ * processed. FAILED as for saga_batch_call.
+ */
 enum status saga_flow_event(struct saga_batch *batch, size_t slot,
                             struct handler_call *call,
                             const struct handler_part *part,
                             struct failure *failure,
                             struct diag *diag) MUST_CHECK;
 
-/** A unit of work: the deadline of a saga that is there is due, or an operator
- * has made it so: `order` is its payload. */
+/**
+ * A unit of work: handles an existing saga's step deadline, which has expired
+ * or was made due by an operator. `order` is its payload.
+ */
 enum status saga_flow_deadline(struct saga_batch *batch, size_t slot,
                                struct handler_call *call, struct text order,
                                struct failure *failure,

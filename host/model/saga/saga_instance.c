@@ -17,7 +17,7 @@ static const struct db_column UPDATE[UPDATE_COLUMNS] = {
     {"version", DB_INT64, DB_GUARD}, /* as it was read */
 };
 
-/* Most sagas go on: their index is spared. */
+/* Only completion writes completed_at, so other updates spare its index. */
 static const struct db_column COMPLETE[COMPLETE_COLUMNS] = {
     {"id", DB_UUID, DB_KEY},         {"state_json", DB_TEXT, DB_SET},
     {"version", DB_INT64, DB_SET},   {"completed_at", DB_TIMESTAMP, DB_SET},
@@ -89,7 +89,7 @@ enum status saga_instances_load(const struct saga_instances *instances,
                         2, take_row, &load, diag);
 }
 
-/* Far from where counting up would end. */
+/* The top bits are cleared, so that incrementing cannot overflow. */
 int64_t saga_instance_version(const struct uuid *id)
 {
     uint64_t version = 0;
@@ -140,7 +140,7 @@ put_update(struct db_value *v, const struct saga_instance *row, bool completes)
     return v;
 }
 
-/* Those that complete now, or the others. */
+/* Updates the rows whose `completes` flag equals the argument. */
 static enum status update(const struct saga_instances *instances, struct db *db,
                           const struct saga_instance *const *rows, size_t count,
                           bool completes, int64_t tag, struct arena *arena,

@@ -18,29 +18,31 @@
 /** Bytes are borrowed. */
 struct saga_instance {
     struct text saga_id;
-    bool stored; /* it has a row; of one without, nothing below counts */
+    bool stored; /* it has a row; otherwise the fields below are unset */
     struct uuid id;
     int64_t version;
     struct text state; /* JSON */
     bool completed;
     int64_t completed_at; /* microseconds */
-    bool completes;       /* with the write to come */
+    bool completes;       /* the next write completes it */
 };
 
-/** The statements of one saga type; fields are for saga_instance.c. */
+/** The statements of one saga type. The fields are private. */
 struct saga_instances {
     struct text saga_type;
     struct db_table insert, update, complete;
     const struct db_sql *load;
 };
 
-/** All is borrowed and must outlive it. */
+/** All arguments are borrowed and must outlive `instances`. */
 void saga_instances_init(struct saga_instances *instances,
                          const char *saga_type, const struct names *names,
                          const struct catalog *catalog);
 
-/** Reads the rows of `count` distinct saga ids, which are set; the rest is
- * filled. Bytes go to `arena`. A constant number of round trips. */
+/**
+ * Fills `count` items, whose distinct saga ids the caller has set, in a
+ * constant number of round trips. Bytes go to `arena`.
+ */
 enum status saga_instances_load(const struct saga_instances *instances,
                                 struct db *db, struct saga_instance *items,
                                 size_t count, struct arena *arena,
@@ -49,10 +51,12 @@ enum status saga_instances_load(const struct saga_instances *instances,
 /** The first version of a new instance: the random part of its id. */
 int64_t saga_instance_version(const struct uuid *id);
 
-/** Queues the rows: new ones (UNIQUE when the saga has one already), or, with
- * the version that was read in `version`, those that are stored (CONFLICT when
- * a row is not as it was read), which get the next version. All bytes must live
- * until they are sent; memory for parameters comes from `arena`. */
+/**
+ * Queue new or stored rows. An insert fails with UNIQUE if the saga already has
+ * a row. An update increments `version`, and fails with CONFLICT if the stored
+ * version is not the one that was read. All bytes must live until they are
+ * sent. Parameters are allocated from `arena`.
+ */
 enum status saga_instances_insert(const struct saga_instances *instances,
                                   struct db *db,
                                   const struct saga_instance *const *rows,

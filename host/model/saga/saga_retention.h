@@ -1,7 +1,6 @@
 /*
- * Saga retention -- deletes sagas that were completed long ago, with their
- * deadlines and steps, in small batches. The caller owns the transaction and
- * says when.
+ * Saga retention -- deletes long-completed sagas with their deadlines and
+ * steps, in small batches. The caller owns the transaction and the schedule.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_RETENTION_H
 #define HOST_MODEL_SAGA_SAGA_RETENTION_H
@@ -10,9 +9,10 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** Deletes up to `limit` sagas of any type that were completed before
- * `before_us`, the oldest first; *count of them. CONFLICT when one is written
- * meanwhile. */
+/**
+ * Deletes up to `limit` sagas of any type that completed before `before_us`,
+ * oldest first, and sets *count. CONFLICT if one is written concurrently.
+ */
 enum status saga_retention_delete(struct db *db, const struct catalog *catalog,
                                   const struct names *names, int64_t before_us,
                                   size_t limit, size_t *count,

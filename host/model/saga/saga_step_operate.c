@@ -65,8 +65,8 @@ static void write_order(struct buffer *out, enum saga_step_order order,
     buffer_append_char(out, '}');
 }
 
-/* What the deleted row told of the chain that the saga is part of, as far as
- * the messages that it has staged still say it. */
+/* Recovers the correlation chain that the deleted deadline row held from the
+ * saga's staged messages, as far as possible. */
 static enum status write_chain(const struct operate_env *env,
                                const struct saga_step_subject *subject,
                                struct buffer *out, struct diag *diag)
@@ -113,7 +113,7 @@ static enum status make_deadline(const struct operate_env *env,
     return status;
 }
 
-/* Of a row that somebody has deleted by hand another is made: the order must
+/* Recreates the deadline row if it was deleted by hand, because the order must
  * reach the saga. */
 static enum status write_deadline(const struct operate_env *env,
                                   const struct saga_step_subject *subject,

@@ -1,8 +1,8 @@
 /*
- * Saga step operate -- what an operator sees of the steps of a saga and tells
- * it to do about what it awaits. The database's rows are all that is needed:
- * the order lies in the saga's deadline, which is made due, and whoever holds
- * the saga's partition carries it out, now or once a host runs.
+ * Saga step operate -- shows a saga's steps to an operator, and takes orders
+ * about the awaited step. It needs only the database: the order is stored in
+ * the saga's deadline, which is made due. The owner of the saga's partition
+ * carries it out, now or when a host next runs.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
@@ -10,19 +10,20 @@
 #include "consumer/operate/operate.h"
 #include "model/saga/saga_steps.h"
 
-/** Which saga. */
+/** Identifies a saga. */
 struct saga_step_subject {
     struct text saga_type;
     struct text saga_id;
 };
 
 enum saga_step_order {
-    SAGA_STEP_RETRY,   /* send what is awaited again now */
-    SAGA_STEP_CONFIRM, /* what is awaited of the step was done */
+    SAGA_STEP_RETRY,   /* resend the awaited command now */
+    SAGA_STEP_CONFIRM, /* treat the awaited command as done */
 };
 
-/** Reads the steps of a saga, none when it has none, in a transaction of its
- * own. Rows live in `arena`. */
+/**
+ * Reads a saga's steps, if any, in its own transaction. Rows live in `arena`.
+ */
 enum status saga_step_operate_read(const struct operate_env *env,
                                    const struct saga_step_subject *subject,
                                    struct arena *arena,
@@ -30,9 +31,9 @@ enum status saga_step_operate_read(const struct operate_env *env,
                                    struct diag *diag) MUST_CHECK;
 
 /**
- * Gives the order. `step` is needed to confirm. *awaited is the row it is about
- * (in `arena`). FAILED: there is no such saga with steps, or what it awaits is
- * nothing, or of another step.
+ * Stores an order. Confirming requires `step`. *awaited receives the affected
+ * row, in `arena`. FAILED if there is no such saga with steps, or if it awaits
+ * nothing or another step.
  */
 enum status saga_step_operate(const struct operate_env *env,
                               const struct saga_step_subject *subject,

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* What changes, behind what does not. */
+/* The columns that can be updated come first. */
 enum {
     COLUMN_ID,
     COLUMN_STATE,
@@ -242,7 +242,7 @@ static void fill_made(const struct saga_step_store *store,
     v[COLUMN_SENT_AT] = db_timestamp(row->sent_at);
 }
 
-/* What is to be written: rows that were made, and others. */
+/* The values to write for new and changed rows. */
 struct saving {
     struct db_value *made, *changed;
     size_t nmade, nchanged;

@@ -10,43 +10,49 @@
 #include "model/saga/saga_steps.h"
 #include "schema/names.h"
 
-/** The statements of one saga type; fields are for saga_step_store.c. */
+/** The statements of one saga type. The fields are private. */
 struct saga_step_store {
     struct text saga_type;
     struct db_table insert, update;
     const struct db_sql *load;
 };
 
-/** One instance's steps, and whose they are. */
+/** A saga id and the steps of its instance. */
 struct saga_step_owner {
     struct text saga_id;
     struct saga_steps *steps;
 };
 
-/** All is borrowed and must outlive it. */
+/** All arguments are borrowed and must outlive `store`. */
 void saga_step_store_init(struct saga_step_store *store, const char *saga_type,
                           const struct names *names,
                           const struct catalog *catalog);
 
-/** Fills the rows of `count` distinct instances, whose steps are empty but for
- * rules, instance and arena. A constant number of round trips. REFUSED: a row
- * awaits what is not declared. */
+/**
+ * Loads the rows of `count` distinct instances in a constant number of round
+ * trips. Their `steps` must have only rules, instance and arena set. REFUSED if
+ * a row awaits an undeclared step.
+ */
 enum status saga_step_store_load(const struct saga_step_store *store,
                                  struct db *db,
                                  const struct saga_step_owner *owners,
                                  size_t count, struct arena *arena,
                                  struct diag *diag) MUST_CHECK;
 
-/** Fills the rows of one saga for somebody who looks at them: `steps` is empty
- * but for the arena, and what is declared does not matter. */
+/**
+ * Loads one saga's rows for display, ignoring the declaration. `steps` must
+ * have only its arena set.
+ */
 enum status saga_step_store_read(struct db *db, const struct catalog *catalog,
                                  struct text saga_type, struct text saga_id,
                                  struct saga_steps *steps,
                                  struct diag *diag) MUST_CHECK;
 
-/** Queues the rows that were made or have changed, which get an id and the time
- * `now_us`. CONFLICT or UNIQUE when they are sent: another has written them.
- * `arena` holds what is queued. */
+/**
+ * Queues the new and changed rows, assigning ids and the time `now_us`. Sending
+ * returns CONFLICT or UNIQUE if another transaction wrote them. `arena` holds
+ * the queued data.
+ */
 enum status
 saga_step_store_save(const struct saga_step_store *store, struct db *db,
                      const struct saga_step_owner *owners, size_t count,

@@ -54,8 +54,8 @@ struct saga_step_row *saga_steps_awaited(const struct saga_steps *steps)
     return NULL;
 }
 
-/* The row of the step's newest round. Rows stand in the order that the steps
- * had when each was made, which another script may have changed. */
+/* The row of the step's newest round. Row order follows the step order at the
+ * time of creation, which a later script may have changed. */
 static struct saga_step_row *newest(const struct saga_steps *steps, size_t step)
 {
     struct saga_step_row *found = NULL;
@@ -74,13 +74,13 @@ static const struct saga_step_rule *rule_of(const struct saga_steps *steps,
     return &steps->rules[row->step];
 }
 
-/* The pivot or a later one: silence does not take it back. */
+/* The pivot or a later step, which a timeout does not compensate. */
 static bool is_pivotal(const struct saga_step_rule *rule)
 {
     return rule->pivot || rule->retriable;
 }
 
-/* Adds a row at the end. Rows move. */
+/* Appends a row. This may move the rows and invalidate pointers to them. */
 static struct saga_step_row *add_row(struct saga_steps *steps,
                                      const struct saga_step_row *row)
 {
@@ -105,7 +105,7 @@ static struct uuid make_id(struct saga_steps *steps, struct text step,
     return uuid_v5(&steps->instance, (struct text){name, (size_t)len});
 }
 
-/* --- what is to be done --------------------------------------------------- */
+/* --- actions -------------------------------------------------------------- */
 
 static void add_send(struct saga_steps *steps, struct saga_steps_turn *turn,
                      const struct saga_step_row *row, bool again)
@@ -131,8 +131,8 @@ static void add_alert(struct saga_steps *steps, struct saga_steps_turn *turn,
     };
 }
 
-/* Resends wait at least as long as an answer may take, and longer once the
- * policy's delays are longer. `resends` were made before. */
+/* Sets the deadline for the reply. After a resend, the wait is the longer of
+ * the timeout and the policy's delay. `resends` counts the earlier resends. */
 static void await(struct saga_steps *steps, struct saga_steps_turn *turn,
                   struct saga_step_row *row,
                   const struct saga_step_message *message, int resends)
@@ -153,7 +153,7 @@ static void await(struct saga_steps *steps, struct saga_steps_turn *turn,
     turn->deadline_at = row->deadline_at;
 }
 
-/* The row's answer is here, or is not waited for any more. */
+/* Stops waiting for the row's reply, and sets its state. */
 static void settle(struct saga_steps_turn *turn, struct saga_step_row *row,
                    enum saga_step_state state)
 {
@@ -165,7 +165,7 @@ static void settle(struct saga_steps_turn *turn, struct saga_step_row *row,
     turn->deadline_at = 0;
 }
 
-/* Sends a step's first command. True when its answer is awaited. */
+/* Sends a step's first command. Returns true if a reply is awaited. */
 static bool begin_step(struct saga_steps *steps, struct saga_steps_turn *turn,
                        size_t step)
 {
@@ -191,8 +191,8 @@ static bool begin_step(struct saga_steps *steps, struct saga_steps_turn *turn,
     return false;
 }
 
-/* Sends the commands from a step on, up to one whose answer is awaited. One
- * that was sent before, where another order was declared, is done. */
+/* Sends commands from `step` on, until one awaits a reply. A step that already
+ * has a row, from an earlier step order, counts as done. */
 static void go_on(struct saga_steps *steps, struct saga_steps_turn *turn,
                   size_t step)
 {
@@ -211,8 +211,8 @@ static bool is_to_be_undone(const struct saga_steps *steps,
            row->step != SAGA_STEP_GONE && rule_of(steps, row)->compensated;
 }
 
-/* Sends the next compensation, newest step first, unless one is under way; ends
- * the saga when none is left. */
+/* Sends the next compensation, latest step first, unless one is pending. Ends
+ * the saga if none is left. */
 static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
 {
     struct saga_step_row *row = NULL;
@@ -237,10 +237,10 @@ static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
     add_send(steps, turn, row, false);
 }
 
-/* --- answers -------------------------------------------------------------- */
+/* --- replies -------------------------------------------------------------- */
 
-/* A success that nobody awaits any more: a round of its own, under which the
- * receiver has answered no compensation yet. */
+/* Records a success that is no longer awaited as a new round. Its compensation
+ * then has an id that the receiver has not seen. */
 static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
                          const struct saga_step_row *before)
 {
@@ -346,8 +346,8 @@ static struct saga_step_row *undone_row(const struct saga_steps *steps,
                                                     : newest(steps, step);
 }
 
-/* Whether any row of the instance has sent under that id; `row` becomes the one
- * that has sent its compensation. */
+/* Whether any row has sent a message with this id. Sets *row if it was that
+ * row's compensation. */
 static bool knows(const struct saga_steps *steps, const struct uuid *id,
                   struct saga_step_row **row)
 {
@@ -378,7 +378,7 @@ void saga_steps_reply(struct saga_steps *steps,
     if (step == SAGA_STEP_GONE)
         return;
     if (reply->command_id != NULL && !knows(steps, reply->command_id, &named))
-        return; /* of another instance */
+        return; /* a reply for another instance */
     if (named == NULL && reply->cause != NULL)
         (void)knows(steps, reply->cause, &named);
     answer = answer_of(&steps->rules[step], reply->type);
@@ -416,7 +416,7 @@ bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
     return !retriable;
 }
 
-/* --- start, silence, operators -------------------------------------------- */
+/* --- start, timeouts and operator orders ---------------------------------- */
 
 void saga_steps_start(struct saga_steps *steps, struct saga_steps_turn *turn)
 {

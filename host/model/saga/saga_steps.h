@@ -1,12 +1,13 @@
 /*
- * Saga steps -- the state machine of an orchestrated saga (design 5): which
- * command goes out next, what a reply, silence or an operator's word means, and
- * what is undone in which order. It knows no database and no script: the caller
- * loads the rows, tells what has happened, and carries out the turn.
+ * Saga steps -- the state machine of an orchestrated saga. It decides which
+ * command is sent next, what a reply, a timeout or an operator's order means,
+ * and in which order steps are compensated. It uses no database and no script:
+ * the caller loads the rows, reports what happened, and carries out the
+ * resulting turn.
  *
- * Steps run one after the other, so at most one command or compensation awaits
- * an answer at any time, and one deadline is enough. Which way a saga goes is
- * not kept anywhere: its rows say it.
+ * Steps run in sequence, so at most one command or compensation awaits a reply,
+ * and one deadline is enough. The saga's direction is not stored; it follows
+ * from the rows.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_STEPS_H
 #define HOST_MODEL_SAGA_SAGA_STEPS_H
@@ -15,13 +16,13 @@
 #include "base/uuid.h"
 #include "consumer/store/policy.h"
 
-/** A command that is sent, and what answers it. */
+/** A command to send, and the replies that complete it. */
 struct saga_step_message {
     struct text to;        /* publisher */
     struct text aggregate; /* in place of `to`: the command runs locally */
     struct text command;   /* type of the message */
     const struct text *succeeds;
-    size_t nsucceeds; /* 0: it is done once it is staged */
+    size_t nsucceeds; /* 0: succeeds as soon as it is staged */
     int64_t timeout_us;
 };
 
@@ -29,7 +30,7 @@ struct saga_step_message {
 struct saga_step_rule {
     struct text name;
     bool pivot;     /* nothing is undone once it has succeeded */
-    bool retriable; /* behind the pivot: sent until it has succeeded */
+    bool retriable; /* after the pivot: resent until it succeeds */
     struct saga_step_message forward;
     const struct text *fails;
     size_t nfails;
@@ -39,37 +40,40 @@ struct saga_step_rule {
 
 enum saga_step_state {
     SAGA_STEP_SENT,
-    SAGA_STEP_OVERDUE, /* pivot or later: sent again, or declined so far */
+    SAGA_STEP_OVERDUE, /* pivot or later: resent, or declined so far */
     SAGA_STEP_SUCCEEDED,
-    SAGA_STEP_FAILED,       /* declined: nothing has happened */
-    SAGA_STEP_TIMED_OUT,    /* it may have happened */
+    SAGA_STEP_FAILED,       /* declined, so it had no effect */
+    SAGA_STEP_TIMED_OUT,    /* it may have had an effect */
     SAGA_STEP_COMPENSATING, /* the compensation was sent */
-    SAGA_STEP_STUCK,        /* and sent again too often */
+    SAGA_STEP_STUCK,        /* the compensation was resent too often */
     SAGA_STEP_COMPENSATED,
 };
 
 #define SAGA_STEP_STATES 8
 
-/** "SENT" ...: the column's text. */
+/** The text stored in the column: "SENT" ... */
 const char *saga_step_state_word(enum saga_step_state state);
-/** False when it is none of the words. */
+/** Returns false for an unknown word. */
 bool saga_step_state_parse(struct text word, enum saga_step_state *state);
 
-/** Place of a step that is not declared. */
+/** Index of a step that is not declared. */
 #define SAGA_STEP_GONE SIZE_MAX
 
-/** A row of SAGA_STEPS: one round of a step. Times are 0 where there is none.
- * A round after the first stands for a success that was no longer awaited. */
+/**
+ * A row of SAGA_STEPS: one round of a step. Unset times are 0. Each round after
+ * the first records a success that arrived when it was no longer awaited.
+ */
 struct saga_step_row {
     struct uuid id;
     struct text name;
-    size_t step; /* among the rules; SAGA_STEP_GONE: only of rows at rest */
-    int round;   /* from 1 */
+    /* index in the rules; SAGA_STEP_GONE only if nothing is awaited */
+    size_t step;
+    int round; /* from 1 */
     enum saga_step_state state;
     struct uuid command_id, compensation_id;
     bool has_compensation_id;
     int sends, compensation_sends;
-    struct text message; /* JSON of what awaits its answer, else NULL */
+    struct text message; /* JSON of the message awaiting a reply, or NULL */
     struct text reason;  /* why it failed, or NULL */
     int64_t deadline_at, sent_at, answered_at;
     int64_t compensation_sent_at, compensated_at;
@@ -80,16 +84,16 @@ struct saga_step_row {
 struct saga_steps {
     const struct saga_step_rule *rules;
     size_t nrules;
-    struct retry_policy retry; /* of resends */
+    struct retry_policy retry; /* for resends */
     struct uuid instance;
     bool ended; /* the instance is completed */
     struct arena *arena;
     int64_t now;
-    struct saga_step_row *rows; /* of a step: by round */
+    struct saga_step_row *rows; /* a step's rows are ordered by round */
     size_t nrows;
 };
 
-/** What goes out: under the row's command_id, or its compensation_id. */
+/** A message to send under the row's command_id or compensation_id. */
 struct saga_steps_send {
     size_t row;
     bool compensation;
@@ -97,10 +101,11 @@ struct saga_steps_send {
 };
 
 enum saga_steps_alarm {
-    SAGA_STEPS_SILENT,   /* no answer of the pivot or a later step: resent */
-    SAGA_STEPS_DECLINED, /* a step behind the pivot: to be resent */
-    SAGA_STEPS_STUCK,    /* resent as often as the policy says */
-    SAGA_STEPS_BEYOND,   /* the pivot has succeeded after all was undone */
+    SAGA_STEPS_SILENT, /* the pivot or a later step timed out; resent */
+    /* a step after the pivot was declined; will be resent */
+    SAGA_STEPS_DECLINED,
+    SAGA_STEPS_STUCK,    /* the policy's resends are used up */
+    SAGA_STEPS_BEYOND,   /* the pivot succeeded after compensation */
     SAGA_STEPS_REJECTED, /* a local compensation: to be retried */
 };
 
@@ -115,31 +120,36 @@ enum saga_steps_end {
     SAGA_STEPS_CANCELLED,
 };
 
-/** What is to be done. Rows are changed already; lists live in the arena. */
+/**
+ * The actions that the caller must take. The rows are already updated. Lists
+ * live in the arena.
+ */
 struct saga_steps_turn {
-    bool taken; /* false: nothing has changed, it was known or not expected */
+    bool taken; /* false: a duplicate or unexpected input changed nothing */
     struct saga_steps_send *sends; /* in this order */
     size_t nsends;
     struct saga_steps_alert *alerts;
     size_t nalerts;
     bool deadline_changed;
-    int64_t wait_us;     /* until the new one from now on */
-    int64_t deadline_at; /* the new one by `now`, 0: none is left */
+    int64_t wait_us;     /* delay until the new deadline */
+    int64_t deadline_at; /* `now` plus that delay; 0: no deadline */
     enum saga_steps_end end;
 };
 
 /** A message that may answer a command. */
 struct saga_steps_reply {
     struct text type;
-    /* what it says itself that it answers; NULL: nothing */
-    const struct uuid *command_id; /* of a command or compensation, for sure */
-    const struct uuid *cause;      /* perhaps of one */
+    /* the ids that the message refers to; each may be NULL */
+    const struct uuid *command_id; /* certainly a command or compensation */
+    const struct uuid *cause;      /* possibly one */
 };
 
-/** Sends the first command. Not taken when the saga has steps already. */
+/**
+ * Sends the first command. The turn is not taken if the saga already has steps.
+ */
 void saga_steps_start(struct saga_steps *steps, struct saga_steps_turn *turn);
 
-/** Takes a success, a refusal or a confirmation. */
+/** Handles a success, a refusal or the confirmation of a compensation. */
 void saga_steps_reply(struct saga_steps *steps,
                       const struct saga_steps_reply *reply,
                       struct saga_steps_turn *turn);
@@ -150,24 +160,24 @@ void saga_steps_reply(struct saga_steps *steps,
 bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
                         struct saga_steps_turn *turn);
 
-/** What is awaited has not come in time. */
+/** Handles the timeout of the awaited reply. */
 void saga_steps_overdue(struct saga_steps *steps, struct saga_steps_turn *turn);
 
-/** An operator has what is awaited sent again now. */
+/** Resends the awaited message now, on an operator's order. */
 void saga_steps_retry(struct saga_steps *steps, struct saga_steps_turn *turn);
 
-/** An operator says that what is awaited of the step was done. */
+/** Treats the step's awaited message as done, on an operator's order. */
 void saga_steps_confirm(struct saga_steps *steps, struct text name,
                         struct saga_steps_turn *turn);
 
-/** The row whose command or compensation awaits an answer, NULL: none. */
+/** The row whose command or compensation awaits a reply, or NULL. */
 struct saga_step_row *saga_steps_awaited(const struct saga_steps *steps);
 
-/** The step whose answer the type is, SAGA_STEP_GONE: of none. */
+/** The step that this event type replies to, or SAGA_STEP_GONE. */
 size_t saga_steps_of_type(const struct saga_step_rule *rules, size_t nrules,
                           struct text type);
 
-/** What the row sends, or has sent last. */
+/** The declared command or compensation that `send` refers to. */
 const struct saga_step_message *
 saga_steps_message(const struct saga_steps *steps,
                    const struct saga_steps_send *send);
