@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#define REP_MAX (INT32_MAX / 2) /* bytes a string.rep may make */
+#define REP_MAX (INT32_MAX / 2) /* longest result of string.rep, in bytes */
 
 int guarded_rawget(lua_State *L)
 {
@@ -31,7 +31,7 @@ int guarded_rawset(lua_State *L)
     return 1;
 }
 
-/* print(...): one line of the log, with where it was called. */
+/* print(...): writes one log line with the caller's location. */
 int guarded_print(lua_State *L)
 {
     const struct script_state *state = script_state_of(L);
@@ -116,7 +116,7 @@ int guarded_randomseed(lua_State *L)
                          "message, so that a replay gives the same numbers");
 }
 
-/* The library's own returns "" or fills the machine for a huge result. */
+/* For a huge result, the original returns "" or exhausts memory. */
 int guarded_rep(lua_State *L)
 {
     size_t len;
@@ -141,8 +141,8 @@ int guarded_rep(lua_State *L)
     return 1;
 }
 
-/* A sort may take longer than thousands of instructions, and its comparison
- * may sort. */
+/* Checks the limits first, because a sort can outlast thousands of instructions
+ * and its comparison function may sort recursively. */
 int guarded_sort(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);
@@ -157,8 +157,8 @@ int guarded_sort(lua_State *L)
     return 0;
 }
 
-/* Where a Lua stack is full no hook can run, so a script that recurses and
- * catches the overflow would never meet the deadline: pcall looks as well. */
+/* No hook can run while the Lua stack is full, so a script that keeps catching
+ * a stack overflow would never time out. pcall therefore checks too. */
 static int check_limits(lua_State *L)
 {
     limits_check(L);
@@ -166,8 +166,8 @@ static int check_limits(lua_State *L)
     return 0;
 }
 
-/* A message handler under the hook's own error would run without hooks, so
- * here it is called after the fact. */
+/* A message handler would run without hooks when the hook itself raises, so
+ * this xpcall calls the handler after unwinding. */
 static const char PROTECTED_CALLS[] =
     "local base_pcall, check_limits = ...\n"
     "local function pcall(...)\n"

@@ -8,18 +8,18 @@
 
 #include <lua.h>
 
-int guarded_rawget(lua_State *L); /* looks through locks */
+int guarded_rawget(lua_State *L); /* reads through locks */
 int guarded_rawset(lua_State *L); /* refuses locked tables */
-int guarded_random(lua_State *L); /* by script_state_seed */
+int guarded_random(lua_State *L); /* seeded by script_state_seed */
 int guarded_randomseed(lua_State *L);
-/** print; upvalue: the library's globals. */
+/** print. Its upvalue is the original globals table. */
 int guarded_print(lua_State *L);
-/** string.rep; upvalue: the library's. */
+/** string.rep. Its upvalue is the original function. */
 int guarded_rep(lua_State *L);
-/** table.sort; upvalue: the library's. */
+/** table.sort. Its upvalue is the original function. */
 int guarded_sort(lua_State *L);
 
-/** Pushes pcall and xpcall, made of the pcall in the globals at `hidden`. */
+/** Pushes pcall and xpcall, built on the pcall of the globals at `hidden`. */
 void guarded_push_calls(lua_State *L, int hidden);
 
 /** Makes the global tostring keep all digits of whole numbers. Call it before

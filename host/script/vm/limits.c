@@ -8,21 +8,22 @@
 #include <sys/resource.h>
 #include <time.h>
 
-/* Instructions between two looks at the clock. An instruction can be a copy of
- * megabytes, or one more level of C. */
+/* Instructions between clock checks. One instruction may copy megabytes or add
+ * a level to the C stack. */
 #define HOOK_COUNT 1000
-#define OWN_SOURCE "@moontide/" /* of the modules that the host brings */
-#define STACK_ROOM ((uintptr_t)4 << 20) /* of C, for nested calls, at most */
+#define OWN_SOURCE "@moontide/"         /* chunk prefix of built-in modules */
+#define STACK_ROOM ((uintptr_t)4 << 20) /* most C stack for nested calls */
 #define DEEP_TEXT  "C stack overflow (calls are nested too deeply)"
 
-#define STALL   (CLOCK_SECOND / 10)  /* shorter gaps are not looked into */
-#define CPU_AGE (CLOCK_SECOND / 100) /* of the processor time kept */
-/* A granted library can wait, too, and must not do so for ever. */
+#define STALL   (CLOCK_SECOND / 10)  /* shorter gaps are ignored */
+#define CPU_AGE (CLOCK_SECOND / 100) /* refresh interval of the CPU time */
+/* Limits the extensions, because a granted library can also wait without
+ * CPU. */
 #define STALLS_MAX 10
 
-/* Percent of what is in use that may be added before the next collection. The
- * heap of handlers is small and nearly all of it dies at once, so rarer
- * collections cost little memory and save a twentieth of the time. */
+/* The collector's pause, in percent of the memory in use. The handlers' heap is
+ * small and short-lived, so rarer collections cost little memory and save about
+ * 5% of the time. */
 #define PAUSE 400
 
 static void *counted(void *data, void *old, size_t had, size_t want)
@@ -109,7 +110,7 @@ void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
         if (!limits_frame_where(L, &frame, out))
             continue;
         if (lua_getstack(L, level + outer, &frame) == 0)
-            out[0] = '\0'; /* it has called the host */
+            out[0] = '\0'; /* this frame called the host */
         return;
     }
 }
@@ -131,7 +132,7 @@ static int64_t cpu_time(void)
     return (int64_t)used.tv_sec * CLOCK_SECOND + used.tv_nsec / 1000;
 }
 
-/* Costs a system call, so not at every look. */
+/* Reading the CPU time costs a system call, so it is cached. */
 static void note_cpu(struct limits *limits, int64_t now)
 {
     if (now - limits->cpu_seen < CPU_AGE)
@@ -140,8 +141,8 @@ static void note_cpu(struct limits *limits, int64_t now)
     limits->cpu_seen = now;
 }
 
-/* The processor time was read a little before the gap began, so that the
- * deadline rather moves too little. */
+/* Extends the deadline by an idle gap. The CPU time was read shortly before the
+ * gap began, so the extension errs on the short side. */
 static void check_clock(struct limits *limits, int64_t now)
 {
     int64_t gap = now - limits->seen;
@@ -180,7 +181,8 @@ static void hook(lua_State *L, lua_Debug *at)
     check_time(L, limits);
     if (limits_is_deep(limits)) {
         limits->deep = true;
-        /* a script that catches the error goes on at its own level only */
+        /* check every instruction, so that catching the error cannot go
+         * deeper */
         lua_sethook(L, hook, LUA_MASKCOUNT, 1);
         luaL_error(L, DEEP_TEXT);
     } else if (limits->deep) {
@@ -189,8 +191,8 @@ static void hook(lua_State *L, lua_Debug *at)
     }
 }
 
-/* What lies above the call on the stack, and what is called where the bound
- * is reached, need some as well. */
+/* Uses at most half of the stack. The rest is for the callers, and for the code
+ * that runs when the bound is reached. */
 static uintptr_t stack_room(void)
 {
     struct rlimit stack;

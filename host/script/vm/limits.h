@@ -1,18 +1,18 @@
 /*
- * Limits -- what stops a script that does not stop: a counting allocator with
- * an upper bound, and a deadline that is checked by a count hook and by long
- * loops in C. Both fail the running call, never the host.
+ * Limits -- bounds a script's memory and time. A counting allocator enforces
+ * the memory limit. A count hook and long C loops check the deadline. Both fail
+ * the running call, never the host.
  *
- * A process that was stopped, or whose machine was, did not run: such a gap
- * between two looks at the clock, in which no processor time was used and no
- * C function waited for the script (limits_spent), moves the deadline.
+ * Time in which the process or machine was suspended does not count. A gap
+ * between two clock checks extends the deadline if it used no CPU time and no C
+ * function was waiting for the script (limits_spent).
  *
- * LuaJIT does not count nested C calls, so the same hook watches how deep the
- * C stack is, and C functions that call back into a script ask as well.
+ * LuaJIT does not count nested C calls, so the hook also checks the depth of
+ * the C stack, as do C functions that call back into a script.
  *
- * The deadline is sticky: once it has passed every next instruction raises,
- * so a script cannot argue with it by pcall. Hooks do not run in compiled
- * code: with the JIT engine on only C functions notice the deadline.
+ * After the deadline, every instruction raises an error, so pcall cannot evade
+ * it. Hooks do not run in compiled code, so with the JIT on only C functions
+ * notice the deadline.
  */
 #ifndef HOST_SCRIPT_VM_LIMITS_H
 #define HOST_SCRIPT_VM_LIMITS_H
@@ -25,30 +25,30 @@
 
 #define LIMITS_TEXT_SIZE 160
 
-/** The part of a stack that belongs to what has called the host. */
+/** The stack levels that belong to the code that called the host. */
 struct limits_caller {
     lua_State *thread;
     int levels;
 };
 
-/** One per Lua state, first member of what the allocator's data points to. */
+/** One per Lua state. It is the first member of the allocator's user data. */
 struct limits {
-    int64_t time_us;       /* per outermost call */
-    size_t memory;         /* bytes */
-    size_t used;           /* bytes the state holds */
-    int64_t deadline;      /* clock_monotonic; INT64_MAX: no call runs */
-    bool expired;          /* the running call passed its deadline */
-    bool refused;          /* the allocator said no during the running call */
-    bool loads;            /* files are run that declare, and no handler yet */
-    bool deep;             /* the C stack passed its bound and is still there */
-    int64_t seen;          /* the last look at the clock */
-    int64_t cpu, cpu_seen; /* processor time, and when it was read */
-    int stalls;            /* gaps that moved the deadline of this call */
-    uintptr_t stack_room;  /* bytes of C stack that a call may take */
-    uintptr_t stack_bound; /* addresses below it are too deep; 0: none */
-    char where[LIMITS_TEXT_SIZE]; /* "file:line" that was running then */
-    struct limits_caller caller;  /* of a call inside of a call */
-    lua_Alloc allocate;           /* what really allocates */
+    int64_t time_us;  /* per outermost call */
+    size_t memory;    /* bytes */
+    size_t used;      /* bytes the state holds */
+    int64_t deadline; /* clock_monotonic; INT64_MAX: no call runs */
+    bool expired;     /* the running call passed its deadline */
+    bool refused;     /* an allocation was refused during the running call */
+    bool loads;       /* script files are being loaded; no handler runs */
+    bool deep;        /* the C stack is currently beyond its bound */
+    int64_t seen;     /* time of the last clock check */
+    int64_t cpu, cpu_seen;        /* CPU time, and when it was read */
+    int stalls;                   /* gaps that extended this call's deadline */
+    uintptr_t stack_room;         /* bytes of C stack that a call may take */
+    uintptr_t stack_bound;        /* addresses below it are too deep; 0: none */
+    char where[LIMITS_TEXT_SIZE]; /* "file:line" at which the deadline passed */
+    struct limits_caller caller;  /* set during a nested call */
+    lua_Alloc allocate;           /* the underlying allocator */
     void *allocate_data;
 };
 
@@ -61,42 +61,52 @@ static inline struct limits *limits_of(lua_State *L)
     return data;
 }
 
-/** Puts the counting allocator and the hook into a fresh state. */
+/** Installs the counting allocator and the hook in a new state. */
 void limits_install(lua_State *L, struct limits *limits);
-/** Takes both out again, so that lua_close frees as it allocated. */
+/** Removes both, so that lua_close frees with the original allocator. */
 void limits_remove(lua_State *L, const struct limits *limits);
 
-/** Before a call inside of a call: limits_where does not look at what is on the
- * stack by now. Gives what was so before, to be put back. */
+/**
+ * Call before a nested call, so that limits_where ignores the current frames.
+ * Returns the previous value, which the caller must restore.
+ */
 struct limits_caller limits_enter(lua_State *L);
 
 /** Starts the clock of an outermost call. */
 void limits_arm(struct limits *limits);
-/** Ends it; the flags stay readable until the next limits_arm. */
+/** Stops the clock. The flags stay readable until the next limits_arm. */
 void limits_disarm(lua_State *L, struct limits *limits);
 
-/** For loops in C, every few thousand steps: raises once time is over. */
+/**
+ * Raises an error after the deadline. C loops call it every few thousand steps.
+ */
 void limits_check(lua_State *L);
 
-/** After a C function that waited on behalf of the script (a database call):
- * that time counts, although no processor was used. */
+/**
+ * Call after a C function has waited for the script, as in a database call.
+ * That time counts against the limit although it used no CPU.
+ */
 void limits_spent(lua_State *L);
 
-/** "file:line" of the innermost frame that runs a file's code (not a chunk of
- * the host's own), "" when there is none. Allocates nothing. */
+/**
+ * "file:line" of the innermost frame in a script file, ignoring the host's own
+ * chunks, or "". Allocates nothing.
+ */
 void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE]);
-/** The same of one frame; false for any other code. */
+/** The same for one frame. Returns false if it is not in a script file. */
 bool limits_frame_where(lua_State *L, lua_Debug *frame,
                         char out[LIMITS_TEXT_SIZE]);
 
 /** For C functions that call back into a script: raises "C stack overflow"
  * when calls are nested too deeply. */
 void limits_check_stack(lua_State *L);
-/** The same as a question. */
+/** The same test, without raising an error. */
 bool limits_is_deep(const struct limits *limits);
 
-/** "handler ran longer than limits.time = 5s" and the like; "script ..." where
- * it is a file that is loaded. */
+/**
+ * Messages such as "handler ran longer than limits.time = 5s". They say
+ * "script" instead of "handler" while files are being loaded.
+ */
 void limits_time_text(const struct limits *limits, char out[LIMITS_TEXT_SIZE]);
 void limits_memory_text(const struct limits *limits,
                         char out[LIMITS_TEXT_SIZE]);

@@ -24,7 +24,7 @@ static int refuse_global(lua_State *L)
                       lua_tostring(L, 2));
 }
 
-/* (real, refuse) on the top becomes the lock. */
+/* Replaces (real, refuse) on top of the stack with the lock. */
 static void lock(lua_State *L)
 {
     lua_newtable(L); /* real, refuse, proxy */

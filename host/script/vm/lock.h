@@ -1,6 +1,6 @@
 /*
- * Lock -- tables that scripts can read and not change: an empty table stands
- * before the real one, passes reads on and refuses assignments.
+ * Lock -- read-only tables for scripts. An empty proxy table forwards reads to
+ * the real table and refuses assignments.
  */
 #ifndef HOST_SCRIPT_VM_LOCK_H
 #define HOST_SCRIPT_VM_LOCK_H
@@ -8,8 +8,10 @@
 #include <lua.h>
 #include <stdbool.h>
 
-/** Replaces the table on the top by its lock; `name` is for the message. From
- * protected code. */
+/**
+ * Replaces the table on top of the stack with its lock. `name` appears in the
+ * error message. Call from protected code.
+ */
 void lock_library(lua_State *L, const char *name);
 
 /** Locks each table inside the table on the top, except `config`. */
@@ -18,7 +20,9 @@ void lock_members(lua_State *L, const char *name);
 /** lock_library for the globals: "assignment to global 'x' (...)". */
 void lock_globals(lua_State *L);
 
-/** Pushes the real table when the value at `index` is a lock of it. */
+/**
+ * If the value at `index` is a lock, pushes the real table and returns true.
+ */
 bool lock_push_real(lua_State *L, int index);
 
 #endif

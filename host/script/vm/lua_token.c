@@ -4,8 +4,7 @@
 
 #include <stdint.h>
 
-/* --- characters, as LuaJIT classes them: bytes above 127 make names --------
- */
+/* --- characters; as in LuaJIT, bytes above 127 are letters ---------------- */
 
 static bool is_digit(int c)
 {
@@ -36,7 +35,7 @@ static bool is_space(int c)
     return c == ' ' || (c >= '\t' && c <= '\r');
 }
 
-/* The byte `ahead` of the current one, -1 behind the end. */
+/* The byte at offset `ahead` from the current one, or -1 past the end. */
 static int peek(const struct lua_lexer *lexer, size_t ahead)
 {
     if (lexer->source.len - lexer->at <= ahead)
@@ -44,7 +43,7 @@ static int peek(const struct lua_lexer *lexer, size_t ahead)
     return (unsigned char)lexer->source.data[lexer->at + ahead];
 }
 
-/* \n, \r, \r\n and \n\r are one end of a line each. */
+/* \n, \r, \r\n and \n\r each count as one line end. */
 static void skip_line_end(struct lua_lexer *lexer)
 {
     int first = peek(lexer, 0);
@@ -57,7 +56,7 @@ static void skip_line_end(struct lua_lexer *lexer)
 /* --- long brackets
  * ---------------------------------------------------------------- */
 
-/* The level of the long bracket that opens here, -1: none does. */
+/* The level of the long bracket that opens here, or -1. */
 static int long_level(const struct lua_lexer *lexer)
 {
     int level = 0;
@@ -79,7 +78,7 @@ static bool closes(const struct lua_lexer *lexer, int level)
     return true;
 }
 
-/* Reads a long bracket; its ends of lines count as \n. False: never closed. */
+/* Reads a long bracket, converting line ends to \n. False if unterminated. */
 static bool read_long(struct lua_lexer *lexer, int level, struct buffer *value)
 {
     lexer->at += (size_t)level + 2;
@@ -117,7 +116,7 @@ static void skip_comment(struct lua_lexer *lexer)
         lexer->at++;
 }
 
-/* A byte order mark and a first line for the shell, as the loader does. */
+/* Skips a byte order mark and a "#" first line, as the loader does. */
 static void skip_head(struct lua_lexer *lexer)
 {
     if (peek(lexer, 0) == 0xef && peek(lexer, 1) == 0xbb &&
@@ -150,8 +149,8 @@ static void skip_space(struct lua_lexer *lexer)
 /* --- strings
  * ---------------------------------------------------------------------- */
 
-/* \xXX, \u{...} and \ddd; false: none of these is well-formed here. The
- * backslash is passed already. */
+/* These read \xXX, \u{...} and \ddd after the backslash. They return false if
+ * the escape is malformed. */
 static bool read_hex(struct lua_lexer *lexer)
 {
     int high = hex_value(peek(lexer, 1));
@@ -263,8 +262,7 @@ static bool read_string(struct lua_lexer *lexer)
 /* --- tokens
  * ----------------------------------------------------------------------- */
 
-/* All that may belong to a number, as LuaJIT takes it together: 1e-5, 0x1p+3,
- * 1LL, 0xffULL, 3i. */
+/* Skips a number as LuaJIT delimits it: 1e-5, 0x1p+3, 1LL, 0xffULL, 3i. */
 static void skip_number(struct lua_lexer *lexer)
 {
     int exponent = 'e';

@@ -1,9 +1,9 @@
 /*
- * Lua token -- reads Lua text token by token, as LuaJIT does: without white
- * space and comments, with the values of strings instead of their spelling.
+ * Lua token -- tokenizes Lua source as LuaJIT does. It drops white space and
+ * comments, and gives the value of a string instead of its spelling.
  *
- * Never fails: what is no Lua comes as LUA_TOKEN_OTHER, a byte or an unended
- * string at a time, so that any bytes have one sequence of tokens.
+ * It never fails. An invalid byte or an unterminated string becomes one
+ * LUA_TOKEN_OTHER, so every input has exactly one token sequence.
  */
 #ifndef HOST_SCRIPT_VM_LUA_TOKEN_H
 #define HOST_SCRIPT_VM_LUA_TOKEN_H
@@ -21,22 +21,22 @@ enum lua_token_kind {
 
 struct lua_token {
     enum lua_token_kind kind;
-    /** The text, or the value of a string; until the next token is read. */
+    /** The text, or a string's value. Valid until the next token is read. */
     struct text text;
     int line;    /* where it begins */
-    size_t from; /* its place in the source: bytes from..to-1 */
+    size_t from; /* byte range in the source: from..to-1 */
     size_t to;
 };
 
-/** Begins as {.source = text, .line = 1}; lua_lexer_free. */
+/** Initialize as {.source = text, .line = 1}, and free with lua_lexer_free. */
 struct lua_lexer {
     struct text source; /* borrowed */
     size_t at;
     int line;
-    struct buffer value; /* of the string in hand */
+    struct buffer value; /* value of the current string */
 };
 
-/** Reads the next token; END at the end, again and again. */
+/** Reads the next token. At the end, every call gives END. */
 void lua_token_next(struct lua_lexer *lexer, struct lua_token *token);
 void lua_lexer_free(struct lua_lexer *lexer);
 

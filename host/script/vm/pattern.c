@@ -47,7 +47,7 @@ static struct text check_text(lua_State *L, int arg)
     return t;
 }
 
-/* Where a search starts: the third argument, as an offset. */
+/* Converts the third argument to the offset at which the search starts. */
 static size_t check_init(lua_State *L, size_t len)
 {
     lua_Number init = luaL_optnumber(L, 3, 1);
@@ -124,7 +124,7 @@ int pattern_match(lua_State *L)
     return search(L, false);
 }
 
-/* Upvalues: subject, pattern, offset to go on from. */
+/* Upvalues: subject, pattern and the offset of the next search. */
 static int gmatch_next(lua_State *L)
 {
     struct text subject;

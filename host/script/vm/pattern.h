@@ -1,10 +1,10 @@
 /*
- * Pattern -- find, match, gmatch and gsub of Lua 5.1 with a deadline. The
- * library's own run in C for as long as a bad pattern makes them, where no
- * hook can stop them; these look at the clock every few thousand steps.
+ * Pattern -- Lua 5.1's find, match, gmatch and gsub with a deadline. A bad
+ * pattern keeps the originals in C code, where no hook can stop them. These
+ * versions check the clock every few thousand steps.
  *
- * Differences: NUL is an ordinary byte in a pattern, and a '%' that ends a
- * replacement is an error.
+ * Two differences: NUL is an ordinary byte in a pattern, and a '%' at the end
+ * of a replacement is an error.
  */
 #ifndef HOST_SCRIPT_VM_PATTERN_H
 #define HOST_SCRIPT_VM_PATTERN_H

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define DEPTH_MAX     200  /* nested matches: bounds the C stack */
-#define STEPS_A_CHECK 4096 /* steps between two looks at the clock */
+#define STEPS_A_CHECK 4096 /* steps between clock checks */
 
 static const char *match_here(struct pattern_match *m, const char *s,
                               const char *p);
@@ -32,7 +32,7 @@ static int to_lower(int c)
     return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
 }
 
-/* Is `c` of the class %class? The bytes are those of ASCII in any locale. */
+/* Is `c` in %class? Classes are ASCII, whatever the locale. */
 static bool in_class(int c, int class)
 {
     bool is;
@@ -175,7 +175,7 @@ static const char *match_balance(struct pattern_match *m, const char *s,
     return NULL;
 }
 
-/* item* and item+: as many as there are, then fewer. */
+/* item* and item+: greedy, then backtracking. */
 static const char *match_most(struct pattern_match *m, const char *s,
                               const char *p, const char *end)
 {
@@ -240,7 +240,7 @@ static const char *close_capture(struct pattern_match *m, const char *s,
     return rest;
 }
 
-/* %1 to %9: what the capture held, once more. */
+/* %1 to %9: matches the text of an earlier capture. */
 static const char *match_capture(struct pattern_match *m, const char *s,
                                  char digit)
 {
@@ -250,7 +250,7 @@ static const char *match_capture(struct pattern_match *m, const char *s,
     if (index < 0 || index >= m->count ||
         m->captures[index].len == PATTERN_OPEN)
         luaL_error(m->L, "invalid capture index");
-    /* a position capture never matches: its length is out of reach */
+    /* a position capture never matches, because its length wraps around */
     len = (size_t)m->captures[index].len;
     if ((size_t)(m->end - s) < len ||
         memcmp(m->captures[index].start, s, len) != 0)
@@ -267,8 +267,8 @@ static bool at_frontier(struct pattern_match *m, const char *s, const char *p,
     return !in_set(before, p, end - 1) && in_set(here, p, end - 1);
 }
 
-/* An item with its quantifier. Sets *s and *p to go on, or returns the final
- * verdict by *done. */
+/* Matches one item with its quantifier. Either advances *s and *p, or sets
+ * *done and returns the final result. */
 static const char *match_item(struct pattern_match *m, const char **s,
                               const char **p, bool *done)
 {

@@ -13,8 +13,8 @@
 
 #define PATTERN_CAPTURES_MAX 32
 
-#define PATTERN_OPEN     (-1) /* a capture whose end is not reached */
-#define PATTERN_POSITION (-2) /* a capture of a place: () */
+#define PATTERN_OPEN     (-1) /* a capture that is not yet closed */
+#define PATTERN_POSITION (-2) /* a position capture: () */
 
 struct pattern_match {
     lua_State *L;
@@ -34,8 +34,10 @@ struct pattern_match {
 void pattern_match_init(struct pattern_match *m, lua_State *L,
                         struct text subject, struct text pattern);
 
-/** The end of the match of the pattern from `p` at `s`; NULL if there is
- * none. Starts with no captures. */
+/**
+ * Matches the pattern from `p` at `s`, starting with no captures. Returns the
+ * end of the match, or NULL.
+ */
 const char *pattern_match_at(struct pattern_match *m, const char *s,
                              const char *p);
 

@@ -1,7 +1,7 @@
 /*
- * Require -- what `require` means to a script: the modules compiled into the
- * program, the libraries it sees anyway, cjson, and files below the scripts
- * folder and the application's folder. Each is loaded once per state.
+ * Require -- the scripts' `require`. It finds built-in modules, the visible
+ * standard libraries, cjson, and files under the scripts or application folder.
+ * Each module is loaded once per state.
  */
 #ifndef HOST_SCRIPT_VM_REQUIRE_H
 #define HOST_SCRIPT_VM_REQUIRE_H
@@ -10,13 +10,12 @@
 
 #include <limits.h>
 
-#define REQUIRE_SOURCE_LIMIT ((size_t)16 << 20) /* bytes of one file */
+#define REQUIRE_SOURCE_LIMIT ((size_t)16 << 20) /* bytes per file */
 
 /** require(name) */
 int require_module(lua_State *L);
 
-/** The file of the application that require(name) would load; false when that
- * is no file of it. */
+/** Finds the application file that require(name) would load; false if none. */
 bool require_find(const struct script_state *state, const char *name,
                   char path[PATH_MAX]);
 

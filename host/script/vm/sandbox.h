@@ -1,20 +1,21 @@
 /*
- * Sandbox -- the globals that scripts see: an allow-list of the Lua library
- * with the parts replaced that would hang, leak or differ from run to run.
- * It protects from accidents; it is no wall against hostile code.
+ * Sandbox -- the globals that scripts see: an allow-list of the Lua library,
+ * with replacements for functions that could hang, leak or vary between runs.
+ * It guards against accidents, not against hostile code.
  */
 #ifndef HOST_SCRIPT_VM_SANDBOX_H
 #define HOST_SCRIPT_VM_SANDBOX_H
 
 #include "script/vm/state.h"
 
-/** CONFIG: a name that cannot be granted, with the nearest that can. */
+/** CONFIG, suggesting the nearest valid name, if a name cannot be granted. */
 enum status sandbox_check_grants(const char *const *grants,
                                  struct diag *diag) MUST_CHECK;
 
-/** Opens the libraries and makes the locked environment the globals of a
- * fresh state; `jit`: the compiler, too, which is on then. From protected
- * code. */
+/**
+ * Opens the libraries and installs the locked environment as the globals of a
+ * new state. `jit` also turns the compiler on. Call from protected code.
+ */
 void sandbox_open(lua_State *L, const char *const *grants, bool jit);
 
 #endif

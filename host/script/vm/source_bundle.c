@@ -3,9 +3,10 @@
 #include "script/vm/source_set_parts.h"
 
 /*
- * MAGIC, files (count, each: flags, name, content, count of names it requires,
- * each), names of require (count, each: name, number of the file from 1, or 0).
- * Counts, numbers and lengths have 4 bytes, little-endian.
+ * Format: MAGIC, the files, then the modules. Each list starts with its count.
+ * A file has flags, a name, its content and the list of names that it requires.
+ * A module has a name and a file number (from 1, or 0 for none). Numbers and
+ * lengths take 4 bytes, little-endian.
  */
 #define MAGIC TEXT_LITERAL("MTB1")
 
@@ -86,7 +87,7 @@ void source_bundle_write(const struct source_set *set, struct buffer *out)
  * --------------------------------------------------------------------------
  */
 
-/* What is left. A read past its end makes it bad, and gives nothing. */
+/* The unread bytes. Reading past the end sets `bad` and returns nothing. */
 struct cursor {
     struct text left;
     bool bad;
@@ -150,7 +151,7 @@ static struct source_file *read_file(struct cursor *cursor,
     else
         source_set_add(set, chunk, NULL, content);
     file = set->files;
-    cursor->bad = strcmp(file->chunk, chunk) != 0; /* a name comes once */
+    cursor->bad = strcmp(file->chunk, chunk) != 0; /* names must be unique */
     file->declares = (flags & FILE_DECLARES) != 0;
     file->late = (flags & FILE_LATE) != 0;
     for (size_t i = 0; i < count && !cursor->bad; i++) {

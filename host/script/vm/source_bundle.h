@@ -1,9 +1,7 @@
 /*
- * Source bundle -- a source set as bytes, so that several processes load the
- * very same files, whatever has become of them on the disk since: who checks
- * them writes one, and the workers load from it.
- *
- * A script may have had a hand in those bytes, so reading trusts no length.
+ * Source bundle -- a serialized source set. The checking process writes it and
+ * the workers load it, so all run the same files even if the disk has changed.
+ * A script could have tampered with the bytes, so the reader trusts no length.
  */
 #ifndef HOST_SCRIPT_VM_SOURCE_BUNDLE_H
 #define HOST_SCRIPT_VM_SOURCE_BUNDLE_H
@@ -14,8 +12,10 @@
 /** Appends a sealed set. */
 void source_bundle_write(const struct source_set *set, struct buffer *out);
 
-/** The sealed set that was written; source_set_free is owed when it returns
- * OK. Everything is copied. INVALID: the bytes are no bundle. */
+/**
+ * Reads a bundle into a new sealed set, copying everything. On OK, the caller
+ * must call source_set_free. INVALID if the bytes are malformed.
+ */
 enum status source_bundle_read(struct text bytes, struct source_set **set,
                                struct diag *diag) MUST_CHECK;
 

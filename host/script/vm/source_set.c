@@ -65,7 +65,7 @@ static void want(struct source_set *set, struct source_file *file,
 
     while (wanted != NULL && !text_equal(text_of(wanted->module), module))
         wanted = wanted->next;
-    /* what no file can have as its name is wanted in vain */
+    /* ignore duplicates, and names that no file can have */
     if (wanted != NULL || module.len == 0 ||
         memchr(module.data, '\0', module.len) != NULL)
         return;
@@ -263,10 +263,10 @@ void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1])
     digest_end(&digest, out);
 }
 
-/* --- a file with all that it requires
- * -------------------------------------------------- */
+/* --- a file and its dependencies ------------------------------------------ */
 
-/* The module's record; a file that nobody has required yet is read. */
+/* Returns the module's record, reading its file if it has not been required
+ * yet. */
 static const struct module *module_of(struct source_set *set,
                                       const struct script_state *state,
                                       const char *name)
@@ -293,7 +293,7 @@ static const struct module *module_of(struct source_set *set,
 }
 
 struct reached {
-    const struct module **modules; /* that have a file */
+    const struct module **modules; /* those that have a file */
     size_t count, capacity;
 };
 
@@ -328,7 +328,7 @@ void source_set_seal(struct source_set *set, const struct script_state *state)
 {
     const struct source_file *first, *done = NULL;
 
-    /* files that are read meanwhile come before those that were there */
+    /* files read during a pass are prepended, so repeat for them */
     do {
         first = set->files;
         for (const struct source_file *f = first; f != done; f = f->next)

@@ -1,14 +1,13 @@
 /*
- * Source set -- the files that one load of an application has read: their
- * bytes, which are its version, and their tokens: which file requires which,
- * and a digest of a file with all that it requires. For that digest comments,
- * white space, the place of the application's folder and the order of loading
- * do not count.
+ * Source set -- the files that one load of an application has read. Their bytes
+ * define the version. Their tokens show which file requires which, and give a
+ * digest of a file with its dependencies. That digest ignores comments, white
+ * space, the application's location and the load order.
  *
- * Lives as long as the script (state->sources) and is told by the loader and
- * by require; once it is sealed, require reads from it and never from the
- * disk, so that what a handler requires late is of the version that runs.
- * Never raises.
+ * The loader and `require` fill the set, which lives as long as the script
+ * (state->sources). Once it is sealed, `require` reads from it instead of the
+ * disk, so a late `require` in a handler gets the running version. These
+ * functions never raise a Lua error.
  */
 #ifndef HOST_SCRIPT_VM_SOURCE_SET_H
 #define HOST_SCRIPT_VM_SOURCE_SET_H
@@ -23,37 +22,49 @@ struct source_set; /* script/vm/source_set.c */
 struct source_set *source_set_new(void);
 void source_set_free(struct source_set *set); /* NULL is allowed */
 
-/** A file that was read: its chunk name ("handlers/x.lua"), and the name it
- * is required by (NULL: it is a file of declarations). Everything is copied. */
+/**
+ * Adds a copy of a file with its chunk name ("handlers/x.lua") and its module
+ * name, which is NULL for a file of declarations.
+ */
 void source_set_add(struct source_set *set, const char *chunk,
                     const char *module, struct text source);
 
-/** A file that was read and is no Lua (tables = "sql/x.sql"): it counts for the
- * version only. */
+/**
+ * Adds a file that is not Lua (tables = "sql/x.sql"). It affects only the
+ * version.
+ */
 void source_set_add_other(struct source_set *set, const char *path,
                           struct text content);
 
-/** The file `chunk` has asked for `module`, by a name of any origin. */
+/**
+ * Records that the file `chunk` required `module`, by a literal or computed
+ * name.
+ */
 void source_set_require(struct source_set *set, const char *chunk,
                         const char *module);
 
-/** The text of a file that was read, TEXT_NONE for another. */
+/** The text of a file in the set, or TEXT_NONE. */
 struct text source_set_text(const struct source_set *set, const char *chunk);
 
-/** Reads what is required by a name in the text and was not read yet, and
- * takes no more from then on. */
+/**
+ * Reads the files that are required by a literal name but not yet loaded, and
+ * then closes the set to additions.
+ */
 void source_set_seal(struct source_set *set, const struct script_state *state);
-/** File number `n` of those that sealing has read: nobody has compiled them
- * yet. False: there are no more. */
+/**
+ * Gets the nth file that sealing read; these are not compiled yet. Returns
+ * false past the end.
+ */
 bool source_set_late(const struct source_set *set, size_t n, const char **chunk,
                      struct text *source);
-/** Number `n` of the files of declarations, as they are sorted. */
+/** Gets the nth file of declarations, in sorted order. */
 bool source_set_declaring(const struct source_set *set, size_t n,
                           const char **chunk, struct text *source);
 bool source_set_is_sealed(const struct source_set *set);
 
-/** What require(module) loads, as it was read; false when no file that was
- * read is required by this name. */
+/**
+ * Gets the stored source that require(module) loads; false if there is none.
+ */
 bool source_set_module(const struct source_set *set, const char *module,
                        const char **chunk, struct text *source);
 
@@ -71,10 +82,10 @@ const struct source_digest *source_set_files(struct source_set *set,
 void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1]);
 
 /**
- * The digest of the file's tokens and of those of every file it requires, by
- * the module's name, transitively. What is required in a function that was
- * not called yet counts if its name stands in the text; such a file is read
- * now. Modules of the host and of libraries do not count.
+ * The digest of the tokens of a file and of all files that it requires,
+ * transitively and by module name. A `require` that has not run yet counts if
+ * its name is a literal, and that file is read now. Built-in modules and
+ * libraries do not count.
  */
 void source_set_digest(struct source_set *set, const struct script_state *state,
                        const char *chunk, char out[DIGEST_LEN + 1]);

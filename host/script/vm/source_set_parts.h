@@ -1,6 +1,6 @@
 /*
- * Source set parts -- what source_set.c and source_bundle.c share: the files of
- * one load and who requires which. Nobody else includes this.
+ * Source set parts -- the private structures of source_set.c and
+ * source_bundle.c: the files of one load and their dependencies.
  */
 #ifndef HOST_SCRIPT_VM_SOURCE_SET_PARTS_H
 #define HOST_SCRIPT_VM_SOURCE_SET_PARTS_H
@@ -17,18 +17,18 @@ struct wanted {
 struct source_file {
     const char *chunk;
     struct text text;
-    bool declares;               /* lies in the scripts folder itself */
-    bool other;                  /* no Lua */
-    bool late;                   /* named in a text, required by nobody yet */
+    bool declares; /* directly in the scripts folder */
+    bool other;    /* not Lua */
+    bool late;     /* named in source text, but not yet required */
     char digest[DIGEST_LEN + 1]; /* of the tokens */
     struct wanted *wanted;
     struct source_file *next;
 };
 
-/* What a name of require stands for. */
+/* Maps a name given to `require` to its file. */
 struct module {
     const char *name;
-    struct source_file *file; /* NULL: none of the application */
+    struct source_file *file; /* NULL if not an application file */
     struct module *next;
 };
 
@@ -37,11 +37,11 @@ struct source_set {
     struct source_file *files;
     struct module *modules;
     bool sealed;
-    struct source_digest *digests; /* made when asked for */
+    struct source_digest *digests; /* computed on demand */
     size_t ndigests;
 };
 
-/** The module's record, made where it is missing. */
+/** Returns the module's record, creating it if needed. */
 struct module *source_set_add_module(struct source_set *set, const char *name,
                                      struct source_file *file);
 

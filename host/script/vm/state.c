@@ -56,8 +56,8 @@ static enum status find_folders(struct script_state *state,
     return real_folder(path, "scripts folder", &state->scripts, diag);
 }
 
-/* Compiled code is written and then made executable. Where that is forbidden
- * the engine would end the whole process, in the middle of some handler. */
+/* Checks that memory can be made executable. Otherwise LuaJIT would abort the
+ * process in the middle of a handler. */
 static enum status check_jit(struct diag *diag)
 {
     const size_t size = 4096;
