@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Addresses that name entries of the registry. */
+/* Their addresses are registry keys. */
 static const char MAKER_KEY, READER_KEY, FFI_KEY;
 
-/* The LL suffix makes LuaJIT load its ffi library by itself; nothing but the
- * arithmetic of cdata is used of it. */
+/* The LL suffix makes LuaJIT load its ffi library. Only its cdata arithmetic is
+ * used. */
 static const char HELPERS[] =
     "local tostring = tostring\n"
     "return function(high, low) return high * 4294967296LL + low end,\n"
@@ -61,8 +61,7 @@ void int64_push(lua_State *L, int64_t value)
     lua_call(L, 2, 1);
 }
 
-/* tostring gives "123LL" or "123ULL" for integers and nothing of the kind for
- * any other cdata. */
+/* tostring gives "123LL" or "123ULL" only for integer cdata. */
 static enum int64_kind read_cdata(lua_State *L, int index, int64_t *value)
 {
     enum int64_kind kind = INT64_NOT;

@@ -1,9 +1,8 @@
 /*
- * int64 -- 64-bit integers of JSON and SQL as Lua values, exact.
- *
- * Up to 2^53 they are numbers; beyond it they are LuaJIT's int64 cdata, which
- * LuaJIT's C interface can neither make nor read, so a state keeps two small
- * functions for it. The ffi library itself stays out of reach of scripts.
+ * int64 -- exact Lua values for the 64-bit integers of JSON and SQL. Up to 2^53
+ * they are numbers, and beyond that int64 cdata. LuaJIT's C API can neither
+ * create nor read cdata, so each state keeps two small Lua helpers. Scripts
+ * still have no access to the ffi library.
  */
 #ifndef HOST_SCRIPT_VALUE_INT64_H
 #define HOST_SCRIPT_VALUE_INT64_H
@@ -17,21 +16,25 @@
 /** lua_type() of cdata; lua.h has no name for it. */
 #define INT64_CDATA 10
 
-/** Prepares a state whose base library is open. From protected code. */
+/** Prepares a state whose base library is open. Call from protected code. */
 void int64_register(lua_State *L);
 
-/** Pushes a number up to 2^53, int64 cdata beyond. May raise a memory error
- * (and what the count hook raises). */
+/**
+ * Pushes a number up to 2^53, and int64 cdata beyond. May raise a memory error
+ * or an error from the count hook.
+ */
 void int64_push(lua_State *L, int64_t value);
 
 enum int64_kind {
-    INT64_NOT,   /* no integer at all */
+    INT64_NOT,   /* not an integer */
     INT64_VALUE, /* *value holds it */
     INT64_RANGE, /* a uint64 beyond int64, or a double beyond 2^53 */
 };
 
-/** Reads an integral number or an int64 or uint64 cdata. May raise as above
- * for cdata only. */
+/**
+ * Reads an integral number, or int64 or uint64 cdata. Only cdata may raise the
+ * errors of int64_push.
+ */
 enum int64_kind int64_read(lua_State *L, int index, int64_t *value);
 
 #endif

@@ -40,7 +40,7 @@ int json_codec_list_length(lua_State *L, int index)
     return last;
 }
 
-/* The table at index 1, or a new one there. */
+/* Leaves only the table argument on the stack, creating one if it is nil. */
 static void take_table(lua_State *L)
 {
     if (lua_isnoneornil(L, 1)) {

@@ -1,16 +1,20 @@
 /*
- * JSON codec -- JSON text to Lua values and back, exact (design 12, J1 to J6).
+ * JSON codec -- exact conversion between JSON text and Lua values.
  *
- * Decode: objects and arrays are tables; arrays carry the array metatable, so
- * [] stays []; null is moontide.null (the NULL light userdata, as in cjson);
- * integers beyond 2^53 are int64 cdata and beyond 64 bits an error; everything
- * else numeric is a double, -0 included. A repeated name: the last one counts.
- * Encode: keys sorted by bytes; a table with the array metatable is an array,
- * so is an untagged one with keys 1..n, n > 0; an untagged empty table is {}.
- * Any other metatable is refused: what it does would be gone.
- * Doubles take the first of 15, 16 or 17 digits that reads back the same,
- * whatever the locale; one beyond 2^53 keeps a fraction or exponent, so that it
- * stays a double. Errors name the path, counted from 1: payload.items[3].price.
+ * Decoding: objects and arrays become tables. Arrays get the array metatable,
+ * so [] stays []. null is moontide.null (the NULL light userdata, as in cjson).
+ * Integers beyond 2^53 become int64 cdata, and beyond 64 bits are an error.
+ * Other numbers are doubles, including -0. If a name repeats, the last value
+ * wins.
+ *
+ * Encoding: keys are sorted bytewise. A table is an array if it has the array
+ * metatable, or is untagged with keys 1..n, n > 0. An untagged empty table is
+ * {}. Other metatables are refused, because their behaviour would be lost. A
+ * double uses the fewest of 15, 16 or 17 digits that read back exactly, in any
+ * locale. Beyond 2^53 it keeps a fraction or exponent, so that it stays a
+ * double.
+ *
+ * Errors name the path, with indexes from 1: payload.items[3].price.
  */
 #ifndef HOST_SCRIPT_VALUE_JSON_CODEC_H
 #define HOST_SCRIPT_VALUE_JSON_CODEC_H
@@ -21,26 +25,33 @@
 
 #include <lua.h>
 
-/** Makes the metatables of a state whose base library is open; call once,
- * before anything else, from protected code. */
+/**
+ * Creates the metatables in a state whose base library is open. Call it once,
+ * first, from protected code.
+ */
 void json_codec_register(lua_State *L);
 
-/** Pushes the value of checked or unchecked text. INVALID (nothing pushed)
- * says why and where; `root` starts the path ("payload", "state"). May raise
- * only a memory error or what the count hook raises. */
+/**
+ * Pushes the value of JSON text, which need not be validated. INVALID says why
+ * and where, and pushes nothing. `root` starts the error's path ("payload",
+ * "state"). Raises only a memory error or an error from the count hook.
+ */
 enum status json_codec_decode(lua_State *L, struct text json, const char *root,
                               struct diag *diag) MUST_CHECK;
 
-/** Appends the value at `index` as JSON. `root` starts the path of errors
- * ("payload", "state"). INVALID names the path; `out` is as before then. May
- * raise what json_codec_decode may, owns nothing when it does, and has then
- * appended a part. */
+/**
+ * Appends the value at `index` as JSON. INVALID names the path, starting with
+ * `root`, and leaves `out` unchanged. It may raise like json_codec_decode; it
+ * then leaks nothing, but `out` may hold partial text.
+ */
 enum status json_codec_encode(lua_State *L, int index, const char *root,
                               struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/** The same of a tree: a table that is reached twice is refused, too. JSON
- * would make two tables of it, so what a script sees would differ by whether
- * the value has been written and read in between. */
+/**
+ * The same, but also refuses a table that is reached twice. JSON would turn it
+ * into two tables, so a script's behaviour would depend on whether the value
+ * had been stored and reloaded.
+ */
 enum status json_codec_encode_tree(lua_State *L, int index, const char *root,
                                    struct buffer *out,
                                    struct diag *diag) MUST_CHECK;
@@ -49,7 +60,7 @@ enum status json_codec_encode_tree(lua_State *L, int index, const char *root,
  * -1 for any other value. An empty table is a list unless tagged otherwise. */
 int json_codec_list_length(lua_State *L, int index);
 
-/* Functions of the Lua side. Each raises on bad input. */
+/* Functions for Lua code. Each raises an error on bad input. */
 
 /** moontide.array(t): tags t (or a new table) as an array. */
 int json_codec_array(lua_State *L);

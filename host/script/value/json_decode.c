@@ -11,11 +11,11 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define SCRATCH_SIZE 256 /* decoded strings up to here live on the C stack */
+#define SCRATCH_SIZE 256 /* longest string decoded on the C stack */
 #define NUMBER_SIZE  64
-#define FIRST_SIZE   4  /* slots of a nested object's table */
-#define ROOT_SIZE    32 /* at most, of the outermost one */
-#define MEMBER_BYTES 22 /* a usual member's length, for a first guess */
+#define FIRST_SIZE   4  /* initial slots of a nested object */
+#define ROOT_SIZE    32 /* most initial slots of the outermost object */
+#define MEMBER_BYTES 22 /* typical member length, to estimate the count */
 
 struct decoder {
     lua_State *L;
@@ -95,7 +95,7 @@ static char *write_utf8(char *out, long code)
     return out;
 }
 
-/* Decodes the escape whose backslash d->at stands on; moves past it. */
+/* Decodes the escape at d->at, which points to the backslash, and skips it. */
 static enum status decode_escape(struct decoder *d, char **out,
                                  const struct json_place *place)
 {
@@ -137,8 +137,8 @@ static const char *string_end(const char *at, const char *end)
     return at;
 }
 
-/* A string with escapes is never longer decoded than written. Memory beyond
- * the C stack's belongs to the collector: pushing may raise. */
+/* Decoding never lengthens a string. A large buffer is a userdata, so that it
+ * cannot leak if pushing raises an error. */
 static enum status decode_long_string(struct decoder *d, const char *start,
                                       const struct json_place *place)
 {
@@ -173,7 +173,7 @@ static enum status decode_long_string(struct decoder *d, const char *start,
     return STATUS_OK;
 }
 
-/* d->at stands behind the opening quote. */
+/* d->at points just after the opening quote. */
 static enum status decode_string(struct decoder *d,
                                  const struct json_place *place)
 {
@@ -215,9 +215,9 @@ static double read_double(struct decoder *d, const char *start, size_t len)
 struct number {
     bool negative;
     bool integer;      /* neither fraction nor exponent */
-    int digits;        /* significant ones, capped */
+    int digits;        /* significant digits, capped */
     uint64_t mantissa; /* of the first 19 digits */
-    int scale;         /* digits behind the point */
+    int scale;         /* digits after the point */
     int exponent;
 };
 
@@ -235,7 +235,7 @@ static const char *scan_digits(const char *at, const char *end,
     return at;
 }
 
-/* Moves d->at past the number; false when it is none. */
+/* Moves d->at past the number. Returns false if it is malformed. */
 static bool scan_number(struct decoder *d, struct number *n)
 {
     const char *at = d->at, *end = d->end, *first;
@@ -317,7 +317,7 @@ static enum status decode_number(struct decoder *d,
     exponent = n.exponent - n.scale;
     if (n.digits < 19 && n.mantissa <= (uint64_t)INT64_EXACT &&
         exponent >= -22 && exponent <= 22) {
-        /* both operands are exact, so the one rounding is the right one */
+        /* both operands are exact, so the result is correctly rounded */
         number = (double)n.mantissa;
         number = exponent < 0 ? number / POWERS[-exponent]
                               : number * POWERS[exponent];
@@ -331,7 +331,7 @@ static enum status decode_number(struct decoder *d,
     return STATUS_OK;
 }
 
-/* Room for a container, its key and the value in it. */
+/* Checks the depth, and reserves stack for a container, a key and a value. */
 static enum status enter(struct decoder *d, const struct json_place *up,
                          struct json_place *place)
 {

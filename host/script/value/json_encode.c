@@ -10,7 +10,7 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define STACK_MEMBERS 16 /* of an object; more are sorted in a userdata */
+#define STACK_MEMBERS 16 /* larger objects are sorted in a userdata */
 #define STACK_DEPTH   16 /* deeper objects spare the Lua and C stacks */
 
 struct encoder {
@@ -20,21 +20,21 @@ struct encoder {
     struct diag *diag;
     struct json_tags *tags;
     bool tree;          /* no table may be reached twice */
-    const void *again;  /* the one that was */
-    const void *wanted; /* the walk ends at this table, its path is: */
+    const void *again;  /* the table that was reached twice */
+    const void *wanted; /* stop at this table and store its path */
     char path[JSON_PLACE_SIZE];
 };
 
 /* A member while an object's keys are sorted. */
 struct member {
     struct text key;
-    int value; /* stack index of the value, 0: look it up */
+    int value; /* stack index of the value; 0: look it up */
 };
 
 static enum status encode_value(struct encoder *e, int index,
                                 const struct json_place *up);
 
-/* Strings without anything to escape go out in one piece. */
+/* Fast path: a string that needs no escapes is copied whole. */
 static void write_string(struct buffer *out, struct text text)
 {
     for (size_t i = 0; i < text.len; i++) {
@@ -95,8 +95,8 @@ static enum status encode_cdata(struct encoder *e, int index,
     }
 }
 
-/* Checks that the keys are 1..n and tells n. The length operator would do
- * with any border of a table with holes. */
+/* Checks that the keys are 1..n, and sets *n. The length operator is unreliable
+ * for a table with holes. */
 static enum status check_sequence(struct encoder *e, int index, size_t *n,
                                   const struct json_place *up)
 {
@@ -164,7 +164,7 @@ static int compare_members(const void *a, const void *b)
     return (left->len > right->len) - (left->len < right->len);
 }
 
-/* Few members, as most objects have: no call and no allocation. */
+/* Most objects are small, so insertion sort avoids calls and allocation. */
 static void sort_members(struct member *members, size_t n)
 {
     if (n > STACK_MEMBERS) {
@@ -215,8 +215,8 @@ static enum status write_members(struct encoder *e, int index,
     return STATUS_OK;
 }
 
-/* Reads the key at the top into `member`; converting a number key would
- * confuse lua_next, so other types fail. */
+/* Reads a string key into `member`. Other types fail, because converting a
+ * number key would confuse lua_next. */
 static enum status take_key(struct encoder *e, int key, struct member *member,
                             const struct json_place *up)
 {
@@ -286,7 +286,7 @@ encode_object(struct encoder *e, int index, struct json_place *place)
     return status;
 }
 
-/* Whether an untagged table is an array: it has a first key, a number. */
+/* An untagged table is taken for an array if its first key is a number. */
 static bool looks_like_array(struct encoder *e, int index)
 {
     bool number;
@@ -382,8 +382,8 @@ static enum status encode_value(struct encoder *e, int index,
                            lua_typename(e->L, lua_type(e->L, index)));
 }
 
-/* Says at which two places the table is: a second walk, in the same order,
- * comes to the first of them. */
+/* Reports both paths of a shared table. A second walk in the same order finds
+ * the first one. */
 static enum status refuse_alias(struct encoder *e, int index)
 {
     struct encoder walk = *e;
@@ -398,7 +398,7 @@ static enum status refuse_alias(struct encoder *e, int index)
 static enum status encode(lua_State *L, int index, bool tree, const char *root,
                           struct buffer *out, struct diag *diag)
 {
-    struct encoder e; /* filled by hand, so that the path costs nothing */
+    struct encoder e; /* set field by field, to avoid zeroing the path */
     int top = lua_gettop(L);
     size_t len = out->len;
     enum status status;

@@ -21,8 +21,8 @@ void json_number_write_integer(struct buffer *out, int64_t value)
     buffer_append(out, at, (size_t)(digits + sizeof(digits) - at));
 }
 
-/* printf and strtod follow the locale alike, so the round trip can be tried
- * first; then whatever stands for the point becomes one. */
+/* printf and strtod use the same locale, so test the round trip first and then
+ * replace the locale's decimal separator with a point. */
 static void write_double(struct buffer *out, double number)
 {
     char text[64], *to = text;

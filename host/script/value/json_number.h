@@ -1,5 +1,5 @@
 /*
- * JSON number -- numbers of Lua as JSON text that reads back the same.
+ * JSON number -- writes Lua numbers as JSON text that reads back exactly.
  */
 #ifndef HOST_SCRIPT_VALUE_JSON_NUMBER_H
 #define HOST_SCRIPT_VALUE_JSON_NUMBER_H

@@ -1,5 +1,5 @@
 /*
- * JSON place -- where inside a value the codec stands, for its errors.
+ * JSON place -- the codec's position inside a value, for error messages.
  */
 #ifndef HOST_SCRIPT_VALUE_JSON_PLACE_H
 #define HOST_SCRIPT_VALUE_JSON_PLACE_H
@@ -9,21 +9,23 @@
 
 #include <stdint.h>
 
-/** A step from a container to what is in it; linked on the C stack. */
+/** One step from a container to its content, linked on the C stack. */
 struct json_place {
     const struct json_place *up; /* NULL: the root */
-    const void *table;           /* the container (encode), for cycles */
-    struct text key;             /* of an object's member */
-    int64_t index;               /* of an array's item, from 1; else 0 */
+    const void *table; /* the container, to detect cycles when encoding */
+    struct text key;   /* set for an object's member */
+    int64_t index;     /* array index from 1; otherwise 0 */
     int depth;
 };
 
 #define JSON_PLACE_SHALLOW  16 /* levels that need no check of the C stack */
 #define JSON_PLACE_NO_STACK "nested too deeply for the stack; raise `ulimit -s`"
 
-#define JSON_PLACE_SIZE 512 /* of a path as text */
+#define JSON_PLACE_SIZE 512 /* buffer size for a formatted path */
 
-/** "state.items[3].price"; a long one loses its middle steps. */
+/**
+ * Formats a path such as "state.items[3].price", eliding the middle if long.
+ */
 void json_place_path(const struct json_place *place, const char *root,
                      char out[JSON_PLACE_SIZE]);
 

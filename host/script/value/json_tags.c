@@ -5,7 +5,7 @@
 /* For the innermost value, an error message and a signal handler. */
 #define STACK_RESERVE ((uintptr_t)32 * 1024)
 
-/* Addresses that name entries of the registry. */
+/* Their addresses are registry keys. */
 static const char TAGS_KEY, ARRAY_KEY, OBJECT_KEY;
 
 static int free_tags(lua_State *L)
@@ -17,8 +17,8 @@ static int free_tags(lua_State *L)
     return 0;
 }
 
-/* The name stands where scripts would find the metatable, which they could
- * otherwise change for all arrays. */
+/* Sets __metatable, so that scripts cannot get the shared metatable and change
+ * it. */
 static const void *make_metatable(lua_State *L, const char *key,
                                   const char *name)
 {

@@ -11,21 +11,20 @@
 
 /** One per state, kept in its registry. */
 struct json_tags {
-    const void *array; /* metatables, by address */
+    const void *array; /* addresses of the metatables */
     const void *object;
-    /* memory of the encoder, freed by __gc */
+    /* the encoder's memory, freed by __gc */
     struct buffer scratch;
     struct table_set seen;
     uintptr_t stack_floor; /* 0: not determined yet */
 };
 
-/** Makes them. From protected code. */
+/** Creates the metatables. Call from protected code. */
 void json_tags_register(lua_State *L);
 struct json_tags *json_tags_get(lua_State *L);
-/** Whether the table at `index` is tagged as an array, or can only be one: its
- * first item is there. */
+/** Whether the table at `index` is tagged as an array or has an item 1. */
 bool json_tags_is_list(lua_State *L, int index);
-/** Pushes the metatable of arrays, of objects. */
+/** Push the metatable of arrays or of objects. */
 void json_tags_push_array(lua_State *L);
 void json_tags_push_object(lua_State *L);
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Addresses that name the metatables in the registry. */
+/* Their addresses are the registry keys of the metatables. */
 static const char DELETE_KEY, ADD_KEY, BYTES_KEY, SPLIT_KEY, REJECT_KEY;
 
 static void push_metatable(lua_State *L, const char *key)
@@ -88,7 +88,7 @@ static int native_bytes(lua_State *L)
     return 1;
 }
 
-/* split(list of events) -> what a step of upcast returns for several events */
+/* split(list of events) -> an upcast step's result for several events */
 static int native_split(lua_State *L)
 {
     luaL_checktype(L, 1, LUA_TTABLE);
@@ -96,7 +96,7 @@ static int native_split(lua_State *L)
     return 1;
 }
 
-/* reject(reason, details) -> what a command returns that is refused */
+/* reject(reason, details) -> the result of a rejected command */
 static int native_reject(lua_State *L)
 {
     struct text reason;
@@ -123,8 +123,8 @@ static int native_reject(lua_State *L)
     return 1;
 }
 
-/* where(level) -> file, line that runs; where(function) -> file, line where it
- * starts; nothing for a C function */
+/* where(level) -> file, current line; where(function) -> file, first line;
+ * nothing for a C function */
 static int native_where(lua_State *L)
 {
     lua_Debug frame;
@@ -170,7 +170,7 @@ static int native_nearest(lua_State *L)
     return 1;
 }
 
-/* characters(string) -> number of characters; nil when it is no UTF-8 */
+/* characters(string) -> number of characters; nil for invalid UTF-8 */
 static int native_characters(lua_State *L)
 {
     struct text text;
@@ -201,7 +201,7 @@ static int native_timestamp(lua_State *L)
     return 1;
 }
 
-/* duration(text) -> microseconds; nil when it is none */
+/* duration(text) -> microseconds; nil if invalid */
 static int native_duration(lua_State *L)
 {
     struct text text;

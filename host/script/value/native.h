@@ -1,7 +1,7 @@
 /*
- * Native -- the C functions that the Lua modules in lua/moontide stand on.
- * A sandboxed state hands them to its modules (script_state_push_native); a
- * plain LuaJIT (busted) finds them in the table of `require "moontide.core"`.
+ * Native -- the C functions behind the Lua modules in lua/moontide. A sandboxed
+ * state passes them to its modules (script_state_push_native). Plain LuaJIT
+ * (busted) gets them from `require "moontide.core"`.
  */
 #ifndef HOST_SCRIPT_VALUE_NATIVE_H
 #define HOST_SCRIPT_VALUE_NATIVE_H
@@ -9,15 +9,17 @@
 #include <lua.h>
 #include <stdbool.h>
 
-/** Registers the JSON codec and puts the functions into the table on the top.
- * `sandboxed`: the state was made by script_state_open. From protected code,
- * once per state. */
+/**
+ * Registers the JSON codec and adds the functions to the table on top of the
+ * stack. `sandboxed` means that script_state_open created the state. Call it
+ * once per state, from protected code.
+ */
 void native_open(lua_State *L, bool sandboxed);
 
-/** Characters of moontide.reject's reason, at most. */
+/** Maximum characters in the reason of moontide.reject. */
 #define NATIVE_REASON_CHARS 1000
 
-/** What a value made by a function of moontide is. */
+/** The kinds of marker value that the moontide module creates. */
 enum native_kind {
     NATIVE_NONE,
     NATIVE_DELETE, /* moontide.delete */
@@ -28,7 +30,7 @@ enum native_kind {
 };
 
 enum native_kind native_kind(lua_State *L, int index);
-/** Pushes what such a function was given first. */
+/** Pushes the first argument that the marker was created with. */
 void native_push_value(lua_State *L, int index);
 
 #endif

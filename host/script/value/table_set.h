@@ -1,6 +1,7 @@
 /*
- * Table set -- which tables a walk over a value has been to, by address. The
- * tables must stay alive until it is cleared. Knows nothing of Lua.
+ * Table set -- the addresses of the tables that a walk over a value has
+ * visited. The tables must stay alive until the set is cleared. It does not
+ * depend on Lua.
  */
 #ifndef HOST_SCRIPT_VALUE_TABLE_SET_H
 #define HOST_SCRIPT_VALUE_TABLE_SET_H
@@ -11,16 +12,16 @@
 #define TABLE_SET_FEW 32
 
 struct table_set {
-    const void *few[TABLE_SET_FEW]; /* while there are no more */
-    const void **slots;             /* then all; open addressing */
+    const void *few[TABLE_SET_FEW]; /* used while the set is small */
+    const void **slots;             /* used after that; open addressing */
     size_t capacity;                /* a power of two; 0: no slots yet */
     size_t count;
 };
 
-/** False when it is in there already. */
+/** Returns false if the table is already in the set. */
 bool table_set_add(struct table_set *set, const void *table);
 
-/** Forgets what was added; keeps memory for a usual number of tables. */
+/** Empties the set, keeping enough memory for a typical value. */
 void table_set_clear(struct table_set *set);
 void table_set_free(struct table_set *set);
 

@@ -9,9 +9,9 @@
 #include <math.h>
 #include <stdio.h>
 
-#define TEXT_CHARS    255 /* of a text column */
+#define TEXT_CHARS    255 /* characters in a text column */
 #define DESCRIBE_SIZE 64
-#define NAME_SIZE     256 /* of a name in a message */
+#define NAME_SIZE     256 /* buffer size for a name in a message */
 
 void value_describe(lua_State *L, int index, char *out, size_t size)
 {
@@ -173,7 +173,7 @@ static enum status integer_field(lua_State *L, int index,
     }
 }
 
-/* The types that are text in the state. */
+/* Converts the field types that are strings in the state. */
 static enum status string_field(lua_State *L, int index,
                                 const struct declaration_field *field,
                                 struct arena *arena, struct db_value *value,
@@ -198,7 +198,7 @@ static enum status string_field(lua_State *L, int index,
     return expected(L, index, field, wants, diag);
 }
 
-/* What the type wants to see, for the message. */
+/* Describes the expected value, for the error message. */
 static const char *wanted(const struct declaration_field *field,
                           struct arena *arena)
 {
