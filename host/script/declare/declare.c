@@ -18,7 +18,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#define FIELDS_MAX   1000 /* what a table of any database has room for */
+#define FIELDS_MAX   1000              /* fits a table in every database */
 #define TABLES_LIMIT ((size_t)1 << 20) /* bytes of a DDL file */
 
 /* Pushes a function of lua/moontide/declare.lua. */
@@ -55,7 +55,7 @@ void declare_file(lua_State *L, const char *file, int count)
  * --------------------------------------------------------------------------
  */
 
-/* Those of a query table. */
+/* Copies the fields of a query table. */
 static void take_fields(const struct declare_build *b)
 {
     struct declaration *d = b->declaration;
@@ -234,7 +234,7 @@ static struct text normalize_tables(const struct declare_build *b)
     return text_equal(raw, d->tables_sql) ? TEXT_NONE : raw;
 }
 
-/* Without the files' sources (tests) there is no fingerprint. */
+/* Some tests have no sources, and so no fingerprint. */
 static void take_fingerprint(const struct declare_build *b,
                              struct text raw_tables)
 {
@@ -263,7 +263,7 @@ static enum declaration_kind kind_of(const struct declare_build *b)
     return DECLARATION_PROJECTION; /* declare.lua gives no other word */
 }
 
-/* What all kinds have. */
+/* Copies the fields that all kinds have. */
 static void take_common(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];
@@ -301,7 +301,7 @@ static enum saga_unknown unknown_of(struct text word)
     return SAGA_UNKNOWN_IGNORE; /* declare_saga.lua gives no other word */
 }
 
-/* Pushes the member of the table at the top that a text names. */
+/* Pushes the member `name` of the table on top of the stack. */
 static void push_member(const struct declare_build *b, struct text name)
 {
     lua_pushlstring(b->L, name.data, name.len);
@@ -470,7 +470,7 @@ static void take_declaration(struct declare_build *b, size_t index)
         copy_per_source(d, b->set->arena);
 }
 
-/* A database may not tell upper from lower case in a table's name. */
+/* Table names must differ in more than case, which a database may ignore. */
 static void check_tables(struct declare_build *b)
 {
     for (size_t i = 0; i < b->set->count; i++) {
@@ -491,7 +491,7 @@ static void check_tables(struct declare_build *b)
     }
 }
 
-/* The lists of consumers and of aggregates that finish gave. */
+/* Copies the lists of consumers and aggregates that `finish` returned. */
 static void take_declarations(struct declare_build *b, int consumers,
                               int aggregates)
 {

@@ -1,11 +1,11 @@
 /*
- * Declare -- turns what the files of the scripts folder return into the
- * declarations that the host works with.
+ * Declare -- turns the values that the script files return into the host's
+ * declarations. lua/moontide/declare.lua validates them, and this file copies
+ * the result to C.
  *
- * lua/moontide/declare.lua checks them; this file copies the result to C.
- * script/script.c loads the files and calls declare_begin once, declare_file
- * for each file in order and declare_end once. All three run in protected
- * code: they raise "handlers/x.lua:12: what, and what to do".
+ * script/script.c calls declare_begin, then declare_file for each file in
+ * order, then declare_end. All three run in protected code, and raise errors of
+ * the form "handlers/x.lua:12: problem and remedy".
  */
 #ifndef HOST_SCRIPT_DECLARE_DECLARE_H
 #define HOST_SCRIPT_DECLARE_DECLARE_H
@@ -24,22 +24,24 @@ struct declare_code {
     int key;        /* LUA_NOREF: the message's own key */
     int initial;    /* LUA_NOREF: an empty table */
     int reset;      /* LUA_NOREF: none */
-    int on_error;   /* LUA_NOREF: a word */
+    int on_error;   /* LUA_NOREF: a fixed policy */
     int *handlers;  /* one per declaration.types */
     int *commands;  /* one per declaration.commands */
     int *deadlines; /* one per declaration.deadlines */
-    int *messages;  /* two per declaration.steps: its own, its compensation's */
+    int *messages;  /* two per step: command and compensation */
     int map;        /* of a route; LUA_NOREF: none */
     int on_end;     /* LUA_NOREF: none */
 };
 
-/** Filled by declare_end; memory comes from the arena, references belong to
- * the Lua state. */
+/**
+ * Filled by declare_end. Memory comes from the arena, and references belong to
+ * the Lua state.
+ */
 struct declare_set {
     struct arena *arena; /* set by the caller, who frees it */
-    const char *dialect; /* set by the caller: picks texts per dialect */
+    const char *dialect; /* set by the caller; selects per-dialect text */
     int partitions;      /* set by the caller */
-    struct failure_policy policy; /* set by the caller: of those without one */
+    struct failure_policy policy; /* set by the caller; the default policy */
     struct declaration *items;
     struct declare_code *code; /* one per item */
     size_t count; /* consumers; then come aggregates and typed listeners */
@@ -47,14 +49,14 @@ struct declare_set {
     struct event_types event_types;
     struct publishers publishers;
     struct inbox_declarations inboxes;
-    int **steps; /* of each event type: functions, from the oldest revision */
+    int **steps; /* per event type: upcast functions, oldest revision first */
     const char **warnings; /* NULL-terminated */
 };
 
 /** Fills the native functions and loads `moontide`. */
 void declare_begin(lua_State *L);
 
-/** Takes the `count` values that the file's chunk returned from the top. */
+/** Pops the `count` values that the file's chunk returned, and records them. */
 void declare_file(lua_State *L, const char *file, int count);
 
 /** Checks the set as a whole and fills it. */

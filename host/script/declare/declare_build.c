@@ -97,7 +97,7 @@ static enum field_type field_type_of(const char *word)
     for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
         if (strcmp(types[i].word, word) == 0)
             return types[i].type;
-    return FIELD_TEXT; /* declare.lua let no other word pass */
+    return FIELD_TEXT; /* declare.lua allows no other word */
 }
 
 static const char *const *take_words(const struct declare_build *b, int at)

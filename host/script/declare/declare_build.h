@@ -1,19 +1,19 @@
 /*
- * Declare build -- how the files that turn checked Lua tables into C read
- * them. Protected code only; strings and arrays are copied to the set's arena.
- * Nothing but script/declare*.c includes it.
+ * Declare build -- helpers for copying validated Lua tables to C, private to
+ * this folder. Call them from protected code. Strings and arrays are copied to
+ * the set's arena.
  */
 #ifndef HOST_SCRIPT_DECLARE_DECLARE_BUILD_H
 #define HOST_SCRIPT_DECLARE_DECLARE_BUILD_H
 
 #include "script/declare/declare.h"
 
-/** One declaration that is being read: its table lies at index `at`. */
+/** The declaration being read. Its table is at stack index `at`. */
 struct declare_build {
     lua_State *L;
     struct declare_set *set;
     struct declaration *declaration; /* NULL: an event type */
-    struct declare_code *code;       /* of the declaration */
+    struct declare_code *code;       /* the declaration's functions */
     int at;
 };
 
@@ -32,8 +32,10 @@ bool declare_boolean(const struct declare_build *b, int at, const char *key);
 /** Registry reference of a function, LUA_NOREF for nil. */
 int declare_function(const struct declare_build *b, const char *key);
 
-/** The list of fields at the top of the stack, which is popped; NULL and 0 for
- * nil. What lists, sets and records are made of comes along. */
+/**
+ * Pops a list of fields and copies it, including nested lists, sets and
+ * records. Gives NULL and 0 for nil.
+ */
 const struct declaration_field *declare_fields(const struct declare_build *b,
                                                size_t *count);
 

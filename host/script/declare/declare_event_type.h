@@ -1,17 +1,19 @@
 /*
- * Declare event type -- copies the declared event types to C, and finds for a
- * consumer which stored types it has to read. Protected code only.
+ * Declare event type -- copies the declared event types to C, and determines
+ * the stored types that a consumer must read. Call from protected code.
  */
 #ifndef HOST_SCRIPT_DECLARE_DECLARE_EVENT_TYPE_H
 #define HOST_SCRIPT_DECLARE_DECLARE_EVENT_TYPE_H
 
 #include "script/declare/declare_build.h"
 
-/** Fills set->event_types and set->steps from the list at the stack's index,
- * which declare.lua has checked and sorted by name. */
+/**
+ * Fills set->event_types and set->steps from the list at stack index `list`,
+ * which declare.lua has validated and sorted by name.
+ */
 void declare_event_types(struct declare_build *b, int list);
 
-/** Fills the declaration's stored types; its types are there. */
+/** Fills the declaration's stored types. Its `types` must be set. */
 void declare_stored_types(const struct declare_build *b);
 
 #endif

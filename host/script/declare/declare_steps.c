@@ -4,7 +4,7 @@
 
 #include <lauxlib.h>
 
-/* The step, or the message of one, that lies at the top. */
+/* A reader for the step or message on top of the stack. */
 static struct declare_build at_top(const struct declare_build *b)
 {
     struct declare_build inner = *b;
@@ -13,7 +13,7 @@ static struct declare_build at_top(const struct declare_build *b)
     return inner;
 }
 
-/* Pops the message; gives its function. */
+/* Pops a message and returns the reference of its function. */
 static int take_message(const struct declare_build *b,
                         struct saga_step_message *message)
 {

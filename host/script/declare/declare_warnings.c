@@ -9,9 +9,9 @@
 
 #include <stdio.h>
 
-#define SLIPS_MAX 2 /* letters; more makes another word */
+#define SLIPS_MAX 2 /* most edits that still count as a typo */
 
-/* A variable that is no local, where it is used. */
+/* One use of a global variable. */
 struct use {
     const char *chunk;
     const char *variable;
@@ -66,7 +66,7 @@ static void scan_function(lua_State *L, struct upvalue_scan *scan, int ref,
     struct upvalue_function function;
     lua_Debug info;
 
-    if (ref < 0) /* there is none */
+    if (ref < 0) /* no such function */
         return;
     lua_rawgeti(L, LUA_REGISTRYINDEX, ref);
     if (lua_getinfo(L, ">S", &info) == 0 || *info.source != '@')
@@ -80,8 +80,7 @@ static void scan_function(lua_State *L, struct upvalue_scan *scan, int ref,
     upvalue_scan_function(scan, &function, warn, w);
 }
 
-/* --- variables that nobody declares
- * ------------------------------------------------------------------------- */
+/* --- undeclared variables ------------------------------------------------- */
 
 static void note_use(void *arg, const char *variable, int line, bool assigned)
 {
@@ -96,7 +95,7 @@ static void note_use(void *arg, const char *variable, int line, bool assigned)
     };
 }
 
-/* In what the files of declarations require, too. */
+/* Scans all loaded files, including required modules. */
 static void find_uses(struct source_set *sources, struct upvalue_scan *scan,
                       struct warnings *w)
 {
@@ -120,7 +119,7 @@ static bool is_known(lua_State *L, const struct use *use)
     return known;
 }
 
-/* Nothing but a call of the function would tell. */
+/* Without a warning, these mistakes would show only when the function runs. */
 static void warn_of_uses(lua_State *L, struct warnings *w)
 {
     for (size_t i = 0; i < w->nuses; i++) {
@@ -143,8 +142,7 @@ static void warn_of_uses(lua_State *L, struct warnings *w)
     }
 }
 
-/* --- types that nobody declares
- * ------------------------------------------------------------------------- */
+/* --- undeclared event types ----------------------------------------------- */
 
 static bool is_applied(const struct declare_set *set, struct text type)
 {
@@ -155,8 +153,8 @@ static bool is_applied(const struct declare_set *set, struct text type)
     return false;
 }
 
-/* A misspelt type is no error that anything would ever tell: such events only
- * never come. One that an aggregate applies is there, whoever declares it. */
+/* Warns about a likely misspelt type, whose events would simply never arrive. A
+ * type that an aggregate applies counts as existing. */
 static void warn_of_slips(const struct declare_set *set,
                           const char *const *declared,
                           const struct declaration *d, struct warnings *w)
@@ -214,7 +212,7 @@ static void find_cycles(lua_State *L, const struct declare_set *set,
     }
 }
 
-/* No call of this raises while the scanner is open. */
+/* Nothing here may raise an error while the scanner is open. */
 void declare_warnings_find(lua_State *L, struct declare_set *set)
 {
     struct warnings w = {.arena = set->arena};

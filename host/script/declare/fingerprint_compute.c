@@ -20,7 +20,7 @@ static int compare_texts(const void *a, const void *b)
     return text_compare(*left, *right);
 }
 
-/* A list whose order means nothing. */
+/* Adds a list whose order is irrelevant. */
 static void add_sorted(struct digest *digest, const struct text *texts,
                        size_t count)
 {
@@ -63,21 +63,22 @@ static void compute_sources(struct declaration *declaration)
 /* --- the key function's own text
  * ----------------------------------------------------------- */
 
-/* One `function ... end`, as bytes of its file. */
+/* The byte range of one `function ... end` in its file. */
 struct function {
     size_t from, to;
-    int line, open_line; /* of the word, and of its "(" */
-    bool is_key;         /* stands behind "key =" */
-    int depth;           /* of blocks around it */
+    int line, open_line; /* lines of the keyword and of its "(" */
+    bool is_key;         /* follows "key =" */
+    int depth;           /* number of enclosing blocks */
 };
 
-#define FUNCTIONS_MAX 64 /* that are open at once */
+#define FUNCTIONS_MAX 64 /* nesting limit */
 
 struct function_scan {
-    int first, last; /* lines, as Lua tells them */
+    int first, last; /* line range reported by Lua */
     struct function open[FUNCTIONS_MAX];
     size_t nopen;
-    struct function any, key; /* the last one on these lines; behind "key =" */
+    /* last match on these lines; last after "key =" */
+    struct function any, key;
     size_t nany, nkey;
     int depth;
 };
@@ -110,8 +111,8 @@ static void close_block(struct function_scan *scan,
 }
 
 /*
- * Finds the function that Lua says lies on these lines. Where several do, the
- * one behind "key =" is meant; false when it cannot be told.
+ * Finds the function that Lua reports on these lines. If there are several,
+ * picks the one after "key =". Returns false if that is ambiguous.
  */
 static bool find_function(struct text source, int first, int last,
                           struct function *found)
@@ -119,7 +120,7 @@ static bool find_function(struct text source, int first, int last,
     struct function_scan scan = {.first = first, .last = last};
     struct lua_lexer lexer = {.source = source, .line = 1};
     struct lua_token token;
-    int behind_key = 0; /* 1: the word was seen, 2: "=" behind it */
+    int behind_key = 0; /* 1: saw "key"; 2: saw "key =" */
 
     for (lua_token_next(&lexer, &token);
          token.kind != LUA_TOKEN_END && token.line <= last;
@@ -160,8 +161,8 @@ static size_t line_start(struct text source, int line)
     return token.from;
 }
 
-/* The tokens of the function; of all its lines where it shares them with
- * others. */
+/* Adds the function's tokens, or all tokens on its lines if it cannot be
+ * singled out. */
 static void add_function(lua_State *L, struct digest *digest, int reference)
 {
     const struct script_state *state = script_state_of(L);
@@ -257,8 +258,8 @@ static bool has_text(const struct text *list, size_t count, const char *text)
     return false;
 }
 
-/* The declaration's file; the files of its event types, whose steps make what
- * its handlers see, count like a file that it requires. */
+/* Digests the declaration's file. The files of its event types count as
+ * dependencies, because their upcast steps change what the handlers see. */
 static void compute_code(lua_State *L, struct declaration *declaration,
                          const char *file, const struct declare_set *set)
 {

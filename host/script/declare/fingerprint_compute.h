@@ -16,7 +16,7 @@ struct fingerprint_code {
     struct text raw_tables; /* the DDL file before conversion, if it differs */
 };
 
-/** Fills declaration->fingerprint; the state's source set is open. */
+/** Fills declaration->fingerprint. The state's source set must be open. */
 void fingerprint_compute(lua_State *L, struct declaration *declaration,
                          const struct fingerprint_code *code,
                          const struct declare_set *set);

@@ -13,18 +13,18 @@
 #define SOURCE_LIMIT ((size_t)16 << 20)
 
 struct upvalue_scan {
-    lua_State *L; /* the scanner's function lies at index 1 */
+    lua_State *L; /* the scanner function is at stack index 1 */
     const char *app_dir;
-    struct buffer source; /* of the file `chunk` */
+    struct buffer source; /* content of the file `chunk` */
     char chunk[PATH_MAX];
 };
 
-/* What one protected run works on. */
+/* The arguments of one protected run. */
 struct job {
     struct upvalue_scan *scan;
     const struct upvalue_function *function;
     upvalue_fn fn;
-    global_fn global; /* instead: of the whole file */
+    global_fn global; /* if set, scan the whole file for globals */
     void *arg;
 };
 
@@ -107,7 +107,7 @@ static int run_scan(lua_State *L)
     return 0;
 }
 
-/* The file stays loaded for the next function of it. */
+/* Keeps the file loaded for the scan of its next function. */
 static bool load_source(struct upvalue_scan *scan, const char *chunk)
 {
     char path[PATH_MAX];
@@ -126,7 +126,7 @@ static bool load_source(struct upvalue_scan *scan, const char *chunk)
            scan->source.len > 0;
 }
 
-/* A scan that fails finds nothing: its warnings are a courtesy. */
+/* A failed scan is ignored, because warnings are optional. */
 static void run(struct job *job, const char *chunk)
 {
     struct diag diag;

@@ -1,8 +1,10 @@
 /*
- * Upvalue scan -- warns of file-level locals that a user's function assigns,
- * which survive messages and rollbacks, and finds the global variables that a
- * file uses, most of which are slips. Reads bytecode in a Lua state of its
- * own, because the libraries for that are not for scripts.
+ * Upvalue scan -- finds file-level locals that a user's function assigns,
+ * because they outlive messages and rollbacks. It also finds the globals that a
+ * file uses, which are mostly typos.
+ *
+ * It reads bytecode in its own Lua state, because scripts must not have the
+ * libraries that this needs.
  */
 #ifndef HOST_SCRIPT_DECLARE_UPVALUE_SCAN_H
 #define HOST_SCRIPT_DECLARE_UPVALUE_SCAN_H
@@ -22,7 +24,7 @@ struct upvalue_function {
 
 typedef void (*upvalue_fn)(void *arg, const char *variable, int line);
 
-/** NULL when there is no memory or no jit.util: then nothing is warned of. */
+/** Returns NULL without memory or jit.util. There are then no warnings. */
 struct upvalue_scan *upvalue_scan_open(const char *app_dir);
 void upvalue_scan_close(struct upvalue_scan *scan); /* NULL is allowed */
 
@@ -34,7 +36,7 @@ void upvalue_scan_function(struct upvalue_scan *scan,
 typedef void (*global_fn)(void *arg, const char *variable, int line,
                           bool assigned);
 
-/** Calls fn for each global variable that the file uses, by lines. */
+/** Calls fn for each use of a global variable in the file, in line order. */
 void upvalue_scan_globals(struct upvalue_scan *scan, const char *chunk,
                           global_fn fn, void *arg);
 
