@@ -27,7 +27,7 @@ static void push_state(lua_State *L, const struct handler_job *job)
  * --------------------------------------------------------------------------------
  */
 
-/* Pushes the `apply` of what the event is. */
+/* Pushes the `apply` function for the event's type. */
 static void push_apply(lua_State *L, const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
@@ -149,14 +149,13 @@ static void push_ctx(lua_State *L, const struct handler_job *job)
     lua_setfield(L, -2, "metadata");
     lua_pushlstring(L, job->command->id.data, job->command->id.len);
     lua_setfield(L, -2, "command_id");
-    ctx_push_shared(job->code, L); /* now and log, as any ctx has them */
+    ctx_push_shared(job->code, L); /* `now` and `log`, as in every ctx */
     lua_rawgeti(L, LUA_REGISTRYINDEX, job->code->command_metatable);
     lua_setmetatable(L, -2);
     job->code->context = lua_topointer(L, -1);
 }
 
-/* --- command: what it decided
- * ---------------------------------------------------------------------- */
+/* --- command: its decision ------------------------------------------------ */
 
 static int bad_decision(lua_State *L, struct handler_job *job, const char *what)
 {
@@ -169,8 +168,7 @@ static int bad_decision(lua_State *L, struct handler_job *job, const char *what)
     return handler_run_fail(job);
 }
 
-/* The JSON of the value at the top, which is popped; NULL data when the job
- * has failed. */
+/* Pops a value and returns its JSON, or NULL data if the job has failed. */
 static struct text take_json(lua_State *L, struct handler_job *job,
                              const char *root)
 {
@@ -206,7 +204,7 @@ static struct text take_string(lua_State *L, struct handler_job *job, int event,
     return text;
 }
 
-/* Puts the members of the table at the top into the one below; pops it. */
+/* Pops a table and copies its members into the table below it. */
 static void merge(lua_State *L)
 {
     int from = lua_gettop(L);
@@ -231,7 +229,8 @@ static void set_text(lua_State *L, const char *key, struct text value,
     lua_pop(L, 1);
 }
 
-/* The command's metadata, what the event says itself, and whence it comes. */
+/* Merges the command's metadata, the correlation and causation ids, and the
+ * event's own metadata. */
 static struct text take_metadata(lua_State *L, struct handler_job *job,
                                  int event)
 {
@@ -297,7 +296,7 @@ static void take_options(lua_State *L, struct handler_job *job, int event,
             "returned an event whose occurred_at is not an RFC 3339 time");
 }
 
-/* The event at the top of the stack, which stays. */
+/* Converts the event on top of the stack, without popping it. */
 static void take_event(lua_State *L, struct handler_job *job,
                        struct append_event *out)
 {
@@ -400,8 +399,8 @@ static int take_rejection(lua_State *L, struct handler_job *job)
     return 0;
 }
 
-/* What the function gave, from `first` on: one value. A second one would be
- * dropped, and `return nil, "why"` be taken for an acceptance. */
+/* Converts the results, which start at index `first`. A second value is
+ * refused, or `return nil, "why"` would count as an acceptance. */
 static int take_decision(lua_State *L, struct handler_job *job, int first)
 {
     char shown[128];

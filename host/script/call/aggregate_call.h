@@ -8,7 +8,7 @@
 
 #include "script/call/handler_run.h"
 
-/** Makes what the calls need. From protected code. */
+/** Creates the Lua objects that the calls need. Call from protected code. */
 void aggregate_call_register(struct handler_code *code, lua_State *L);
 
 /** The entry functions. */

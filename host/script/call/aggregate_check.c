@@ -30,7 +30,7 @@ static const char *check_type(lua_State *L, const struct handler_job *job,
         name, target->name, name, target->file, target->line);
 }
 
-/* An older event is what the steps of its type make of it. */
+/* Upcasts an event of an older revision, and checks each resulting part. */
 static const char *check_older(lua_State *L, const struct handler_job *job,
                                const struct declaration *target,
                                const struct event_type *type,

@@ -6,8 +6,10 @@
 
 #include "script/call/handler_code.h"
 
-/** The code behind a method of ctx, whose table is argument 1; raises when
- * the call it belongs to is over. `what` is the method's name. */
+/**
+ * Returns the handler code for a ctx method, whose ctx is argument 1. Raises an
+ * error if that ctx's call has ended. `what` is the method's name.
+ */
 struct handler_code *ctx_check(lua_State *L, const char *what);
 
 #endif

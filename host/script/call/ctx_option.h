@@ -1,6 +1,6 @@
 /*
- * Ctx option -- what the methods of ctx that cause effects share: reading
- * their options and the values they take. All raise as `ctx:METHOD: what`.
+ * Ctx option -- reads the options and arguments of the ctx methods that cause
+ * effects. Errors are raised as `ctx:METHOD: what`.
  */
 #ifndef HOST_SCRIPT_CALL_CTX_OPTION_H
 #define HOST_SCRIPT_CALL_CTX_OPTION_H
@@ -8,25 +8,31 @@
 #include "model/effect/effects.h"
 #include "script/call/handler_code.h"
 
-/** The effects of the running call; raises where it may cause none. */
+/** The effects of the running call. Raises an error if it may have none. */
 struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
                                    const char *method);
 
-/** Makes the options at `index` a table, and refuses those that are not among
- * `names` (NULL-terminated). */
+/**
+ * Ensures that `index` holds a table of options, and refuses any that are not
+ * in `names` (NULL-terminated).
+ */
 void ctx_option_check(lua_State *L, int index, const char *method,
                       const char *const *names);
 
-/** An option that is text, NULL data without; pushes one value, which keeps it
- * alive. */
+/**
+ * Reads a text option; NULL data if absent. Pushes one value, which keeps the
+ * text alive.
+ */
 struct text ctx_option_text(lua_State *L, int options, const char *name);
 
-/** An option that is a UUID; false without. */
+/** Reads a UUID option. Returns false if it is absent. */
 bool ctx_option_uuid(lua_State *L, int options, const char *method,
                      const char *name, struct uuid *id);
 
-/** The JSON of the value at the index, as a string on the stack: what raises
- * from here on leaves nothing behind. `root` names it in errors. */
+/**
+ * Encodes the value at `index` as JSON in a string on the Lua stack, so that a
+ * later error leaks nothing. `root` names the value in errors.
+ */
 struct text ctx_option_json(struct handler_code *code, lua_State *L, int index,
                             const char *method, const char *root);
 

@@ -38,7 +38,7 @@ static void check_publisher(const struct handler_code *code, lua_State *L,
         near != NULL ? near : "", near != NULL ? "\"?" : "");
 }
 
-/* What the message says of where it comes from. */
+/* Fills in the message's origin: correlation, causation and saga. */
 static void trace(const struct handler_call *call, struct outgoing *outgoing,
                   struct arena *arena)
 {
@@ -49,7 +49,7 @@ static void trace(const struct handler_call *call, struct outgoing *outgoing,
     outgoing_trace(outgoing, call->message, of_saga ? &saga : NULL, arena);
 }
 
-/* A deadline has no event whose aggregate could order it: the saga does. */
+/* A deadline has no event and so no aggregate; order by the saga id instead. */
 static struct text ordering_key(const struct handler_code *code)
 {
     if (code->saga != NULL && handler_saga_of_deadline(code->saga))
@@ -89,7 +89,8 @@ int ctx_publish(lua_State *L)
         message.ordering_key = ordering_key(code);
     message.traceparent = ctx_option_text(L, 5, "traceparent");
     message.payload = ctx_option_json(code, L, 4, "publish", "payload");
-    trace(code->call, &message, &arena); /* nothing raises until it is freed */
+    /* nothing may raise until the arena is freed */
+    trace(code->call, &message, &arena);
     status = effects_publish(effects, &message, &diag);
     arena_free(&arena);
     if (status != STATUS_OK)

@@ -10,14 +10,14 @@
 
 #include <stdlib.h>
 
-#define COLUMNS_MAX 64   /* of one upsert */
-#define ROWS_CHECK  1024 /* rows between two looks at the clock */
+#define COLUMNS_MAX 64   /* per upsert */
+#define ROWS_CHECK  1024 /* rows between clock checks */
 
 /* --- errors ----------------------------------------------------------------
  */
 
-/* A failed statement fails the call even inside pcall; one that was refused
- * before it got to the database is an ordinary error. */
+/* A failed statement fails the call even inside pcall. A statement refused
+ * before it reached the database raises an ordinary error. */
 static int raise(struct handler_code *code, lua_State *L,
                  const struct diag *diag)
 {
@@ -37,8 +37,8 @@ static struct handler_sql *check_sql(struct handler_code *code, lua_State *L,
     return code->call->sql;
 }
 
-/* For statements that run at once: they may not outlive the call. Each is
- * followed by waited. */
+/* Applies the call's deadline to an immediate statement. Call `waited` after
+ * the statement. */
 static void watch(struct handler_code *code, lua_State *L)
 {
     limits_check(L);
@@ -68,7 +68,7 @@ static struct handler_sql *check_write(struct handler_code *code, lua_State *L,
 /* --- statements ------------------------------------------------------------
  */
 
-/* Argument 2: a text, or one per dialect. */
+/* Reads argument 2: SQL text, or a table with one text per dialect. */
 static struct text check_text(struct handler_code *code, lua_State *L,
                               const char *method)
 {
@@ -90,8 +90,8 @@ static struct text check_text(struct handler_code *code, lua_State *L,
     return text;
 }
 
-/* Arguments 2 and up: the statement and its parameters, which lie in
- * code->parameters and borrow the strings on the stack. */
+/* Reads the statement and its parameters from argument 2 on. The parameters go
+ * to code->parameters and borrow the strings on the stack. */
 static const struct sql_text *check_statement(struct handler_code *code,
                                               lua_State *L, const char *method,
                                               size_t *nparams)
@@ -176,8 +176,8 @@ static bool next_row(struct handler_code *code, lua_State *L)
     return more;
 }
 
-/* Pushes the list of rows. The result hangs on the code while Lua may raise;
- * the names of the columns are made once, at index `names`. */
+/* Pushes the list of rows. `code` owns the result, because Lua may raise an
+ * error. The column names are pushed once, starting at index `names`. */
 static void push_rows(struct handler_code *code, lua_State *L)
 {
     bool more = next_row(code, L); /* a stream has no columns before it */
@@ -208,8 +208,8 @@ static void push_rows(struct handler_code *code, lua_State *L)
     waited(code, L);
 }
 
-/* The states of a batch are written when it ends, so its rows are old ones,
- * and how old depends on where the batch began. */
+/* A batch writes its states at the end, so a query of the projection's own
+ * table would give results that depend on the batch boundaries. */
 static void refuse_own_table(const struct handler_code *code, lua_State *L)
 {
     const struct declaration *d = code->call->declaration;
@@ -243,7 +243,7 @@ int ctx_sql_query(lua_State *L)
         waited(code, L);
         return raise(code, L, &diag);
     }
-    push_rows(code, L); /* some of them may not have come yet */
+    push_rows(code, L); /* may still wait for rows */
     handler_code_close_rows(code);
     return 1;
 }
@@ -251,7 +251,7 @@ int ctx_sql_query(lua_State *L)
 /* --- upsert -----------------------------------------------------------------
  */
 
-/* There are few columns, and mostly they are sorted. */
+/* Insertion sort: the columns are few and usually sorted. */
 static void sort_columns(struct handler_value *values, size_t count)
 {
     for (size_t i = 1; i < count; i++) {
@@ -352,15 +352,15 @@ int ctx_sql_upsert(lua_State *L)
 /* --- try --------------------------------------------------------------------
  */
 
-/* Failures of a statement end with the savepoint; a lost connection or a
- * conflict does not. */
+/* A savepoint recovers from a failed statement, but not from a lost connection
+ * or a conflict. */
 static bool is_statement_fault(enum status status)
 {
     return status == STATUS_PERMANENT || status == STATUS_UNIQUE ||
            status == STATUS_INVALID;
 }
 
-/* What the call has asked for so far and no statement writes yet. */
+/* The call's buffered requests, which a savepoint does not undo. */
 struct asked {
     struct effects_mark effects;
     size_t ndeadlines;
@@ -390,7 +390,7 @@ static void back_to(const struct handler_code *code, const struct asked *asked)
     }
 }
 
-/* Back to the savepoint; then either the script goes on, or the whole call
+/* Rolls back to the savepoint. Then the script continues, or the whole call
  * fails. */
 static int give_up(struct handler_code *code, lua_State *L,
                    const struct asked *asked, const struct lua_failure *failure)
@@ -417,8 +417,8 @@ static int give_up(struct handler_code *code, lua_State *L,
     return 2;
 }
 
-/* What the function queued must go out before the savepoint is kept, so that
- * its failure still is the function's: a savepoint inside sends the queue. */
+/* Sends the function's queued statements before its savepoint is released, so
+ * that ctx:try catches their failure. A nested savepoint flushes the queue. */
 static enum status send_queue(struct handler_sql *sql, struct diag *diag)
 {
     enum status status = handler_sql_try(sql, diag);

@@ -57,8 +57,8 @@ static void push_text(lua_State *L, struct text text)
         lua_pushlstring(L, text.data, text.len);
 }
 
-/* A message that cannot be read is the message's fault, not the handler's:
- * the note makes it so in the failure. */
+/* Undecodable JSON is the message's fault, not the handler's. decode_failed
+ * makes the failure say so. */
 static void push_json(struct handler_code *code, lua_State *L, struct text json,
                       const char *root)
 {
@@ -126,7 +126,7 @@ static void push_field(struct handler_code *code, lua_State *L,
         else
             int64_push(L, m->sequence);
         return;
-    case EVENT_PART: /* one that is split has its own, see handler_parts.c */
+    case EVENT_PART: /* set only for a split event; see handler_parts.c */
         lua_pushinteger(L, 1);
         return;
     default:
@@ -157,7 +157,7 @@ static int unknown_field(lua_State *L)
     return luaL_error(L, "an event has no field \"%s\"", key);
 }
 
-/* __index(event, key): makes the field and keeps it in the table. */
+/* __index(event, key): creates the field and caches it in the table. */
 static int event_index(lua_State *L)
 {
     struct handler_code *code;

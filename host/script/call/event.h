@@ -1,14 +1,14 @@
 /*
- * Event -- the message as a handler sees it: a table whose fields are made
- * when they are first read. A script may keep it; what it has not read by the
- * end of its call is then an error.
+ * Event -- the message as a handler sees it: a table whose fields are created
+ * on first access. A script may keep it after the call, but reading a new field
+ * is then an error.
  */
 #ifndef HOST_SCRIPT_CALL_EVENT_H
 #define HOST_SCRIPT_CALL_EVENT_H
 
 #include "script/call/handler_code.h"
 
-/** Makes the metatable of events. From protected code. */
+/** Creates the metatable of events. Call from protected code. */
 void event_register(struct handler_code *code, lua_State *L);
 
 /** Pushes the event of the running call. From protected code. */

@@ -14,7 +14,7 @@
 struct check {
     const struct declaration_field *record;
     struct text payload;
-    struct arena arena; /* of values that are only looked at */
+    struct arena arena; /* for values that are converted only to check them */
     struct buffer *json;
     char path[PATH_SIZE];
     enum status status;
@@ -45,7 +45,7 @@ static bool refuse(lua_State *L, struct check *check, int index,
 static bool check_value(lua_State *L, struct check *check, int index,
                         const struct declaration_field *field);
 
-/* Appends to the path; gives the length it had. */
+/* Appends a step to the path, and returns the previous length. */
 static size_t enter(struct check *check, const char *name, int item)
 {
     size_t len = strlen(check->path);
@@ -64,7 +64,7 @@ static bool is_null(lua_State *L, int index)
            (lua_islightuserdata(L, index) && lua_touserdata(L, index) == NULL);
 }
 
-/* Names the member that the record does not have, with the nearest it has. */
+/* Refuses an undeclared member, suggesting the nearest declared name. */
 static bool check_names(lua_State *L, struct check *check, int index,
                         const struct declaration_field *fields, size_t count)
 {
@@ -126,9 +126,9 @@ static bool check_record(lua_State *L, struct check *check, int index,
     return true;
 }
 
-/* Pushes what the value at the top is known by among the items of a set: a
- * string, number or boolean itself, anything else its JSON behind a byte that
- * no text begins with. */
+/* Pushes a key that identifies the top value within a set. A string, number or
+ * boolean is its own key. Any other value uses its JSON, prefixed with a byte
+ * that cannot start valid text. */
 static bool push_identity(lua_State *L, struct check *check)
 {
     int type = lua_type(L, -1);
@@ -150,8 +150,8 @@ static bool push_identity(lua_State *L, struct check *check)
     return true;
 }
 
-/* Whether the item at the top is in none of the items before, which the table
- * at `seen` has by their identity. */
+/* Checks that the top item differs from the earlier ones, whose identities are
+ * keys of the table at `seen`. */
 static bool check_distinct(lua_State *L, struct check *check, int seen,
                            int item)
 {
@@ -186,7 +186,7 @@ static bool check_list(lua_State *L, struct check *check, int index,
     if (!array)
         return refuse(L, check, index, "a list");
     count = (int)lua_objlen(L, index);
-    lua_newtable(L); /* of a set's items */
+    lua_newtable(L); /* the items seen in a set */
     seen = lua_gettop(L);
     for (int i = 1; i <= count; i++) {
         size_t len = enter(check, NULL, i);
@@ -235,7 +235,7 @@ static bool check_value(lua_State *L, struct check *check, int index,
     case FIELD_LIST:
     case FIELD_SET:
         return check_list(L, check, index, field);
-    case FIELD_TEXT: /* of any length: it is in no column of its own */
+    case FIELD_TEXT: /* any length, because it has no column of its own */
         return lua_type(L, index) == LUA_TSTRING ||
                refuse(L, check, index, "text");
     case FIELD_TIMESTAMP:

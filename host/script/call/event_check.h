@@ -1,6 +1,6 @@
 /*
- * Event check -- what a script's event types ask of an event that is about to
- * be appended: the revision it is stored with, and the shape of its payload.
+ * Event check -- applies the declared event types to an event before it is
+ * appended: sets its revision and validates its payload.
  */
 #ifndef HOST_SCRIPT_CALL_EVENT_CHECK_H
 #define HOST_SCRIPT_CALL_EVENT_CHECK_H

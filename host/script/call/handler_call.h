@@ -1,6 +1,6 @@
 /*
- * Handler call -- the models' way into the user's code: implements
- * model/handler.h over one Lua state. One call runs at a time.
+ * Handler call -- implements model/handler.h, the models' interface to user
+ * code, on one Lua state. One call runs at a time.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_CALL_H
 #define HOST_SCRIPT_CALL_HANDLER_CALL_H
@@ -16,17 +16,17 @@ struct handler_call_options {
     struct script_state *state;
     const struct declare_set *set; /* must outlive the code */
     int64_t payload;               /* limits.payload: bytes of a stored state */
-    const struct log *log;         /* ctx.log; NULL: nowhere */
+    const struct log *log;         /* destination of ctx.log, or NULL */
     /* Loads a fresh state and calls handler_call_move; may be NULL. */
     bool (*renew)(void *owner);
     void *owner;
 };
 
-/** LIMIT or CONFIG when Lua has no memory for it. */
+/** LIMIT or CONFIG if Lua runs out of memory. */
 enum status handler_call_open(const struct handler_call_options *options,
                               struct handler_code **code,
                               struct diag *diag) MUST_CHECK;
-/** Before the Lua state closes. NULL is allowed. */
+/** Call before the Lua state closes. NULL is allowed. */
 void handler_call_close(struct handler_code *code);
 
 /** Continues in another state that has loaded the same scripts, with the states
@@ -39,10 +39,10 @@ void handler_call_recover(struct handler_code *code);
 
 extern const struct handler_ops handler_call_ops;
 
-/** Every call from now on is told to the slot (borrowed), NULL: to none. */
+/** Records all later calls in the slot, which is borrowed. NULL stops that. */
 void handler_call_watch(struct handler_code *code, struct attempt_slot *slot);
 
-/** script_fail_next. */
+/** Implements script_fail_next. */
 void handler_call_fail_next(struct handler_code *code, const char *consumer,
                             const char *type, int times);
 

@@ -8,9 +8,10 @@
 
 #include <stdio.h>
 
-#define KEYS_FEW 8 /* of one message, compared with each other */
+#define KEYS_FEW 8 /* up to this many keys are compared pairwise */
 
-/* Makes the value at `index` a string that can be a key, or says why not. */
+/* Converts the value at `index` to a key string. Returns NULL, or a description
+ * of the invalid value. */
 static const char *make_key(lua_State *L, int index)
 {
     char digits[32];
@@ -51,8 +52,8 @@ static bool is_repeated(lua_State *L, int first, int index)
     return false;
 }
 
-/* Makes nil of each key from index `first` on that was there before: a table
- * knows those beyond the first few. */
+/* Replaces duplicate keys from index `first` on with nil. Uses a table if there
+ * are more than KEYS_FEW. */
 static void drop_repeated(lua_State *L, int first)
 {
     int top = lua_gettop(L);
@@ -116,7 +117,7 @@ static void spread_lists(lua_State *L, int first)
     }
 }
 
-/* Pushes the keys that the key function gives for what the message is. */
+/* Pushes the key function's results for the current part of the message. */
 static void push_keys(lua_State *L, struct handler_job *job)
 {
     int first = lua_gettop(L) + 1;
@@ -162,7 +163,7 @@ bool handler_keys_match(lua_State *L, struct handler_job *job)
     return match;
 }
 
-/* Collects the keys of a part in the table at index 2, which keeps them. */
+/* Appends a part's keys to the table at index 2, which keeps them alive. */
 static int collect_keys(lua_State *L, struct handler_job *job)
 {
     int top = lua_gettop(L);
@@ -178,7 +179,7 @@ static int collect_keys(lua_State *L, struct handler_job *job)
     return 0;
 }
 
-/* Nothing raises once the first key is told. */
+/* No error can be raised after the first key is emitted. */
 int handler_keys_enter(lua_State *L)
 {
     struct handler_job *job = lua_touserdata(L, 1);

@@ -7,12 +7,14 @@
 
 #include "script/call/handler_run.h"
 
-/** The entry function ENTRY_KEYS: tells the keys to job->emit. */
+/** The entry function ENTRY_KEYS: passes the keys to job->emit. */
 int handler_keys_enter(lua_State *L);
 
-/** Whether the call's key is among those of what the message is now (a part);
- * without a key function it is. From protected code; a wrong key fails the
- * job. */
+/**
+ * Whether the current part of the message has the call's key. Always true
+ * without a key function. An invalid key fails the job. Call from protected
+ * code.
+ */
 bool handler_keys_match(lua_State *L, struct handler_job *job);
 
 /** As handler_ops.keys. */

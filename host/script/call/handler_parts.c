@@ -22,7 +22,7 @@ static void push_parts(lua_State *L, struct handler_job *job)
                      (message->revision == job->splits->revision));
 }
 
-/* The type of the part at the top; its string lives with the part. */
+/* The type of the part on top of the stack, which owns the string. */
 static struct text part_type(lua_State *L)
 {
     struct text type;

@@ -1,20 +1,20 @@
 /*
- * Handler parts -- a message that its type's steps split is handed to the
- * user's functions part by part, in one protected call: parts share position
- * and id, are applied together and fail as one.
+ * Handler parts -- passes a message that upcasting splits to the user's
+ * functions part by part, in one protected call. The parts share a position and
+ * an id, and succeed or fail together.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_PARTS_H
 #define HOST_SCRIPT_CALL_HANDLER_PARTS_H
 
 #include "script/call/handler_run.h"
 
-/** Runs on what the job's message has become; job->type says what that is. */
+/** Runs on the upcast message or one of its parts, whose type is job->type. */
 typedef int (*handler_part_fn)(lua_State *L, struct handler_job *job);
 
 /**
- * Calls fn once for the message, or once for each of its parts that the
- * declaration has a handler for and (with `by_key`) whose keys have the call's
- * among them. Ends at the first that sets job->failed.
+ * Calls fn for the message, or for each part that the declaration handles. With
+ * `by_key`, skips parts that lack the call's key. Stops when job->failed is
+ * set.
  */
 void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,
                         handler_part_fn fn);

@@ -26,24 +26,24 @@ enum handler_entry {
 
 _Static_assert(ENTRY_COUNT == 12, "handler_code.entries has one for each");
 
-/** What one protected call works on. */
+/** The arguments and results of one protected call. */
 struct handler_job {
     struct handler_code *code;
     const struct handler_call *call;
     struct failure *failure;
-    bool failed; /* *failure is set: not by a raise, but by a wrong result */
-    /* what the message is for the function that runs (handler_parts.h) */
+    bool failed; /* *failure describes an invalid result; nothing was raised */
+    /* the message as the running function sees it (handler_parts.h) */
     struct text type;
-    bool declared; /* its type is an event type of the script */
-    const struct event_type *splits; /* older, of a type that may be split */
-    int part;                        /* from 1; 0: it is whole */
+    bool declared;                   /* the script declares its type */
+    const struct event_type *splits; /* its type, if upcasting may split it */
+    int part;                        /* from 1; 0: not split */
     int part_at;                     /* stack index of the part */
-    bool needs_all; /* no handler for it: an error, not somebody else's event */
+    bool needs_all; /* a missing handler is an error instead of a skip */
     size_t slot;
     struct text json;
     enum handler_outcome outcome;
     handler_key_fn emit;
-    const struct failure *happened; /* ON_ERROR: what the message met */
+    const struct failure *happened; /* ON_ERROR: the message's failure */
     int failures;
     enum error_policy policy;
     const struct handler_command *command;
@@ -53,43 +53,50 @@ struct handler_job {
     struct db_value *fields;
     struct arena *arena;
     struct handler_saga *saga;  /* SAGA */
-    struct handler_part *parts; /* SAGA_PARTS: what it is */
+    struct handler_part *parts; /* SAGA_PARTS: the result */
     size_t nparts;
 };
 
-/** Runs the entry function (code->entries) on the job. OK; FAILED with
- * *job->failure; anything else is the database's, in `diag`. */
+/**
+ * Runs an entry function (code->entries) on the job. Returns OK, FAILED with
+ * *job->failure, or a database error in `diag`.
+ */
 enum status handler_run(struct handler_code *code, enum handler_entry entry,
                         struct handler_job *job, struct diag *diag) MUST_CHECK;
 
-/** Registry reference of the states that the job's slot is one of, and of the
- * function of the job's command. */
+/**
+ * Registry references of the table that holds the job's slot, and of the
+ * function of the job's command.
+ */
 int handler_run_slots(const struct handler_job *job);
 int handler_run_command(const struct handler_job *job);
 
-/** Puts the table at the top into the job's slot; pops it. */
+/** Pops a table into the job's slot. */
 void handler_run_fill(lua_State *L, const struct handler_job *job);
 
-/** A failure that a test has asked for comes instead of the call. */
+/** Returns true and fills *failure if a test has asked this call to fail. */
 bool handler_run_fails_as_asked(struct handler_code *code,
                                 const struct handler_call *call,
                                 struct failure *failure);
 
-/** Pushes what `initial` gives for the call's key, or an empty table; pushes
- * nothing when it sets job->failed. */
+/**
+ * Pushes the result of `initial` for the call's key, or an empty table. Pushes
+ * nothing if it sets job->failed.
+ */
 void handler_run_push_initial(lua_State *L, struct handler_job *job);
 
-/** From an entry function: the job has set its failure. */
+/**
+ * Marks the job as failed. An entry function calls it after setting *failure.
+ */
 int handler_run_fail(struct handler_job *job);
 
 /** The user's functions of the job's declaration. */
 const struct declare_code *handler_run_code(const struct handler_job *job);
 
-/** "handlers/x.lua:12", where the function at the stack's index begins. */
+/** Writes where the function at `index` starts, such as "handlers/x.lua:12". */
 void handler_run_where(lua_State *L, int index, char *out, size_t size);
 
-/** Takes down where every function of the declarations begins; raises when
- * there is no memory. */
+/** Records where each declared function starts. May raise a memory error. */
 void handler_run_note_wheres(struct handler_code *code, lua_State *L);
 
 #endif

@@ -22,7 +22,7 @@ bool returned_one(lua_State *L, int first, char *shown, size_t size)
     return one;
 }
 
-/* What it returned is the value at `at`, or several. */
+/* Fails the job for the value at `at`, or for several values. */
 static int fail_with(lua_State *L, struct handler_job *job, int function,
                      int at, bool several, const char *rule)
 {
@@ -51,7 +51,8 @@ int returned_nothing(lua_State *L, struct handler_job *job, int function,
     return fail_with(L, job, function, at, at > first, rule);
 }
 
-/* Something that another kind of handler returns to have it done. */
+/* Whether the value is a request that only another kind of handler may
+ * return. */
 static bool is_request(lua_State *L, int index)
 {
     int top = lua_gettop(L);

@@ -15,7 +15,7 @@
 static const char *const NAMES[] = {"id",       "state",   "deadline", "cancel",
                                     "complete", "history", "request",  NULL};
 
-/* Upvalues of saga_index; methods have the first one only. */
+/* Upvalues of saga_index. Methods have only the first. */
 enum { UP_CODE = 1, UP_METHODS };
 
 #define MICROSECONDS 1e6
@@ -47,7 +47,7 @@ static int unknown_name(lua_State *L, const char *what)
     return luaL_error(L, "%s \"%s\"; keep your data in saga.state", what, key);
 }
 
-/* __index(saga, key); `state` is there unless a handler took it away */
+/* __index(saga, key); `state` arrives here only if a handler set it to nil */
 static int saga_index(lua_State *L)
 {
     const struct handler_code *code;
@@ -139,7 +139,8 @@ static size_t check_name(struct handler_code *code, lua_State *L,
     return 0;
 }
 
-/* Whether it is a duration but for its size: its last digits are one. */
+/* Whether the text is a duration that is merely too large. It then parses after
+ * its number is cut to one digit. */
 static bool is_far(struct text text)
 {
     size_t digits = 0;
@@ -318,8 +319,7 @@ void saga_call_register(struct handler_code *code, lua_State *L)
     code->saga_metatable = luaL_ref(L, LUA_REGISTRYINDEX);
 }
 
-/* --- what a message is ------------------------------------------------------
- */
+/* --- the parts of a message ----------------------------------------------- */
 
 static int note_part(lua_State *L, struct handler_job *job)
 {
@@ -327,7 +327,7 @@ static int note_part(lua_State *L, struct handler_job *job)
     int64_t at = handler_code_find(job->code, d, job->type);
 
     (void)L;
-    if (at == MAP_ABSENT) { /* an earlier version of the script took it */
+    if (at == MAP_ABSENT) { /* an earlier script version handled this type */
         failure_set(job->failure, false, "error",
                     "%s:%d: the saga has no handler for %.*s", d->file, d->line,
                     TEXT_ARGS(job->type));
@@ -370,7 +370,7 @@ enum status saga_call_parts(void *self, const struct handler_call *call,
 /* --- one call ---------------------------------------------------------------
  */
 
-/* Leaves the saga of the job's slot at the top. */
+/* Pushes the saga object of the job's slot. */
 static void push_saga(lua_State *L, struct handler_job *job)
 {
     struct handler_saga *saga = job->saga;
@@ -439,7 +439,7 @@ static int function_of(const struct handler_job *job)
     return functions->handlers[saga->part.type];
 }
 
-/* The saga lies at `index`. */
+/* The saga object is at `index`. */
 static int call_function(lua_State *L, struct handler_job *job, int index)
 {
     int top = lua_gettop(L);
@@ -548,7 +548,7 @@ enum status saga_call_run(void *self, const struct handler_call *call,
         return STATUS_FAILED;
     status = handler_run(self, ENTRY_SAGA, &job, diag);
     if (status != STATUS_OK && saga->json->data != NULL) {
-        saga->json->len = from; /* a raise may have left a part */
+        saga->json->len = from; /* an error may have left partial text */
         saga->json->data[from] = '\0';
     }
     return status;

@@ -1,7 +1,7 @@
 /*
- * Saga call -- runs the functions of a saga's declaration: what they see as
- * `saga` (id, state, deadline, cancel, complete), and the state before and
- * after. model/handler.h says what the model asks for.
+ * Saga call -- runs a saga's functions: it provides the `saga` object (id,
+ * state, deadline, cancel, complete), and decodes and encodes the state.
+ * model/handler.h defines the interface.
  */
 #ifndef HOST_SCRIPT_CALL_SAGA_CALL_H
 #define HOST_SCRIPT_CALL_SAGA_CALL_H
@@ -21,7 +21,7 @@ enum status saga_call_run(void *self, const struct handler_call *call,
 int saga_call_enter_parts(lua_State *L);
 int saga_call_enter(lua_State *L);
 
-/** Makes the metatable of sagas; from protected code. */
+/** Creates the metatable of sagas. Call from protected code. */
 void saga_call_register(struct handler_code *code, lua_State *L);
 
 #endif

@@ -8,8 +8,11 @@
 
 #include "script/call/handler_run.h"
 
-/** Keeps what the message function at `function` returned, which lies behind
- * it; fails the job when it can be no payload. From protected code. */
+/**
+ * Stores the result of the message function at index `function`, which is above
+ * it on the stack. Fails the job if it is not a valid payload. Call from
+ * protected code.
+ */
 void saga_step_call_take_message(lua_State *L, struct handler_job *job,
                                  int function);
 

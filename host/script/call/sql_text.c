@@ -65,7 +65,7 @@ static bool is_word(char c)
            ((unsigned char)c & 0x80) != 0;
 }
 
-/* The quoted name that begins at `at`; NULL data when it is none. */
+/* The quoted name that starts at `at`, or NULL data. */
 static struct text quoted_name(const char *at, const char *end)
 {
     char close = *at == '[' ? ']' : *at;
@@ -79,7 +79,7 @@ static struct text quoted_name(const char *at, const char *end)
     return name;
 }
 
-/* Behind the comment or string that begins at `at`; `at` for anything else. */
+/* Skips a comment or string that starts at `at`; otherwise returns `at`. */
 static const char *skip_quiet(const char *at, const char *end)
 {
     const char *close;
@@ -98,8 +98,8 @@ static const char *skip_quiet(const char *at, const char *end)
     return close != NULL ? close + 1 : end;
 }
 
-/* Behind the next name, or behind one character that is in none: `name` has
- * NULL data then. */
+/* Skips the next name and stores it in *name, or skips other text and sets NULL
+ * data. */
 static const char *next_name(const char *at, const char *end, struct text *name)
 {
     const char *behind = skip_quiet(at, end);
@@ -134,7 +134,7 @@ bool sql_text_names(struct text sql, const char *table)
     return is(name, table);
 }
 
-/* Words between CREATE and the name that make no other thing of it. */
+/* Words that may stand between CREATE and the name of a permanent table. */
 static bool is_between(struct text name, bool table)
 {
     if (table)
@@ -159,7 +159,7 @@ bool sql_text_next_table(struct text *rest, struct text *table)
             continue;
         }
         create = of_table = false;
-        if (at < end && *at == '.') /* of another schema */
+        if (at < end && *at == '.') /* schema-qualified */
             continue;
         *table = name;
         *rest = (struct text){at, (size_t)(end - at)};

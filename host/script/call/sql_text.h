@@ -1,7 +1,7 @@
 /*
- * SQL text -- the statements of scripts with their `?` rewritten for the
- * dialect, once per text. A statement stays where it is until the batch ends,
- * because what is queued points to it.
+ * SQL text -- caches the scripts' statements with `?` rewritten for the
+ * dialect. A statement's address is stable until the batch ends, because the
+ * queue points to it.
  */
 #ifndef HOST_SCRIPT_CALL_SQL_TEXT_H
 #define HOST_SCRIPT_CALL_SQL_TEXT_H
@@ -18,20 +18,27 @@ struct sql_text {
 struct sql_texts {
     struct sql_text **items;
     size_t count, capacity;
-    struct map index; /* text as written -> place in items */
+    struct map index; /* original text -> index in items */
 };
 
-/** The statement of a text. INVALID: an unterminated string or comment. */
+/**
+ * Finds or creates the statement for a text. INVALID for an unterminated string
+ * or comment.
+ */
 enum status sql_text_find(struct sql_texts *texts, struct text text,
                           const char *dialect, const struct sql_text **found,
                           struct diag *diag) MUST_CHECK;
 
-/** True if the statement names the table: as a word of its own, quoted or not,
- * in either case; not in a string of single quotes or a comment. */
+/**
+ * Whether the statement mentions the table as a whole word, quoted or not, in
+ * any case. Single-quoted strings and comments do not count.
+ */
 bool sql_text_names(struct text sql, const char *table);
 
-/** Takes the next table that statements create off their front: its name, as it
- * is written. Not temporary ones, and none that is named with its schema. */
+/**
+ * Finds the next table that the statements in *rest create, gives its name as
+ * written, and advances *rest. Skips temporary and schema-qualified tables.
+ */
 bool sql_text_next_table(struct text *rest, struct text *table);
 
 /** Takes the next qualified name, `left.right`, off the front. It also searches
@@ -39,8 +46,10 @@ bool sql_text_next_table(struct text *rest, struct text *table);
 bool sql_text_next_pair(struct text *rest, struct text *left,
                         struct text *right);
 
-/** Scripts that paste values into SQL make ever new texts: between batches
- * they are forgotten once there are many. */
+/**
+ * Empties the cache if it is large, since a script that pastes values into SQL
+ * creates endless new texts. Call it between batches.
+ */
 void sql_text_trim(struct sql_texts *texts);
 void sql_text_free(struct sql_texts *texts);
 

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Of splits inside of splits: what is deeper runs in a circle. */
+/* Maximum depth of nested splits. A deeper chain is taken to be a cycle. */
 #define DEPTH_MAX 16
 
 static int refuse(lua_State *L, const struct event_type *type, int revision,
@@ -20,7 +20,7 @@ static int refuse(lua_State *L, const struct event_type *type, int revision,
                       type->line, type->name, revision - 1, what);
 }
 
-/* A boolean is what a comparison or a failed `and` has left there. */
+/* A boolean is refused, because it usually comes from a comparison or `and`. */
 static bool is_payload(lua_State *L)
 {
     int64_t integer;
@@ -41,7 +41,7 @@ static bool is_payload(lua_State *L)
     }
 }
 
-/* What the value at the top is, pushed. */
+/* Pushes and returns a description of the top value. */
 static const char *shown(lua_State *L)
 {
     char text[128];
@@ -67,9 +67,8 @@ static bool has_field(const struct event_type *type, const char *name)
     return false;
 }
 
-/* Whether the value at the top is an event that the step's own could be split
- * into, or begins a list of them: no payload looks like that by chance, unless
- * it is declared so. */
+/* Whether the top value is an event that this type may split into, or a list
+ * that starts with one. A payload looks like that only if it is declared so. */
 static bool is_part(lua_State *L, const struct event_type *type)
 {
     int top = lua_gettop(L);
@@ -90,7 +89,7 @@ static bool is_part(lua_State *L, const struct event_type *type)
     return is;
 }
 
-/* Replaces the payload at the top by what one step makes of it. */
+/* Replaces the payload on top of the stack with the result of one step. */
 static void run_step(struct handler_code *code, lua_State *L,
                      const struct event_type *type, int revision)
 {
@@ -104,7 +103,7 @@ static void run_step(struct handler_code *code, lua_State *L,
     lua_call(L, 1, LUA_MULTRET);
     one = returned_one(L, first, several, sizeof(several));
     if (one && lua_isnil(L, -1)) {
-        lua_pop(L, 1); /* it has changed the payload in place */
+        lua_pop(L, 1); /* the step changed the payload in place */
         return;
     }
     if (!one || !is_payload(L))
@@ -122,7 +121,7 @@ static void run_step(struct handler_code *code, lua_State *L,
 }
 
 /* Runs the steps up to the newest revision, or until one splits the event.
- * Gives the revision that was reached. */
+ * Returns the revision reached. */
 static int run_steps(struct handler_code *code, lua_State *L,
                      const struct event_type *type, int revision, bool *split)
 {
@@ -147,7 +146,7 @@ void upcast_payload(struct handler_code *code, lua_State *L,
                "\"a.Type\" }");
 }
 
-/* Appends the part whose payload is at the top, which is popped. */
+/* Pops a payload and appends it as a part. */
 static void add_part(lua_State *L, int parts, struct text name, int revision)
 {
     lua_createtable(L, 0, 3);
@@ -160,7 +159,7 @@ static void add_part(lua_State *L, int parts, struct text name, int revision)
     lua_rawseti(L, parts, (int)lua_objlen(L, parts) + 1);
 }
 
-/* What moontide.split was given as one part, at the top of the stack. */
+/* The type and revision of one part given to moontide.split. */
 struct part {
     struct text name;
     int revision;
@@ -168,8 +167,8 @@ struct part {
 
 static const char *const part_names[] = {"type", "payload", "revision", NULL};
 
-/* A part that the script itself makes newer than it knows is as one that is
- * stored so: it waits for a script that knows it. */
+/* A part with an unknown newer revision is treated like a stored event of that
+ * revision: it waits for a script that declares it. */
 static void refuse_revision(struct handler_code *code, lua_State *L,
                             const struct event_type *type, int revision)
 {

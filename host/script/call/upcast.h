@@ -1,22 +1,26 @@
 /*
- * Upcast -- runs the steps that lead a stored event to the newest revision of
- * its type (model/event_types.h), when a handler reads it. Protected code of
- * a running call: what a step raises fails the message, and its time counts.
+ * Upcast -- runs the steps that convert a stored event to the newest revision
+ * of its type (model/event_types.h) when a handler reads it. The steps run
+ * inside the handler's protected call, so an error fails the message and their
+ * time counts against the limit.
  */
 #ifndef HOST_SCRIPT_CALL_UPCAST_H
 #define HOST_SCRIPT_CALL_UPCAST_H
 
 #include "script/call/handler_code.h"
 
-/** Replaces the payload at the top, stored with an older revision, by what the
- * steps make of it. Raises when a step splits it and the type says no `into`.
+/**
+ * Upcasts the payload on top of the stack from an older revision, in place.
+ * Raises an error if a step splits it although the type has no `into`.
  */
 void upcast_payload(struct handler_code *code, lua_State *L,
                     const struct event_type *type, int revision);
 
-/** Replaces the payload at the top by the list of the parts that the steps make
- * of the event: { type =, revision =, payload = } each, at the newest
- * revision. An event that no step splits is its only part. */
+/**
+ * Replaces the payload on top of the stack with the list of its upcast parts,
+ * each { type =, revision =, payload = } at the newest revision. An event that
+ * is not split has one part.
+ */
 void upcast_parts(struct handler_code *code, lua_State *L,
                   const struct event_type *type, int revision);
 
