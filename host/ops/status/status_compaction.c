@@ -2,7 +2,7 @@
 
 #include "topic/compaction.h"
 
-/* Who keeps tombstones that might go otherwise. */
+/* Finds the consumer that keeps tombstones from being deleted. */
 static enum status read_holder(struct application *app,
                                const struct compaction *topic,
                                struct arena *arena,

@@ -1,5 +1,5 @@
 /*
- * Status, the part about the compaction of read models' topics.
+ * Status compaction -- the compaction progress of read model topics.
  */
 #ifndef HOST_OPS_STATUS_STATUS_COMPACTION_H
 #define HOST_OPS_STATUS_STATUS_COMPACTION_H

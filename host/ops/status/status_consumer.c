@@ -11,7 +11,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* What is known of a consumer only while it is read. */
+/* Temporary data about a consumer, used while reading. */
 struct found {
 
     char newest[UUID_TEXT_LEN + 1]; /* id of its last failure's row, or "" */
@@ -21,10 +21,10 @@ struct found {
 struct lookup {
     struct status_reading *reading;
     struct arena *arena;
-    struct map by_id;    /* id of a consumer -> place in the report */
-    struct found *found; /* by place */
-    struct map met;      /* messages whose keys are unknown */
-    const char *only;    /* id of the consumer that was asked for, or NULL */
+    struct map by_id;    /* consumer id -> index in the report */
+    struct found *found; /* by that index */
+    struct map met;      /* messages with unknown keys seen so far */
+    const char *only;    /* id of the requested consumer, or NULL */
 };
 
 const struct status_topic *status_topic_find(const struct status_report *report,
@@ -188,7 +188,8 @@ static void add_new_consumers(struct status_reading *reading)
     }
 }
 
-/* The consumer whose id is in the column; NULL: none in the report. */
+/* The consumer whose id is in the column, or NULL if it is not in the
+ * report. */
 static struct status_consumer *consumer_of(const struct lookup *lookup,
                                            struct db_rows *row, size_t column,
                                            struct found **found)
@@ -201,7 +202,7 @@ static struct status_consumer *consumer_of(const struct lookup *lookup,
     return &lookup->reading->report->consumers[at];
 }
 
-/* --- what is stored of them ----------------------------------------------- */
+/* --- stored progress ------------------------------------------------------ */
 
 static enum status take_progress(void *arg, struct db_rows *row,
                                  struct diag *diag)
@@ -219,7 +220,7 @@ static enum status take_progress(void *arg, struct db_rows *row,
         db_get_int64(row, 5) > consumer->incomplete_through)
         consumer->incomplete_through = db_get_int64(row, 5);
     source = source_of(consumer, db_get_text(row, 1), lookup->arena);
-    /* the rows of a source are numbered from 0 without a hole */
+    /* a source's partitions are numbered from 0 without gaps */
     if (source == NULL || db_get_int64(row, 2) != (int64_t)source->npositions)
         return STATUS_OK;
     if (!db_is_null(row, 4) && db_get_int64(row, 4) > source->replay_through)
@@ -253,8 +254,8 @@ undelivered_of(struct lookup *lookup, struct status_consumer *consumer,
     return undelivered;
 }
 
-/* Whether a message that lies in several partitions is met for the first time
- * in this status. */
+/* Whether this is the first row with this status for a message that has one row
+ * per partition. */
 static bool first_met(struct lookup *lookup, const struct status_consumer *of,
                       const char *status, int64_t position)
 {
@@ -269,7 +270,7 @@ static bool first_met(struct lookup *lookup, const struct status_consumer *of,
 
 static void take_newest(struct found *found, struct text id, bool halted)
 {
-    /* the halting message before the others */
+    /* prefer the message that halted the consumer */
     if (id.len != UUID_TEXT_LEN ||
         (found->newest[0] != '\0' &&
          (found->newest_halted != halted
@@ -280,7 +281,7 @@ static void take_newest(struct found *found, struct text id, bool halted)
     found->newest_halted = halted;
 }
 
-/* A message, or all of one status: either way they are added up. */
+/* Adds a row to the totals. It counts one message or all of one status. */
 static enum status take_undelivered(void *arg, struct db_rows *row,
                                     struct diag *diag)
 {
@@ -344,7 +345,7 @@ static enum status take_blocked(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* What the rows of failures have in common. */
+/* Reads the columns that all failure rows share. */
 static struct status_failure failure_of(struct db_rows *row,
                                         struct arena *arena)
 {
@@ -373,7 +374,7 @@ static enum status take_last_failure(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* The type of the message that a row keeps a copy of. */
+/* The type of the message copy stored in a row. */
 static const char *type_of_copy(struct text copy, struct arena *arena)
 {
     struct arena scratch = ARENA_EMPTY;
@@ -386,7 +387,7 @@ static const char *type_of_copy(struct text copy, struct arena *arena)
     return type;
 }
 
-/* Rows of the one consumer that was asked for. */
+/* Collects the failures of the one requested consumer. */
 static enum status take_failed(void *arg, struct db_rows *row,
                                struct diag *diag)
 {

@@ -6,7 +6,7 @@
 
 #include <inttypes.h>
 
-/* Deadlines fire within a second; what is later than this has a reason. */
+/* Deadlines normally fire within a second, so a longer delay is a problem. */
 #define OVERDUE_US (5 * CLOCK_SECOND)
 
 struct reading {
@@ -121,7 +121,7 @@ static const struct status_consumer *saga_of(const struct status_report *report,
     return NULL;
 }
 
-/* Why nothing fires, as far as that can be told. */
+/* Reports overdue deadlines, with the cause if it can be determined. */
 static void overdue_problem(const struct status_report *report,
                             const struct status_deadlines *d,
                             struct buffer *sentence)
@@ -178,7 +178,7 @@ static void dead_problem(const struct status_deadlines *d,
                   d->type);
 }
 
-/* They are tried again by themselves, while they are fired at all. */
+/* Failed deadlines are retried automatically as long as the saga runs. */
 static void failed_problem(const struct status_report *report,
                            const struct status_deadlines *d,
                            struct buffer *sentence)

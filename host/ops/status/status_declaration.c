@@ -15,7 +15,7 @@ static void what_to_do(const struct status_consumer *consumer,
                   consumer->name);
 }
 
-/* CREATE TABLE IF NOT EXISTS says nothing about a table that it left alone. */
+/* CREATE TABLE IF NOT EXISTS silently keeps an outdated table. */
 void status_declaration_tables(const struct fingerprint_change *change,
                                const char *tables, const char *name,
                                struct buffer *sentence)
@@ -61,7 +61,8 @@ void status_declaration_halted(const struct status_consumer *consumer,
                               consumer->name, sentence);
 }
 
-/* A start compares it: it runs, or what halted it is tried again. */
+/* Whether a start compares the fingerprint. It does for a running consumer, and
+ * for one whose halting message it will retry. */
 static bool start_compares(const struct status_consumer *consumer)
 {
     return consumer->declared && consumer->registered &&
@@ -86,7 +87,7 @@ void status_declaration_warn(const struct status_consumer *consumer,
                   "host: ",
                   consumer->type, consumer->name);
     what_changed(consumer, sentence);
-    /* before that there is nothing to accept */
+    /* a change can be accepted only after the halt */
     buffer_append_string(sentence, "; once it is halted, ");
     what_to_do(consumer, sentence);
     status_declaration_tables(&consumer->change, consumer->tables,

@@ -1,6 +1,6 @@
 /*
- * Status declaration -- how what the scripts declare stands to what the read
- * models were derived with, in sentences that say what to do; part of status.c.
+ * Status declaration -- describes how a declaration differs from the one that
+ * built the read models, and what to do about it. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_DECLARATION_H
 #define HOST_OPS_STATUS_STATUS_DECLARATION_H
@@ -8,22 +8,27 @@
 #include "base/buffer.h"
 #include "ops/status/status.h"
 
-/** Behind "... is halted since ... (DECLARATION_CHANGED)". */
+/**
+ * Appends the text that follows "... is halted since ...
+ * (DECLARATION_CHANGED)".
+ */
 void status_declaration_halted(const struct status_consumer *consumer,
                                struct buffer *sentence);
 
-/** Whether the next start halts it; the sentence about that. */
+/** Whether the next start will halt the consumer, and the warning about it. */
 bool status_declaration_will_halt(const struct status_consumer *consumer);
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence);
 
-/** What a rebuild does not do to the tables of an SQL projection, when their
- * SQL has changed; appends nothing otherwise. `tables`: its file, or NULL. */
+/**
+ * If an SQL projection's DDL has changed, appends a warning that a rebuild does
+ * not alter its tables. `tables` is the DDL file, or NULL.
+ */
 void status_declaration_tables(const struct fingerprint_change *change,
                                const char *tables, const char *name,
                                struct buffer *sentence);
 
-/** What is worth knowing and not wrong; appends nothing when there is none. */
+/** Appends an informational note, if there is one. */
 void status_declaration_note(const struct status_consumer *consumer,
                              struct buffer *sentence);
 

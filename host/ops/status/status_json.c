@@ -6,7 +6,7 @@
 
 #include <inttypes.h>
 
-/* Below 0 it is not known. */
+/* A negative amount means unknown, and is written as null. */
 static void write_amount(struct buffer *out, bool *first, const char *key,
                          double amount)
 {
@@ -24,7 +24,7 @@ static double seconds_since(const struct status_report *report, int64_t time_us)
                : 0;
 }
 
-/* When the next message is tried again, by a consumer that runs; 0: none. */
+/* Time of the next retry if the consumer runs, or 0. */
 static int64_t next_retry(const struct status_report *report,
                           const struct status_consumer *consumer)
 {
@@ -104,7 +104,7 @@ static void write_change(struct buffer *out, bool *first,
                      change->verdict == FINGERPRINT_REBUILD_DUE);
 }
 
-/* When the oldest undelivered message by status was recorded, and its age. */
+/* Writes the time and age of the oldest undelivered message of each status. */
 static void write_oldest(struct buffer *out, bool *first,
                          const struct status_report *report,
                          const struct status_consumer *consumer)
@@ -264,7 +264,7 @@ static void write_script(struct buffer *out, const struct status_script *script)
 
     buffer_append_char(out, '{');
     json_member_string(out, &first, "host", script->host);
-    /* One that was refused from the start runs no version. */
+    /* a host whose first version was refused runs none */
     json_member_string(out, &first, "version",
                        script->version != NULL ? script->version : "");
     json_member_time(out, &first, "since", script->since);

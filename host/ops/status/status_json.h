@@ -8,7 +8,10 @@
 #include "base/buffer.h"
 #include "ops/status/status.h"
 
-/** `alone`: one consumer was asked for, and its failed messages are listed. */
+/**
+ * `alone` means that one consumer was requested; its failed messages are
+ * listed.
+ */
 void status_json_write(const struct status_report *report, bool alone,
                        struct buffer *out);
 

@@ -4,7 +4,7 @@
 #include "ops/status/status.h"
 #include "topic/event_census.h"
 
-#define LONG_STRETCH 1000 /* positions: a census is worth it */
+#define LONG_STRETCH 1000 /* positions; use a census from here on */
 
 struct status_lag_stretch {
     const char *source;
@@ -65,7 +65,7 @@ static enum status add_age(struct application *app, struct status_lag *lag,
     return status;
 }
 
-/* Adds what lies after `after` for the filter's partitions. */
+/* Counts the messages after `after` in the filter's partitions. */
 static enum status add(struct application *app, struct status_lag *lag,
                        const struct event_filter *filter, int64_t after,
                        struct diag *diag)
@@ -81,8 +81,8 @@ static enum status add(struct application *app, struct status_lag *lag,
     return add_age(app, lag, filter, after, diag);
 }
 
-/* All partitions after the lowest position; of a long stretch by the census of
- * it, which others may have asked for. */
+/* Counts all partitions from the lowest position. A long range uses a census,
+ * which other consumers can share. */
 static enum status add_all(struct application *app, struct status_lag *lag,
                            const struct event_filter *filter, struct diag *diag)
 {
@@ -111,8 +111,8 @@ static bool stands_together(const struct status_lag *lag)
     return true;
 }
 
-/* Partitions that stand at the same position are counted together: a consumer
- * that runs has one or two such groups. */
+/* Counts partitions with equal positions together. A running consumer has only
+ * one or two such groups. */
 static enum status add_groups(struct application *app, struct status_lag *lag,
                               struct event_filter *filter, struct diag *diag)
 {
@@ -151,8 +151,8 @@ enum status status_lag_read(struct application *app, struct status_lag *lag,
 
     lag->messages = 0;
     lag->age_us = 0;
-    /* with keys of its own it reads every partition of the topic, and its
-     * lowest checkpoint is what it has left to do */
+    /* a consumer with a key function reads every partition of the topic, so its
+     * lowest checkpoint determines the lag */
     if (lag->declaration->own_key || stands_together(lag))
         return add_all(app, lag, &filter, diag);
     return add_groups(app, lag, &filter, diag);

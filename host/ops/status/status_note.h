@@ -1,6 +1,6 @@
 /*
- * Status note -- what is worth knowing about consumers and not wrong: a replay
- * under way, older code, a gap in the history. Part of status.c.
+ * Status note -- informational notes about consumers: a replay in progress,
+ * older code, or a gap in the history. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_NOTE_H
 #define HOST_OPS_STATUS_STATUS_NOTE_H

@@ -1,6 +1,6 @@
 /*
- * Status, the part about topics of read models that were switched off and hold
- * messages still: whoever deleted them was interrupted, or is at it.
+ * Status off -- read model topics that were switched off but still hold
+ * messages, because their deletion is in progress or was interrupted.
  */
 #ifndef HOST_OPS_STATUS_STATUS_OFF_H
 #define HOST_OPS_STATUS_STATUS_OFF_H

@@ -20,7 +20,7 @@ static struct status_consumer *consumer_of(struct status_report *report,
     return NULL;
 }
 
-/* Rows of one instance come one after the other. */
+/* The rows of one instance are consecutive. */
 static struct status_owner *owner_of(struct arena *arena,
                                      struct status_consumer *consumer,
                                      struct db_rows *row)

@@ -28,7 +28,7 @@ static bool is_halted_with(const struct status_consumer *consumer,
     return strcmp(consumer->halt_reason, halt_reason_word(reason)) == 0;
 }
 
-/* What an operator can do about it. */
+/* Appends the operator's options for a halted consumer. */
 static void halted_remedy(const struct status_consumer *consumer,
                           struct buffer *sentence)
 {
@@ -52,7 +52,7 @@ static bool is_halting(const char *status)
     return strcmp(status, undelivered_status_word(UNDELIVERED_HALTED)) == 0;
 }
 
-/* Messages that halted it and are still there. */
+/* Counts the remaining messages that halted the consumer. */
 static int64_t count_halting(const struct status_consumer *consumer)
 {
     for (size_t i = 0; i < consumer->nundelivered; i++)
@@ -105,8 +105,8 @@ static bool is_dead(const struct status_undelivered *undelivered)
     return strncmp(undelivered->status, "DEAD", 4) == 0;
 }
 
-/* Dead letters wait for an operator, all others for themselves. What lies dead
- * behind one goes with it. */
+/* Counts dead letters, which need an operator. Messages that are dead only
+ * because they follow one are not counted. */
 static int64_t count_dead(const struct status_consumer *consumer)
 {
     int64_t dead = 0;
@@ -128,7 +128,8 @@ static int64_t count_behind(const struct status_consumer *consumer)
     return behind;
 }
 
-/* "2 FAILED, 5 WAITING, the oldest 3 min old": dead ones, or the others. */
+/* Lists either the dead letters or the other undelivered messages, as in "2
+ * FAILED, 5 WAITING, the oldest 3 min old". */
 static void list_undelivered(const struct status_report *report,
                              const struct status_consumer *consumer, bool dead,
                              struct buffer *out)
@@ -152,7 +153,7 @@ static void list_undelivered(const struct status_report *report,
     buffer_append_string(out, " old");
 }
 
-/* The last failure, when it is one of the dead letters, or of the others. */
+/* Appends the last failure if it belongs to the group that `dead` selects. */
 static void last_failure(const struct status_consumer *consumer, bool dead,
                          struct buffer *out)
 {
@@ -198,14 +199,14 @@ static bool has_waiting(const struct status_consumer *consumer)
     return false;
 }
 
-/* Unknown, and so no, while the scripts cannot be loaded. */
+/* False if the scripts could not be loaded, because the answer is unknown. */
 static bool is_undeclared(const struct status_request *request,
                           const struct status_consumer *consumer)
 {
     return !consumer->declared && request->script_error == NULL;
 }
 
-/* When the next one is tried, in the words of an operator. */
+/* Appends when the next retry happens, or why none does. */
 static void next_attempt(const struct status_request *request,
                          const struct status_report *report,
                          const struct status_consumer *consumer,
@@ -243,8 +244,8 @@ static void waiting_problem(const struct status_request *request,
     last_failure(consumer, false, sentence);
 }
 
-/* The text of a reason that lies in the message, so that no key function was
- * asked; NULL: the function failed. */
+/* The reason's text if the message itself was unreadable, so that the key
+ * function never ran. NULL if the key function failed. */
 static const char *reason_of_message(const struct status_consumer *consumer)
 {
     static const char *const classes[] = {"revision: ", "decode: "};
@@ -263,7 +264,7 @@ static void blocked_problem(const struct status_consumer *consumer,
 {
     const char *reason = reason_of_message(consumer);
 
-    /* nobody has asked its key function yet, or heard of it */
+    /* its key function has not run, or its result was lost */
     if (strcmp(consumer->blocked_reason, FAILURE_UNFINISHED) == 0 ||
         strcmp(consumer->blocked_reason, FAILURE_UNFINISHED_PAGE) == 0)
         reason = "a host crashed while processing it, so it will be retried "
@@ -366,7 +367,7 @@ static void rising_problem(const struct status_report *report,
     buffer_printf(sentence, ", applying %.0f per second", consumer->rate);
 }
 
-/* What may be wrong with a consumer, the worst first. */
+/* Kinds of consumer problem, the worst first. */
 enum grade {
     GRADE_TABLE,
     GRADE_HALTED,
@@ -400,7 +401,7 @@ static bool has_grade(const struct status_request *request,
                !status_word_is_in(consumer, CONSUMER_HALTED);
     case GRADE_REBUILDING:
         return status_word_is_in(consumer, CONSUMER_REBUILDING);
-    case GRADE_WAITING: /* of a halted one its own sentence tells */
+    case GRADE_WAITING: /* the sentence about a halt covers these */
         return has_waiting(consumer) &&
                !status_word_is_in(consumer, CONSUMER_HALTED);
     case GRADE_PAUSED:

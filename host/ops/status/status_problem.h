@@ -1,6 +1,6 @@
 /*
- * Status problem -- what is wrong, as sentences that say what to do. Decides
- * from the report alone; part of status.c.
+ * Status problem -- describes problems and their remedies, using only the
+ * report. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_PROBLEM_H
 #define HOST_OPS_STATUS_STATUS_PROBLEM_H

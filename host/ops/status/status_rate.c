@@ -18,7 +18,7 @@ find_before(const struct status_report *before,
     return NULL;
 }
 
-/* Messages of the consumer that it has passed since then. */
+/* Counts the consumer's messages processed since the earlier report. */
 static enum status count_passed(const struct status_reading *reading,
                                 const struct status_consumer *then,
                                 const struct status_consumer *now,
@@ -97,7 +97,7 @@ enum status status_rate_read(struct status_reading *reading,
         const struct status_consumer *then = find_before(before, now);
         int64_t passed = 0;
 
-        /* a reset in between began again: there is nothing to compare */
+        /* positions cannot be compared across a reset */
         if (then == NULL || elapsed <= 0 || !now->declared ||
             !then->registered || now->epoch != then->epoch ||
             now->position < then->position)

@@ -1,18 +1,21 @@
 /*
- * Status rate -- what moved between two looks: messages a second, the time
- * that a replay still takes, a lag that only grows. Part of status.c.
+ * Status rate -- changes between two polls: messages per second, the remaining
+ * time of a replay, and growing lag. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_RATE_H
 #define HOST_OPS_STATUS_STATUS_RATE_H
 
 #include "ops/status/status_consumer.h"
 
-/** So many looks in a row make a lag that grows, or does not move, worth a
- * sentence: fewer may be chance. */
+/**
+ * Growing or stalled lag is reported after this many consecutive polls; fewer
+ * may be chance.
+ */
 #define STATUS_POLLS 3
 
-/** Compares the report in hand with an earlier one. In the caller's
- * transaction. */
+/**
+ * Compares the current report with an earlier one, in the caller's transaction.
+ */
 enum status status_rate_read(struct status_reading *reading,
                              const struct status_report *before,
                              struct diag *diag) MUST_CHECK;

@@ -33,8 +33,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* It is told of by what is declared here; a host that runs may have loaded
- * something else. */
+/* Uses this process's declarations; a running host may have loaded others. */
 static enum status find_undeclared(struct application *app,
                                    const struct status_request *request,
                                    struct status_report *report,

@@ -1,12 +1,13 @@
 /*
- * Status saga -- what orchestrated sagas await in vain. Part of status.c.
+ * Status saga -- steps of orchestrated sagas that get no reply. Part of
+ * status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_SAGA_H
 #define HOST_OPS_STATUS_STATUS_SAGA_H
 
 #include "ops/status/status.h"
 
-/** Fills report->sagas, of the one consumer that is asked for, or of all. */
+/** Fills report->sagas for the requested consumer, or for all. */
 enum status status_saga_read(struct application *app,
                              const struct status_request *request,
                              struct status_report *report,

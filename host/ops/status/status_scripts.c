@@ -5,7 +5,7 @@
 #include "ops/status/status_word.h"
 #include "sql_statements.h"
 
-/* So many rows are looked at, the newest. */
+/* Number of newest rows to read. */
 #define ROWS 200
 
 struct reading {

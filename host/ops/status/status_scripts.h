@@ -1,6 +1,6 @@
 /*
- * Status scripts -- which version of the scripts the hosts run, and what they
- * have refused since. Part of status.c.
+ * Status scripts -- the script version that each host runs, and any later one
+ * that it refused. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_SCRIPTS_H
 #define HOST_OPS_STATUS_STATUS_SCRIPTS_H
@@ -12,7 +12,7 @@ enum status status_scripts_read(struct application *app,
                                 struct status_report *report,
                                 struct diag *diag) MUST_CHECK;
 
-/** Adds a problem for each host that has refused what was saved. */
+/** Adds a problem for each host that has refused the saved scripts. */
 void status_scripts_problems(struct status_report *report);
 
 #endif

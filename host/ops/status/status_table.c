@@ -48,7 +48,7 @@ static enum status check_own(const struct table_check *table_check,
         table_check->app, table_check->declaration, &missing, &fault);
 
     if (status == STATUS_OK || consumer->change.part[FINGERPRINT_SHAPE])
-        return STATUS_OK; /* another shape is declared: told elsewhere */
+        return STATUS_OK; /* a changed shape is reported elsewhere */
     if (status != STATUS_CONFIG) {
         *diag = fault;
         return status;
@@ -85,7 +85,7 @@ static enum status find(const struct table_check *table_check, struct text name,
     return status;
 }
 
-/* A database may keep a name that is not quoted in lower case. */
+/* A database may store an unquoted name in lower case. */
 static enum status find_either(const struct table_check *table_check,
                                struct text name, bool *exists,
                                struct diag *diag)
@@ -124,7 +124,7 @@ static void report_sql_missing(const struct table_check *table_check,
     buffer_free(&remedy);
 }
 
-/* What its file creates. */
+/* Checks that the tables in the DDL file exist. */
 static enum status check_file(const struct table_check *table_check,
                               struct diag *diag)
 {
@@ -148,9 +148,9 @@ static enum status check_file(const struct table_check *table_check,
     return status;
 }
 
-/* --- all of them ---------------------------------------------------------- */
+/* --- all consumers -------------------------------------------------------- */
 
-/* What an earlier look has found, where nothing has to be applied since. */
+/* The earlier report's result, reused if there is nothing to apply. */
 static const char *found_before(const struct status_request *request,
                                 const struct status_consumer *consumer)
 {
@@ -163,7 +163,7 @@ static const char *found_before(const struct status_request *request,
     return NULL;
 }
 
-/* A new one has no table yet, and a rebuild makes it anew. */
+/* A new consumer has no table yet, and a rebuild recreates it. */
 static bool has_table(const struct status_consumer *consumer)
 {
     return consumer->declared && consumer->registered &&

@@ -1,13 +1,15 @@
 /*
- * Status table -- consumers whose tables are gone, or lack what is declared: no
- * message of theirs fails by that, they stand still. Part of status.c.
+ * Status table -- finds consumers whose tables are missing or incomplete. Such
+ * a consumer stalls without any failed message. Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_TABLE_H
 #define HOST_OPS_STATUS_STATUS_TABLE_H
 
 #include "ops/status/status.h"
 
-/** Fills table_problem of the report's consumers. Outside of a transaction. */
+/**
+ * Fills table_problem of the report's consumers. Call it outside a transaction.
+ */
 enum status status_tables_read(struct application *app,
                                const struct status_request *request,
                                struct status_report *report,

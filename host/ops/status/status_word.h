@@ -17,7 +17,7 @@ void status_word_count(struct buffer *out, int64_t count, const char *what);
 bool status_word_is_in(const struct status_consumer *consumer,
                        enum consumer_state state);
 
-/** Adds the sentence to a list in the arena, and empties it. */
+/** Copies the sentence to a list in the arena, and clears the buffer. */
 void status_word_keep(struct arena *arena, const char ***list, size_t *count,
                       struct buffer *sentence);
 
