@@ -16,7 +16,7 @@
 #define PAGE_MESSAGES 5000
 #define PAGE_BYTES    ((size_t)8 << 20)
 
-#define SLOT 0 /* the one read model's */
+#define SLOT 0 /* the only read model */
 
 struct materializer {
     struct application *app;
@@ -26,13 +26,13 @@ struct materializer {
     struct materialized *result;
     int partition;
     struct skips skips;
-    bool replaying; /* a rebuild is under way */
+    bool replaying; /* a rebuild is in progress */
     int64_t incomplete;
     /* the fold */
-    struct buffer state; /* between two pages; valid when present */
+    struct buffer state; /* kept between pages; valid if `present` */
     bool present;
     bool loaded; /* the slot holds it */
-    bool found;  /* of the message in hand: it has the key */
+    bool found;  /* the current message has the key */
     struct event_page page;
 };
 
@@ -51,7 +51,7 @@ static PRINTF_LIKE(2, 3) const
     return copy;
 }
 
-/* --- what is stored ------------------------------------------------------ */
+/* --- the stored state ----------------------------------------------------- */
 
 static enum status take_stored(void *arg, struct text key, struct text state,
                                struct diag *diag)
@@ -123,7 +123,7 @@ static enum status read_row(struct materializer *m, const char *id,
     return status;
 }
 
-/* All of it as of one moment. */
+/* Reads everything from one snapshot. */
 static enum status read_stored(struct materializer *m, struct diag *diag)
 {
     struct application *app = m->app;
@@ -232,7 +232,7 @@ static enum status apply(struct materializer *m, const struct message *message,
     return STATUS_OK;
 }
 
-/* Takes the state out of the slot, for the page's other values end here. */
+/* Saves the slot's state as JSON, because slots are cleared after each page. */
 static enum status keep_state(struct materializer *m,
                               const struct message *message, struct diag *diag)
 {

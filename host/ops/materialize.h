@@ -1,11 +1,9 @@
 /*
- * Materialize -- one read model of a keyed projection, computed from its
- * messages by the handlers as they are now, beside the one that is stored.
- * Nothing is written.
+ * Materialize -- recomputes one read model of a keyed projection with the
+ * current handlers, for comparison with the stored one. It writes nothing.
  *
- * Messages of a key that is the message's own are found by way of an index;
- * where the declaration has a key function every message that it wants is read,
- * and asked for its keys.
+ * Without a key function, an index finds the key's messages. With one, every
+ * wanted message is read and its keys are computed.
  */
 #ifndef HOST_OPS_MATERIALIZE_H
 #define HOST_OPS_MATERIALIZE_H
@@ -13,7 +11,7 @@
 #include "app/application.h"
 #include "base/arena.h"
 
-/** How far reading has come, of positions. */
+/** Reports progress, measured in positions. */
 typedef void (*materialize_fn)(void *arg, int64_t done, int64_t total);
 
 struct materialize_request {
@@ -23,30 +21,34 @@ struct materialize_request {
     void *arg;
 };
 
-/** States are JSON; NULL data: there is no read model. */
+/** States are JSON; NULL data means that there is no read model. */
 struct materialized {
     struct arena arena;
-    struct text state; /* as all messages up to `position` give it */
+    struct text state; /* computed from all messages up to `position` */
     int64_t position;
-    int64_t messages; /* of the key, so many */
+    int64_t messages; /* number of messages for the key */
     struct text stored;
-    int64_t stored_position; /* it has seen everything up to here */
-    struct text expected;    /* as messages up to there give it */
-    /** Why `stored` and `expected` are not to be compared, a clause; NULL: they
-     * are. */
+    int64_t stored_position; /* the checkpoint of `stored` */
+    struct text expected;    /* computed up to stored_position */
+    /**
+     * A clause that says why `stored` and `expected` cannot be compared, or
+     * NULL.
+     */
     const char *incomparable;
 };
 
-/** USAGE: the declaration keeps no read models. FAILED: a handler failed, or
- * the keys of a message cannot be told (names the message). On failure nothing
- * is owed, else materialized_free. */
+/**
+ * USAGE if the declaration has no read models. FAILED, naming the message, if a
+ * handler or the key function failed. Call materialized_free only after
+ * success.
+ */
 enum status materialize(struct application *app,
                         const struct materialize_request *request,
                         struct materialized *result,
                         struct diag *diag) MUST_CHECK;
 void materialized_free(struct materialized *result);
 
-/** Whether the stored one is what its messages give, or nobody can say. */
+/** Whether the stored state equals the expected one, or cannot be compared. */
 bool materialized_fits(const struct materialized *result);
 
 #endif

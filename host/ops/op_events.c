@@ -37,7 +37,7 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
-/* Byte for byte, but a line break between tokens must not end the line. */
+/* Copies the JSON as is, but turns line breaks into spaces to keep one line. */
 void op_events_document(struct buffer *out, bool *first, const char *key,
                         struct text json)
 {
@@ -109,7 +109,7 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Nothing is in a topic of read models that was never switched on. */
+/* Refuses a read model topic that is not switched on, since it is empty. */
 static enum status check_topic(struct application *app, const char *topic,
                                struct diag *diag)
 {

@@ -61,7 +61,8 @@ static void write_saga(struct buffer *out, bool *first, struct text type,
     if (saga->completed)
         json_member_time(out, first, "completed_at", saga->completed_at);
     json_member_id(out, first, "instance", &saga->id);
-    /* it counts from a random number, which a double would not keep */
+    /* a string, because the version starts at a random number too large for a
+     * double */
     snprintf(version, sizeof(version), "%" PRId64, saga->version);
     json_member_string(out, first, "version", version);
 }

@@ -18,7 +18,7 @@ struct op_saga {
     const char *type;
     struct saga_instance saga;
     struct deadline_list deadlines;
-    struct saga_steps steps; /* none: it is not orchestrated */
+    struct saga_steps steps; /* empty unless orchestrated */
 };
 
 #endif

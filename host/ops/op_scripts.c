@@ -4,7 +4,7 @@
 #include "base/json_member.h"
 #include "ipc/control.h"
 
-/* What one host says. */
+/* One host's answer. */
 struct said {
     struct buffer status, version, changes, message;
     bool changed;

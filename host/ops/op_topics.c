@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <time.h>
 
-/* How long a switch that meets a host is tried again. */
+/* How long switching a topic off retries after conflicts with a host. */
 #define TRY_FOR_US (10 * CLOCK_SECOND)
 
 static const struct op_param off_params[] = {
@@ -83,7 +83,7 @@ static bool reads_projection(const struct declaration *d, const char *name)
     return false;
 }
 
-/* What the scripts would switch on again with the next start. */
+/* Refuses a topic that the scripts would switch on again at the next start. */
 static enum status check_scripts(const struct op_call *call, const char *name,
                                  bool *declared, struct diag *diag)
 {
@@ -114,7 +114,7 @@ static enum status check_scripts(const struct op_call *call, const char *name,
     return STATUS_OK;
 }
 
-/* A name that nobody knows is a slip of the pen. */
+/* An unknown name is probably a typo. */
 static enum status check_name(const struct op_call *call, const char *name,
                               bool declared, struct diag *diag)
 {
@@ -148,7 +148,7 @@ static enum status switch_off(const struct operate_env *env, const char *name,
     return status;
 }
 
-/* Half of the time is for who applies meanwhile. */
+/* Pauses between batches, which leaves half of the time to the consumers. */
 static void rest(int64_t us)
 {
     const struct timespec pause = {.tv_sec = us / CLOCK_SECOND,

@@ -81,10 +81,10 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
     buffer_append_char(out, '}');
 }
 
-/* --- letters -------------------------------------------------------------- */
+/* --- dead letters --------------------------------------------------------- */
 
-/* Whoever wrote around the host may have stored bytes that are no text: they
- * are shown as question marks. */
+/* Another program may have stored invalid UTF-8, which is shown as question
+ * marks. */
 static void write_text(struct buffer *out, bool *first, const char *key,
                        struct text text)
 {
@@ -102,7 +102,7 @@ static void write_text(struct buffer *out, bool *first, const char *key,
     }
 }
 
-/* Byte for byte; what is no JSON becomes a string. */
+/* Copies JSON as is, and writes anything else as a string. */
 static void write_document(struct buffer *out, bool *first, const char *key,
                            struct text json)
 {

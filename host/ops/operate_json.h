@@ -1,6 +1,6 @@
 /*
- * Operate JSON -- what operator verbs found and changed, as the command line
- * prints it with --json and as the testing kit gives it.
+ * Operate JSON -- the results of operator subcommands, as printed by --json and
+ * returned by the testing kit.
  */
 #ifndef HOST_OPS_OPERATE_JSON_H
 #define HOST_OPS_OPERATE_JSON_H
@@ -17,7 +17,7 @@ void operate_json_result(struct buffer *out,
 void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
                           const struct rebuild_report *report);
 
-/** `whole`: with the messages themselves. */
+/** With `whole`, includes the messages themselves. */
 void operate_json_letters(struct buffer *out, const struct letters *letters,
                           bool whole);
 

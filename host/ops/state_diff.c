@@ -40,8 +40,8 @@ static struct text member_of(struct text object, struct text name)
     return found;
 }
 
-/* Every member of `one` beside that of `other`. `swapped` says that `one` is
- * the computed state: then only those that `other` has not. */
+/* Compares each member of `one` with `other`. With `swapped`, `one` is the
+ * computed state, and only members that `other` lacks are reported. */
 static void compare_members(struct walk *walk, struct text one,
                             struct text other, bool swapped)
 {

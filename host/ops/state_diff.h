@@ -6,17 +6,19 @@
 
 #include "base/text.h"
 
-/** One difference: the path of a member ("lines.total", "" for the whole) and
- * what each state has there, as JSON; NULL data: it has no such member. Valid
- * during the call. */
+/**
+ * Receives one difference: a member's path ("lines.total", or "" for the whole)
+ * and its JSON in each state, with NULL data if absent. Valid during the call.
+ */
 typedef void (*state_diff_fn)(void *arg, struct text path, struct text stored,
                               struct text computed);
 
-/** Whether the two are the same text, or neither is there. */
+/** Whether the two texts are equal or both absent. */
 bool state_equal(struct text stored, struct text computed);
 
-/** Calls `fn` for each difference, objects taken apart; lists and all else
- * differ as a whole. Both are checked JSON; NULL data: there is no read model.
+/**
+ * Calls `fn` for each difference. Objects are compared member by member, and
+ * other values as a whole. Each state is valid JSON, or NULL data if absent.
  */
 void state_diff(struct text stored, struct text computed, state_diff_fn fn,
                 void *arg);
