@@ -98,7 +98,8 @@ static void write_policy(struct buffer *out, bool *first,
     json_member_string(out, first, "on_error", spent_word(policy));
 }
 
-/* What is compared at every start, and what follows from it. */
+/* Writes the fingerprint that each start compares, and the policy for a
+ * change. */
 static void write_change(struct buffer *out, bool *first,
                          const struct declaration *declaration)
 {
@@ -118,7 +119,7 @@ static void write_start(struct buffer *out, bool *first,
                        declaration->starts_now ? "now" : "beginning");
 }
 
-/* What every declaration has: its name, and where it stands. */
+/* Writes the name and location, which every declaration has. */
 static void write_place(struct buffer *out, bool *first, const char *name,
                         const char *file, int line)
 {
@@ -348,7 +349,7 @@ static void print_fields(struct buffer *out,
     buffer_append_char(out, '\n');
 }
 
-/* Only what the declaration says itself. */
+/* Prints only the values that differ from the configured policy. */
 static void print_policy(struct buffer *out, const struct failure_policy *own,
                          const struct failure_policy *common)
 {

@@ -1,6 +1,5 @@
 /*
- * Check saga -- what `moontide check` says of a saga beyond what it says of
- * every consumer.
+ * Check saga -- the saga-specific part of the output of `moontide check`.
  */
 #ifndef HOST_CLI_CHECK_SAGA_H
 #define HOST_CLI_CHECK_SAGA_H
@@ -8,7 +7,7 @@
 #include "base/buffer.h"
 #include "model/declaration.h"
 
-/** Appends lines for people, or members of the JSON object. */
+/** Append readable lines, or members of the JSON object. */
 void check_saga_print(struct buffer *out, const struct declaration *saga);
 void check_saga_write(struct buffer *out, bool *first,
                       const struct declaration *saga);

@@ -37,7 +37,7 @@ static void print_accepted(const struct aggregate_outcome *outcome,
         print_event(out, &outcome->events[i]);
 }
 
-/* For a person; `details` are JSON as it is. */
+/* Formats a rejection as an error message, with `details` as raw JSON. */
 static enum status report_rejected(const struct aggregate_outcome *outcome,
                                    struct diag *diag)
 {
@@ -65,14 +65,14 @@ static enum status print(struct cli *cli,
     buffer_free(&out);
     if (!outcome->rejected)
         return STATUS_OK;
-    if (cli->json) /* it is told already */
+    if (cli->json) /* already reported in the JSON */
         cli->exit_code = cli_exit_code(STATUS_REFUSED);
     return report_rejected(outcome, diag);
 }
 
-/* --- what is asked for ---------------------------------------------------- */
+/* --- the request ---------------------------------------------------------- */
 
-/* A mistake in the command line is told apart from one in what is read. */
+/* An invalid command-line argument is a usage error, unlike invalid input. */
 static enum status as_usage(enum status status, struct diag *diag)
 {
     if (status == STATUS_INVALID)
@@ -80,8 +80,7 @@ static enum status as_usage(enum status status, struct diag *diag)
     return status;
 }
 
-/* The arguments as standard input has them, which may be as long as an event
- * of them. */
+/* Reads the command's arguments from standard input, up to limits.payload. */
 static enum status read_arguments(int64_t limit, struct buffer *json,
                                   struct diag *diag)
 {
@@ -178,7 +177,7 @@ static enum status take_command(struct cli *cli, struct buffer *read_json,
     return status;
 }
 
-/* --- the verb ------------------------------------------------------------- */
+/* --- the subcommand ------------------------------------------------------- */
 
 static enum status dispatch(struct cli *cli,
                             const struct aggregate_command *command,

@@ -2,7 +2,7 @@
 
 #include "cli/operator.h"
 
-/* Words that may follow as first argument; file names otherwise. */
+/* Whether the first argument completes to fixed words instead of file names. */
 static bool completes_words(const struct cli_subcommand *subcommand)
 {
     return subcommand->words != NULL;
@@ -36,7 +36,7 @@ static void print_choices(FILE *out, const struct cli_option *option)
 
 /* --- bash ---------------------------------------------------------------- */
 
-/* The words that an option takes, after the option. */
+/* Completes the values of options that have fixed choices. */
 static void print_bash_choices(FILE *out)
 {
     for (const struct cli_subcommand *subcommand = cli_subcommands;
@@ -98,8 +98,7 @@ static void print_bash(FILE *out)
 
 /* --- zsh ----------------------------------------------------------------- */
 
-/* Text inside '...' of a specification: quotes, colons and brackets mean
- * something there. */
+/* Escapes quotes, colons and brackets for use inside a '...' specification. */
 static void print_zsh_text(FILE *out, const char *text)
 {
     for (; *text != '\0'; text++) {
@@ -255,7 +254,7 @@ enum status cli_completion(struct cli *cli, struct diag *diag)
 {
     const char *shell = cli->args[0];
 
-    (void)diag; /* the table has checked the word */
+    (void)diag; /* the parser has validated the shell name */
     if (strcmp(shell, "bash") == 0)
         print_bash(cli->out);
     else if (strcmp(shell, "zsh") == 0)

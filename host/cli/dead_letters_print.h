@@ -11,7 +11,7 @@
 
 void dead_letters_print_list(struct cli *cli, const struct letters *letters,
                              int64_t now_us);
-/** Each with everything, its message included. */
+/** Prints each dead letter in full, including its message. */
 void dead_letters_print_whole(struct cli *cli, const struct letters *letters);
 /** What retry (or delete) changed. */
 void dead_letters_print_change(struct cli *cli,

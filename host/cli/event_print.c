@@ -12,10 +12,11 @@
 
 #define POSITION_WIDTH 10
 #define TIME_WIDTH     (CLOCK_TEXT_SIZE - 1)
-#define COLUMN_MAX     ((size_t)40) /* wider types and keys push their line */
-#define PAYLOAD_MIN    ((size_t)20)
-#define GAP            "  "
-#define CUT            "..."
+/* longer types and keys overflow their column */
+#define COLUMN_MAX  ((size_t)40)
+#define PAYLOAD_MIN ((size_t)20)
+#define GAP         "  "
+#define CUT         "..."
 
 static size_t width_of_terminal(FILE *out)
 {
@@ -45,8 +46,8 @@ void event_print_end(struct event_print *print)
     buffer_free(&print->cell);
 }
 
-/* The fields of append or emit, and nothing that another database gives anew.
- */
+/* Prints the fields that `append` or `emit` accepts, without those that the
+ * target database assigns. */
 static void print_export(struct event_print *print,
                          const struct message *message)
 {
@@ -63,7 +64,7 @@ static void print_export(struct event_print *print,
         json_member_text(out, &first, "key", message->key);
     }
     json_member_text(out, &first, "type", message->type);
-    /* 0 as well: a line that names none gets the newest of its type */
+    /* write 0 too, because a missing revision means the type's newest */
     json_member_int64(out, &first, "revision", message->revision);
     json_member_time(out, &first, "occurred_at", message->occurred_at);
     op_events_document(out, &first, "payload", message->payload);
@@ -106,7 +107,7 @@ static void add_payload(struct event_print *print, struct text payload)
         output_safe(&print->line, payload);
         return;
     }
-    /* no more characters than columns can be seen */
+    /* at most one character per column can be visible */
     payload.len = text_utf8_prefix_chars(payload, print->terminal_width + 1);
     output_safe(&print->cell, payload);
     shown = buffer_text(&print->cell);

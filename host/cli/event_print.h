@@ -1,6 +1,6 @@
 /*
- * Event print -- messages as lines: a table for people, NDJSON with --json,
- * and NDJSON as append takes it with --export.
+ * Event print -- prints one message per line: as a table, as NDJSON with
+ * --json, or in the input format of `append` with --export.
  */
 #ifndef HOST_CLI_EVENT_PRINT_H
 #define HOST_CLI_EVENT_PRINT_H
@@ -11,11 +11,11 @@
 
 struct event_print {
     const struct cli *cli;
-    bool exported;     /* NDJSON that append takes */
+    bool exported;     /* NDJSON that `append` accepts */
     bool headed;       /* the heading was printed */
-    size_t type_width; /* columns so far; they only grow */
+    size_t type_width; /* column widths, which only grow */
     size_t key_width;
-    size_t terminal_width; /* 0: no terminal, lines are not cut */
+    size_t terminal_width; /* 0: not a terminal; lines are not cut */
     struct buffer line;
     struct buffer cell;
 };

@@ -7,7 +7,7 @@
 
 #define FOLLOW_PAUSE INT64_C(250000000) /* nanoseconds */
 
-/* Prints what lies behind request->after, up to the end of now. */
+/* Prints the messages after request->after, up to the current end. */
 static enum status print_what_is_there(struct cli *cli, struct application *app,
                                        struct op_event_reader *request,
                                        struct event_page *page,

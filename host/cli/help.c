@@ -3,10 +3,10 @@
 #include "cli/operator.h"
 #include "cli/parse.h"
 
-#define COLUMN    24 /* where the doc of a verb or option starts */
+#define COLUMN    24 /* column at which descriptions start */
 #define TEXT_COLS 78
 
-/* Puts words into lines; the first line starts at column `at`. */
+/* Prints word-wrapped text. The first line starts at column `at`. */
 static void print_wrapped(FILE *out, const char *text, int at, int indent)
 {
     while (*text != '\0') {

@@ -19,7 +19,7 @@ static enum status make_folder(const char *path, struct diag *diag)
                     path, strerror(errno));
 }
 
-/* OK when the folder is there and empty. */
+/* OK if the folder exists and is empty. */
 static enum status check_empty(const char *path, struct diag *diag)
 {
     DIR *folder = opendir(path);
@@ -40,7 +40,7 @@ static enum status check_empty(const char *path, struct diag *diag)
     return STATUS_OK;
 }
 
-/* The folders of `path` between `from` and its last part. */
+/* Creates the parent folders of `path`, starting at offset `from`. */
 static enum status make_parents(char *path, size_t from, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -54,7 +54,7 @@ static enum status make_parents(char *path, size_t from, struct diag *diag)
     return status;
 }
 
-/* Beside an installed program lies PREFIX/share/moontide/meta. False: not. */
+/* Finds PREFIX/share/moontide/meta of an installed program; false if absent. */
 static bool find_annotations(char folder[PATH_MAX])
 {
     static const char tail[] = "/share/moontide/meta";
@@ -75,7 +75,7 @@ static bool find_annotations(char folder[PATH_MAX])
     return len < PATH_MAX && access(folder, R_OK | X_OK) == 0;
 }
 
-/* The text with the folder of annotations filled in. */
+/* Appends the text with the folder of annotations filled in. */
 static void fill_text(const char *text, struct buffer *out)
 {
     const char *mark = strstr(text, TEMPLATE_ANNOTATIONS);
@@ -96,7 +96,7 @@ static void fill_text(const char *text, struct buffer *out)
 static enum status write_file(const char *path, const char *text,
                               struct diag *diag)
 {
-    /* never over a file that somebody put there meanwhile */
+    /* never overwrite a file that has appeared meanwhile */
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     FILE *file = fd >= 0 ? fdopen(fd, "w") : NULL;
     bool good = file != NULL && fputs(text, file) != EOF;

@@ -6,10 +6,10 @@
 #include <getopt.h>
 #include <stdlib.h>
 
-#define OPTIONS_MAX     32 /* global options and those of one verb */
+#define OPTIONS_MAX     32 /* global plus subcommand options */
 #define SUBCOMMANDS_MAX 64
 
-/* The two option lists of a call as getopt_long wants them. */
+/* The global and subcommand options in getopt_long's format. */
 struct option_set {
     const struct cli_option *known[OPTIONS_MAX];
     struct option longs[OPTIONS_MAX + 1];
@@ -96,8 +96,8 @@ static enum status bad_option(const struct option_set *set,
             return diag_set(diag, STATUS_USAGE, "--%s needs a value: %s",
                             option->name, option->argument);
     }
-    /* optopt is 0 or a letter for what is unknown, and the option's own code
-     * for a flag that was given a value */
+    /* optopt is 0 or a letter for an unknown option, and the option's code for
+     * a flag that was given a value */
     option = optopt >= 256 ? option_set_find(set, optopt) : NULL;
     if (option != NULL)
         return diag_set(diag, STATUS_USAGE, "--%s takes no value",
@@ -122,8 +122,8 @@ static void keep_argument(struct cli *cli, char *argument)
     cli->args[cli->nargs] = NULL;
 }
 
-/* The word behind an option whose argument may be left out belongs to it when
- * it starts as a number; NULL: it does not. */
+/* Takes the next word as an optional argument if it starts with a digit;
+ * otherwise returns NULL. */
 static char *take_number(int argc, char **argv)
 {
     if (optind >= argc || argv[optind][0] < '0' || argv[optind][0] > '9')
@@ -131,8 +131,8 @@ static char *take_number(int argc, char **argv)
     return argv[optind++];
 }
 
-/* Reads options until `stop_at_word` meets a word (then optind is its index)
- * or argv ends. */
+/* Reads options to the end of argv. With `stop_at_word`, stops at the first
+ * positional argument and leaves its index in optind. */
 static enum status read_options(struct cli *cli, const struct option_set *set,
                                 int argc, char **argv, bool stop_at_word,
                                 struct diag *diag)
@@ -150,7 +150,7 @@ static enum status read_options(struct cli *cli, const struct option_set *set,
         if (code == '?' || code == ':')
             return bad_option(set, cli->subcommand, code,
                               argv[at < argc ? at : argc - 1], diag);
-        if (code == 1) { /* a word among the options */
+        if (code == 1) { /* a positional argument */
             keep_argument(cli, optarg);
             continue;
         }
@@ -245,7 +245,8 @@ static enum status check_choices(const struct cli *cli,
     return status;
 }
 
-/* What is looked up in a database is text; paths and URLs are any bytes. */
+/* Values that reach a database must be UTF-8. Paths and URLs may be any
+ * bytes. */
 static enum status check_encoding(const struct cli *cli, struct diag *diag)
 {
     for (size_t i = 0; i < cli->ngiven; i++) {
@@ -302,8 +303,8 @@ static enum status check_arguments(const struct cli *cli, struct diag *diag)
     return STATUS_OK;
 }
 
-/* What a verb passes on keeps its order and its dashes; only a leading --help
- * is ours, and a leading -- that protects the rest is dropped. */
+/* Passes the arguments on unchanged, except that a leading --help is ours and a
+ * leading -- is dropped. */
 static bool pass_through(struct cli *cli, int argc, char **argv, int from)
 {
     if (from < argc &&
@@ -338,7 +339,7 @@ enum status parse_command_line(int argc, char **argv, struct cli *cli,
     int subcommand_at;
 
     option_set_add(&globals, cli_global_options);
-    optind = 0; /* tells getopt_long to start afresh */
+    optind = 0; /* resets getopt_long */
     status = read_options(cli, &globals, argc, argv, true, diag);
     apply_globals(cli);
     if (status != STATUS_OK)

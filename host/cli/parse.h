@@ -1,6 +1,6 @@
 /*
- * Parse -- the command line against the table of verbs, with getopt_long.
- * Global options may stand before or after the verb.
+ * Parse -- parses the command line with getopt_long and the table of
+ * subcommands. Global options may come before or after the subcommand.
  */
 #ifndef HOST_CLI_PARSE_H
 #define HOST_CLI_PARSE_H
@@ -15,20 +15,22 @@ struct cli_given {
 };
 
 enum parse_outcome {
-    PARSE_RUN,     /* cli->verb is to be run */
-    PARSE_NOTHING, /* no verb was given */
-    PARSE_HELP,    /* cli->verb says of what, NULL: the program */
+    PARSE_RUN,     /* run the subcommand */
+    PARSE_NOTHING, /* no subcommand was given */
+    PARSE_HELP,    /* for the subcommand, or for the program if none */
     PARSE_VERSION,
 };
 
-/** Fills `cli` from argv. USAGE names the option, verb or argument at fault
- * and the nearest known one. Owned by `cli`: parse_free. */
+/**
+ * Fills `cli` from argv; free it with parse_free. USAGE names the wrong option,
+ * subcommand or argument, and suggests the nearest valid one.
+ */
 enum status parse_command_line(int argc, char **argv, struct cli *cli,
                                enum parse_outcome *outcome,
                                struct diag *diag) MUST_CHECK;
 void parse_free(struct cli *cli);
 
-/** The verb of that name. USAGE names the nearest one. */
+/** Finds a subcommand by name. USAGE suggests the nearest name. */
 enum status parse_subcommand(const char *name,
                              const struct cli_subcommand **subcommand,
                              struct diag *diag) MUST_CHECK;

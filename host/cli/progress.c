@@ -46,7 +46,7 @@ void progress_show(struct progress *progress, int64_t done)
     buffer_free(&line);
 }
 
-/* Seconds for the rest, -1 while nobody can tell. */
+/* Estimated remaining seconds, or -1 if it is too early to tell. */
 static int64_t seconds_left(const struct progress *progress, int64_t done,
                             int64_t total, int64_t now)
 {

@@ -1,7 +1,6 @@
 /*
- * Progress -- one line on standard error that is written over as work goes
- * on: how much was done, and how fast. Only on a terminal, and only when talk
- * is wanted; otherwise nothing here writes anything.
+ * Progress -- a status line on standard error that shows how much is done and
+ * how fast. It is shown only on a terminal, and never with --quiet.
  */
 #ifndef HOST_CLI_PROGRESS_H
 #define HOST_CLI_PROGRESS_H
@@ -9,13 +8,13 @@
 #include "cli/cli.h"
 
 struct progress {
-    FILE *out;        /* NULL: say nothing */
+    FILE *out;        /* NULL: show nothing */
     const char *what; /* "events" */
     int64_t started_us;
     int64_t shown_us;
-    bool visible;  /* a line stands on the terminal */
-    int64_t first; /* of progress_part: what was done when it was first told */
-    bool reported; /* ... and that it was */
+    bool visible;  /* the line is on the terminal */
+    int64_t first; /* `done` at the first progress_part */
+    bool reported; /* `first` is set */
 };
 
 /** `what` is borrowed. */
@@ -25,11 +24,13 @@ void progress_start(struct progress *progress, const struct cli *cli,
 /** Shows `done`, a few times a second at most. */
 void progress_show(struct progress *progress, int64_t done);
 
-/** Shows `done` of `total` as a bar with the time that is left, judged by the
- * pace since progress_start. */
+/**
+ * Shows `done` of `total` as a bar, with the remaining time estimated from the
+ * rate since progress_start.
+ */
 void progress_part(struct progress *progress, int64_t done, int64_t total);
 
-/** Takes the line away, before anything else is written. */
+/** Erases the line. Call it before writing anything else. */
 void progress_end(struct progress *progress);
 
 #endif

@@ -43,7 +43,7 @@ static enum status on_read_model(void *arg, struct text key, struct text state,
     return STATUS_OK;
 }
 
-/* --- the whole answer ---------------------------------------------------- */
+/* --- all results ---------------------------------------------------------- */
 
 static bool has_run(const struct reader *reader)
 {

@@ -61,7 +61,7 @@ static void print_json(struct cli *cli, struct text key,
     buffer_free(&out);
 }
 
-/* --- for people ---------------------------------------------------------- */
+/* --- text ----------------------------------------------------------------- */
 
 static void add_difference(void *arg, struct text path, struct text stored,
                            struct text computed)

@@ -1,6 +1,6 @@
 /*
- * Read, materialized -- the part of `read` that computes one read model from
- * its messages and says where the stored one differs.
+ * Read materialize -- the part of `read` that recomputes one read model from
+ * its messages and shows how the stored one differs.
  */
 #ifndef HOST_CLI_READ_MATERIALIZE_H
 #define HOST_CLI_READ_MATERIALIZE_H
@@ -8,8 +8,10 @@
 #include "cli/cli.h"
 #include "model/declaration.h"
 
-/** Of the key in cli->args[1]. REFUSED: the stored one differs; FAILED: there
- * is none, or a handler failed. */
+/**
+ * The key is cli->args[1]. REFUSED if the stored read model differs. FAILED if
+ * there is none, or a handler failed.
+ */
 enum status read_materialize(struct cli *cli, struct application *app,
                              const struct declaration *declaration,
                              struct diag *diag) MUST_CHECK;

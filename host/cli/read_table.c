@@ -35,8 +35,8 @@ void read_table_begin(struct read_table *table,
     mem_free(headings);
 }
 
-/* Member `name` of a state, as people read it: strings without quotes, a
- * missing member and null as nothing. */
+/* Appends a member of a state in readable form: strings without quotes, and
+ * nothing for null or a missing member. */
 static void member_text(struct read_table *table, struct json_value state,
                         const char *name, struct buffer *out)
 {

@@ -1,6 +1,6 @@
 /*
- * Read table -- read models as people see them: a row each, with the key and
- * the declared fields, or the whole state where none is declared.
+ * Read table -- prints one row per read model, with its key and declared
+ * fields, or its whole state if no fields are declared.
  */
 #ifndef HOST_CLI_READ_TABLE_H
 #define HOST_CLI_READ_TABLE_H
@@ -14,13 +14,13 @@ struct read_table {
     struct buffer scratch;
 };
 
-/** `declaration` is borrowed; read_table_end or read_table_free is owed. */
+/** `declaration` is borrowed. Finish with read_table_end or read_table_free. */
 void read_table_begin(struct read_table *table,
                       const struct declaration *declaration, bool color);
 /** `state` is the JSON of one read model. */
 void read_table_row(struct read_table *table, struct text key,
                     struct text state);
-/** Prints it. */
+/** Prints and frees the table. */
 void read_table_end(struct read_table *table, FILE *out);
 void read_table_free(struct read_table *table);
 

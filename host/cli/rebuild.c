@@ -9,9 +9,9 @@
 #include <inttypes.h>
 #include <time.h>
 
-/* How often --wait looks how far the replay has come. */
+/* Interval at which --wait polls the replay's progress. */
 #define POLL_EVERY_US (CLOCK_SECOND / 5)
-/* After so long without a move it says so. */
+/* --wait reports a replay that has made no progress for this long. */
 #define WAIT_TIMEOUT_US (5 * CLOCK_SECOND)
 
 static const char *side_by_side_sentence(const struct rebuild_order *order,
@@ -82,17 +82,16 @@ static void print_result(struct cli *cli, const struct op_call *call)
     buffer_free(&out);
 }
 
-/* What --wait knows of the looks before. */
+/* State that --wait keeps between polls. */
 struct waiting {
-    int64_t done;       /* where the replay stood ... */
-    int64_t moved_at;   /* monotonic: ... since then */
-    int without_host;   /* looks in a row that saw no host */
-    bool reported_host; /* since there was one */
+    int64_t done;       /* last seen position of the replay */
+    int64_t moved_at;   /* monotonic time when it last changed */
+    int without_host;   /* consecutive polls that saw no host */
+    bool reported_host; /* the missing host was reported */
     bool reported;
 };
 
-/* Only a running host replays, and one that has just begun is not seen at
- * once. */
+/* A replay needs a running host, but a new host takes a moment to appear. */
 #define POLLS_WITHOUT_HOST 2
 /* A running host needs a few polls to notice a new shadow consumer. */
 #define POLLS_WITHOUT_SHADOW_HOST 15
@@ -171,7 +170,7 @@ static enum status read_progress(struct cli *cli, struct application *app,
     return status;
 }
 
-/* Looks until the replay is over. A signal ends the looking, not the replay. */
+/* Polls until the replay ends. A signal stops the wait, but not the replay. */
 static enum status wait_for_end(struct cli *cli, struct application *app,
                                 const char *consumer, struct diag *diag)
 {

@@ -1,6 +1,6 @@
 /*
- * `moontide reload` -- asks the hosts of this application on this machine to
- * take the scripts as they lie there now, and waits for what they say.
+ * `moontide reload` -- asks this application's hosts on this machine to load
+ * the scripts from disk, and waits for their answers.
  */
 #include "cli/operator.h"
 #include "ops/op_scripts.h"

@@ -23,8 +23,8 @@ static void cell_id(struct output_table *table, const struct uuid *id)
     output_cell_string(table, text);
 }
 
-/* What was sent goes by these in the outbox and in what answers it. A table of
- * their own, because that of the steps is wide as it is. */
+/* Prints the ids that identify each message in the outbox and in its reply.
+ * They have their own table, because the table of steps is already wide. */
 static void print_ids(const struct cli *cli, const struct saga_steps *steps)
 {
     static const char *const headings[] = {"step", ">round", "command id",

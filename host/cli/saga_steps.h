@@ -1,6 +1,6 @@
 /*
- * Saga steps -- the parts of `moontide sagas` that are about orchestrated ones:
- * the table of steps, and the words retry and confirm.
+ * Saga steps -- the parts of `moontide sagas` for orchestrated sagas: the table
+ * of steps, `retry` and `confirm`.
  */
 #ifndef HOST_CLI_SAGA_STEPS_H
 #define HOST_CLI_SAGA_STEPS_H

@@ -1,7 +1,6 @@
 /*
- * Sanitizer -- what the leak check of a sanitized build overlooks: glibc keeps
- * the list of LOCPATH that a library's start code (p11-kit, below libpq) has
- * it read.
+ * Sanitizer -- leak suppressions for sanitized builds. glibc never frees its
+ * LOCPATH list, which the startup code of p11-kit (loaded by libpq) creates.
  */
 #if defined(__SANITIZE_ADDRESS__)
 
@@ -20,6 +19,6 @@ const char *__lsan_default_suppressions(void)
 
 #else
 
-typedef int sanitizer_is_off; /* a file may not be empty */
+typedef int sanitizer_is_off; /* C forbids an empty file */
 
 #endif

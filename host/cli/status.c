@@ -11,7 +11,8 @@
 #define WATCH_DEFAULT (2 * CLOCK_SECOND)
 #define WATCH_MIN     (CLOCK_SECOND / 10)
 #define WATCH_MAX     (86400 * CLOCK_SECOND)
-#define NAP           (CLOCK_SECOND / 20) /* a signal is seen within it */
+/* longest delay in noticing a signal */
+#define NAP (CLOCK_SECOND / 20)
 
 struct poll_state {
     struct cli *cli;
@@ -93,7 +94,7 @@ static enum status watch_interval(const struct cli *cli, int64_t *interval,
         text);
 }
 
-/* Over the picture before: what is longer or lower than the new one goes. */
+/* Clears the terminal first, so that nothing of the previous report remains. */
 static enum status redraw(struct poll_state *poll_state,
                           const struct status_report *report, struct diag *diag)
 {
@@ -105,8 +106,8 @@ static enum status redraw(struct poll_state *poll_state,
                         diag);
 }
 
-/* The picture of a database that cannot be looked at: the reason is what is
- * wrong, and nothing else is known. The next look connects anew. */
+/* Shows a report whose only content is the database error, and reconnects for
+ * the next poll. */
 static enum status show_away(struct poll_state *poll_state, enum status why,
                              struct diag *diag)
 {
@@ -131,7 +132,7 @@ static enum status show_away(struct poll_state *poll_state, enum status why,
 static enum status watch(struct poll_state *poll_state, int64_t interval,
                          struct diag *diag)
 {
-    struct status_report reports[2]; /* the one before, and the one in hand */
+    struct status_report reports[2]; /* the previous and the current one */
     struct status_request request = poll_state->request;
     enum status status = STATUS_OK;
     size_t npolls = 0;
@@ -177,7 +178,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
         status = cli_open(cli, APPLICATION_READ_ONLY, &app, diag);
     if (status != STATUS_OK)
         return status;
-    /* a broken script is a problem to show, not a reason to show nothing */
+    /* a broken script is shown as a problem and does not prevent the report */
     loaded = cli_open(cli, APPLICATION_SCRIPTS, &scripts, &script_diag) ==
              STATUS_OK;
     poll_state.request.script = loaded ? scripts.script : NULL;

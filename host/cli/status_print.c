@@ -131,7 +131,7 @@ static void print_rate(struct output_table *table,
     buffer_free(&cell);
 }
 
-/* NULL: none. */
+/* `error` may be NULL. */
 static void print_error(struct output_table *table, const char *error)
 {
     struct text reason = text_of(error);
@@ -187,7 +187,7 @@ static void print_consumers(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
-/* What lies dead says more than what is tried again. */
+/* Prefers the error of a dead deadline to that of one being retried. */
 static const char *last_error(const struct status_deadlines *d)
 {
     return d->last_dead.saga != NULL ? d->last_dead.reason
@@ -255,7 +255,7 @@ static void print_pending(FILE *out, bool color,
     output_table_end(&table, out);
 }
 
-/* Of the one consumer that was asked for. */
+/* Prints the owners of the one requested consumer. */
 static void print_owners(FILE *out, bool color,
                          const struct status_consumer *consumer)
 {

@@ -9,7 +9,10 @@
 
 #include <stdio.h>
 
-/** `alone`: one consumer was asked for, and its failed messages are listed. */
+/**
+ * `alone` means that one consumer was requested; its failed messages are
+ * listed.
+ */
 void status_print(const struct status_report *report, bool alone, bool color,
                   FILE *out);
 

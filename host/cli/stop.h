@@ -1,7 +1,7 @@
 /*
- * Stop -- SIGTERM and SIGINT ask a verb to finish what it has in hand; the
- * second signal ends the process at once with 128 + its number. A closed pipe
- * is a write error, not a signal.
+ * Stop -- SIGTERM and SIGINT ask a subcommand to finish its current work. A
+ * second signal exits at once, with status 128 + the signal's number. A closed
+ * pipe is a write error, not a signal.
  */
 #ifndef HOST_CLI_STOP_H
 #define HOST_CLI_STOP_H
@@ -9,12 +9,16 @@
 #include <signal.h>
 #include <stdint.h>
 
-/** Installs the handlers; the flag becomes 1 with the first signal. Verbs that
- * do not call this end with the signal, as usual. */
+/**
+ * Installs the handlers, and returns the flag that the first signal sets. In
+ * subcommands that do not call it, signals keep their default action.
+ */
 const volatile sig_atomic_t *stop_on_signals(void);
 
-/** From now on the process ends with 1 when it has not ended by itself within
- * this time of the first signal (full seconds; stop_timeout). */
+/**
+ * Makes the process exit with status 1 if it still runs this long after the
+ * first signal (stop_timeout, in whole seconds).
+ */
 void stop_within(int64_t timeout_us);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-/* Lines of the files stay whole, whatever their width here. */
+/* Each line of a file stays on one source line, however long. */
 /* clang-format off */
 const struct template_file template_files[] = {
     {"moontide.conf.lua",

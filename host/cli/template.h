@@ -4,8 +4,10 @@
 #ifndef HOST_CLI_TEMPLATE_H
 #define HOST_CLI_TEMPLATE_H
 
-/** Stands where the folder of annotations for editors goes, as a JSON string
- * and a comma; for nothing when it is not known. */
+/**
+ * Placeholder for the folder of editor annotations. It becomes a JSON string
+ * and a comma, or nothing if the folder is unknown.
+ */
 #define TEMPLATE_ANNOTATIONS "@ANNOTATIONS@"
 
 struct template_file {

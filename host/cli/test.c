@@ -14,7 +14,7 @@ struct test_run {
     int exit_code;
 };
 
-/* Specs belong to an application: they run in its folder. */
+/* Specs run in their application's folder. */
 static enum status enter_folder(const char *config, struct diag *diag)
 {
     const char *slash = config != NULL ? strrchr(config, '/') : NULL;
