@@ -9,7 +9,7 @@
 
 #include <lauxlib.h>
 
-/* A text of the table at index `arg`, which keeps it alive. */
+/* Reads a string member of the table at index `arg`, which keeps it alive. */
 static struct text member(lua_State *L, int arg, const char *name)
 {
     struct text text = TEXT_NONE;

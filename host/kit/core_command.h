@@ -1,13 +1,13 @@
 /*
- * Core command -- commands of aggregates in the Lua module moontide.core: run
- * by a host, or decided without one.
+ * Core command -- aggregate commands in the Lua module moontide.core, run on a
+ * host or decided without one.
  */
 #ifndef HOST_KIT_CORE_COMMAND_H
 #define HOST_KIT_CORE_COMMAND_H
 
 #include <lua.h>
 
-/** Adds the methods to the host's metatable at the top. */
+/** Adds the methods to the host metatable on top of the stack. */
 void core_command_register(lua_State *L);
 
 /** core.decide(folder, scripts, { aggregate, id, command, args, metadata,

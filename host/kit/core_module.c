@@ -19,10 +19,9 @@
 
 #define HOST_TYPE    "moontide.host"
 #define SCRATCH_TYPE "moontide.scratch"
-#define SEQUENCE_MAX 9007199254740992.0 /* a number is exact up to it */
+#define SEQUENCE_MAX 9007199254740992.0 /* 2^53, the limit of exact numbers */
 
-/* The userdata is a box; close empties it, so a host that a spec keeps after
- * its end gives an error. */
+/* Closing clears the pointer, so that using a closed host raises an error. */
 struct box {
     struct test_host *host;
 };
@@ -35,7 +34,7 @@ struct test_host *core_module_host(lua_State *L, int arg)
     return box->host;
 }
 
-/* Raises the text of a failure; the caller owns nothing by then. */
+/* Raises the error. The caller must have released its resources. */
 static int raise_diag(lua_State *L, const struct diag *diag)
 {
     return luaL_error(L, "%s", diag->message);
@@ -250,8 +249,8 @@ static int method_restart(lua_State *L)
     return 0;
 }
 
-/* host:reload(accept) -> changed, version, changes; raises when the saved set
- * is not taken */
+/* host:reload(accept) -> changed, version, changes; raises an error if the
+ * scripts are refused */
 static int method_reload(lua_State *L)
 {
     struct test_host *host = core_module_host(L, 1);
@@ -262,7 +261,7 @@ static int method_reload(lua_State *L)
 
     if (test_host_reload(host, accept, &report, &diag) != STATUS_OK)
         return raise_diag(L, &diag);
-    *changes = report.changes; /* the collector's from here on */
+    *changes = report.changes; /* now owned by Lua's collector */
     lua_pushboolean(L, report.changed);
     lua_pushstring(L, report.version);
     lua_pushlstring(L, buffer_text(changes).data, changes->len);
@@ -304,7 +303,7 @@ static int method_advance_to(lua_State *L)
     return 0;
 }
 
-/* host:stand(whether the clock stands) */
+/* host:stand(frozen): freezes or resumes the clock */
 static int method_stand(lua_State *L)
 {
     struct test_host *host = core_module_host(L, 1);
@@ -464,7 +463,7 @@ static int core_scratch(lua_State *L)
     return core_module_answer(L, db_scratch(url, made, &diag), made, &diag);
 }
 
-/* core.drop_scratch(url): one that core.scratch has made */
+/* core.drop_scratch(url): drops a database from core.scratch */
 static int core_drop_scratch(lua_State *L)
 {
     struct diag diag;

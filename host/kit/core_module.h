@@ -1,7 +1,7 @@
 /*
- * Core module -- `require "moontide.core"`: the host inside another Lua state
- * (busted, a REPL). The testing kit (lua/moontide/testing.lua) is its user;
- * values cross as JSON text, sugar is written in Lua.
+ * Core module -- `require "moontide.core"`: a host inside another Lua state,
+ * such as busted or a REPL. The testing kit (lua/moontide/testing.lua) uses it.
+ * Values cross as JSON text, and the convenience API is written in Lua.
  */
 #ifndef HOST_KIT_CORE_MODULE_H
 #define HOST_KIT_CORE_MODULE_H
@@ -10,7 +10,7 @@
 
 #include <lua.h>
 
-/** Pushes the module's table. Loaded by name, so it follows Lua's naming. */
+/** Pushes the module's table. Lua's loader requires this name. */
 __attribute__((visibility("default"))) int luaopen_moontide_core(lua_State *L);
 
 /* Shared with kit/core_read.c, kit/core_operate.c and kit/core_command.c, which
@@ -20,15 +20,21 @@ struct append_event;
 struct buffer;
 struct test_host;
 
-/** The host of the userdata at `arg`; raises when it is closed or none. */
+/**
+ * The host in the userdata at `arg`. Raises an error unless it is an open host.
+ */
 struct test_host *core_module_host(lua_State *L, int arg);
 /** Pushes a buffer that Lua's collector frees. */
 struct buffer *core_module_scratch(lua_State *L);
-/** Ends a method: pushes what the buffer holds and empties it, or raises the
- * text of the failure; the caller owns nothing by then. */
+/**
+ * Ends a method: pushes the buffer's content and clears it, or raises the
+ * error. The caller must have released its resources.
+ */
 int core_module_answer(lua_State *L, enum status status, struct buffer *out,
                        const struct diag *diag);
-/** Reads the event at the top of the stack, whose texts live with it. */
+/**
+ * Reads the event on top of the stack. The result borrows the table's strings.
+ */
 void core_module_event(lua_State *L, struct append_event *event);
 /** How the application in the folder at 1 with the scripts folder at 2 is
  * loaded for a pure check, with the table of settings at 5. */

@@ -1,7 +1,6 @@
 /*
- * Core operate -- the operator's methods of a host in the testing kit. They
- * run the code behind the command line's verbs, and give what it prints with
- * --json.
+ * Core operate -- the operator methods of a host in the testing kit. They run
+ * the same code as the subcommands, and return their --json output.
  */
 #ifndef HOST_KIT_CORE_OPERATE_H
 #define HOST_KIT_CORE_OPERATE_H

@@ -49,8 +49,8 @@ static int method_read(lua_State *L)
     return core_module_answer(L, status, out, &diag);
 }
 
-/* core.fold(folder, scripts, projection, events) -> JSON as host:read. Events
- * without id or time have zeros: two folds must see the same. */
+/* core.fold(folder, scripts, projection, events) -> JSON as for host:read. A
+ * missing id or time is zero, so that two folds see the same input. */
 int core_read_fold(lua_State *L)
 {
     const struct clock clock = {.offset_us = 0};

@@ -1,7 +1,6 @@
 /*
- * Core read -- what a host in the testing kit tells of its database: read
- * models, and the rows of any query, as JSON; and read models that were folded
- * without one.
+ * Core read -- the testing kit's queries: read models and SQL rows as JSON, and
+ * read models folded without a database.
  */
 #ifndef HOST_KIT_CORE_READ_H
 #define HOST_KIT_CORE_READ_H

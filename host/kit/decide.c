@@ -13,7 +13,7 @@ struct deciding {
     const struct declaration *declaration;
     struct handler handler;
     struct arena arena;
-    struct message message; /* stands for the command */
+    struct message message; /* placeholder for the command */
     struct failure failure;
 };
 
@@ -61,7 +61,7 @@ static enum status apply_all(struct deciding *d,
     return status;
 }
 
-/* Appends the state as it is now. */
+/* Appends the current state as JSON. */
 static enum status encode(struct deciding *d, struct buffer *out)
 {
     const struct handler_call call = call_of(d, &d->message);
@@ -86,8 +86,8 @@ static enum status ask(struct deciding *d, struct handler_decision *decision)
                                    &d->arena, decision, &d->failure);
 }
 
-/* A command that changes the state would do so for the next one, or not:
- * whatever is loaded then. */
+/* Refuses a command that changes the state, because the next command would see
+ * that change only if the state were not reloaded. */
 static enum status decide(struct deciding *d, struct handler_decision *decision)
 {
     struct buffer before = BUFFER_EMPTY, after = BUFFER_EMPTY;

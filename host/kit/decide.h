@@ -1,31 +1,31 @@
 /*
- * Decide -- given some events of an aggregate, when a command comes, then what:
- * the pure check of the testing kit. It runs the file of the declaration in a
- * fresh sandboxed state, through the same calls as the host, without a
- * database.
+ * Decide -- the testing kit's given/when/then check of an aggregate command. It
+ * loads the declaration in a new sandboxed state and uses the same calls as the
+ * host, but no database.
  */
 #ifndef HOST_KIT_DECIDE_H
 #define HOST_KIT_DECIDE_H
 
 #include "script/script.h"
 
-/** One command that comes after events. Borrowed. */
+/** A command and the events that precede it. Borrowed. */
 struct decide_command {
     struct text aggregate; /* the declaration's name */
-    struct text id;        /* of the aggregate */
+    struct text id;        /* aggregate id */
     struct text name;
     struct text args;            /* JSON */
     struct text metadata;        /* a JSON object, or NULL data */
-    struct append_event *events; /* what has happened, in order */
+    struct append_event *events; /* the earlier events, in order */
     size_t count;
 };
 
 /**
  * Appends {"outcome":"accepted","events":[...],"state":...} or
- * {"outcome":"rejected","reason":...,"details":...,"state":...}; the state is
- * the one after the new events. FAILED: the script's fault, among them a
- * command that changes the state. INVALID: an event is not as its type says.
- * USAGE: no such aggregate or command.
+ * {"outcome":"rejected","reason":...,"details":...,"state":...}. The state
+ * includes the new events.
+ *
+ * FAILED: a script error, including a command that changes the state. INVALID:
+ * an event does not match its type. USAGE: no such aggregate or command.
  */
 enum status decide_run(const struct script_options *options,
                        const struct decide_command *command, struct buffer *out,

@@ -16,10 +16,10 @@ struct fold {
     struct handler handler;
     const struct declaration *declaration;
     struct arena arena;
-    struct map slots; /* key -> place in keys */
+    struct map slots; /* key -> index in keys */
     struct fold_key *keys;
     size_t nkeys, capacity;
-    /* of the message in hand */
+    /* the current message and its keys */
     const struct message *message;
     struct text *pending;
     size_t npending, pending_capacity;
@@ -166,7 +166,7 @@ static enum status give(struct fold *fold, fold_fn fn, void *arg,
     return status;
 }
 
-/* One pass over the messages, its result as one text. */
+/* Runs one pass over the messages, and passes the read models to `fn`. */
 static enum status run_pass(struct fold *fold, const struct message *messages,
                             size_t count, fold_fn fn, void *arg,
                             struct diag *diag)

@@ -12,7 +12,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     struct test_host *host = mem_alloc(sizeof(*host));
     enum status status;
 
-    /* settings are filled where they stay: names point into themselves */
+    /* fill the settings in place, because `names` has pointers into itself */
     status = settings_from_table(L, index, app_dir, &host->settings, diag);
     if (status != STATUS_OK)
         goto fail_settings;

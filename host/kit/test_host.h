@@ -1,6 +1,6 @@
 /*
  * Test host -- an application and its host in this process, driven step by
- * step: what the testing kit stands on. Nothing here knows Lua's stack.
+ * step. The testing kit is built on it.
  */
 #ifndef HOST_KIT_TEST_HOST_H
 #define HOST_KIT_TEST_HOST_H
@@ -18,9 +18,11 @@ struct test_host {
     volatile sig_atomic_t stop; /* never set: a run ends when idle */
 };
 
-/** Opens the application in `app_dir` with the configuration table at `index`
- * of a Lua stack. `late`: the host, which registers the consumers and lets
- * halted ones try again, is opened by the first run. */
+/**
+ * Opens the application in `app_dir` with the configuration table at stack
+ * index `index`. With `late`, the host opens on the first run; opening
+ * registers the consumers and retries halted ones.
+ */
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host,
                            struct diag *diag) MUST_CHECK;
@@ -32,18 +34,20 @@ enum status test_host_append(struct test_host *host,
                              struct append_result *results,
                              struct diag *diag) MUST_CHECK;
 
-/** The same for events that are captured. */
+/** The same for captured events. */
 enum status test_host_emit(struct test_host *host, struct append_event *events,
                            size_t count, struct append_result *results,
                            struct diag *diag) MUST_CHECK;
 
-/** Runs until nothing is left. A halted consumer is no error here. */
+/** Runs until idle. A halted consumer is not an error. */
 enum status test_host_run(struct test_host *host,
                           struct host_progress *progress,
                           struct diag *diag) MUST_CHECK;
 
-/** Commits the next batch, throws its answer away and reconnects; or, when
- * there is none, forgets the newest one. Then runs to the end. */
+/**
+ * Commits the next batch, discards the acknowledgement and reconnects. If there
+ * is no such batch, forgets the latest one. Then runs until idle.
+ */
 enum status test_host_redeliver(struct test_host *host,
                                 struct diag *diag) MUST_CHECK;
 
@@ -51,13 +55,15 @@ enum status test_host_redeliver(struct test_host *host,
 enum status test_host_restart(struct test_host *host,
                               struct diag *diag) MUST_CHECK;
 
-/** Takes the scripts as they lie there now, see host_reload;
- * reload_report_free is owed when it returns OK. */
+/**
+ * Reloads the scripts from disk; see host_reload. On OK, the caller must call
+ * reload_report_free.
+ */
 enum status test_host_reload(struct test_host *host, bool accept,
                              struct reload_report *report,
                              struct diag *diag) MUST_CHECK;
 
-/** The declaration of that name, or USAGE with the nearest. */
+/** Finds a declaration by name. USAGE suggests the nearest name. */
 enum status test_host_declaration(struct test_host *host, const char *name,
                                   const struct declaration **declaration,
                                   struct diag *diag) MUST_CHECK;
