@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct hlc {
     int64_t last;
 };

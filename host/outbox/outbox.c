@@ -52,15 +52,15 @@ static struct db_value uuid_or_null(const struct uuid *id)
     return id != NULL ? db_uuid(*id) : db_null();
 }
 
-/* --- what is there already ------------------------------------------------ */
+/* --- messages that are already staged ------------------------------------- */
 
-/* A call under way. Messages of one route and id form a chain: the map has the
- * last one, `before` leads to the others. */
+/* State of one call. Messages with the same route and id form a chain: the map
+ * holds the last, and `before` links to the earlier ones. */
 struct staging {
     const struct outgoing *messages;
     size_t count;
-    bool *staged; /* by message: nothing is to be inserted */
-    bool *known;  /* by message to be sent again: it is there */
+    bool *staged; /* per message: needs no insert */
+    bool *known;  /* per resent message: its row exists */
     struct map named;
     int64_t *before;
     struct buffer scratch;
@@ -169,7 +169,8 @@ static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
     return status;
 }
 
-/* One id twice in a call is one message, and the first of them is it. */
+/* Of messages with the same route and id in one call, only the first is
+ * staged. */
 static enum status find_twins(struct staging *staging, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -191,7 +192,7 @@ static enum status find_missing(struct staging *staging, struct diag *diag)
         const struct outgoing *m = &staging->messages[i];
 
         if (!m->again || staging->known[i] || m->payload.len > 0)
-            continue; /* one that brings its content is staged anew */
+            continue; /* a message with a payload is staged again */
         *staging->bad = i;
         uuid_format(&m->event_id, id);
         return diag_set(diag, STATUS_REFUSED,
@@ -202,7 +203,7 @@ static enum status find_missing(struct staging *staging, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Enters the messages with ids of their own; how many there are. */
+/* Adds the messages that have their own ids to the map, and counts them. */
 static size_t enter_names(struct staging *staging, struct text *ids,
                           struct arena *arena)
 {

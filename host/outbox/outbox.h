@@ -1,9 +1,9 @@
 /*
- * Outbox -- messages that wait to be published, staged in the transaction of
- * what caused them (design 6). This module never begins or commits.
+ * Outbox -- messages waiting to be published, staged in the transaction that
+ * caused them. This module never begins or commits.
  *
- * A route and an event id name a message: the same again with the same content
- * changes nothing, with other content it is refused.
+ * A route and an event id identify a message. Staging it again with the same
+ * content does nothing, and different content is refused.
  */
 #ifndef HOST_OUTBOX_OUTBOX_H
 #define HOST_OUTBOX_OUTBOX_H
@@ -17,7 +17,7 @@
 #include "outbox/hlc.h"
 #include "schema/names.h"
 
-/** What a transaction stages with. */
+/** The context for staging messages. */
 struct outbox {
     struct db *db;
     const struct catalog *catalog;
@@ -30,17 +30,17 @@ struct outbox {
 };
 
 /**
- * Queues the messages, in order, as pending from `now_us` (microseconds since
- * 1970, UTC). Those with an id of their own, and those to be sent again, cost
- * one query for all of them.
- * Statuses and *bad: as of struct outgoing_stage. `arena` holds what is queued.
+ * Queues the messages in order, as pending from `now_us` (microseconds since
+ * 1970, UTC). Messages with their own id and resends share one extra query.
+ * Statuses and *bad are as for struct outgoing_stage. `arena` holds the queued
+ * data.
  */
 enum status outbox_stage(const struct outbox *outbox,
                          const struct outgoing *messages, size_t count,
                          int64_t now_us, struct arena *arena, size_t *bad,
                          struct diag *diag) MUST_CHECK;
 
-/** The same for the folders below; the outbox is borrowed. */
+/** Wraps outbox_stage for the lower layers. The outbox is borrowed. */
 struct outgoing_stage outbox_outgoing(struct outbox *outbox);
 
 /* Helpers for the modules of this folder. */

@@ -1,5 +1,5 @@
 /*
- * Outbox list -- what is staged, as an operator sees it. This module never
+ * Outbox list -- the operator's view of staged messages. This module never
  * begins or commits.
  */
 #ifndef HOST_OUTBOX_OUTBOX_LIST_H
@@ -9,17 +9,17 @@
 #include "db/catalog.h"
 #include "db/db.h"
 
-/** All that is set must hold. */
+/** A row must match every field that is set. */
 struct outbox_filter {
     const char *route;  /* NULL: any */
     const char *status; /* pending, processing, published, parked; NULL: any */
     const char *type;
-    const char *id;   /* of the row or of its event, lower case */
+    const char *id;   /* row id or event id, in lower case */
     const char *from; /* another program's outbox, instead of OUTBOX */
     const char *row;  /* the id of a row there */
 };
 
-/** Texts are NULL where the column is. */
+/** A string is NULL if its column is. */
 struct outbox_row {
     const char *id;
     const char *route;
@@ -38,13 +38,13 @@ struct outbox_row {
     int64_t occurred_at;
     int64_t created_at;
     int64_t available_at;
-    int64_t published_at; /* 0: it was not */
+    int64_t published_at; /* 0: not published */
 };
 
 struct outbox_rows {
     struct outbox_row *items;
     size_t count;
-    bool more; /* there are others behind them */
+    bool more; /* more rows follow */
 };
 
 /** Reads the first `limit` rows in the order of staging, into `arena`. */
@@ -53,7 +53,7 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
                         bool payloads, struct arena *arena,
                         struct outbox_rows *rows, struct diag *diag) MUST_CHECK;
 
-/** What waits for one publisher. */
+/** The unsent messages of one publisher. */
 struct outbox_pending {
     const char *route;
     int64_t count; /* pending */
@@ -66,7 +66,7 @@ struct outbox_pending {
 /** Reads the three counts and the time, beginning at `column`. */
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column);
 
-/** Those with anything, by name, into `arena`. */
+/** Reads the publishers that have unsent messages, by name, into `arena`. */
 enum status outbox_list_pending(struct db *db, const struct catalog *catalog,
                                 struct arena *arena,
                                 struct outbox_pending **items, size_t *count,

@@ -1,5 +1,6 @@
 /*
- * Outbox retry -- parked messages that an operator has tried again.
+ * Outbox retry -- makes parked messages pending again, on an operator's
+ * request.
  */
 #ifndef HOST_OUTBOX_OUTBOX_RETRY_H
 #define HOST_OUTBOX_OUTBOX_RETRY_H

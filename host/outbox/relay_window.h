@@ -25,7 +25,7 @@ struct relay_window_filter {
     int64_t now;
 };
 
-/** Starts as all zero. */
+/** Zero-initialize. */
 struct relay_window {
     struct arena arena;
     struct relay_window_row *rows;
