@@ -90,59 +90,105 @@ static bool may_pass(enum status status)
     return status == STATUS_CONFLICT || status == STATUS_LOST;
 }
 
-static void refuse_spent(struct transaction_search *search, const char *why)
+/* The next pass records the message as failed without calling its handler. */
+static void refuse_after_conflicts(struct transaction *t, const char *why)
 {
-    failure_set(&search->failure, false, "conflict", "%d times in a row: %s",
+    failure_set(&t->failure, false, "conflict", "%d times in a row: %s",
                 CONFLICTS_ALONE, why);
-    search->refused = &search->failure;
+    t->pass.refused = &t->failure;
 }
 
-void transaction_search_resume(struct transaction_search *search, int conflicts)
+/* Rolls back a pass that did not commit, and chooses the mode of the next one.
+ * Returns OK if the batch can be repeated or split at once. */
+static enum status escalate(struct consumer *c, struct transaction *t,
+                            enum status status, const struct diag *diag)
 {
-    if (search->refused == NULL &&
-        conflicts >= CONFLICTS_WHOLE + CONFLICTS_ALONE)
-        refuse_spent(search, "the connection to the database was lost while "
-                             "it was applied");
-}
+    struct transaction_pass *pass = &t->pass;
+    bool single = pass->count <= 1;
 
-enum status transaction_search_on(struct consumer *c,
-                                  struct transaction_search *search,
-                                  enum status status, bool single,
-                                  int *conflicts, const struct diag *diag)
-{
     db_rollback(c->env->db);
     c->row.state = CONSUMER_RUNNING;
     c->row.halt_reason = HALT_NONE;
     /* A cached state may be outdated: repeat at once with the stored ones. */
     if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
         return STATUS_OK;
-    if (may_pass(status) && search->refused == NULL) {
-        bool enough = one_more_conflict(conflicts, single);
+    if (may_pass(status) && pass->refused == NULL) {
+        bool enough = one_more_conflict(t->conflicts, single);
 
-        search->split = enough && !single;
+        if (enough && !single)
+            t->outcome = TRANSACTION_SPLIT;
         if (!enough || !single || status == STATUS_LOST)
-            return status; /* a new connection resumes the search */
-        refuse_spent(search, diag->message);
+            return status; /* the count survives a reconnect */
+        refuse_after_conflicts(t, diag->message);
         return STATUS_OK;
     }
     if (status != STATUS_OK &&
-        (!applier_is_fault(status) || search->refused != NULL))
+        (!applier_is_fault(status) || pass->refused != NULL))
         return status;
-    if (!search->per_unit) {
-        search->per_unit = true;
+    if (!pass->per_unit) {
+        pass->per_unit = true;
         return STATUS_OK;
     }
-    /* only a batch as a whole asks for a repetition */
+    /* Only a pass without savepoints sets `repeat`. */
     assert(status != STATUS_OK);
-    /* each unit was good alone, so it is the commit that refused; or one of
-     * them has taken its neighbours along */
-    search->split = !single;
-    if (!single)
+    /* No savepoint caught the failure: the commit was refused, or one unit
+     * ended the whole transaction. */
+    if (!single) {
+        t->outcome = TRANSACTION_SPLIT;
         return STATUS_OK;
+    }
     if (c->batch.ended != NULL)
-        search->failure = *c->batch.ended;
+        t->failure = *c->batch.ended;
     else
-        units_refusal(c, -1, diag, &search->failure);
-    search->refused = &search->failure;
+        units_refusal(c, -1, diag, &t->failure);
+    pass->refused = &t->failure;
     return STATUS_OK;
+}
+
+/* Runs one batch in the open transaction, and ends that transaction. */
+static enum status run_pass(struct consumer *c, struct transaction *t,
+                            struct diag *diag)
+{
+    struct transaction_pass *pass = &t->pass;
+    enum status status = t->run(c, t->arg, pass, diag);
+
+    if (status == STATUS_OK && pass->batch == TRANSACTION_BATCH_EMPTY) {
+        db_rollback(c->env->db);
+        *t->conflicts = 0;
+        t->outcome = TRANSACTION_EMPTY;
+        return STATUS_OK;
+    }
+    if (status == STATUS_OK && !pass->repeat)
+        status = transaction_commit(c, pass->per_unit, diag);
+    if (!pass->skips_end)
+        c->applier.ops->end(c->applier.self);
+    if (status != STATUS_OK || pass->repeat)
+        return escalate(c, t, status, diag);
+    if (pass->batch == TRANSACTION_BATCH_COMPLETE) {
+        *t->conflicts = 0;
+        t->outcome = TRANSACTION_COMMITTED;
+    }
+    return STATUS_OK;
+}
+
+enum status transaction_run(struct consumer *c, struct transaction *t,
+                            struct diag *diag)
+{
+    enum status status = STATUS_OK;
+    bool run = true;
+
+    t->outcome = TRANSACTION_NONE;
+    t->pass = (struct transaction_pass){.per_unit = t->per_unit};
+    if (*t->conflicts >= CONFLICTS_WHOLE + CONFLICTS_ALONE)
+        refuse_after_conflicts(t, "the connection to the database was lost "
+                                  "while it was applied");
+    while (status == STATUS_OK && run && t->outcome == TRANSACTION_NONE) {
+        t->pass = (struct transaction_pass){.began = consumer_time(c->env),
+                                            .per_unit = t->pass.per_unit,
+                                            .refused = t->pass.refused};
+        status = transaction_begin(c, &run, &t->pass.lock, diag);
+        if (status == STATUS_OK && run)
+            status = run_pass(c, t, diag);
+    }
+    return status;
 }

@@ -351,13 +351,12 @@ static enum status record_failed(struct consumer *c, void *arg,
 }
 
 static enum status run_units(struct consumer *c, struct batch *batch,
-                             const struct transaction_search *search,
-                             bool *repeat, struct diag *diag)
+                             struct transaction_pass *pass, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     const struct units_run run = {
-        .per_unit = search->per_unit,
-        .refused = search->refused,
+        .per_unit = pass->per_unit,
+        .refused = pass->refused,
         .held = &c->held,
         .fails = unit_fails,
         .waits = unit_waits,
@@ -373,8 +372,8 @@ static enum status run_units(struct consumer *c, struct batch *batch,
     units_set_slot(c, ATTEMPT_RETRY);
     undelivered_keys_clear(&c->batch.newly);
     rows_to_units(c, batch);
-    status = units_apply(c, &run, repeat, diag);
-    if (status != STATUS_OK || *repeat)
+    status = units_apply(c, &run, &pass->repeat, diag);
+    if (status != STATUS_OK || pass->repeat)
         return status;
     if (!batch->recorded)
         status = record_failed(c, batch, diag);
@@ -397,13 +396,11 @@ static size_t limit_of(const struct consumer *c)
 }
 
 static enum status batch_run(struct consumer *c, struct batch *batch,
-                             const struct transaction_search *search,
-                             bool *repeat, struct diag *diag)
+                             struct transaction_pass *pass, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     enum status status = deadline_clock(env->db, env->clock, &batch->now, diag);
 
-    *repeat = false;
     if (status != STATUS_OK)
         return status;
     arena_reset(&c->arena);
@@ -416,11 +413,29 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         return deadline_next(env->db, env->catalog, c->name.name, &c->leases,
                              &c->fire.next_at, diag);
     take_suspect(c, batch);
-    if (search->per_unit)
+    if (pass->per_unit)
         take_one_each(batch);
     if (batch->counts)
         return count_attempt(c, batch, diag);
-    return run_units(c, batch, search, repeat, diag);
+    return run_units(c, batch, pass, diag);
+}
+
+static enum status run_deadlines(struct consumer *c, void *arg,
+                                 struct transaction_pass *pass,
+                                 struct diag *diag)
+{
+    struct batch *batch = arg;
+    enum status status;
+
+    *batch = (struct batch){.count = 0};
+    status = batch_run(c, batch, pass, diag);
+    pass->count = batch->count;
+    pass->skips_end = batch->counts;
+    if (batch->count == 0)
+        pass->batch = TRANSACTION_BATCH_EMPTY;
+    else if (batch->counts)
+        pass->batch = TRANSACTION_BATCH_PREPARATORY;
+    return status;
 }
 
 /* --- after it ------------------------------------------------------------- */
@@ -469,7 +484,6 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
     struct consumer_fire *f = &c->fire;
     bool single = f->one_by_one > 0 || f->recovering > 0;
 
-    f->conflicts = 0;
     f->counted_attempts = 0;
     if (!single)
         adapt(c, batch->count, clock_monotonic() - c->batch.began);
@@ -497,53 +511,35 @@ static void found_none(struct consumer *c, int64_t began)
 {
     int64_t now = consumer_time(c->env);
 
-    db_rollback(c->env->db);
     c->fire.through = CHECKPOINT_NONE;
-    c->fire.conflicts = 0;
     c->fire.recovering = 0;
     c->fire.not_before = now + POLL_SHARE * (now - began);
 }
 
 enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct transaction_search search = {.per_unit = false};
+    struct batch batch = {.count = 0};
+    struct transaction t = {
+        .run = run_deadlines, .arg = &batch, .conflicts = &c->fire.conflicts};
+    enum status status = transaction_run(c, &t, diag);
 
     *worked = false;
-    transaction_search_resume(&search, c->fire.conflicts);
-    for (;;) {
-        struct checkpoint_lock lock = {.epoch = 0};
-        struct batch batch = {.count = 0};
-        int64_t began = consumer_time(c->env);
-        bool run, repeat;
-        enum status status = transaction_begin(c, &run, &lock, diag);
-
-        if (status != STATUS_OK || !run)
-            return status;
-        status = batch_run(c, &batch, &search, &repeat, diag);
-        if (status == STATUS_OK && batch.count == 0) {
-            found_none(c, began);
-            return STATUS_OK;
-        }
-        if (status == STATUS_OK && !repeat)
-            status = transaction_commit(c, search.per_unit, diag);
-        if (!batch.counts)
-            c->applier.ops->end(c->applier.self);
-        if (status == STATUS_OK && batch.counts)
-            continue;
-        if (status == STATUS_OK && !repeat) {
-            *worked = true;
-            batch_committed(c, &batch);
-            return STATUS_OK;
-        }
-        status = transaction_search_on(c, &search, status, batch.count <= 1,
-                                       &c->fire.conflicts, diag);
-        if (search.split) {
-            c->fire.one_by_one = batch.count;
-            *worked = status == STATUS_OK;
-        }
-        if (status != STATUS_OK || search.split)
-            return status;
+    switch (t.outcome) {
+    case TRANSACTION_NONE:
+        break;
+    case TRANSACTION_EMPTY:
+        found_none(c, t.pass.began);
+        break;
+    case TRANSACTION_COMMITTED:
+        *worked = true;
+        batch_committed(c, &batch);
+        break;
+    case TRANSACTION_SPLIT:
+        *worked = status == STATUS_OK;
+        c->fire.one_by_one = batch.count;
+        break;
     }
+    return status;
 }
 
 enum status fire_end(struct consumer *c, struct diag *diag)

@@ -83,13 +83,13 @@ static void end_early(struct consumer *c, const struct page_end *end,
 /* Only a page that is applied as a whole uses cached states. Another source
  * would outdate them. */
 static void offer_cache(struct consumer *c, const struct poll *poll,
-                        const struct transaction_search *search)
+                        const struct transaction_pass *pass)
 {
     const struct applier_ops *ops = c->applier.ops;
 
     if (ops->use_cache != NULL && c->sources.count == 1 &&
         c->env->cached_bytes != NULL && c->batch.nunits > 0 &&
-        !search->per_unit && search->refused == NULL)
+        !pass->per_unit && pass->refused == NULL)
         ops->use_cache(c->applier.self, c->env->cached_bytes,
                        poll->after <= 0 &&
                            poll->npartitions == c->leases.count);
@@ -99,16 +99,16 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
  * is NULL when it passes without a look. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
                             const struct checkpoint_lock *locked,
-                            const struct transaction_search *search,
-                            bool *repeat, int64_t *through, struct diag *diag)
+                            struct transaction_pass *pass, int64_t *through,
+                            struct diag *diag)
 {
     const struct checkpoint_lock assumed = {.epoch = c->row.epoch,
                                             .undelivered = c->retries.any};
     const struct checkpoint_lock *lock = locked != NULL ? locked : &assumed;
     const struct consumer_env *env = c->env;
     const struct units_run run = {
-        .per_unit = search->per_unit,
-        .refused = search->refused,
+        .per_unit = pass->per_unit,
+        .refused = pass->refused,
         .held = &c->held,
         .fails = page_unit_fails,
         .waits = page_unit_waits,
@@ -122,7 +122,6 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     c->batch.met_recorded = false;
     undelivered_keys_clear(&c->batch.newly);
-    *repeat = false;
     /* somebody else may have settled them; of more rows than are known only
      * this host could be the writer */
     c->retries.any = lock->undelivered;
@@ -147,14 +146,15 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     end = (struct page_end){c->batch.nunits, c->batch.nentries,
                             c->batch.nskipping};
     if (status == STATUS_OK) {
-        offer_cache(c, poll, search);
-        status = units_apply(c, &run, repeat, diag);
+        offer_cache(c, poll, pass);
+        status = units_apply(c, &run, &pass->repeat, diag);
     }
-    if (status != STATUS_OK || *repeat)
+    if (status != STATUS_OK || pass->repeat)
         return status;
     if (c->batch.nunits < end.units) {
-        *repeat = locked == NULL; /* it has said already how far it comes */
-        if (*repeat)
+        pass->repeat = locked ==
+                       NULL; /* it has said already how far it comes */
+        if (pass->repeat)
             return STATUS_OK;
         end_early(c, &end, through);
     }
@@ -204,7 +204,6 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     c->batch.one_by_one -= c->page.count < c->batch.one_by_one
                                ? c->page.count
                                : c->batch.one_by_one;
-    c->batch.conflicts = 0;
     recovery_passed(c, poll, through);
     keep_holds(c);
     entries_report(c);
@@ -230,31 +229,30 @@ static bool is_plain(const struct consumer *c)
 /*
  * The page without a look before: *sent when it is in flight now. *again asks
  * for another turn of the consumer: what was in flight did not come to be.
- * CONFLICT, and *repeat, ask for an attempt that looks.
+ * CONFLICT, and pass->repeat, ask for an attempt that looks.
  */
 static enum status page_apply_pipelined(struct consumer *c,
                                         const struct poll *poll,
-                                        struct transaction_search *search,
-                                        bool *again, bool *repeat,
-                                        struct diag *diag)
+                                        struct transaction_pass *pass,
+                                        bool *again, struct diag *diag)
 {
     struct db *db = c->env->db;
     int64_t through = c->page.through;
     struct diag settled;
     enum status before, status;
 
-    *repeat = *again = false;
+    *again = false;
     c->batch.ended = NULL;
     status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
-    status = page_run(c, poll, NULL, search, repeat, &through, diag);
+    status = page_run(c, poll, NULL, pass, &through, diag);
     before = pending_commit_wait(c->env->pending_commit, again, &settled);
     if (before != STATUS_OK) {
         *diag = settled;
         status = before;
     }
-    if (status == STATUS_OK && !*again && !*repeat) {
+    if (status == STATUS_OK && !*again && !pass->repeat) {
         poll_announce(c, poll, through);
         if (is_plain(c)) {
             c->retries.doubtful |= c->batch.nentries > 0;
@@ -268,47 +266,53 @@ static enum status page_apply_pipelined(struct consumer *c,
         }
     }
     c->applier.ops->end(c->applier.self);
-    if (status != STATUS_OK || *again || *repeat) {
+    if (status != STATUS_OK || *again || pass->repeat) {
         db_rollback(db);
         applier_drop_cache(&c->applier);
     }
     return before == STATUS_OK && *again ? STATUS_OK : status;
 }
 
-/* The page with a look before, as often as its search asks for it. */
+struct locked_page {
+    const struct poll *poll;
+    int64_t through; /* the last position that the batch has applied */
+};
+
+static enum status run_locked(struct consumer *c, void *arg,
+                              struct transaction_pass *pass, struct diag *diag)
+{
+    struct locked_page *page = arg;
+    enum status status;
+
+    page->through = c->page.through;
+    status = page_run(c, page->poll, &pass->lock, pass, &page->through, diag);
+    pass->count = c->page.count;
+    if (status == STATUS_OK && !pass->repeat)
+        poll_announce(c, page->poll, page->through);
+    return status;
+}
+
+/* Applies the page in a transaction that reads the checkpoints first. */
 static enum status page_apply_locked(struct consumer *c,
-                                     const struct poll *poll,
-                                     struct transaction_search search,
+                                     const struct poll *poll, bool per_unit,
                                      struct diag *diag)
 {
-    c->batch.per_unit = false;
-    transaction_search_resume(&search, c->batch.conflicts);
-    for (;;) {
-        struct checkpoint_lock lock = {.epoch = 0};
-        int64_t through = c->page.through;
-        bool run, repeat;
-        enum status status = transaction_begin(c, &run, &lock, diag);
+    struct locked_page page = {.poll = poll};
+    struct transaction t = {.run = run_locked,
+                            .arg = &page,
+                            .per_unit = per_unit,
+                            .conflicts = &c->batch.conflicts};
+    enum status status;
 
-        if (status != STATUS_OK || !run)
-            return status;
-        status = page_run(c, poll, &lock, &search, &repeat, &through, diag);
-        if (status == STATUS_OK && !repeat) {
-            poll_announce(c, poll, through);
-            status = transaction_commit(c, search.per_unit, diag);
-        }
-        c->applier.ops->end(c->applier.self);
-        if (status == STATUS_OK && !repeat) {
-            page_committed(c, poll, through);
-            c->batch.may_pipeline = c->batch.nskipping == 0 && !lock.skipped;
-            return STATUS_OK;
-        }
-        status = transaction_search_on(c, &search, status, c->page.count <= 1,
-                                       &c->batch.conflicts, diag);
-        if (search.split)
-            c->batch.one_by_one = c->page.count;
-        if (status != STATUS_OK || search.split)
-            return status;
+    c->batch.per_unit = false;
+    status = transaction_run(c, &t, diag);
+    if (t.outcome == TRANSACTION_COMMITTED) {
+        page_committed(c, poll, page.through);
+        c->batch.may_pipeline = c->batch.nskipping == 0 && !t.pass.lock.skipped;
+    } else if (t.outcome == TRANSACTION_SPLIT) {
+        c->batch.one_by_one = t.pass.count;
     }
+    return status;
 }
 
 /* As a whole, or message by message, each transaction with the count of the
@@ -321,9 +325,7 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
     enum status status = recovery_begin_page(c, &here, &go, diag);
 
     while (status == STATUS_OK && go) {
-        struct transaction_search search = {.per_unit = c->batch.per_unit};
-
-        status = page_apply_locked(c, &here, search, diag);
+        status = page_apply_locked(c, &here, c->batch.per_unit, diag);
         here.after = c->page.through;
         if (status == STATUS_OK)
             status = recovery_next(c, &here, &go, diag);
@@ -336,24 +338,23 @@ static enum status page_recover(struct consumer *c, const struct poll *poll,
 enum status page_apply(struct consumer *c, const struct poll *poll,
                        struct diag *diag)
 {
-    struct transaction_search search = {.per_unit = c->batch.per_unit};
+    struct transaction_pass pass = {.per_unit = c->batch.per_unit};
+    bool again;
+    enum status status;
 
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
-    if (pending_commit_allowed(c, poll)) {
-        bool again, repeat;
-        enum status status = page_apply_pipelined(c, poll, &search, &again,
-                                                  &repeat, diag);
-
-        if (again || (status == STATUS_OK && !repeat))
-            return status;
-        if (status == STATUS_LOST && c->batch.conflicts == 0)
-            c->batch.conflicts = 1; /* the next attempt looks, and counts */
-        if (status != STATUS_OK && status != STATUS_CONFLICT &&
-            !applier_is_fault(status))
-            return status;
-        search.per_unit = repeat || status != STATUS_CONFLICT;
-        c->batch.may_pipeline = false;
-    }
-    return page_apply_locked(c, poll, search, diag);
+    if (!pending_commit_allowed(c, poll))
+        return page_apply_locked(c, poll, pass.per_unit, diag);
+    status = page_apply_pipelined(c, poll, &pass, &again, diag);
+    if (again || (status == STATUS_OK && !pass.repeat))
+        return status;
+    if (status == STATUS_LOST && c->batch.conflicts == 0)
+        c->batch.conflicts = 1; /* only the locked path counts further losses */
+    if (status != STATUS_OK && status != STATUS_CONFLICT &&
+        !applier_is_fault(status))
+        return status;
+    c->batch.may_pipeline = false;
+    return page_apply_locked(c, poll, pass.repeat || status != STATUS_CONFLICT,
+                             diag);
 }

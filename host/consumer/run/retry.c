@@ -324,13 +324,11 @@ static bool counts_first(const struct consumer *c, struct batch *batch)
 }
 
 static enum status batch_run(struct consumer *c, struct batch *batch,
-                             const struct checkpoint_lock *lock,
-                             const struct transaction_search *search,
-                             bool *repeat, struct diag *diag)
+                             struct transaction_pass *pass, struct diag *diag)
 {
     const struct units_run run = {
-        .per_unit = search->per_unit,
-        .refused = search->refused,
+        .per_unit = pass->per_unit,
+        .refused = pass->refused,
         .done = unit_done,
         .fails = unit_fails,
         .waits = unit_waits,
@@ -342,13 +340,11 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     int64_t now;
     enum status status;
 
-    *repeat = false;
     c->batch.began = clock_monotonic();
     units_set_slot(c, ATTEMPT_RETRY);
-    batch->count = 0;
-    c->retries.any = lock->undelivered;
+    c->retries.any = pass->lock.undelivered;
     c->retries.next_at = INT64_MAX;
-    if (!lock->undelivered)
+    if (!pass->lock.undelivered)
         return STATUS_OK;
     arena_reset(&c->arena);
     undelivered_keys_clear(&c->batch.newly);
@@ -376,10 +372,26 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     status = rows_to_units(c, batch, diag);
     units = c->batch.nunits;
     if (status == STATUS_OK)
-        status = units_apply(c, &run, repeat, diag);
+        status = units_apply(c, &run, &pass->repeat, diag);
     batch->whole = batch->whole && c->batch.nunits == units;
-    if (status == STATUS_OK && !*repeat)
+    if (status == STATUS_OK && !pass->repeat)
         status = settle_rows(c, batch, diag);
+    return status;
+}
+
+static enum status run_retries(struct consumer *c, void *arg,
+                               struct transaction_pass *pass, struct diag *diag)
+{
+    struct batch *batch = arg;
+    enum status status;
+
+    *batch = (struct batch){.count = 0};
+    status = batch_run(c, batch, pass, diag);
+    pass->count = batch->count;
+    if (batch->count == 0)
+        pass->batch = TRANSACTION_BATCH_EMPTY;
+    else if (batch->prepares)
+        pass->batch = TRANSACTION_BATCH_PREPARATORY;
     return status;
 }
 
@@ -419,7 +431,6 @@ static void let_go(struct consumer *c, const struct batch *batch)
 
 static void batch_committed(struct consumer *c, const struct batch *batch)
 {
-    c->retries.conflicts = 0;
     recovery_retried(c);
     c->retries.one_by_one -= batch->count < c->retries.one_by_one
                                  ? batch->count
@@ -444,43 +455,27 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
 
 enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
 {
-    struct transaction_search search = {.per_unit = false};
+    struct batch batch = {.count = 0};
+    struct transaction t = {
+        .run = run_retries, .arg = &batch, .conflicts = &c->retries.conflicts};
+    enum status status = transaction_run(c, &t, diag);
 
     *worked = false;
-    transaction_search_resume(&search, c->retries.conflicts);
-    for (;;) {
-        struct checkpoint_lock lock = {.epoch = 0};
-        struct batch batch = {.count = 0};
-        bool run, repeat;
-        enum status status = transaction_begin(c, &run, &lock, diag);
-
-        if (status != STATUS_OK || !run)
-            return status;
-        status = batch_run(c, &batch, &lock, &search, &repeat, diag);
-        if (status == STATUS_OK && batch.count == 0) {
-            db_rollback(c->env->db);
-            c->retries.conflicts = 0;
-            batch.whole = true;
-            let_go(c, &batch);
-            return STATUS_OK;
-        }
-        if (status == STATUS_OK && !repeat)
-            status = transaction_commit(c, search.per_unit, diag);
-        c->applier.ops->end(c->applier.self);
-        if (status == STATUS_OK && batch.prepares)
-            continue;
-        if (status == STATUS_OK && !repeat) {
-            *worked = true;
-            batch_committed(c, &batch);
-            return STATUS_OK;
-        }
-        status = transaction_search_on(c, &search, status, batch.count <= 1,
-                                       &c->retries.conflicts, diag);
-        if (search.split) {
-            c->retries.one_by_one = batch.count;
-            *worked = status == STATUS_OK;
-        }
-        if (status != STATUS_OK || search.split)
-            return status;
+    switch (t.outcome) {
+    case TRANSACTION_NONE:
+        break;
+    case TRANSACTION_EMPTY:
+        batch.whole = true;
+        let_go(c, &batch);
+        break;
+    case TRANSACTION_COMMITTED:
+        *worked = true;
+        batch_committed(c, &batch);
+        break;
+    case TRANSACTION_SPLIT:
+        *worked = status == STATUS_OK;
+        c->retries.one_by_one = batch.count;
+        break;
     }
+    return status;
 }
