@@ -3,6 +3,7 @@
 #include "app/command_run.h"
 #include "app/typed_events.h"
 #include "base/memory.h"
+#include "consumer/core/sources.h"
 #include "model/effect/listener.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
@@ -114,30 +115,30 @@ void declared_consumer_init(struct declared_consumer *declared,
     const struct handler handler = script_handler(app->script);
     const struct consumer_name name = {declaration_consumer_type(declaration),
                                        declaration->name};
-    const struct event_filter filter = {
-        .types = declaration->stored,
-        .ntypes = declaration_filter_count(declaration),
-        .aggregates = declaration->aggregates,
-        .naggregates = declaration->naggregates,
+    const struct consumer_options options = {
+        .policy = declaration->policy,
+        .filter = {.types = declaration->stored,
+                   .ntypes = declaration_filter_count(declaration),
+                   .aggregates = declaration->aggregates,
+                   .naggregates = declaration->naggregates},
+        .own_key = declaration->own_key,
+        .starts_now = declaration->starts_now,
+        .takes_keyless = declaration->kind == DECLARATION_LISTENER ||
+                         declaration->kind == DECLARATION_ROUTE,
+        .passes_gaps = declaration->passes_gaps,
     };
     struct applier applier;
 
     *declared = (struct declared_consumer){.declaration = declaration};
     applier = make_applier(declared, app, handler);
     consumer_init(&declared->consumer, env, &name,
-                  topics_find(&app->topics, declaration->source), &filter,
-                  declaration->own_key, &declaration->policy, &applier);
+                  topics_find(&app->topics, declaration->source), &options,
+                  &applier);
     if (declaration_is_projection(declaration))
         consumer_declare(&declared->consumer, &declaration->fingerprint,
                          declaration->rebuild_on_change);
-    declared->consumer.sources.names = declaration->sources;
-    declared->consumer.sources.count = declaration->nsources;
-    declared->consumer.options.passes_gaps = declaration->passes_gaps;
-    declared->consumer.options.starts_now = declaration->starts_now;
-    declared->consumer.options.takes_keyless = declaration->kind ==
-                                                   DECLARATION_LISTENER ||
-                                               declaration->kind ==
-                                                   DECLARATION_ROUTE;
+    sources_set(&declared->consumer, declaration->sources,
+                declaration->nsources);
 }
 
 void declared_consumer_free(struct declared_consumer *declared)

@@ -155,7 +155,7 @@ enum status rebuild_run(struct application *app,
         declared_consumer_init(&declared[i], app, &env,
                                declaration_source(declaration, i));
         if (i > 0)
-            sources_link(&declared->consumer, &declared[i].consumer);
+            sources_link(&declared->consumer, &declared[i].consumer, NULL);
     }
     while (status == STATUS_OK) {
         if (order->key == NULL && !order->cancel)

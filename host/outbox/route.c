@@ -444,9 +444,8 @@ static void adapt(const struct route *route, struct consumer *consumer)
             return;
         sent += route->queue[i]->result.outcome == CONNECTOR_SENT;
     }
-    if (sent > 0 && sent < consumer->batch.limit &&
-        (sent < route->queued || route->mapped_bytes > QUEUE_BYTES))
-        consumer->batch.limit = sent;
+    if (sent > 0 && (sent < route->queued || route->mapped_bytes > QUEUE_BYTES))
+        consumer_limit_batch(consumer, sent);
 }
 
 enum status route_step(struct route *route, struct consumer *consumer,

@@ -153,8 +153,8 @@ static bool may_start(struct caller *c, struct consumer *consumer, int64_t mark)
     c->delay = allowed == 0 && consumer_is_behind(consumer, mark)
                    ? c->rate_at - now
                    : 0;
-    if (allowed > 0 && allowed < consumer->batch.limit)
-        consumer->batch.limit = allowed;
+    if (allowed > 0)
+        consumer_limit_batch(consumer, allowed);
     return allowed > 0;
 }
 
@@ -177,8 +177,7 @@ enum status caller_step(struct caller *c, struct consumer *consumer,
     status = step_consumer(consumer, mark, worked, diag);
     if (status == STATUS_BUSY && c->suspended) {
         /* The batch must commit before it takes further messages. */
-        if (c->admitted < consumer->batch.limit)
-            consumer->batch.limit = c->admitted;
+        consumer_limit_batch(consumer, c->admitted);
         *worked = true;
         return STATUS_OK;
     }

@@ -41,11 +41,10 @@ int64_t consumer_clock(const struct consumer_env *env)
 
 void consumer_init(struct consumer *c, const struct consumer_env *env,
                    const struct consumer_name *name, struct topic *topic,
-                   const struct event_filter *filter, bool own_key,
-                   const struct failure_policy *policy,
+                   const struct consumer_options *options,
                    const struct applier *applier)
 {
-    assert(!policy->decides || applier->ops->on_error != NULL);
+    assert(!options->policy.decides || applier->ops->on_error != NULL);
     *c = (struct consumer){
         .env = env,
         .name = *name,
@@ -53,9 +52,7 @@ void consumer_init(struct consumer *c, const struct consumer_env *env,
         .source = topic_name(topic),
         .sources.names = &c->source,
         .sources.count = 1,
-        .options.filter = *filter,
-        .options.own_key = own_key,
-        .options.policy = *policy,
+        .options = *options,
         .applier = *applier,
         .batch.limit = env->batch < FIRST_LIMIT ? env->batch : FIRST_LIMIT,
         .checkpoints.saved_at = consumer_time(env),
@@ -165,4 +162,35 @@ bool consumer_is_at(const struct consumer *c, const struct checkpoints *other)
             return false;
     }
     return true;
+}
+
+void consumer_accept_change(struct consumer *c)
+{
+    c->declaration.takes_over = true;
+}
+
+void consumer_keep_halt(struct consumer *c)
+{
+    c->declaration.keeps_halt = true;
+}
+
+void consumer_inherit(struct consumer *c, const struct consumer *former,
+                      bool former_started)
+{
+    if (former_started)
+        c->batch.limit = former->batch.limit;
+    memcpy(c->recovery.at, former->recovery.at,
+           (size_t)c->leases.partitions * sizeof(*c->recovery.at));
+    c->recovery.one_by_one = former->recovery.one_by_one;
+}
+
+void consumer_limit_batch(struct consumer *c, size_t limit)
+{
+    if (limit < c->batch.limit)
+        c->batch.limit = limit;
+}
+
+void consumer_disable_pipeline(struct consumer *c)
+{
+    c->batch.may_pipeline = false;
 }

@@ -106,7 +106,7 @@ struct consumer_counted {
     bool rides; /* that one's count is in the transaction under way */
 };
 
-/** Fixed after consumer_init and consumer_set_options. */
+/** Fixed after consumer_init. */
 struct consumer_options {
     struct failure_policy policy;
     struct event_filter filter; /* the types and aggregates that it handles */
@@ -242,8 +242,7 @@ int64_t consumer_time(const struct consumer_env *env);
 /** The applier is borrowed; it and the env must outlive the consumer. */
 void consumer_init(struct consumer *consumer, const struct consumer_env *env,
                    const struct consumer_name *name, struct topic *topic,
-                   const struct event_filter *filter, bool own_key,
-                   const struct failure_policy *policy,
+                   const struct consumer_options *options,
                    const struct applier *applier);
 void consumer_free(struct consumer *consumer);
 
@@ -271,5 +270,23 @@ bool consumer_has_replayed(const struct consumer *consumer);
 /** Whether `other` has the partitions that are held where memory has them. */
 bool consumer_is_at(const struct consumer *consumer,
                     const struct checkpoints *other);
+
+/** Makes the next start accept a changed declaration instead of halting. */
+void consumer_accept_change(struct consumer *consumer);
+
+/** Makes the next start leave a halted message alone, because the code that
+ * failed has not changed. */
+void consumer_keep_halt(struct consumer *consumer);
+
+/** After a reload: copies the batch size and the recovery state of the consumer
+ * that this one replaces. */
+void consumer_inherit(struct consumer *consumer, const struct consumer *former,
+                      bool former_started);
+
+/** Lowers the size of the next pages to at most `limit` messages. */
+void consumer_limit_batch(struct consumer *consumer, size_t limit);
+
+/** Makes the next page check the lease first and wait for its own commit. */
+void consumer_disable_pipeline(struct consumer *consumer);
 
 #endif

@@ -1,14 +1,26 @@
 #include "consumer/core/sources.h"
 
-void sources_link(struct consumer *first, struct consumer *other)
+void sources_set(struct consumer *c, const char *const *names, size_t count)
+{
+    c->sources.names = names;
+    c->sources.count = count;
+}
+
+void sources_link(struct consumer *first, struct consumer *c,
+                  const struct high_water_mark *mark)
 {
     struct consumer *last = first;
 
+    c->sources.first = c->sources.next = NULL;
+    c->sources.mark = mark;
+    c->leases.mirror = NULL;
+    if (c == first)
+        return;
     while (last->sources.next != NULL)
         last = last->sources.next;
-    last->sources.next = other;
-    last->leases.mirror = &other->leases;
-    other->sources.first = first;
+    last->sources.next = c;
+    last->leases.mirror = &c->leases;
+    c->sources.first = first;
 }
 
 static void add_replay(struct sources_replay *sum,

@@ -15,8 +15,15 @@ struct sources_replay {
     bool incomplete;
 };
 
-/** Appends `other` to the list that begins with `first`. Both are borrowed. */
-void sources_link(struct consumer *first, struct consumer *other);
+/** Names all sources of the declaration. `names` is borrowed. */
+void sources_set(struct consumer *consumer, const char *const *names,
+                 size_t count);
+
+/** Appends `consumer` to the list that begins with `first`, or starts a list if
+ * they are the same. All arguments are borrowed. `mark` is NULL outside a host.
+ */
+void sources_link(struct consumer *first, struct consumer *consumer,
+                  const struct high_water_mark *mark);
 
 /** Reads the stored progress of a replay. */
 enum status sources_read_replay(const struct consumer *consumer,

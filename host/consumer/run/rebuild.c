@@ -420,6 +420,24 @@ enum status rebuild_reset_changed(struct consumer *c,
     return run_reset(c, reset_changed, result, diag);
 }
 
+enum status rebuild_reset_if_asked(struct consumer *consumer, bool *worked,
+                                   struct diag *diag)
+{
+    struct rebuild_result result;
+    enum status status;
+
+    if (consumer->declaration.asks_rebuild) {
+        *worked = true;
+        status = rebuild_reset_held(consumer, &result, diag);
+        consumer->declaration.asks_rebuild = status != STATUS_OK;
+        return status;
+    }
+    if (consumer->row.state != CONSUMER_REBUILDING)
+        return STATUS_OK;
+    *worked = true;
+    return rebuild_reset(consumer, &result, diag);
+}
+
 /* --- the end of a replay -------------------------------------------------- */
 
 /* The same of every source and partition, as stored; else somebody reads on, or

@@ -81,4 +81,9 @@ enum status rebuild_reset_held(struct consumer *consumer,
 enum status rebuild_finish(struct consumer *consumer, bool *worked,
                            struct diag *diag) MUST_CHECK;
 
+/** Resets the progress if an operator or `on_change` has asked for a rebuild,
+ * and then sets *worked. The first process to arrive does the reset. */
+enum status rebuild_reset_if_asked(struct consumer *consumer, bool *worked,
+                                   struct diag *diag) MUST_CHECK;
+
 #endif

@@ -256,9 +256,8 @@ enum status host_open(struct application *app,
                            app->settings->poll_max_us);
     host_topics_init(host);
     host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
-    for (size_t i = 0; i < host->nconsumers; i++)
-        host->consumers[i]
-            .declared.consumer.declaration.keeps_halt = host->options.replaces;
+    for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++)
+        consumer_keep_halt(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
     status = side_by_side_on_change(app, app->script, diag);
     if (status == STATUS_OK)
@@ -409,34 +408,15 @@ static void log_fenced(struct host *host, struct host_consumer *hosted,
     hosted->fenced_logged_at = now;
 }
 
-/* Somebody asked for a rebuild: whoever comes first resets the progress. */
-static enum status reset_if_asked(struct consumer *consumer, bool *worked,
-                                  struct diag *diag)
-{
-    struct rebuild_result result;
-    enum status status;
-
-    if (consumer->declaration.asks_rebuild) {
-        *worked = true;
-        status = rebuild_reset_held(consumer, &result, diag);
-        consumer->declaration.asks_rebuild = status != STATUS_OK;
-        return status;
-    }
-    if (consumer->row.state != CONSUMER_REBUILDING)
-        return STATUS_OK;
-    *worked = true;
-    return rebuild_reset(consumer, &result, diag);
-}
-
 static enum status run_consumer(struct host *host, struct host_consumer *hosted,
                                 bool *worked, struct diag *diag)
 {
     struct consumer *consumer = &hosted->declared.consumer;
-    enum status status = reset_if_asked(consumer, worked, diag);
+    enum status status = rebuild_reset_if_asked(consumer, worked, diag);
 
     if (declared_table_made(host->app, hosted->declared.declaration, &status,
                             diag))
-        status = reset_if_asked(consumer, worked, diag);
+        status = rebuild_reset_if_asked(consumer, worked, diag);
     if (status != STATUS_OK || *worked)
         return status;
     if (hosted->declared.route != NULL)

@@ -254,7 +254,7 @@ static void add_consumers(struct host *host, struct shadow_watch *w,
             .watch = w, .topic = host_topic_of(host, d->sources[i])};
         declared_consumer_init(&hosted->declared, host->app, &host->env,
                                declaration_source(d, i));
-        hosted->declared.consumer.declaration.keeps_halt = true;
+        consumer_keep_halt(&hosted->declared.consumer);
     }
     host->app->script = current;
 }

@@ -36,14 +36,10 @@ size_t host_link_sources(struct host *host)
                              *first = host->consumers;
         struct consumer *c = &hosted->declared.consumer;
 
-        c->sources.first = c->sources.next = NULL;
-        c->leases.mirror = NULL;
-        c->sources.mark = &hosted->topic->watch.mark;
         while (strcmp(first->declared.consumer.name.name, c->name.name) != 0)
             first++;
         hosted->lease = first == hosted ? count++ : first->lease;
-        if (first != hosted)
-            sources_link(&first->declared.consumer, c);
+        sources_link(&first->declared.consumer, c, &hosted->topic->watch.mark);
     }
     return count;
 }

@@ -158,13 +158,10 @@ static void follow(struct host_consumer *hosted,
     hosted->added = former == NULL;
     if (former == NULL)
         return;
-    if (former->started)
-        c->batch.limit = former->declared.consumer.batch.limit;
-    memcpy(c->recovery.at, former->declared.consumer.recovery.at,
-           (size_t)c->leases.partitions * sizeof(*c->recovery.at));
-    c->recovery.one_by_one = former->declared.consumer.recovery.one_by_one;
-    c->declaration.keeps_halt = same_declaration(former->declared.declaration,
-                                                 hosted->declared.declaration);
+    consumer_inherit(c, &former->declared.consumer, former->started);
+    if (same_declaration(former->declared.declaration,
+                         hosted->declared.declaration))
+        consumer_keep_halt(c);
 }
 
 static void take_over(struct host *host, struct script *script, bool accept)
@@ -179,7 +176,8 @@ static void take_over(struct host *host, struct script *script, bool accept)
     script_watch(script, host->options.slot);
     consumers = host_make_consumers(host, script, &count);
     for (size_t i = 0; i < count; i++) {
-        consumers[i].declared.consumer.declaration.takes_over = accept;
+        if (accept)
+            consumer_accept_change(&consumers[i].declared.consumer);
         follow(&consumers[i],
                consumer_of(host, consumers[i].declared.declaration));
     }
