@@ -16,20 +16,6 @@ enum status step_check(struct consumer *c, struct diag *diag)
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
-/* Deadlines and pages take turns. */
-static enum status fire_turn(struct consumer *c,
-                             const struct high_water_mark *mark, bool *worked,
-                             struct diag *diag)
-{
-    bool waits;
-    enum status status = STATUS_OK;
-
-    if (!c->fire.yields && fire_may(c, mark, &waits))
-        status = fire_due(c, worked, diag);
-    c->fire.yields = *worked;
-    return status;
-}
-
 /* A worker's consumers take turns, so they need the memory of only one batch.
  */
 static void trim(struct consumer *c)
@@ -46,54 +32,106 @@ static void trim(struct consumer *c)
         c->batch.nskipping = 0;
 }
 
-static enum status step(struct consumer *c, const struct high_water_mark *mark,
-                        bool *worked, struct diag *diag)
+/* Checks the declaration and reads the blocked keys, if they may be outdated.
+ */
+static enum status validate(struct consumer *c, bool *worked, struct diag *diag)
+{
+    enum status status = step_check(c, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    *worked = !consumer_runs(c);
+    if (*worked || c->held_known)
+        return STATUS_OK;
+    return checkpoint_cache_read_holds(c, diag);
+}
+
+/* Deadlines take turns with pages, as retries do. */
+static enum status fire_deadlines(struct consumer *c,
+                                  const struct high_water_mark *mark,
+                                  bool *worked, struct diag *diag)
+{
+    bool waits;
+    enum status status = STATUS_OK;
+
+    if (!c->fire.yields && fire_may(c, mark, &waits))
+        status = fire_due(c, worked, diag);
+    c->fire.yields = *worked;
+    return status;
+}
+
+/* The last page of the replay must be committed first. */
+static enum status finish_rebuild(struct consumer *c, bool *worked,
+                                  struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (pending_commit_is_of(c))
+        status = pending_commit_wait(c->env->pending_commit, worked, diag);
+    if (status != STATUS_OK || *worked)
+        return status;
+    return rebuild_finish(c, worked, diag);
+}
+
+static enum status handle_gap(struct consumer *c, int64_t topic_start,
+                              bool *worked, struct diag *diag)
+{
+    *worked = true;
+    return gap_settle(c, topic_start, diag);
+}
+
+/* All partitions have reached the mark. */
+static enum status handle_idle(struct consumer *c, int64_t topic_start,
+                               bool *worked, struct diag *diag)
+{
+    applier_drop_cache(&c->applier);
+    if (c->retries.doubtful)
+        return retry_turn_take(c, worked, diag);
+    if (checkpoint_cache_save_is_due(c, topic_start))
+        return checkpoint_cache_save(c, diag);
+    /* Retries and deadlines that yielded to a page need not wait longer. */
+    c->retries.gathers = 0;
+    *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
+    return STATUS_OK;
+}
+
+/* Progress past irrelevant messages stays in memory until a save is due. */
+static enum status skip_empty_page(struct consumer *c, const struct poll *poll,
+                                   int64_t topic_start, struct diag *diag)
+{
+    for (size_t i = 0; i < poll->npartitions; i++)
+        c->checkpoints.reached.position[poll->partitions[i]] = c->page.through;
+    if (!checkpoint_cache_save_is_due(c, topic_start))
+        return STATUS_OK;
+    return checkpoint_cache_save(c, diag);
+}
+
+static enum status apply_page(struct consumer *c, const struct poll *poll,
+                              bool recovering, struct diag *diag)
+{
+    int64_t began = clock_monotonic();
+    enum status status;
+
+    checkpoint_cache_begin_page(c);
+    status = page_apply(c, poll, diag);
+    if (status == STATUS_OK && pending_commit_is_of(c))
+        poll_fetch(c, poll); /* before other work uses the connection */
+    else if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering)
+        consumer_adapt(c, c->page.count, clock_monotonic() - began,
+                       poll->mark - c->page.through);
+    trim(c);
+    return status;
+}
+
+static enum status next_page(struct consumer *c,
+                             const struct high_water_mark *mark, bool *worked,
+                             struct diag *diag)
 {
     struct poll poll;
     int64_t upto = mark->mark;
-    int64_t began;
-    bool found, undone, recovering;
+    bool found, recovering;
     enum status status;
 
-    *worked = false;
-    if (!consumer_runs(c) || c->leases.count == 0) {
-        applier_drop_cache(&c->applier);
-        return STATUS_OK;
-    }
-    if (c->declaration.unchecked) {
-        status = declared_check_again(c, diag);
-        if (status != STATUS_OK)
-            return status;
-        *worked = !consumer_runs(c);
-        if (*worked)
-            return STATUS_OK;
-    }
-    if (!c->held_known) {
-        status = checkpoint_cache_read_holds(c, diag);
-        if (status != STATUS_OK)
-            return status;
-    }
-    if (retry_turn_comes(c)) {
-        status = retry_turn_take(c, worked, diag);
-        if (status != STATUS_OK || *worked || !consumer_runs(c))
-            return status;
-    }
-    c->retries.yields = false;
-    status = fire_turn(c, mark, worked, diag);
-    if (status != STATUS_OK || *worked || !consumer_runs(c))
-        return status;
-    if (pending_commit_is_of(c) && consumer_has_replayed(c)) {
-        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
-        *worked = undone;
-        if (status != STATUS_OK || undone)
-            return status;
-    }
-    if (consumer_has_replayed(c))
-        return rebuild_finish(c, worked, diag);
-    if (gap_is_met(c, mark->start)) {
-        *worked = true;
-        return gap_settle(c, mark->start, diag);
-    }
     if (c->replay.through != CHECKPOINT_NONE && c->replay.through < upto)
         upto = c->replay.through;
     recovery_settle(c, mark->mark);
@@ -101,61 +139,60 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
     if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
         c->batch.one_by_one = 1;
     status = poll_page(c, upto, &poll, &found, diag);
+    /* Only another pipelined page may overlap the pending commit. If that
+     * commit failed, the page that was just read starts too late. */
     if (status == STATUS_OK && pending_commit_is_of(c) &&
-        (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll))) {
-        status = pending_commit_wait(c->env->pending_commit, &undone, diag);
-        *worked = undone;
-        if (undone) /* the page begins elsewhere now */
-            return status;
-    }
-    if (status != STATUS_OK)
+        (!found || c->page.count == 0 || !pending_commit_allowed(c, &poll)))
+        status = pending_commit_wait(c->env->pending_commit, worked, diag);
+    if (status != STATUS_OK || *worked)
         return status;
-    if (found && gap_is_met(c, c->page.start)) {
-        *worked = true;
-        return gap_settle(c, c->page.start, diag);
-    }
     if (!found)
-        applier_drop_cache(&c->applier);
-    if (!found && c->retries.doubtful)
-        return retry_turn_take(c, worked, diag);
-    if (!found) {
-        /* nothing may come behind the stretch for long */
-        if (checkpoint_cache_save_is_due(c, mark->start))
-            return checkpoint_cache_save(c, diag);
-        /* its turn was the page's */
-        c->retries.gathers = 0;
-        *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
-        return STATUS_OK;
-    }
+        return handle_idle(c, mark->start, worked, diag);
+    if (gap_is_met(c, c->page.start))
+        return handle_gap(c, c->page.start, worked, diag);
     *worked = true;
-    if (c->page.count == 0) {
-        for (size_t i = 0; i < poll.npartitions; i++)
-            c->checkpoints.reached.position[poll.partitions[i]] = c->page
-                                                                      .through;
-        return checkpoint_cache_save_is_due(c, mark->start)
-                   ? checkpoint_cache_save(c, diag)
-                   : STATUS_OK;
-    }
-    checkpoint_cache_begin_page(c);
-    began = clock_monotonic();
-    status = page_apply(c, &poll, diag);
-    if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering &&
-        !pending_commit_is_of(c))
-        consumer_adapt(c, c->page.count, clock_monotonic() - began,
-                       upto - c->page.through);
-    /* before anything else wants the connection */
-    if (status == STATUS_OK && pending_commit_is_of(c))
-        poll_fetch(c, &poll);
-    trim(c);
-    return status;
+    if (c->page.count == 0)
+        return skip_empty_page(c, &poll, mark->start, diag);
+    return apply_page(c, &poll, recovering, diag);
+}
+
+/* Whether the previous phase has left the step to the next one. */
+static bool continues(const struct consumer *c, enum status status, bool worked)
+{
+    return status == STATUS_OK && !worked && consumer_runs(c);
+}
+
+static enum status step(struct consumer *c, const struct high_water_mark *mark,
+                        bool *worked, struct diag *diag)
+{
+    enum status status = validate(c, worked, diag);
+
+    if (continues(c, status, *worked) && retry_turn_comes(c))
+        status = retry_turn_take(c, worked, diag);
+    if (!continues(c, status, *worked))
+        return status;
+    c->retries.yields = false;
+    status = fire_deadlines(c, mark, worked, diag);
+    if (!continues(c, status, *worked))
+        return status;
+    if (consumer_has_replayed(c))
+        return finish_rebuild(c, worked, diag);
+    if (gap_is_met(c, mark->start))
+        return handle_gap(c, mark->start, worked, diag);
+    return next_page(c, mark, worked, diag);
 }
 
 enum status step_consumer(struct consumer *c,
                           const struct high_water_mark *mark, bool *worked,
                           struct diag *diag)
 {
-    enum status status = step(c, mark, worked, diag);
+    enum status status = STATUS_OK;
 
+    *worked = false;
+    if (consumer_runs(c) && c->leases.count > 0)
+        status = step(c, mark, worked, diag);
+    else
+        applier_drop_cache(&c->applier);
     fire_note(c);
     return status;
 }
