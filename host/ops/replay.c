@@ -1,7 +1,6 @@
 #include "ops/replay.h"
 
 #include "base/hash.h"
-#include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
 #include "model/handler_unit.h"
 #include "sql_statements.h"

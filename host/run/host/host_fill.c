@@ -66,14 +66,14 @@ static enum status switch_on(struct host *host, const char *projection,
                              bool *ready, struct diag *diag)
 {
     struct application *app = host->app;
-    bool switched = false, left = false, undone;
+    bool switched = false, left = false;
     enum status status;
 
     *ready = clock_monotonic() >= host->fill.rests_until;
     host->fill.empties |= !*ready;
     if (!*ready)
         return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    status = host_wait_commit(host, NULL, diag);
     if (status == STATUS_OK)
         status = read_model_positions_mend(app->db, app->catalog, projection,
                                            diag);
@@ -232,12 +232,12 @@ enum status host_fill_topics(struct host *host, bool *worked, struct diag *diag)
         .partitions = app->settings->partitions,
         .notify = app->settings->notify,
     };
-    bool undone, more = false;
+    bool more = false;
     enum status status = STATUS_OK;
 
     if (fill->known && fill->count == 0)
         return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    status = host_wait_commit(host, NULL, diag);
     if (status == STATUS_OK && !fill->known)
         status = find_unfilled(host, diag);
     if (status != STATUS_OK || fill->count == 0)

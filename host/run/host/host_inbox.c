@@ -86,16 +86,6 @@ size_t host_inbox_leases(struct host *host, struct coordinator_consumer *out)
     return count;
 }
 
-static enum status settle(struct host *host, bool *worked, struct diag *diag)
-{
-    bool undone = false;
-    enum status status = pending_commit_wait(&host->pending_commit, &undone,
-                                             diag);
-
-    *worked |= undone;
-    return status;
-}
-
 static enum status expire(struct host *host, bool *worked, struct diag *diag)
 {
     const struct settings *settings = host->app->settings;
@@ -110,7 +100,7 @@ static enum status expire(struct host *host, bool *worked, struct diag *diag)
     if (settings->inbox_keep_us == 0 ||
         llabs(now - inbox->expired_at) < EXPIRY_PAUSE_US)
         return STATUS_OK;
-    status = settle(host, worked, diag);
+    status = host_wait_commit(host, worked, diag);
     if (status != STATUS_OK)
         return status;
     status = inbox_expire(&inbox->env, settings->inbox_keep_us, limit, &more,
@@ -136,7 +126,7 @@ enum status host_inbox_step(struct host *host, bool *worked, struct diag *diag)
 
         if (inbox_reader_delay(reader) > 0)
             continue;
-        status = settle(host, worked, diag);
+        status = host_wait_commit(host, worked, diag);
         if (status == STATUS_OK)
             status = inbox_reader_step(reader, worked, diag);
     }

@@ -85,8 +85,7 @@ static bool drain(struct host *host)
         struct job_lane *lane = host->jobs->listeners[i].lane;
 
         waits |= job_lane_has_jobs(lane) &&
-                 pending_commit_wait(&host->pending_commit, &unused,
-                                     &ignored) == STATUS_OK &&
+                 host_wait_commit(host, NULL, &ignored) == STATUS_OK &&
                  job_lane_step(lane, NULL, &progress, &ignored) == STATUS_OK &&
                  job_lane_has_jobs(lane);
     }
@@ -237,7 +236,7 @@ enum status host_jobs_step(struct host *host, bool *worked, struct diag *diag)
     arena_reset(&jobs->arena);
     jobs->heads.count = 0;
     jobs->due_at = JOB_NEVER;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    status = host_wait_commit(host, &undone, diag);
     if (status == STATUS_OK)
         status = job_store_heads(&jobs->env, &jobs->heads, diag);
     if (status == STATUS_OK)

@@ -1,7 +1,6 @@
 #include "run/host/host_lease.h"
 
 #include "base/memory.h"
-#include "consumer/batch/pending_commit.h"
 #include "consumer/core/attempt_slot.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "outbox/route.h"
@@ -42,14 +41,6 @@ void host_lease_consumers(struct host *host)
     lease->coordinator.outdated = true;
 }
 
-/* The coordinator's transactions begin when nothing is in flight. */
-static enum status settle(struct host *host, struct diag *diag)
-{
-    bool undone;
-
-    return pending_commit_wait(&host->pending_commit, &undone, diag);
-}
-
 enum status host_lease_open(struct host *host, struct diag *diag)
 {
     host_lease_consumers(host);
@@ -65,7 +56,7 @@ void host_lease_free(struct host *host)
 
 enum status host_lease_close(struct host *host, struct diag *diag)
 {
-    enum status status = settle(host, diag);
+    enum status status = host_wait_commit(host, NULL, diag);
 
     if (status == STATUS_OK)
         status = coordinator_leave(&host->lease.coordinator, diag);
@@ -129,7 +120,7 @@ enum status host_lease_step(struct host *host, struct diag *diag)
     note_busy_routes(host);
     if (coordinator_left(coordinator) > 0)
         return STATUS_OK;
-    status = settle(host, diag);
+    status = host_wait_commit(host, NULL, diag);
     if (status == STATUS_OK && coordinator_is_outdated(coordinator))
         status = coordinator_join(coordinator, diag);
     if (status == STATUS_OK)
@@ -204,7 +195,7 @@ static enum status consumer_done(const struct consumer *c, int64_t mark,
 enum status host_lease_others_done(struct host *host, bool *done,
                                    struct diag *diag)
 {
-    enum status status = settle(host, diag);
+    enum status status = host_wait_commit(host, NULL, diag);
 
     *done = true;
     for (size_t i = 0; status == STATUS_OK && *done && i < host->nconsumers;

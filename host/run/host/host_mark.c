@@ -1,5 +1,4 @@
 #include "base/memory.h"
-#include "consumer/batch/pending_commit.h"
 #include "consumer/run/fire.h"
 #include "run/host/host_parts.h"
 
@@ -119,13 +118,12 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
     for (size_t i = 0; i < host->ntopics && status == STATUS_OK; i++) {
         struct host_topic *topic = host->topics[i];
         int64_t previous = topic->watch.mark.mark;
-        bool undone;
 
         if (mark_can_wait(host, topic)) {
             host->marks_wait |= host->worked;
             continue;
         }
-        status = pending_commit_wait(&host->pending_commit, &undone, diag);
+        status = host_wait_commit(host, NULL, diag);
         if (status != STATUS_OK)
             return status;
         if (host->options.supervised) /* who moves it is the supervisor */

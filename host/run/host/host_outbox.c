@@ -58,13 +58,11 @@ static enum status step_relay(struct host *host, struct relay *relay,
                               bool *worked, struct diag *diag)
 {
     int64_t before = relay_sent(relay);
-    bool undone;
     enum status status;
 
     if (relay_delay(relay) > 0)
         return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
-    *worked |= undone;
+    status = host_wait_commit(host, worked, diag);
     if (status == STATUS_OK)
         status = relay_step(relay, worked, diag);
     host->outbox.sent += relay_sent(relay) - before;

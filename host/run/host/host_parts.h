@@ -16,6 +16,7 @@
 #include "run/host/host_lease.h"
 #include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
+#include "run/host/host_tasks.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
 #include "run/upkeep/pace.h"
@@ -127,6 +128,21 @@ size_t host_link_sources(struct host *host);
 bool host_sources_allow(struct host *host, struct host_consumer *hosted,
                         bool *again);
 
+/** Whether an error ends the round, because the connection is unusable or
+ * retrying would not help. */
+static inline bool host_round_ends(enum status status)
+{
+    return status == STATUS_LOST || status == STATUS_UNAVAILABLE ||
+           (status != STATUS_OK && !backoff_helps(status));
+}
+
+/** Starts all consumers of a new host, and checks their checkpoints. */
+enum status host_open_consumers(struct host *host,
+                                struct diag *diag) MUST_CHECK;
+/** Starts or reloads the consumer if necessary, then runs at most one batch.
+ * Sets *worked if another round should follow. Errors go to hosted->error. */
+enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
+                               bool *worked) MUST_CHECK;
 /** Registers the consumer of one that did not start yet. */
 enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag) MUST_CHECK;
@@ -150,6 +166,21 @@ void host_wakeup_close(struct host *host);
 void host_wakeup_send(void *host);
 /** Whether it has rung since the last call. */
 bool host_wakeup_take(struct host *host);
+
+/** Waits at most `us`. True if a notification or a wakeup ended the wait. */
+bool host_wait(struct host *host, int64_t us);
+
+/**
+ * Waits for the pending commit, if there is one. Only a consumer's step may use
+ * the connection while a commit is pending, so all other work calls this just
+ * before its first statement. Calling it earlier would end the overlap between
+ * handlers and commits.
+ *
+ * Sets *worked, which may be NULL, if the commit failed and its page must be
+ * applied again.
+ */
+enum status host_wait_commit(struct host *host, bool *worked,
+                             struct diag *diag) MUST_CHECK;
 
 /** Waits so long, whatever is told meanwhile; a signal ends it early. */
 void host_pause(struct host *host, int64_t us);

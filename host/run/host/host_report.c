@@ -134,9 +134,5 @@ enum status host_report(const struct host *host, struct diag *diag)
 
     if (status == STATUS_OK)
         status = report_waiting(host, diag);
-    if (status == STATUS_OK)
-        status = host_inbox_report(host, diag);
-    if (status == STATUS_OK)
-        status = host_jobs_report(host, diag);
-    return status == STATUS_OK ? host_outbox_report(host, diag) : status;
+    return status == STATUS_OK ? host_tasks_report(host, diag) : status;
 }

@@ -3,9 +3,6 @@
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 
-#include <poll.h>
-#include <time.h>
-
 /* How often in a row a run to idle meets a lost connection or a conflict
  * before it gives up. */
 #define RUN_TRIES 20
@@ -21,34 +18,6 @@
 
 /* --- going on after trouble ----------------------------------------------- */
 
-/* True when there is something to look at. */
-static bool wait_us(struct host *host, int64_t us)
-{
-    const struct timespec time = {
-        .tv_sec = us / CLOCK_SECOND,
-        .tv_nsec = us % CLOCK_SECOND * 1000,
-    };
-    struct pollfd wakeup = {.fd = host->wakeup, .events = POLLIN};
-    bool woken = false;
-
-    if (host->options.wait != NULL)
-        woken = host->options.wait(host->options.wait_arg, us);
-    else if (host->wake != NULL)
-        woken = wake_wait(host->wake, host->wakeup, us);
-    else if (us > 0) /* a signal ends it early, as it should */
-        (void)ppoll(&wakeup, 1, &time, NULL);
-    return host_wakeup_take(host) || woken;
-}
-
-void host_pause(struct host *host, int64_t us)
-{
-    int64_t now = clock_monotonic();
-    int64_t until = now + us;
-
-    while (now < until && wait_us(host, until - now))
-        now = clock_monotonic();
-}
-
 /* A signal that comes just before a wait does not end it, so it is none for
  * long. */
 static bool wait_idle(struct host *host, int64_t us,
@@ -60,11 +29,11 @@ static bool wait_idle(struct host *host, int64_t us,
     /* A slow database can make every poll overdue. A worker must still read
      * its supervisor's requests. */
     if (now >= until)
-        return wait_us(host, 0);
+        return host_wait(host, 0);
     while (!*stop && now < until) {
         int64_t left = until - now;
 
-        if (wait_us(host, left < STOP_POLL_US ? left : STOP_POLL_US))
+        if (host_wait(host, left < STOP_POLL_US ? left : STOP_POLL_US))
             return true;
         now = clock_monotonic();
     }
@@ -121,8 +90,7 @@ static enum status recover(struct host *host, enum status status,
 void host_retry_stalled(struct host *host)
 {
     host->refreshed_at = 0;
-    host_outbox_wake(host);
-    host_jobs_wake(host);
+    host_tasks_wake(host);
     for (size_t i = 0; i < host->nconsumers; i++) {
         host->consumers[i].stalled_until = 0;
         retry_turn_now(&host->consumers[i].declared.consumer);
@@ -187,9 +155,7 @@ enum status host_run_until_idle(struct host *host,
         status = host_step(host, &progress, diag);
         if (fn != NULL)
             fn(arg, &progress);
-        if (status == STATUS_OK && progress.idle &&
-            !(host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
-              host_jobs_is_idle(host)))
+        if (status == STATUS_OK && progress.idle && !host_tasks_are_idle(host))
             (void)wait_idle(host, STOP_POLL_US, stop);
         else if (status == STATUS_OK && progress.idle)
             status = wind_up(host, stop, &done, diag);
@@ -272,7 +238,7 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
             return status;
         if (!progress.idle) {
             poll_now(host);
-            (void)wait_us(host, 0); /* takes what is told */
+            (void)host_wait(host, 0); /* takes what is told */
             continue;
         }
         if (host->marked_at >= began)

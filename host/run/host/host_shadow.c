@@ -2,7 +2,6 @@
 
 #include "app/side_by_side.h"
 #include "base/memory.h"
-#include "consumer/batch/pending_commit.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "db/traits.h"
 #include "run/host/host_parts.h"
@@ -381,9 +380,7 @@ enum status host_shadow_arrange(struct host *host, struct diag *diag)
 static enum status save_shadow(struct host *host, const struct shadow_watch *w,
                                struct diag *diag)
 {
-    bool undone;
-    enum status status = pending_commit_wait(&host->pending_commit, &undone,
-                                             diag);
+    enum status status = host_wait_commit(host, NULL, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
         struct host_consumer *hosted = &host->consumers[i];

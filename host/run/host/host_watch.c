@@ -1,6 +1,5 @@
 #include "base/arena.h"
 #include "base/hash.h"
-#include "consumer/batch/pending_commit.h"
 #include "consumer/run/fire.h"
 #include "consumer/run/retry_turn.h"
 #include "consumer/store/deadline.h"
@@ -30,9 +29,7 @@ int64_t host_next_due(struct host *host, int64_t us)
 {
     if (us > REFRESH_US)
         us = REFRESH_US;
-    us = host_outbox_due(host, us);
-    us = host_inbox_due(host, us);
-    us = host_jobs_due(host, us);
+    us = host_tasks_due(host, us);
     if (!host->options.supervised && compaction_left(host) < us)
         us = compaction_left(host);
     for (size_t i = 0; i < host->nconsumers; i++) {
@@ -138,9 +135,7 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
         .found = arena_alloc_zero(&arena, host->nconsumers + 1),
     };
     int64_t now;
-    bool undone;
-    enum status status = pending_commit_wait(&host->pending_commit, &undone,
-                                             diag);
+    enum status status = host_wait_commit(host, NULL, diag);
 
     if (status == STATUS_OK)
         status = db_begin(app->db, diag);
@@ -168,7 +163,7 @@ enum status host_refresh_states(struct host *host, struct diag *diag)
 enum status host_retain(struct host *host, bool busy, struct diag *diag)
 {
     int64_t now = consumer_time(&host->env);
-    bool events, sagas, undone;
+    bool events, sagas;
     enum status status;
 
     if (host->options.supervised)
@@ -177,7 +172,7 @@ enum status host_retain(struct host *host, bool busy, struct diag *diag)
     sagas = saga_retainer_is_due(&host->saga_retainer, now);
     if (!events && !sagas)
         return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    status = host_wait_commit(host, NULL, diag);
     if (status == STATUS_OK && events)
         status = retainer_step(&host->retainer, host->app, now, diag);
     if (status == STATUS_OK && sagas)
@@ -193,13 +188,12 @@ bool host_retains_more(const struct host *host)
 enum status host_compact(struct host *host, struct diag *diag)
 {
     int64_t now = consumer_time(&host->env);
-    bool undone;
     enum status status;
 
     if (host->options.supervised ||
         now < compactor_due(&host->compactor, host->app, now))
         return STATUS_OK;
-    status = pending_commit_wait(&host->pending_commit, &undone, diag);
+    status = host_wait_commit(host, NULL, diag);
     if (status != STATUS_OK)
         return status;
     return compactor_step(&host->compactor, host->app, now, diag);

@@ -3,7 +3,6 @@
 #include "app/side_by_side.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
-#include "consumer/batch/pending_commit.h"
 #include "consumer/core/declared.h"
 #include "db/traits.h"
 #include "model/saga/saga_declared.h"
@@ -192,9 +191,7 @@ enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms, struct diag *diag)
 {
     struct application *app = host->app;
-    bool undone;
-    enum status status = pending_commit_wait(&host->pending_commit, &undone,
-                                             diag);
+    enum status status = host_wait_commit(host, NULL, diag);
 
     if (status == STATUS_OK && !terms->checked && !terms->accept)
         status = reload_check(app, script, diag);
@@ -218,9 +215,7 @@ enum status host_switch(struct host *host, struct script *script,
     log_report(&app->log, true);
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
-    host_inbox_close(host);
-    host_jobs_close(host, 2 * CLOCK_SECOND);
-    host_outbox_close(host, SENDER_BATCH_US);
+    host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
     db_withdraw(app->db); /* it was asked for in the old one's words */
     traits_expire(app->db);
     take_over(host, script, terms->accept);

@@ -1,0 +1,352 @@
+/* Starts, steps and frees the consumers of a host. */
+#include "app/declared_table.h"
+#include "app/rebuild_run.h"
+#include "base/memory.h"
+#include "consumer/core/sources.h"
+#include "consumer/run/checkpoint_cache.h"
+#include "consumer/run/rebuild.h"
+#include "consumer/run/start.h"
+#include "consumer/run/step.h"
+#include "model/saga/saga_table.h"
+#include "outbox/route.h"
+#include "outcall/caller.h"
+#include "run/host/host_parts.h"
+
+/* One that is fenced again and again says so at most this often. */
+#define FENCED_LOG_US (10 * CLOCK_SECOND)
+
+void host_free_consumer(struct host *host, struct host_consumer *hosted)
+{
+    struct declared_consumer *declared = &hosted->declared;
+
+    host->before.applied += declared->consumer.counters.applied;
+    host->before.failed += declared->consumer.counters.failed;
+    host->before.fired += declared->consumer.counters.fired;
+    declared_consumer_free(declared);
+}
+
+void host_free_consumers(struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++)
+        host_free_consumer(host, &host->consumers[i]);
+    page_cache_clear(&host->pages);
+    mem_free(host->consumers);
+    host->consumers = NULL;
+    host->nconsumers = 0;
+}
+
+/* A checkpoint behind the topic's end would pass over what comes there: the
+ * topic was restored from an older copy, or the row was changed by hand. */
+static enum status check_checkpoint(const struct host *host,
+                                    const struct host_consumer *hosted,
+                                    struct diag *diag)
+{
+    const struct consumer *c = &hosted->declared.consumer;
+    const struct high_water_mark *mark = &hosted->topic->watch.mark;
+
+    /* a mark above the end is told by whoever moves the mark */
+    if (mark->mark > mark->end)
+        return STATUS_OK;
+    for (int p = 0; p < c->checkpoints.stored.partitions; p++)
+        if (c->checkpoints.stored.position[p] > mark->end)
+            return diag_set(
+                diag, STATUS_REFUSED,
+                "the checkpoint of %s '%s' in partition %d is at %lld (table "
+                "%s), and the topic '%s' ends at position %lld: the events "
+                "were restored from an older copy; restore both from one copy, "
+                "or reset the consumer",
+                c->name.type, c->name.name, p,
+                (long long)c->checkpoints.stored.position[p],
+                host->env.names->table[TABLE_CHECKPOINTS], c->source,
+                (long long)mark->end);
+    return STATUS_OK;
+}
+
+static enum status read_marks(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->ntopics; i++)
+        status = high_water_mark_read(host->app->db, host->app->catalog,
+                                      host->topics[i]->name,
+                                      &host->topics[i]->watch.mark, diag);
+    return status;
+}
+
+static enum status check_checkpoints(struct host *host, struct diag *diag)
+{
+    enum status status = read_marks(host, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
+        status = check_checkpoint(host, &host->consumers[i], diag);
+    return status;
+}
+
+/* It applies meanwhile: what it tells no topic then is filled in later. */
+static enum status switch_own(struct host *host, struct host_consumer *hosted,
+                              struct diag *diag)
+{
+    bool ready = true;
+    enum status status = STATUS_OK;
+
+    if (hosted->unswitched)
+        status = host_switch_own(host, hosted->declared.declaration, &ready,
+                                 diag);
+    hosted->unswitched = status != STATUS_OK || !ready;
+    return status;
+}
+
+static enum status move_saga(struct application *app, struct consumer *c,
+                             struct diag *diag)
+{
+    const struct names *names = &app->settings->names;
+    int64_t moved;
+    enum status status = saga_table_move(app->db, app->catalog, names,
+                                         c->name.name, &moved, diag);
+
+    if (status != STATUS_OK || moved < 0)
+        return status;
+    if (moved > 0)
+        log_write(&app->log, LOG_INFO,
+                  &(struct log_about){.consumer = c->name.name},
+                  "moved %lld instances to table %s", (long long)moved,
+                  names_saga_table(names, c->name.name));
+    return checkpoint_cache_reload(c, diag);
+}
+
+/* A table that on_change lets be made anew comes first: nothing else can. */
+static enum status start_hosted(struct host *host, struct host_consumer *hosted,
+                                struct diag *diag)
+{
+    struct declared_consumer *declared = &hosted->declared;
+    struct rebuild_report report;
+    bool recreate, ready = true;
+    enum status status;
+
+    if (!host_shadow_allows(hosted))
+        return STATUS_OK;
+    status = declared_table_on_change(host->app, declared->declaration,
+                                      &recreate, diag);
+
+    if (status == STATUS_OK)
+        status = host_switch_source(host, declared->declaration, &ready, diag);
+    if (status != STATUS_OK || !ready)
+        return status;
+    if (recreate)
+        status = sources_subscribe(&declared->consumer, diag);
+    if (status == STATUS_OK && recreate)
+        status = start_open(&declared->consumer, diag);
+    if (status == STATUS_OK && recreate)
+        status = rebuild_changed(host->app, declared, &report, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (recreate)
+        log_write(&host->app->log, LOG_INFO,
+                  &(struct log_about){.consumer = declared->declaration->name},
+                  "is being rebuilt because of on_change: its table had a "
+                  "different shape and was recreated");
+    status = host_shadow_may_switch(hosted)
+                 ? start_open(&declared->consumer, diag)
+                 : start_consumer(&declared->consumer, diag);
+    if (status == STATUS_OK && declared->saga != NULL)
+        status = move_saga(host->app, &declared->consumer, diag);
+    if (status == STATUS_OK)
+        status = host_keep_source(host, declared->declaration, &ready, diag);
+    if (status != STATUS_OK || !ready)
+        return status;
+    hosted->unswitched = declared->declaration->topic;
+    status = switch_own(host, hosted, diag);
+    hosted->started = status == STATUS_OK;
+    return status;
+}
+
+/* Whoever is read comes first, so that its batches are known when its topic is
+ * switched on. Nobody reads in a circle. */
+static enum status start_in_order(struct host *host,
+                                  struct host_consumer *hosted,
+                                  struct diag *diag)
+{
+    const char *read = read_model_topic_projection(
+        hosted->declared.declaration->source);
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; read != NULL && i < host->nconsumers; i++) {
+        struct host_consumer *other = &host->consumers[i];
+
+        if (strcmp(other->declared.declaration->name, read) == 0)
+            status = start_in_order(host, other, diag);
+    }
+    if (status != STATUS_OK || hosted->started)
+        return status;
+    return start_hosted(host, hosted, diag);
+}
+
+enum status host_open_consumers(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++)
+        status = start_in_order(host, &host->consumers[i], diag);
+    return status == STATUS_OK ? check_checkpoints(host, diag) : status;
+}
+
+/* One that came with a reload. Nobody has looked at the checkpoints of a new
+ * consumer yet, when the others' were. */
+enum status host_start_late(struct host *host, struct host_consumer *hosted,
+                            struct diag *diag)
+{
+    enum status status = start_hosted(host, hosted, diag);
+
+    if (status != STATUS_OK || !hosted->added || !hosted->started)
+        return status;
+    status = read_marks(host, diag);
+    if (status == STATUS_OK)
+        status = check_checkpoint(host, hosted, diag);
+    hosted->started = status == STATUS_OK;
+    return status;
+}
+
+void host_start_consumers(struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+        enum status status = STATUS_OK;
+
+        if (!hosted->started)
+            status = host_start_late(host, hosted, &hosted->error);
+        if (status != STATUS_OK && !backoff_helps(status))
+            host_stall(host, hosted);
+        if (host_round_ends(status))
+            return; /* the next round goes on with it */
+    }
+}
+
+enum status host_save(struct host *host, struct diag *diag)
+{
+    enum status first = STATUS_OK;
+
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+        enum status status = checkpoint_cache_save(&hosted->declared.consumer,
+                                                   &hosted->error);
+
+        status = host_handle_error(host, hosted, status,
+                                   first == STATUS_OK ? diag : NULL);
+        if (first == STATUS_OK)
+            first = status;
+    }
+    return first;
+}
+
+enum status host_reload_all(struct host *host, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+
+        if (!hosted->started)
+            continue;
+        status = checkpoint_cache_reload(&hosted->declared.consumer,
+                                         &hosted->error);
+        status = host_handle_error(host, hosted, status, diag);
+    }
+    return status;
+}
+
+/* The commit is done, its answer thrown away: find out as after a real loss. */
+static enum status drop_answer(struct host *host, struct diag *diag)
+{
+    enum status status;
+
+    host->lose_answer = false;
+    status = host_wait_commit(host, NULL, diag);
+    if (status != STATUS_OK)
+        return status;
+    host_forget_last_batch(host);
+    host_lease_poll_soon(host);
+    status = db_reopen(host->app->db, diag);
+    if (status == STATUS_OK)
+        status = host_reload_all(host, diag);
+    return status;
+}
+
+static void log_fenced(struct host *host, struct host_consumer *hosted,
+                       const struct diag *diag)
+{
+    int64_t now = clock_monotonic();
+
+    hosted->fenced++;
+    if (hosted->fenced_logged_at != 0 &&
+        now - hosted->fenced_logged_at < FENCED_LOG_US)
+        return;
+    log_write(
+        &host->app->log, LOG_WARN,
+        &(struct log_about){.consumer = hosted->declared.consumer.name.name},
+        "%s (%lld times since the last report)", diag->message,
+        (long long)hosted->fenced);
+    hosted->fenced = 0;
+    hosted->fenced_logged_at = now;
+}
+
+static enum status run_consumer(struct host *host, struct host_consumer *hosted,
+                                bool *worked, struct diag *diag)
+{
+    struct consumer *consumer = &hosted->declared.consumer;
+    enum status status = rebuild_reset_if_asked(consumer, worked, diag);
+
+    if (declared_table_made(host->app, hosted->declared.declaration, &status,
+                            diag))
+        status = rebuild_reset_if_asked(consumer, worked, diag);
+    if (status != STATUS_OK || *worked)
+        return status;
+    if (hosted->declared.route != NULL)
+        status = route_step(hosted->declared.route, consumer,
+                            &hosted->topic->watch.mark, worked, diag);
+    else if (hosted->declared.caller != NULL)
+        status = caller_step(hosted->declared.caller, consumer,
+                             &hosted->topic->watch.mark, worked, diag);
+    else
+        status = step_consumer(consumer, &hosted->topic->watch.mark, worked,
+                               diag);
+
+    if (status == STATUS_OK && *worked && host->lose_answer)
+        return drop_answer(host, diag);
+    if (status == STATUS_FENCED) {
+        if (!host_shadow_may_explain(hosted))
+            log_fenced(host, hosted, diag);
+        host_lease_poll_soon(host);
+        *worked = true; /* there is more to look at from where it stands */
+        return checkpoint_cache_reload(consumer, diag);
+    }
+    return status;
+}
+
+enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
+                               bool *any)
+{
+    struct consumer *consumer = &hosted->declared.consumer;
+    enum status status = STATUS_OK;
+    bool worked = false;
+
+    if (!hosted->started)
+        status = host_start_late(host, hosted, &hosted->error);
+    if (status == STATUS_OK && !hosted->started)
+        return STATUS_OK; /* its topic is being emptied or filled */
+    if (status == STATUS_OK && hosted->unswitched)
+        status = switch_own(host, hosted, &hosted->error);
+    hosted->reload |= consumer->leases.changed;
+    if (status == STATUS_OK && hosted->reload) {
+        status = checkpoint_cache_reload(consumer, &hosted->error);
+        hosted->reload = status != STATUS_OK;
+    }
+    if (status == STATUS_OK && host_shadow_allows(hosted) &&
+        host_sources_allow(host, hosted, any))
+        status = run_consumer(host, hosted, &worked, &hosted->error);
+    *any |= worked;
+    if (status == STATUS_OK && worked) {
+        hosted->stall_logged = hosted->failed_in_rebuild = false;
+        backoff_reset(&hosted->stall_backoff);
+    }
+    return status;
+}

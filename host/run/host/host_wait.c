@@ -1,0 +1,44 @@
+/* The places where a host waits: for time to pass, and for a commit. */
+#include "consumer/batch/pending_commit.h"
+#include "run/host/host_parts.h"
+
+#include <poll.h>
+#include <time.h>
+
+bool host_wait(struct host *host, int64_t us)
+{
+    const struct timespec time = {
+        .tv_sec = us / CLOCK_SECOND,
+        .tv_nsec = us % CLOCK_SECOND * 1000,
+    };
+    struct pollfd wakeup = {.fd = host->wakeup, .events = POLLIN};
+    bool woken = false;
+
+    if (host->options.wait != NULL)
+        woken = host->options.wait(host->options.wait_arg, us);
+    else if (host->wake != NULL)
+        woken = wake_wait(host->wake, host->wakeup, us);
+    else if (us > 0) /* a signal ends it early, as it should */
+        (void)ppoll(&wakeup, 1, &time, NULL);
+    return host_wakeup_take(host) || woken;
+}
+
+void host_pause(struct host *host, int64_t us)
+{
+    int64_t now = clock_monotonic();
+    int64_t until = now + us;
+
+    while (now < until && host_wait(host, until - now))
+        now = clock_monotonic();
+}
+
+enum status host_wait_commit(struct host *host, bool *worked, struct diag *diag)
+{
+    bool undone;
+    enum status status = pending_commit_wait(&host->pending_commit, &undone,
+                                             diag);
+
+    if (worked != NULL)
+        *worked |= undone;
+    return status;
+}
