@@ -161,11 +161,6 @@ void output_cell_int64(struct output_table *table, int64_t value)
     output_cell_string(table, digits);
 }
 
-size_t output_table_rows(const struct output_table *table)
-{
-    return (table->ncells + table->ncolumns - 1) / table->ncolumns - 1;
-}
-
 static void print_row(const struct output_table *table, size_t row,
                       const size_t *widths, FILE *out)
 {

@@ -32,7 +32,6 @@ void output_table_begin(struct output_table *table, const char *const *headings,
 void output_cell(struct output_table *table, struct text text);
 void output_cell_string(struct output_table *table, const char *string);
 void output_cell_int64(struct output_table *table, int64_t value);
-size_t output_table_rows(const struct output_table *table); /* no heading */
 /** Prints and frees it. Rows that are not complete are filled with blanks. */
 void output_table_end(struct output_table *table, FILE *out);
 /** Frees it unprinted. */

@@ -515,8 +515,3 @@ void script_fail_next(struct script *script, const char *consumer,
 {
     handler_call_fail_next(script->code, consumer, type, times);
 }
-
-int64_t script_memory(const struct script *script)
-{
-    return (int64_t)script->state->limits.used;
-}

@@ -122,7 +122,4 @@ void script_watch(struct script *script, struct attempt_slot *slot);
 void script_fail_next(struct script *script, const char *consumer,
                       const char *type, int times);
 
-/** Bytes in use by the Lua state. */
-int64_t script_memory(const struct script *script);
-
 #endif

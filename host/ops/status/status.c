@@ -180,48 +180,6 @@ enum status status_read(struct application *app,
     return STATUS_OK;
 }
 
-struct source_positions {
-    const char *source;
-    int64_t *at; /* by partition */
-    size_t count;
-};
-
-static enum status take_source_position(void *arg, struct db_rows *row,
-                                        struct diag *diag)
-{
-    const struct source_positions *positions = arg;
-    int64_t partition = db_get_int64(row, 1);
-
-    (void)diag;
-    if (partition >= 0 && (size_t)partition < positions->count &&
-        !db_is_null(row, 2) &&
-        text_equal(db_get_text(row, 0), text_of(positions->source)))
-        positions->at[partition] = db_get_int64(row, 2);
-    return STATUS_OK;
-}
-
-enum status status_positions(struct application *app,
-                             const struct declaration *declaration,
-                             int64_t *positions, size_t count,
-                             struct diag *diag)
-{
-    struct consumer_name name = {declaration_consumer_type(declaration),
-                                 declaration->name};
-    struct source_positions taken = {declaration->source, positions, count};
-    struct consumer_row row;
-    struct db_value param;
-    enum status status;
-
-    memset(positions, 0, count * sizeof(*positions));
-    status = registry_read(app->db, app->catalog, &name, &row, diag);
-    if (status != STATUS_OK || !row.exists)
-        return status;
-    param = db_string(row.id);
-    return db_rows_each(app->db,
-                        catalog_sql(app->catalog, SQL_STATUS_CHECKPOINTS),
-                        &param, 1, take_source_position, &taken, diag);
-}
-
 void status_report_free(struct status_report *report)
 {
     arena_free(&report->arena);
