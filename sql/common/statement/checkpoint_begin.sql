@@ -1,5 +1,5 @@
--- A read that begins where its topic ends, and not with its first message:
--- checkpoints that have recorded no position yet.
+-- Starts a consumer at the end of its topic instead of the beginning. It
+-- changes only checkpoints that have no position yet.
 -- ?1 consumer id  ?2 source  ?3 position
 UPDATE ${consumer_checkpoints_table}
    SET position = ?3::bigint

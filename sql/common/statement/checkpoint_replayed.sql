@@ -1,4 +1,4 @@
--- The replay of a rebuild is over.
+-- Ends the replay of a rebuild.
 -- ?1 consumer id  ?2 source
 UPDATE ${consumer_checkpoints_table}
    SET replay_through = NULL

@@ -1,5 +1,5 @@
--- A rebuild begins: nothing is read yet, under the new epoch, and the replay
--- goes as far as the consumer had come.
+-- Starts a rebuild: clears the positions and sets the new epoch. The replay
+-- ends at the position that the consumer had reached.
 -- ?1 consumer id  ?2 source  ?3 epoch  ?4 end of the replay, or NULL
 UPDATE ${consumer_checkpoints_table}
    SET position = NULL, epoch = ?3::bigint, replay_through = ?4::bigint

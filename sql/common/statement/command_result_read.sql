@@ -1,4 +1,4 @@
--- What became of a command.
+-- The stored result of a command.
 -- ?1 command id
 SELECT aggregate_type, aggregate_id, name, outcome
   FROM ${command_results_table}

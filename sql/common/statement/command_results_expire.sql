@@ -1,5 +1,5 @@
--- Deletes the oldest results that are out of date; another one that does the
--- same has its own.
+-- Deletes the oldest expired results, skipping rows that a concurrent run has
+-- locked.
 -- ?1 older than  ?2 limit
 DELETE FROM ${command_results_table}
  WHERE id IN (SELECT id

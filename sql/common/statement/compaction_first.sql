@@ -1,4 +1,4 @@
--- Where the messages of a topic begin behind a position.
+-- A topic's first position in a range.
 -- ?1 topic  ?2 after position  ?3 up to position
 SELECT topic_position
   FROM ${read_model_capture_records_table}

@@ -1,6 +1,6 @@
--- How far a topic is compacted; only from where it was found, so that of two
--- hosts one goes on.
--- ?1 topic, with read-model: before it  ?2 where it was  ?3 how far it has come
+-- Advances a topic's compaction by compare-and-set, so that only one of two
+-- hosts continues.
+-- ?1 topic, with the prefix read-model:  ?2 old position  ?3 new position
 UPDATE ${topic_compaction_table}
    SET compacted_through = ?3::bigint
  WHERE topic_name = ?1::text

@@ -1,5 +1,5 @@
--- The next messages of a topic, each with the one before it of the same key,
--- which it supersedes (NULL: there is none).
+-- A topic's next messages, each with the position of the earlier message of its
+-- key that it supersedes, or NULL.
 -- ?1 topic  ?2 after position  ?3 up to position  ?4 messages at most
 SELECT n.topic_position,
        (SELECT o.topic_position

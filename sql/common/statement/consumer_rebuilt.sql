@@ -1,4 +1,4 @@
--- The progress of a consumer is reset: it runs, under the new epoch.
+-- Sets a consumer running with a new epoch, after a rebuild's reset.
 -- ?1 id  ?2 epoch  ?3 now
 UPDATE ${consumers_table}
    SET state = NULL, halt_reason = NULL, epoch = ?2::bigint,

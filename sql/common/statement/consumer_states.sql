@@ -1,3 +1,3 @@
--- Where all consumers stand, for hosts that look whether somebody changed it.
+-- The state of all consumers, which hosts poll for changes.
 SELECT id::text, state, halt_reason, epoch, state_since
   FROM ${consumers_table}

@@ -1,5 +1,6 @@
--- Takes back the count of an attempt that was not made.
--- ?1 id  ?2 attempts with it  ?3 the reason that was recorded with the count
+-- Undoes the record of an attempt that was never made.
+-- ?1 id  ?2 attempts, including this one
+-- ?3 the reason that was recorded in advance
 UPDATE ${saga_deadlines_table}
    SET status = CASE WHEN attempts = 1 THEN 'PENDING' ELSE status END,
        failure_reason = CASE WHEN attempts = 1 THEN NULL

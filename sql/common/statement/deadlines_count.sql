@@ -1,4 +1,4 @@
--- How many deadlines are meant.
+-- Counts the matching deadlines.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 SELECT count(*)
   FROM ${saga_deadlines_table}

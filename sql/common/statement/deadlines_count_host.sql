@@ -1,4 +1,4 @@
--- How many deadlines of the host are meant.
+-- Counts the matching internal deadlines of the host.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 SELECT count(*)
   FROM ${saga_deadlines_table}

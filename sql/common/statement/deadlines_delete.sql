@@ -1,4 +1,4 @@
--- An operator deletes deadlines; those of the host stay.
+-- Deletes the matching deadlines, except the host's internal ones.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 after id  ?8 up to id
 DELETE FROM ${saga_deadlines_table}

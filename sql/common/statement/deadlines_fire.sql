@@ -1,5 +1,5 @@
--- An operator makes deadlines due now that are not yet. A dead letter is retried
--- instead.
+-- Makes the matching future deadlines due now. Dead letters need
+-- deadlines_retry instead.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 now  ?8 after id  ?9 up to id
 UPDATE ${saga_deadlines_table}

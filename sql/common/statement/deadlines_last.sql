@@ -1,6 +1,6 @@
--- The highest id of the deadlines that an operator's verb changes.
+-- The highest id among the deadlines that an operator's action would change.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
--- ?7 the verb: 0 fire, 1 retry, 2 delete  ?8 now
+-- ?7 the action: 0 fire, 1 retry, 2 delete  ?8 now
 SELECT id::text
   FROM ${saga_deadlines_table} AS d
  WHERE (?1::text IS NULL OR id = ?1::text::uuid)

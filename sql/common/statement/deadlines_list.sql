@@ -1,4 +1,4 @@
--- Deadlines for an operator, the next ones first.
+-- Lists deadlines for an operator, earliest first.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 limit
 SELECT id::text, instance_id::text, saga_type, saga_id, name, partition_no, due_at,

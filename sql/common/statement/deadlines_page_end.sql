@@ -1,8 +1,8 @@
--- The id at which a stretch of so many deadlines that an operator's verb changes
--- ends; no row when there are not so many.
+-- The last id of a page of the deadlines that an operator's action would
+-- change. No row if the page is not full.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
--- ?7 the verb: 0 fire, 1 retry, 2 delete  ?8 now  ?9 after id  ?10 up to id
--- ?11 how many rows more than one
+-- ?7 the action: 0 fire, 1 retry, 2 delete  ?8 now  ?9 after id  ?10 up to id
+-- ?11 page size minus one
 SELECT id::text
   FROM ${saga_deadlines_table} AS d
  WHERE id > ?9::text::uuid AND id <= ?10::text::uuid

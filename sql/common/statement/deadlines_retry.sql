@@ -1,4 +1,4 @@
--- An operator gives deadlines that failed a fresh budget.
+-- Resets the attempts of the matching failed deadlines and makes them due.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
 -- ?7 now  ?8 after id  ?9 up to id
 UPDATE ${saga_deadlines_table}

@@ -1,4 +1,4 @@
--- The newest rebuild that has made a read model: rows outlive a consumer that
--- was unsubscribed, and a new one must not count from below them.
+-- The highest epoch of a projection's read models. These rows outlive an
+-- unsubscribed consumer, and a new consumer must not start below them.
 -- ?1 projection
 SELECT MAX(epoch) FROM ${read_model_epochs_table} WHERE projection = ?1::text

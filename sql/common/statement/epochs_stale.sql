@@ -1,5 +1,5 @@
--- Read models that the rebuild has not made anew, in the order of keys.
--- ?1 projection  ?2 epoch of the rebuild  ?3 key to go on after  ?4 limit
+-- Read models that the rebuild has not recreated, in key order.
+-- ?1 projection  ?2 epoch of the rebuild  ?3 after this key  ?4 limit
 SELECT read_model_key
   FROM ${read_model_epochs_table}
  WHERE projection = ?1::text AND epoch < ?2::bigint

@@ -1,6 +1,6 @@
--- Read models that the rebuild has not made anew although it has met them: their
--- messages failed, or wait. In the order of keys.
--- ?1 projection  ?2 epoch of the rebuild  ?3 key to go on after  ?4 limit
+-- Read models that the rebuild has not recreated because their messages are
+-- undelivered, in key order.
+-- ?1 projection  ?2 epoch of the rebuild  ?3 after this key  ?4 limit
 -- ?5 consumer id  ?6 source, or NULL: any
 SELECT DISTINCT u.resolved_key
   FROM ${consumer_undelivered_messages_table} AS u

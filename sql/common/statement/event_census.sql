@@ -1,5 +1,5 @@
--- How many events of each type lie in a stretch of one table, and where the
--- first of them is; looks at ?3 events at most.
+-- Counts the events of each type in a range of one table, with the first
+-- position of each. It examines at most ?3 events.
 -- ?1 after position  ?2 up to position  ?3 limit
 SELECT event_type, aggregate_type, COUNT(*), MIN(global_position)
   FROM (SELECT event_type, aggregate_type, global_position

@@ -1,4 +1,4 @@
--- The same as event_page for one aggregate id, by way of its partition.
+-- The same as event_page for one aggregate id, using the partition index.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 event types or NULL  ?5 aggregate types or NULL  ?6 partitions or NULL
 -- ?7 aggregate id  ?8 its partition

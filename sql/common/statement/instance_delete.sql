@@ -1,4 +1,4 @@
--- Some instances are no more.
+-- Deletes instances.
 -- ?1 instances
 DELETE FROM ${partition_instances_table}
  WHERE @in_list(instance_id, ?1, text)

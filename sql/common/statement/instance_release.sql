@@ -1,4 +1,4 @@
--- Everything that some instances hold is free.
+-- Frees all leases of these instances.
 -- ?1 instances
 UPDATE ${partition_ownership_table}
    SET instance_id = NULL

@@ -1,4 +1,5 @@
--- Which consumers have undelivered messages of which topics, and up to where.
+-- The consumers and topics that have undelivered messages, with the highest
+-- position of each.
 -- ?1 consumer id, or NULL: of all
 SELECT u.consumer_id::text, c.consumer_type, c.consumer_name, u.source_name,
        MAX(u.message_position)

@@ -1,4 +1,4 @@
--- All that is left of messages, whatever the keys.
+-- Deletes the remaining rows of these messages, for all keys.
 -- ?1 consumer id  ?2 source  ?3 positions
 DELETE FROM ${consumer_undelivered_messages_table}
  WHERE consumer_id = ?1::text::uuid AND source_name = ?2::text

@@ -1,7 +1,7 @@
--- The position at which a stretch of so many rows of undelivered messages ends; no
--- row when there are not so many.
+-- The last position of a page of undelivered rows. No row if the page is not
+-- full.
 -- ?1 consumer id  ?2 source  ?3 after position  ?4 up to position
--- ?5 how many rows more than one  ?6 status, or NULL
+-- ?5 page size minus one  ?6 status, or NULL
 SELECT message_position
   FROM ${consumer_undelivered_messages_table}
  WHERE consumer_id = ?1::text::uuid AND source_name = ?2::text

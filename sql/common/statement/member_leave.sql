@@ -1,4 +1,4 @@
--- Some instances run nothing any more.
+-- Deletes the memberships of these instances.
 -- ?1 instances
 DELETE FROM ${partition_members_table}
  WHERE @in_list(instance_id, ?1, text)

@@ -1,4 +1,4 @@
--- The highest id of the messages that are meant.
+-- The highest id among the matching messages.
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 status
 SELECT id::text

@@ -1,8 +1,8 @@
--- The id at which a stretch of so many messages ends; no row when there
--- are not so many.
+-- The last id of a page of the matching messages. No row if the page is not
+-- full.
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 status
--- ?5 after id  ?6 up to id  ?7 how many rows more than one
+-- ?5 after id  ?6 up to id  ?7 page size minus one
 SELECT id::text
   FROM ${outbox_table} AS o
  WHERE id > ?5::text::uuid AND id <= ?6::text::uuid AND status = ?4::text

@@ -1,4 +1,4 @@
--- An operator has parked messages tried again, from now on with a fresh budget.
+-- Resets the attempts of the matching parked messages and makes them due.
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
 -- ?4 now  ?5 after id  ?6 up to id
 UPDATE ${outbox_table}

@@ -1,5 +1,5 @@
--- How many changes and how many deletes lie in a stretch of one topic of read
--- models, and where the first of them is; looks at ?3 messages at most.
+-- Counts the changes and deletes in a range of one read model topic, with the
+-- first position of each. It examines at most ?3 messages.
 -- ?1 after position  ?2 up to position  ?3 limit  ?4 topic
 SELECT CASE WHEN deleted THEN 'read-model.Deleted'
             ELSE 'read-model.Changed' END,

@@ -1,6 +1,5 @@
--- Messages of one topic of read models in the columns of event_page and, behind
--- them, the depth of the cascade; topic/event_page.c appends the order by
--- position and the limit.
+-- Messages of one read model topic: the columns of event_page, then the cascade
+-- depth. topic/event_page.c appends the order by position and the limit.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 types or NULL  ?5 topic  ?6 partitions or NULL
 SELECT topic_position AS global_position, id, NULL::text, read_model_key, NULL::bigint,

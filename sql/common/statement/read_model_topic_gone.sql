@@ -1,4 +1,4 @@
--- Forgets a topic that was switched off, when its messages are deleted.
+-- Deletes the row of a topic that is off, once its messages are deleted.
 -- ?1 topic
 DELETE FROM ${read_model_topics_table}
  WHERE topic = ?1::text

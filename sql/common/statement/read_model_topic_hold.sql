@@ -1,5 +1,5 @@
--- Whether the topic of a projection is on, and stays so until the transaction
--- ends.
+-- Returns a row if a projection's topic is on, and keeps it on until the
+-- transaction ends.
 -- ?1 topic
 SELECT 1
   FROM ${read_model_topics_table}

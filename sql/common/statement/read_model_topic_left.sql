@@ -1,5 +1,5 @@
--- Messages of a topic that was switched off, the first ones. Of one that is on
--- again meanwhile there are none: all that these were are deleted before.
+-- The first messages of a topic that is off. It returns none if the topic is on
+-- again, because the old messages were deleted before that.
 -- ?1 topic  ?2 messages at most
 SELECT r.topic_position
   FROM ${read_model_capture_records_table} AS r

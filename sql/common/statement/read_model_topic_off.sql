@@ -1,4 +1,4 @@
--- Switches the topic of a projection off; its messages are there still.
+-- Switches a projection's topic off, without deleting its messages.
 -- ?1 topic  ?2 now
 UPDATE ${read_model_topics_table}
    SET switched_off_at = ?2::timestamptz

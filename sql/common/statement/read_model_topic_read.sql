@@ -1,5 +1,5 @@
--- Whether the topic of a projection is on: no row, or the key of the last read
--- model that was filled in, and when the last of all was.
+-- The last key filled in and the time the fill ended. No row if the
+-- projection's topic is off.
 -- ?1 topic
 SELECT filled_through, filled_at
   FROM ${read_model_topics_table}

@@ -1,8 +1,8 @@
--- How far the topic's start may move over its oldest messages: up to the first
--- that is neither too old nor one too many, over ?3 messages at most. Gives the
--- start when that is the very first.
+-- The position to which the topic's start may move. It stops before the first
+-- message that is within the age and row limits, and after at most ?3 messages.
+-- It returns the current start if nothing may be deleted.
 -- ?1 topic start  ?2 mark  ?3 messages
--- ?4 older than this is too old, or NULL  ?5 up to here are too many
+-- ?4 oldest time to keep, or NULL  ?5 last position over the row limit
 SELECT coalesce(max(m.global_position), ?1::bigint)
   FROM (SELECT b.global_position,
                max(CASE WHEN b.global_position <= ?5::bigint THEN 0

@@ -1,5 +1,5 @@
--- The newest message of the capture topic that is one too many; none when there
--- are fewer. Walks the index over those that are kept.
+-- The newest message of the capture topic that exceeds the row limit, if any.
+-- It scans one index entry per kept message.
 -- ?1 topic start  ?2 mark  ?3 how many are kept
 SELECT global_position
   FROM ${event_capture_records_table}

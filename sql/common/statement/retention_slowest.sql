@@ -1,5 +1,5 @@
--- The lowest checkpoint of the consumers that are subscribed to a topic; one
--- that has recorded no position holds all of it. NULL when there is none.
+-- The lowest checkpoint of a topic's consumers, or NULL if it has none. A
+-- checkpoint without a position counts as 0.
 -- ?1 topic
 SELECT min(coalesce(position, 0))
   FROM ${consumer_checkpoints_table}

@@ -1,4 +1,4 @@
--- Everything up to it may be deleted from now on. It only rises.
+-- Raises a topic's start. Messages up to it may then be deleted.
 -- ?1 topic  ?2 the new start
 UPDATE ${high_water_mark_store_table}
    SET topic_start = ?2::bigint

@@ -1,5 +1,6 @@
--- An operator tells a saga what to do about what it awaits: its deadline is due
--- now. It gets another id, so that a firing in flight does not take it away.
+-- Stores an operator's order for a saga's pending step, and makes its deadline
+-- due now. The deadline gets a new id, so that a concurrent firing does not
+-- delete it.
 -- ?1 saga type  ?2 saga id  ?3 name  ?4 id  ?5 order  ?6 now
 UPDATE ${saga_deadlines_table}
    SET id = ?4::text::uuid, payload_json = ?5::text, due_at = ?6::timestamptz,

@@ -1,4 +1,4 @@
--- How many sagas are meant.
+-- Counts the matching sagas.
 -- ?1 saga type  ?2 saga id  ?3 whether it is active (each NULL: any)
 SELECT count(*)
   FROM ${saga_instances_table}

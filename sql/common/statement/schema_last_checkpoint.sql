@@ -1,5 +1,5 @@
--- How far any consumer has come in the event store beyond the mark, where none
--- can be.
+-- The highest event store checkpoint above the mark. A consistent database has
+-- none.
 SELECT max(position) FROM ${consumer_checkpoints_table}
  WHERE source_name = 'event-store'
    AND position > (SELECT high_water_mark FROM ${high_water_mark_store_table}

@@ -1,4 +1,4 @@
--- ?1 partition count. A count that is there stays.
+-- ?1 partition count. An existing count is kept.
 INSERT INTO ${partition_metadata_table} (id, partitions)
 VALUES (1, ?1::bigint)
     ON CONFLICT (id) DO NOTHING

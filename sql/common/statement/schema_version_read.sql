@@ -1,2 +1,2 @@
--- The version of the tables that are there.
+-- The installed schema version.
 SELECT version FROM ${schema_version_table} WHERE id = 1

@@ -1,4 +1,4 @@
--- When the version was loaded that so many newer ones follow.
+-- The load time of the version that has exactly ?2 newer ones.
 -- ?1 name of the host  ?2 how many
 SELECT loaded_at
   FROM ${script_versions_table}

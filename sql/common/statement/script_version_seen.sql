@@ -1,4 +1,5 @@
--- The version that a host runs, seen again; NULL: it runs it no more.
+-- Records that a host still runs its version or, with NULL, that it has
+-- stopped.
 -- ?1 host  ?2 now or NULL
 UPDATE ${script_versions_table}
    SET seen_at = ?2::timestamptz

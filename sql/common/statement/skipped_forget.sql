@@ -1,4 +1,4 @@
--- Skips that nobody can meet any more.
+-- Deletes the skips that no page or retry can reach any more.
 -- ?1 consumer id  ?2 source  ?3 position that all partitions have passed
 DELETE FROM ${consumer_skipped_messages_table}
  WHERE consumer_id = ?1 AND source_name = ?2

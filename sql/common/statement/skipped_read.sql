@@ -1,4 +1,5 @@
--- On a topic with one position space a skip holds in every partition.
+-- The skips in a range. A topic has one position space, so a skip applies in
+-- every partition.
 -- ?1 consumer id  ?2 source  ?3 after  ?4 up to
 SELECT message_position, resolved_key, every_key
   FROM ${consumer_skipped_messages_table}

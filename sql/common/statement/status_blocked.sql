@@ -1,5 +1,5 @@
--- How many messages whose keys are not known hold partitions, and how many
--- partitions, by consumer; the position of the first of them, and its reason.
+-- For each consumer: the number of blocking messages with unknown keys, the
+-- number of partitions they block, and the first one's position and reason.
 -- ?1 consumer id, or NULL: of all
 SELECT b.consumer_id::text, b.messages, b.partitions, b.lowest,
        (SELECT MIN(u.failure_reason)

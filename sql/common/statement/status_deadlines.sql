@@ -1,7 +1,7 @@
--- The deadlines of each saga type: how many there are, have failed, lie dead,
--- should have fired by now, since when, and when the next one is due; and how
--- many of the dead are the host's own.
--- ?1 due before: should have fired
+-- For each saga type: the number of deadlines in total, failed, dead and
+-- overdue; the oldest overdue time; the next due time; and the number of dead
+-- internal ones.
+-- ?1 time before which a deadline is overdue
 SELECT saga_type, count(*),
        count(CASE WHEN status = 'FAILED' AND attempts > 0 THEN 1 END),
        count(CASE WHEN status = 'DEAD_LETTER' THEN 1 END),

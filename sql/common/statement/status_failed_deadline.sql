@@ -1,5 +1,4 @@
--- The last deadline of a saga type that lies dead, or that is tried again after it
--- failed, and why.
+-- A saga type's latest dead or retrying deadline, with its failure reason.
 -- ?1 saga type  ?2 status
 SELECT saga_id, name, failure_reason, attempts, next_retry_at
   FROM ${saga_deadlines_table}

@@ -1,5 +1,5 @@
--- How far consumers have read each partition of each source, how far a rebuild
--- replays, and up to where history was missing.
+-- The checkpoints of consumers, with the end of a rebuild's replay and of
+-- missing history.
 -- ?1 consumer id, or NULL: of all
 SELECT consumer_id::text, source_name, partition_no, position,
        replay_through, incomplete_through

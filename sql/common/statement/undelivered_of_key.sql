@@ -1,5 +1,5 @@
--- How many messages of one key were not delivered, those included of which
--- nobody could tell the keys.
+-- Counts the undelivered messages of one key, including those in its partition
+-- whose keys are unknown.
 -- ?1 consumer id  ?2 source  ?3 key  ?4 its partition
 SELECT count(*)
   FROM ${consumer_undelivered_messages_table}

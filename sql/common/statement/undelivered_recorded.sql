@@ -1,4 +1,4 @@
--- What is recorded of the messages within a range, which a page may meet.
+-- The rows of the messages in a range, which a page may read again.
 -- ?1 consumer id  ?2 source  ?3 after  ?4 up to
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key, u.status,
        u.failure_count, u.unresolved, u.failure_reason, u.next_retry_at

@@ -1,4 +1,5 @@
--- A fresh budget, due at once, for what halted the consumer.
+-- Resets the attempts of the messages that halted a consumer and makes them
+-- due.
 -- ?1 consumer id
 UPDATE ${consumer_undelivered_messages_table}
    SET status = 'FAILED', failure_count = 0, next_retry_at = NULL

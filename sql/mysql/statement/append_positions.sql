@@ -1,9 +1,9 @@
--- Draws positions; the counter row stays locked until the transaction ends. For
--- another topic than the event store its own counter stands here.
+-- Draws positions. The counter row stays locked until the transaction ends.
+-- Other topics substitute their own counter table.
 -- ?1 how many
--- Gives runs of positions, rising: the first of the run, how many. The server
--- has no UPDATE ... RETURNING; an insert of the row that is there updates it,
--- and without one nothing is inserted.
+-- Gives ascending ranges of positions: first position, length. The server has
+-- no UPDATE ... RETURNING, so this inserts the existing row
+-- again, which updates it. If the row is missing, nothing is inserted.
 INSERT INTO ${event_store_global_position_table} (id, val)
 SELECT c.id, c.val
   FROM ${event_store_global_position_table} AS c

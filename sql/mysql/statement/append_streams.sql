@@ -1,8 +1,7 @@
--- Sequence number of the last event of streams of one aggregate type, NULL
--- where there is none. One entry of the index is read per stream; max() would
--- read them all.
+-- The last sequence number of each given stream of one aggregate type, or NULL.
+-- It reads one index entry per stream; max() would read them all.
 -- ?1 aggregate type  ?2 aggregate ids
--- Gives: place of the id in the array (from 0), sequence number.
+-- Gives: index of the id in the array (from 0), sequence number.
 SELECT ids.place - 1,
        (SELECT e.sequence_no
           FROM ${event_store_table} AS e

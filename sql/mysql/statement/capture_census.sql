@@ -1,5 +1,5 @@
--- How many messages of each type lie in a stretch of the capture topic, and
--- where the first of them is; looks at ?3 messages at most.
+-- Counts the messages of each type in a range of the capture topic, with the
+-- first position of each. It examines at most ?3 messages.
 -- ?1 after position  ?2 up to position  ?3 limit
 SELECT event_type, CAST(NULL AS CHAR), COUNT(*), MIN(global_position)
   FROM (SELECT event_type, global_position

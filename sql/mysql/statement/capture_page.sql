@@ -1,6 +1,6 @@
--- Messages of the capture topic in the columns of event_page and, behind them,
--- the topic's start as it was for this very look; topic/event_page.c appends the
--- order by position and the limit.
+-- Messages of the capture topic: the columns of event_page, then the topic's
+-- start from the same snapshot. topic/event_page.c appends the order by
+-- position and the limit.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 event types or NULL  ?5 NULL: there are no aggregates here
 -- ?6 partitions or NULL

@@ -1,4 +1,4 @@
--- The same as capture_page for one message key, by way of its own index.
+-- The same as capture_page for one message key, using the key's index.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 event types or NULL  ?5 NULL: there are no aggregates here
 -- ?6 partitions or NULL

@@ -1,5 +1,5 @@
--- Moves the checkpoints of some partitions; a row that is not lower stays, and
--- the caller expects every one to move.
+-- Moves the checkpoints of some partitions forward. The caller checks that
+-- every row has moved.
 -- ?1 consumer id  ?2 source  ?3 partitions  ?4 position
 UPDATE ${consumer_checkpoints_table}
    SET position = ?4

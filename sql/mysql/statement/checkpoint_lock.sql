@@ -1,6 +1,6 @@
--- Locks every checkpoint of a consumer's read of a source, and gives them with
--- the state of the consumer and whether it has undelivered or skipped messages
--- there. The consumer's row comes first: who has it keeps everybody out.
+-- Locks and returns a consumer's checkpoints for a source, with the consumer's
+-- state and whether the source has undelivered or skipped messages. The
+-- consumer's row is locked first, which excludes all other transactions.
 -- ?1 consumer id  ?2 source
 SELECT STRAIGHT_JOIN k.partition_no, k.position, k.replay_through,
        k.incomplete_through, c.state, c.halt_reason, c.epoch,

@@ -1,8 +1,7 @@
--- Locks what a batch is applied under: of some partitions the leases and the
--- checkpoints, and the consumer's row, which others that apply for the consumer
--- have locked, too; who changes its state waits. With them come that state and
--- whether the consumer has undelivered messages in these partitions, or skipped
--- ones, and whether it has a topic that is on.
+-- Locks the leases and checkpoints of some partitions for a batch. It also
+-- takes a shared lock on the consumer's row, so a state change waits. It
+-- returns the state, whether these partitions have undelivered messages,
+-- whether there are skips, and whether the projection's topic is on.
 -- ?1 consumer id  ?2 source  ?3 partitions
 SELECT STRAIGHT_JOIN k.partition_no, k.position, k.replay_through,
        k.incomplete_through, c.state, c.halt_reason, c.epoch,

@@ -1,4 +1,4 @@
--- Deletes the oldest results that are out of date.
+-- Deletes the oldest expired results.
 -- ?1 older than  ?2 limit
 DELETE FROM ${command_results_table}
  WHERE created_at < ?1

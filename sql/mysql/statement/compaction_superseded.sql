@@ -1,7 +1,8 @@
--- The next messages of a topic, each with the one before it of the same key,
--- which it supersedes (NULL: there is none). Before them there is one of a key
--- at most, which is the key's first: that is found at once, where the last one
--- below a position would be looked for from the key's end.
+-- A topic's next messages, each with the position of the earlier message of its
+-- key that it supersedes, or NULL. Before the range, each key has at most one
+-- message, so the query looks up the key's first one. That is immediate,
+-- whereas a search for the last one below a position would scan from the key's
+-- end.
 -- ?1 topic  ?2 after position  ?3 up to position  ?4 messages at most
 SELECT n.topic_position,
        coalesce(

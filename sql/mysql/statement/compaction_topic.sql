@@ -1,5 +1,5 @@
--- The next topic of read models that holds messages, by name: how far it is
--- compacted (NULL: it never was), and up to where it can be read.
+-- The next non-empty read model topic by name, with its compacted position
+-- (NULL if never compacted) and the position up to which it is readable.
 -- ?1 the topic before it
 SELECT t.topic, c.compacted_through, m.val
   FROM (SELECT min(topic) AS topic

@@ -1,6 +1,6 @@
--- Takes back one deadline of each saga in a list; both lists have one order.
--- The index is named: while the table looks empty the optimizer would read all of
--- it instead, and wait for the rows of other hosts.
+-- Cancels one deadline of each listed saga; the two lists are parallel. The
+-- index is forced, because for a seemingly empty table the optimizer would scan
+-- it and wait for other hosts' rows.
 -- ?1 saga type  ?2 saga ids  ?3 names
 DELETE d
   FROM @numbered(?2, id, text) AS s

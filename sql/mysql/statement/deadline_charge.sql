@@ -1,7 +1,7 @@
--- Counts the attempt of a process that ended in a deadline's handler, unless it
--- is counted already; one that was counted before it was made gets its reason.
--- ?1 id  ?2 attempts with it  ?3 status  ?4 when it is tried again
--- ?5 the reason  ?6 the reason of an attempt that nothing was heard of
+-- Records the failed attempt of a process that died in a deadline's handler. An
+-- attempt that was recorded in advance only gets its real reason.
+-- ?1 id  ?2 attempts, including this one  ?3 status  ?4 next retry time
+-- ?5 the reason  ?6 the reason that was recorded in advance
 UPDATE ${saga_deadlines_table}
    SET status = ?3, next_retry_at = ?4, failure_reason = ?5, attempts = ?2
  WHERE id = ?1 AND status <> 'DEAD_LETTER'

@@ -1,6 +1,6 @@
--- Takes back all deadlines of some sagas.
--- The index is named: while the table looks empty the optimizer would read all of
--- it instead, and wait for the rows of other hosts.
+-- Cancels all deadlines of some sagas. The index is forced, because for a
+-- seemingly empty table the optimizer would scan it and wait for other hosts'
+-- rows.
 -- ?1 saga type  ?2 saga ids
 DELETE d
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (

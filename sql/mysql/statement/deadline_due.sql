@@ -1,4 +1,4 @@
--- What is due in some partitions, in the order in which it fires.
+-- The due deadlines of some partitions, in firing order.
 -- ?1 saga type  ?2 now  ?3 partitions  ?4 limit
 SELECT STRAIGHT_JOIN d.id, d.instance_id, d.saga_id, d.name, d.partition_no,
        d.due_at, d.attempts, d.payload_json, d.metadata_json, d.failure_reason,

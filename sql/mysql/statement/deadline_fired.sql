@@ -1,6 +1,5 @@
--- Takes away what was fired.
--- The index is named: while the table looks empty the optimizer would read all of
--- it instead, and wait for the rows of other hosts.
+-- Deletes fired deadlines. The index is forced, because for a seemingly empty
+-- table the optimizer would scan it and wait for other hosts' rows.
 -- ?1 ids
 DELETE d
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (

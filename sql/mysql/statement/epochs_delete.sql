@@ -1,4 +1,4 @@
--- The epochs of read models that are gone; one written past the projection
+-- Deletes the epochs of deleted read models. A row written by another program
 -- has none.
 -- ?1 projection  ?2 keys
 DELETE e

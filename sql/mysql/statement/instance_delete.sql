@@ -1,4 +1,4 @@
--- Some instances are no more.
+-- Deletes instances.
 -- ?1 instances
 DELETE i FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            id @text_column

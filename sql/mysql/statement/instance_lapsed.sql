@@ -1,5 +1,5 @@
--- Locks those of some instances that have lapsed. One that somebody else has
--- locked may be saying just now that it lives.
+-- Locks the given instances that have expired. It skips locked rows, which may
+-- be receiving a heartbeat.
 -- ?1 instances
 -- Gives: instance.
 SELECT STRAIGHT_JOIN i.instance_id

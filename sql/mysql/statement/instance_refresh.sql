@@ -1,5 +1,5 @@
--- The heartbeat of some instances, which all live on for so long.
--- ?1 instances  ?2 how long they live, microseconds
+-- The heartbeat of some instances, which extends their lifetime.
+-- ?1 instances  ?2 lifetime in microseconds
 UPDATE JSON_TABLE(?1, '$[*]' COLUMNS (
            id @text_column
                PATH '$')) AS these

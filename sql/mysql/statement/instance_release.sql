@@ -1,4 +1,4 @@
--- Everything that some instances hold is free.
+-- Frees all leases of these instances.
 -- ?1 instances
 UPDATE JSON_TABLE(?1, '$[*]' COLUMNS (
            id @text_column

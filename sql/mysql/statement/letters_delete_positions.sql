@@ -1,4 +1,4 @@
--- All that is left of messages, whatever the keys.
+-- Deletes the remaining rows of these messages, for all keys.
 -- ?1 consumer id  ?2 source  ?3 positions
 DELETE u
   FROM JSON_TABLE(?3, '$[*]' COLUMNS (number BIGINT PATH '$')) AS these

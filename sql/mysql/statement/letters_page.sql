@@ -1,8 +1,8 @@
--- A stretch of the undelivered messages of one consumer and topic, as
--- letters_read has them.
+-- A range of the undelivered messages of one consumer and topic, with the
+-- columns of letters_read.
 -- ?1 consumer id  ?2 status, or NULL
--- ?3 of copies: 0 nothing, 1 what lies before the payload, 2 all
--- ?4 position, or NULL  ?5 whether what only waits behind another is wanted
+-- ?3 message copy: 0 none, 1 the part before the payload, 2 all
+-- ?4 position, or NULL  ?5 whether to include messages that only wait
 -- ?6 source  ?7 after position  ?8 up to position
 SELECT u.id, u.consumer_id, c.consumer_type, c.consumer_name, u.source_name,
        u.message_position, u.partition_no, u.resolved_key, u.status,

@@ -1,4 +1,4 @@
--- A fresh budget, due at once.
+-- Resets the attempts of undelivered messages and makes them due now.
 -- ?1 ids
 UPDATE ${consumer_undelivered_messages_table} u
   JOIN JSON_TABLE(?1, '$[*]' COLUMNS (

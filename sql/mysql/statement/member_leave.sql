@@ -1,4 +1,4 @@
--- Some instances run nothing any more.
+-- Deletes the memberships of these instances.
 -- ?1 instances
 DELETE m FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            id @text_column

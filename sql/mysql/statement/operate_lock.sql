@@ -1,6 +1,5 @@
--- Every checkpoint of a consumer, for an operator's verb: locked, so that no
--- processing transaction is under way until the verb's own has ended. The
--- consumer's row comes first: who has it keeps everybody out.
+-- Locks all checkpoints of a consumer for an operator's action, which excludes
+-- processing transactions until it ends. The consumer's row is locked first.
 -- ?1 consumer id
 SELECT STRAIGHT_JOIN k.source_name, k.partition_no, k.position,
        k.incomplete_through

@@ -1,7 +1,7 @@
--- Lets messages that were published or parked go out again, under the same event
--- id. What still waits or is in hand stays as it is. No claim of before may
--- acknowledge it.
--- ?1 routes  ?2 their event ids, one by one  ?3 now
+-- Sends published or parked messages again, with the same event id. Pending and
+-- processing messages are not changed. The claim is cleared, so that an earlier
+-- sender cannot acknowledge the message.
+-- ?1 routes  ?2 the corresponding event ids  ?3 now
 UPDATE ${outbox_table} AS o
   JOIN @numbered(?2, id, uuid) AS these
     ON these.id = o.event_id

@@ -1,4 +1,4 @@
--- An instance lets go of some leases; what it has lost already stays.
+-- Releases some leases, except those that the instance has already lost.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 UPDATE @numbered(?2, word, word) AS t
   STRAIGHT_JOIN @numbered(?3, word, text) AS c

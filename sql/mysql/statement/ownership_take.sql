@@ -1,5 +1,5 @@
 -- Gives locked leases to an instance. Their generations rise, which fences
--- whoever had them.
+-- the previous holders.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 UPDATE @numbered(?2, word, word) AS t
   STRAIGHT_JOIN @numbered(?3, word, text) AS c

@@ -1,5 +1,5 @@
--- The counter of the topic of a projection; one that is behind what is stored is
--- moved past it.
+-- Creates a projection's topic counter, or moves it past the stored positions
+-- if it is below them.
 -- not for: postgres
 -- ?1 topic
 INSERT INTO ${read_model_capture_positions_table} (topic, val)

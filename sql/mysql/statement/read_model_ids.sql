@@ -1,4 +1,4 @@
--- Which of some messages are in the topics of read models.
+-- The given message ids that exist in read model topics.
 -- ?1 ids
 SELECT id
   FROM ${read_model_capture_records_table}

@@ -1,7 +1,6 @@
--- Messages of one topic of read models in the columns of event_page and, behind
--- them, the depth of the cascade; topic/event_page.c appends the order by
--- position and the limit. Left to itself the server may walk the topic from its
--- first message on.
+-- Messages of one read model topic: the columns of event_page, then the cascade
+-- depth. topic/event_page.c appends the order by position and the limit.
+-- Without the forced index, the server may scan from the topic's first message.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 types or NULL  ?5 topic  ?6 partitions or NULL
 SELECT topic_position AS global_position, id, CAST(NULL AS CHAR), read_model_key, CAST(NULL AS SIGNED),

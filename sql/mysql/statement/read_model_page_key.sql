@@ -1,4 +1,4 @@
--- The same as read_model_page for one read model, by way of its own index.
+-- The same as read_model_page for one read model, using the key's index.
 -- ?1 after position  ?2 up to position  ?3 limit
 -- ?4 types or NULL  ?5 topic  ?6 partitions or NULL
 -- ?7 read model's key  ?8 its partition, which the index does not need

@@ -1,5 +1,5 @@
--- Draws positions of the topic of a projection; its counter row stays locked
--- until the transaction ends. As append_positions does.
+-- Draws positions for a projection's topic, as append_positions does. The
+-- counter row stays locked until the transaction ends.
 -- not for: postgres
 -- ?1 topic  ?2 how many
 -- Gives the first of them.

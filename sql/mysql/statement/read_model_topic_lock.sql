@@ -1,5 +1,5 @@
--- Locks the row of a projection, which its batches share: while it is held,
--- nobody applies for it.
+-- Locks a projection's row exclusively. Its batches take a shared lock on that
+-- row, so none can run meanwhile.
 -- ?1 projection
 SELECT 1
   FROM ${consumers_table}

@@ -1,4 +1,4 @@
--- Deletes nothing, and is refused to a user who may not delete. Filled in for
--- one table at a time, whose name may be a word of the server.
+-- Deletes nothing, but fails if the user lacks the DELETE privilege. It is
+-- filled in for one table at a time, whose name may be a reserved word.
 -- not for: postgres sqlite
 DELETE FROM `${event_store_table}` WHERE FALSE

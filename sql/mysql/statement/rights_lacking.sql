@@ -1,5 +1,5 @@
--- The first right that the user lacks: its verb, the table, the user.
--- ?1 what is wanted, a list of objects {name, verb}
+-- The first privilege that the user lacks, with the table and the user.
+-- ?1 required privileges, a list of objects {name, verb}
 -- not for: sqlite
 SELECT want.verb, want.name, CURRENT_USER()
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
@@ -17,7 +17,7 @@ SELECT want.verb, want.name, CURRENT_USER()
         WHERE table_schema = DATABASE()
         GROUP BY table_name) AS held
     ON held.name = want.name
- WHERE want.verb <> 'DELETE' -- which is told by trying
+ WHERE want.verb <> 'DELETE' -- tested by rights_delete
    AND FIND_IN_SET(want.verb, held.verbs) = 0
  ORDER BY want.place
  LIMIT 1

@@ -1,6 +1,5 @@
--- Locks sagas that were completed long ago, the oldest first. One with a step
--- whose answer is still awaited stays; one that somebody else has
--- locked is left for the next time.
+-- Locks sagas that completed before a given time, oldest first. It skips sagas
+-- that still await a reply, and leaves locked rows for the next run.
 -- ?1 completed before  ?2 limit
 -- Gives: id, saga type, saga id, version.
 SELECT s.id, s.saga_type, s.saga_id, s.version

@@ -1,6 +1,6 @@
--- The sagas of some ids.
+-- Loads sagas by their ids.
 -- ?1 saga type  ?2 saga ids
--- Gives: place of the id in the array (from 0), id, version, completed_at,
+-- Gives: index of the id in the array (from 0), id, version, completed_at,
 -- state.
 SELECT wanted.place - 1, s.id, s.version, s.completed_at, s.state_json
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (

@@ -1,5 +1,4 @@
--- How many messages of a saga are in the outbox and were not sent. It reads all
--- that wait.
+-- Counts a saga's unsent outbox messages. It scans all unsent rows.
 -- ?1 saga type  ?2 saga id
 SELECT count(*)
   FROM ${outbox_table}

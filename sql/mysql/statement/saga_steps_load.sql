@@ -1,7 +1,7 @@
 -- The steps of some instances.
 -- ?1 instance ids
--- Gives: place of the id in the array (from 0) and the row; of a step, the
--- rounds in order.
+-- Gives: index of the id in the array (from 0) and the row, ordered by step and
+-- round.
 SELECT wanted.place - 1, s.id, s.step_name, s.round, s.state, s.command_id,
        s.compensation_id, s.sends, s.compensation_sends, s.message_json,
        s.failure_reason, s.deadline_at, s.sent_at, s.answered_at,

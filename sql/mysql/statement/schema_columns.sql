@@ -1,6 +1,6 @@
--- Every column of every table: one row each, table and column, and the
--- collation if it takes texts for equal whose bytes differ. Where positions
--- come from a sequence it stands here as the counter table would.
+-- One row per column of every table: table, column, and the collation if it
+-- treats different bytes as equal. A position sequence is listed as if it were
+-- the counter table.
 SELECT table_name, column_name,
        CASE WHEN collation_name NOT LIKE @key_collation_pattern ESCAPE '!'
              AND NOT (column_type = 'char(36)' AND collation_name = 'ascii_bin')

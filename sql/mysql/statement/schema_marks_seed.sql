@@ -1,4 +1,4 @@
--- A mark that is there stays.
+-- An existing mark is kept.
 INSERT INTO ${high_water_mark_store_table}
        (topic_name, high_water_mark, topic_start)
 VALUES ('event-store', 0, 0), ('event-capture', 0, 0)

@@ -1,5 +1,5 @@
--- A skip that is there already stays; one for every key goes before one for a
--- single key.
+-- Inserts a skip. An existing one is kept, but a skip for every key overrides
+-- one for a single key.
 -- ?1 id  ?2 consumer id  ?3 source  ?4 partition  ?5 position  ?6 key
 -- ?7 every key
 INSERT INTO ${consumer_skipped_messages_table}

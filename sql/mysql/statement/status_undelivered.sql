@@ -1,8 +1,8 @@
--- Undelivered messages by consumer and status: how many, how many of
--- these failed themselves, when the oldest was recorded, when the next one is
--- tried again and how many have such a time, and the row that failed last (ids
--- rise with time). Of a message whose keys are not known, which lies in several
--- partitions and counts once, the position.
+-- Undelivered messages by consumer and status: the count, how many failed
+-- themselves, the oldest recording time, the next retry time, how many have a
+-- retry time, and the id of the latest failure (ids increase with time).
+-- Messages with unknown keys are also grouped by position, so that their rows
+-- in several partitions count once.
 -- ?1 consumer id, or NULL: of all
 SELECT consumer_id, status,
        CASE WHEN unresolved THEN message_position ELSE 0 END AS lone,

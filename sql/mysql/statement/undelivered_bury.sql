@@ -1,7 +1,6 @@
--- What waits behind messages that have become their keys' dead letters lies
--- dead with them. The rows are found by a query of its own: only there the
--- server looks a row's key up in the list, instead of going through the list
--- for each row.
+-- Turns the waiting messages of these keys into dead letters too. A subquery
+-- finds the rows, because only there does the server look a key up in the list
+-- instead of scanning the list for each row.
 -- ?1 consumer id  ?2 source  ?3 keys
 UPDATE (
            SELECT w.id

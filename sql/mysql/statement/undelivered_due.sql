@@ -1,10 +1,10 @@
--- What may be tried now in some partitions, in position order: of each key,
--- everything from its first row on, unless the first that failed waits for an
--- operator, a start or a later time; a message whose keys are not known is held
--- in its own partition only. What lies dead alone is no part of it; what lies
--- dead behind a dead letter that is gone or was retried is. A message that its
--- partition has not come to yet has others before it. The last column: whether
--- it waits for these itself, and is there to hold what lies behind it.
+-- The rows of some partitions that can be retried now, in position order. A key
+-- is left out if its first failed row waits for an operator, a restart or a
+-- later time. A message with unknown keys blocks only its own partition. Plain
+-- DEAD_LETTER rows are excluded, but rows that followed a deleted or retried
+-- dead letter are included. Messages that their checkpoint has not reached are
+-- excluded, because others come first. The last column is true for a row that
+-- is not due and only blocks later rows.
 -- ?1 consumer id  ?2 source  ?3 now  ?4 limit  ?5 partitions
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key,
        u.status, u.failure_count, u.unresolved, u.message_copy,

@@ -1,5 +1,5 @@
--- What is recorded of some messages whose keys are not known. The
--- list comes first: each position of it is looked up in the index.
+-- The rows of the given messages that have unknown keys. The list drives the
+-- join, so each position is an index lookup.
 -- ?1 consumer id  ?2 source  ?3 positions
 SELECT u.id, u.message_position, u.partition_no, u.resolved_key, u.status,
        u.failure_count, u.unresolved, u.failure_reason, u.next_retry_at

@@ -1,7 +1,7 @@
--- Draws positions, one by one: other sessions draw at the same time. For
--- another topic than the event store its own sequence stands here.
+-- Draws positions one at a time, because other sessions draw concurrently.
+-- Other topics substitute their own sequence.
 -- ?1 how many
--- Gives runs of positions, rising: the first of the run, how many.
+-- Gives ascending ranges of positions: first position, length.
 --
 -- The condition gives the transaction its id before the first position is
 -- drawn. Without it nextval runs in a transaction without an id, and the

@@ -1,7 +1,6 @@
--- Sequence number of the last event of streams of one aggregate type, NULL
--- where there is none.
+-- The last sequence number of each given stream of one aggregate type, or NULL.
 -- ?1 aggregate type  ?2 aggregate ids
--- Gives: place of the id in the array (from 0), sequence number.
+-- Gives: index of the id in the array (from 0), sequence number.
 SELECT ids.n - 1,
        (SELECT max(e.sequence_no)
           FROM ${event_store_table} AS e

@@ -1,4 +1,4 @@
--- Goes on behind a gap in a topic's history, which the rows remember.
+-- Moves checkpoints past a gap in a topic's history, and records the gap.
 -- ?1 consumer id  ?2 source  ?3 topic start
 UPDATE ${consumer_checkpoints_table}
    SET incomplete_through = greatest(incomplete_through, ?3::bigint),

@@ -1,5 +1,5 @@
--- Makes the checkpoints of partitions 0 to ?3 - 1 where they are missing,
--- under the epoch of the consumer.
+-- Creates the missing checkpoints of partitions 0 to ?3 - 1, with the
+-- consumer's epoch.
 -- ?1 consumer id  ?2 source  ?3 number of partitions
 INSERT INTO ${consumer_checkpoints_table} (consumer_id, source_name, partition_no, epoch)
 SELECT ?1::text::uuid, ?2::text, n,

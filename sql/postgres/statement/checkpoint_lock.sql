@@ -1,8 +1,7 @@
--- Every checkpoint of a consumer's read of a source, with the state of the
--- consumer and whether it has undelivered or skipped messages there; locked
--- until the transaction ends, in the order of partitions. The consumer's row is
--- locked, too, after them: what is not would be given as it was before the wait
--- for a lock.
+-- Locks and returns a consumer's checkpoints for a source in partition order,
+-- with the consumer's state and whether the source has undelivered or skipped
+-- messages. The consumer's row is locked afterwards, because an unlocked row
+-- would show its values from before the lock wait.
 -- ?1 consumer id  ?2 source
 WITH k AS MATERIALIZED (
     SELECT *

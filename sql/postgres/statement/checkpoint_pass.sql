@@ -1,14 +1,13 @@
--- Moves the checkpoints of some partitions of a consumer's read of a source
--- from one position to another, if nothing has happened besides: all stand
--- there, the leases are held under these generations, the consumer runs in that
--- epoch, messages are undelivered in these partitions or not as the caller has
--- it, none of them lies in between, and none is skipped. Else it moves none, and
--- the caller, who expects every one to move, looks. All are locked by
--- checkpoint_take.
+-- Moves some checkpoints from one position to another, if nothing else has
+-- changed. All must be at the old position, the leases must have these
+-- generations, and the consumer must run in this epoch. The presence of
+-- undelivered messages must match the caller's view, none may be in the range,
+-- and nothing may be skipped. Otherwise no row moves, and the caller reads the
+-- checkpoints again. checkpoint_take has locked the rows.
 -- not for: sqlite mysql
 -- ?1 consumer id  ?2 source  ?3 partitions  ?4 generations  ?5 instance
 -- ?6 from position  ?7 to position  ?8 epoch
--- ?9 whether messages are undelivered  ?10 whether it has a topic that is on
+-- ?9 whether messages are undelivered  ?10 whether its topic is on
 UPDATE ${consumer_checkpoints_table} AS k
    SET position = ?7::bigint
  WHERE k.consumer_id = ?1::text::uuid AND k.source_name = ?2::text

@@ -1,4 +1,4 @@
--- The same as checkpoint_lock for those who only look.
+-- The same as checkpoint_lock, without the lock.
 -- ?1 consumer id  ?2 source
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,

@@ -1,9 +1,8 @@
--- Locks what a batch is applied under: of some partitions the leases and the
--- checkpoints, in the order of partitions. With them come the state of the
--- consumer, whether it has undelivered messages in these partitions, or
--- skipped ones, and whether it has a topic that is on; that is as old as the
--- statement, which may have waited for a lock, so consumer_still asks again at
--- the end of the batch.
+-- Locks the leases and checkpoints of some partitions for a batch, in partition
+-- order. It also returns the consumer's state, whether these partitions have
+-- undelivered messages, whether there are skips, and whether the projection's
+-- topic is on. Those values predate any lock wait, so consumer_still checks
+-- again at the end of the batch.
 -- ?1 consumer id  ?2 source  ?3 partitions
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,

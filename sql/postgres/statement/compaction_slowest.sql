@@ -1,7 +1,6 @@
--- Of the consumers that are subscribed to a topic the one that stands lowest;
--- one that has recorded no position stands at 0. Checkpoints are looked up by
--- consumer, of which there are few.
--- ?1 topic, with read-model: before it
+-- The consumer with the lowest checkpoint in a topic; no position counts as 0.
+-- Checkpoints are looked up by consumer, because there are few consumers.
+-- ?1 topic, with the prefix read-model:
 SELECT c.consumer_type, c.consumer_name, low.position
   FROM ${consumers_table} AS c
  CROSS JOIN LATERAL (

@@ -1,8 +1,8 @@
--- Whether a consumer still runs, in this epoch, with its topic on or off as it
--- was: asked by who holds some of its checkpoints, which whoever changes that has
--- to have held, too.
+-- Returns a row if a consumer still runs with this epoch and topic setting. The
+-- caller holds some of its checkpoints, and any change of those values must
+-- lock them too.
 -- not for: sqlite mysql
--- ?1 consumer id  ?2 epoch  ?3 whether it has a topic that is on
+-- ?1 consumer id  ?2 epoch  ?3 whether its topic is on
 SELECT 1
   FROM ${consumers_table}
  WHERE id = ?1::text::uuid AND state IS NULL

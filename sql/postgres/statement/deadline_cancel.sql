@@ -1,5 +1,5 @@
--- Takes back one deadline of each saga in a list; both lists have one order. One by
--- one, as deadline_clear.
+-- Cancels one deadline of each listed saga; the two lists are parallel. Each is
+-- looked up separately, as in deadline_clear.
 -- ?1 saga type  ?2 saga ids  ?3 names
 DELETE FROM ${saga_deadlines_table} AS d
  WHERE d.id = ANY (ARRAY(

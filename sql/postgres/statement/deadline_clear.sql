@@ -1,6 +1,6 @@
--- Takes back all deadlines of some sagas. Before the table is analyzed the server
--- takes a type to have few of them and would rather read all; one by one it uses
--- the whole key.
+-- Cancels all deadlines of some sagas. Each saga is looked up by the whole key,
+-- because before the table is analyzed the server would scan all rows of the
+-- type.
 -- ?1 saga type  ?2 saga ids
 DELETE FROM ${saga_deadlines_table} AS d
  WHERE d.id = ANY (ARRAY(

@@ -1,7 +1,7 @@
--- When the first deadline of each saga type in a list is due, in whatever
--- partition. One entry of the index is read per type.
+-- The earliest due time of each listed saga type, in any partition. It reads
+-- one index entry per type.
 -- ?1 saga types
--- Gives: place of the type in the array (from 0), when, or NULL.
+-- Gives: index of the type in the array (from 0), due time or NULL.
 SELECT types.n - 1,
        (SELECT d.next_retry_at
           FROM ${saga_deadlines_table} AS d

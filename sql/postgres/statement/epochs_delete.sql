@@ -1,7 +1,7 @@
--- The epochs of read models that are gone; one written past the projection
--- has none. Before the table is analyzed the server takes a projection to have
--- few of them and would rather read all; one by one it uses the whole key. The
--- rows stay where they are: whoever writes them holds the checkpoints.
+-- Deletes the epochs of deleted read models. A row written by another program
+-- has none. Each is looked up by the whole key, because before the table is
+-- analyzed the server would scan all rows of the projection. The ctids are
+-- stable, because every writer holds the checkpoints.
 -- ?1 projection  ?2 keys
 DELETE FROM ${read_model_epochs_table}
  WHERE ctid = ANY (ARRAY(

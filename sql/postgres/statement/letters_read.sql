@@ -1,8 +1,8 @@
--- Undelivered messages of one consumer, or of all, in position order. The rows
--- of a message whose keys are not known follow each other.
+-- Undelivered messages of one or all consumers, in position order. The rows of
+-- a message with unknown keys are adjacent.
 -- ?1 consumer id, or NULL  ?2 status, or NULL
--- ?3 of copies: 0 nothing, 1 what lies before the payload, 2 all
--- ?4 position, or NULL  ?5 whether what only waits behind another is wanted
+-- ?3 message copy: 0 none, 1 the part before the payload, 2 all
+-- ?4 position, or NULL  ?5 whether to include messages that only wait
 SELECT u.id::text, u.consumer_id::text, c.consumer_type, c.consumer_name, u.source_name,
        u.message_position, u.partition_no, u.resolved_key, u.status,
        u.failure_count, u.next_retry_at, u.failure_reason, u.recorded_at,

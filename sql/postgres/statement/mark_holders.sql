@@ -1,10 +1,10 @@
--- Transactions with an id below the horizon that have drawn a position and are
--- still open: nextval locks the sequence until its transaction has ended, and
--- the lock goes only after a commit is visible. A holder whose id cannot be
--- seen counts. Ids stand in pg_locks without their epoch.
--- Reading the sequence's value takes the same lock. A reader of pg_sequences
--- without an id is therefore ignored, and so is every holder when all awaited
--- positions are committed.
+-- The open transactions with an id below the horizon that have drawn a
+-- position. nextval locks the sequence until the transaction ends, and the lock
+-- is released only after the commit is visible. A holder with an unknown id
+-- counts too. pg_locks shows ids without their epoch. Reading the sequence's
+-- value takes the same lock. A reader of pg_sequences without an id is
+-- therefore ignored, and so is every holder when all awaited positions are
+-- committed.
 -- not for: sqlite mysql
 -- ?1 topic  ?2 horizon
 -- Gives: pid or NULL, name of a prepared transaction or NULL, user,

@@ -1,5 +1,5 @@
--- Gives the transaction its id. It must have run to its end before mark_pend
--- begins: that statement's snapshot is judged by this id.
+-- Gives the transaction its id. It must finish before mark_pend starts, because
+-- that statement's snapshot is compared with this id.
 -- The commit must reach the disk, because it also flushes the sequence.
 -- Otherwise a crash could reissue positions that a host has passed, and a
 -- pooler can hide that crash from the host.

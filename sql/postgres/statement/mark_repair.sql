@@ -1,7 +1,7 @@
--- Sets the sequences of positions back to CACHE 1, those that are not. A
--- session that drew under the wider cache still holds positions back, so the
--- moment is noted where every later host finds it: in the sequence's comment.
--- ALTER SEQUENCE waits for transactions that hold a position.
+-- Resets the position sequences to CACHE 1 where needed. A session that drew
+-- with a larger cache may still hold positions, so the time of the repair is
+-- stored in the sequence's comment for later hosts. ALTER SEQUENCE waits for
+-- transactions that hold a position.
 -- not for: sqlite mysql
 DO $repair$
 DECLARE

@@ -1,4 +1,4 @@
--- An instance runs nothing but these consumers any more.
+-- Deletes an instance's memberships, except in these consumers.
 -- ?1 instance  ?2 consumers' types  ?3 their names
 DELETE FROM ${partition_members_table}
  WHERE instance_id = ?1::text

@@ -1,4 +1,4 @@
--- An instance runs these consumers.
+-- Adds an instance's memberships in these consumers.
 -- ?1 instance  ?2 consumers' types  ?3 their names
 INSERT INTO ${partition_members_table} (consumer_type, consumer_name, instance_id)
 SELECT c.type, c.name, ?1::text

@@ -1,4 +1,4 @@
--- The channel on which hosts of these tables are told that there is something
--- to look at. What appends tells it, too (schema/18-append.sql).
+-- The channel on which the hosts of these tables are notified of new work. The
+-- append routine uses it too (schema/18-append.sql).
 -- not for: sqlite mysql
 SELECT 'moontide_' || '${high_water_mark_store_table}'::regclass::oid

@@ -1,6 +1,6 @@
--- Tells the hosts that wait, once the transaction has committed. A server whose
--- queue of notifications is full refuses to commit: well before that nothing is
--- sent, and hosts find out by polling.
+-- Notifies waiting hosts when the transaction commits. A full notification
+-- queue would make the commit fail, so nothing is sent once it is half full,
+-- and hosts rely on polling.
 -- not for: sqlite mysql
 SELECT pg_notify('moontide_' || '${high_water_mark_store_table}'::regclass::oid,
                  '')

@@ -1,6 +1,6 @@
--- Every checkpoint of a consumer, for an operator's verb: locked, so that no
--- processing transaction is under way until the verb's own has ended. The
--- consumer's row is locked after them.
+-- Locks all checkpoints of a consumer for an operator's action, which excludes
+-- processing transactions until it ends. The consumer's row is locked
+-- afterwards.
 -- ?1 consumer id
 WITH k AS MATERIALIZED (
     SELECT *

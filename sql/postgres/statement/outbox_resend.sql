@@ -1,8 +1,8 @@
--- Lets messages that were published or parked go out again, under the same event
--- id. What still waits or is in hand stays as it is. No claim of before may
--- acknowledge it. One by one: before the table is analyzed the server would
--- rather read all of a route.
--- ?1 routes  ?2 their event ids, one by one  ?3 now
+-- Sends published or parked messages again, with the same event id. Pending and
+-- processing messages are not changed. The claim is cleared, so that an earlier
+-- sender cannot acknowledge the message. Each id is looked up separately,
+-- because before the table is analyzed the server would scan the whole route.
+-- ?1 routes  ?2 the corresponding event ids  ?3 now
 UPDATE ${outbox_table} AS o
    SET status = 'pending', attempts = 0, available_at = ?3::timestamptz,
        published_at = NULL, processing_at = NULL, last_error = NULL,

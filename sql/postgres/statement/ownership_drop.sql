@@ -1,4 +1,4 @@
--- An instance lets go of the leases of all consumers but these.
+-- Releases an instance's leases, except those of these consumers.
 -- ?1 instance  ?2 consumers' types  ?3 their names
 UPDATE ${partition_ownership_table}
    SET instance_id = NULL

@@ -1,4 +1,4 @@
--- Makes the leases of partitions 0 to ?3 - 1 where they are missing, free.
+-- Creates the missing leases of partitions 0 to ?3 - 1, without an owner.
 -- ?1 consumers' types  ?2 their names  ?3 number of partitions
 INSERT INTO ${partition_ownership_table} (consumer_type, consumer_name, partition_no)
 SELECT c.type, c.name, n

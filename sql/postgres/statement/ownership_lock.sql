@@ -1,9 +1,8 @@
--- Locks those of some leases that stand as they were seen, and that the
--- instance may take: they are free, or whoever held them does not live. One
--- that somebody else has locked is left for the next time.
+-- Locks the given leases that still have the expected generation and are free
+-- or held by an expired instance. Locked rows are left for the next poll.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 -- ?5 generations
--- Gives: place of the lease in the arrays (from 0).
+-- Gives: index of the lease in the arrays (from 0).
 SELECT w.place - 1
   FROM unnest(?2::text[], ?3::text[], ?4::bigint[], ?5::bigint[])
        WITH ORDINALITY AS w (type, name, partition_no, generation, place)

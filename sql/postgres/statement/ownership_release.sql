@@ -1,4 +1,4 @@
--- An instance lets go of some leases; what it has lost already stays.
+-- Releases some leases, except those that the instance has already lost.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 UPDATE ${partition_ownership_table} AS o
    SET instance_id = NULL

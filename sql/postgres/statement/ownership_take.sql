@@ -1,5 +1,5 @@
 -- Gives locked leases to an instance. Their generations rise, which fences
--- whoever had them.
+-- the previous holders.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 UPDATE ${partition_ownership_table} AS o
    SET instance_id = ?1::text, generation = o.generation + 1

@@ -1,11 +1,11 @@
--- What the leases of an instance's consumers are judged by: who runs them and
--- lives, who holds which partition, and which instances have lapsed. One whose
--- heartbeat lies further ahead than it counts for has made it before the clock
--- went back: it makes another one, or is dead.
+-- The live members and leases of an instance's consumers, and the expired
+-- instances. An instance whose last heartbeat is more than its lifetime in the
+-- future counts as expired: the clock has gone back, and a live one will send
+-- another heartbeat.
 -- ?1 instance
--- Gives: 0 member, 1 lease, 2 lapsed instance; consumer's type and name;
+-- Gives: 0 member, 1 lease, 2 expired instance; consumer's type and name;
 -- partition; instance; generation; whether that instance lives; microseconds
--- that a member lives.
+-- until a member expires.
 WITH mine AS (
     SELECT consumer_type, consumer_name
       FROM ${partition_members_table}

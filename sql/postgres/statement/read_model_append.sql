@@ -1,7 +1,6 @@
--- Appends messages to the topic of a projection in the order of the arrays. One
--- statement, so that it can go out with what it belongs to. The condition gives
--- the transaction its id before the first position is drawn, see
--- append_positions.
+-- Appends messages to a projection's topic in array order. It is one statement,
+-- so it can be pipelined with the rest of the batch. The condition gives the
+-- transaction its id before the first position is drawn; see append_positions.
 -- not for: sqlite mysql
 -- ?1 topic  ?2 now  ?3 ids  ?4 partitions  ?5 keys  ?6 states
 -- ?7 metadata or NULL each  ?8 depths of the cascade  ?9 deleted: 0 or 1

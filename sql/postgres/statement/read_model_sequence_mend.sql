@@ -1,7 +1,7 @@
--- Moves the sequence of positions past all that is stored and past its mark,
--- where it is behind them because it was made anew.
+-- Moves the position sequence past the stored messages and the mark, in case
+-- the sequence was recreated.
 -- not for: sqlite mysql
--- Gives what it moved to, or no row.
+-- Gives the new value, or no row.
 SELECT setval('${read_model_capture_positions_table}', highest.position)
   FROM (SELECT greatest(
                    (SELECT max(high_water_mark)

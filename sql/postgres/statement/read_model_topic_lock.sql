@@ -1,5 +1,5 @@
--- Locks the checkpoints of a projection, in the order its batches lock them:
--- while they are held, nobody applies for it.
+-- Locks a projection's checkpoints in the same order as its batches do, so that
+-- none can run meanwhile.
 -- ?1 projection
 SELECT count(*)
   FROM (SELECT 1

@@ -1,6 +1,6 @@
--- The first right that the user lacks: its verb, the table, the user. Where
--- positions come from a sequence, to write is to draw from it.
--- ?1 what is wanted, a list of objects {name, verb}
+-- The first privilege that the user lacks, with the table and the user. For a
+-- sequence, writing means USAGE.
+-- ?1 required privileges, a list of objects {name, verb}
 -- not for: sqlite
 SELECT CASE WHEN c.relkind = 'S' AND want.verb <> 'SELECT' THEN 'USAGE' ELSE want.verb END,
        c.relname::text, current_user::text

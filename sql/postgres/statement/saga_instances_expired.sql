@@ -1,7 +1,7 @@
--- Locks sagas that were completed long ago, the oldest first. One with a step
--- whose answer is still awaited stays; one that somebody else has
--- locked is left for the next time. OFFSET has the steps looked up one by one:
--- before the tables are analyzed the server would rather read all of them.
+-- Locks sagas that completed before a given time, oldest first. It skips sagas
+-- that still await a reply, and leaves locked rows for the next run. OFFSET
+-- forces a lookup of each saga's steps, because before the tables are analyzed
+-- the server would scan them all.
 -- ?1 completed before  ?2 limit
 -- Gives: id, saga type, saga id, version.
 SELECT s.id, s.saga_type, s.saga_id, s.version

@@ -1,8 +1,7 @@
--- The sagas of some ids. Before the table is analyzed the server takes a type
--- to have few of them and would rather read all; one by one it uses the whole
--- key.
+-- Loads sagas by their ids. Each is looked up by the whole key, because before
+-- the table is analyzed the server would scan all rows of the type.
 -- ?1 saga type  ?2 saga ids
--- Gives: place of the id in the array (from 0), id, version, completed_at,
+-- Gives: index of the id in the array (from 0), id, version, completed_at,
 -- state.
 SELECT wanted.n - 1, s.id, s.version, s.completed_at, s.state_json
   FROM unnest(?2::text[]) WITH ORDINALITY AS wanted (id, n)

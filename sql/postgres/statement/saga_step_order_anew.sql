@@ -1,5 +1,4 @@
--- The order of saga_step_order for a saga whose deadline is gone: somebody has
--- deleted the row.
+-- The same as saga_step_order for a saga whose deadline row was deleted.
 -- ?1 saga type  ?2 saga id  ?3 name  ?4 id  ?5 order  ?6 now
 -- ?7 hash of the saga id  ?8 metadata
 INSERT INTO ${saga_deadlines_table}

@@ -1,5 +1,4 @@
--- The steps of one saga, in the order of their sending; of a step, the rounds
--- in order.
+-- The steps of one saga, ordered by step and round.
 -- ?1 saga type  ?2 saga id
 -- Gives: 0 and the row, as saga_steps_load.
 SELECT 0, s.id, s.step_name, s.round, s.state, s.command_id,

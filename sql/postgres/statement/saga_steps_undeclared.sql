@@ -1,9 +1,8 @@
--- A step that a saga still needs and that is not declared any more: what it
--- awaits, or, while it is under way, what it may have to undo. Only sagas that
--- await something have the deadline of their steps, so those that have ended
--- are not read.
--- ?1 saga type  ?2 declared steps  ?3 those of them that can be undone
--- Gives: saga id, step, state of the first by saga; or nothing.
+-- Finds an undeclared step that a saga still needs: one that awaits a reply or,
+-- in a running saga, may need compensation. Only waiting sagas have a step
+-- deadline, so finished sagas are not read.
+-- ?1 saga type  ?2 declared steps  ?3 those with a compensation
+-- Gives: saga id, step, state, for the first such saga; or no row.
 SELECT s.saga_id, s.step_name, s.state
   FROM ${saga_deadlines_table} AS d
  CROSS JOIN LATERAL (

@@ -1,4 +1,4 @@
--- The last position handed out in the capture topic, read as mark_read.sql says.
+-- The last position drawn in the capture topic, read as in mark_read.sql.
 SELECT coalesce(
            pg_sequence_last_value('${event_capture_global_position_table}'),
            (SELECT s.last_value - 1

@@ -1,6 +1,6 @@
--- Every column of every table: one row each, table and column, and the
--- collation if it takes texts for equal whose bytes differ. Where positions
--- come from a sequence it stands here as the counter table would.
+-- One row per column of every table: table, column, and the collation if it
+-- treats different bytes as equal. A position sequence is listed as if it were
+-- the counter table.
 SELECT c.relname::text, a.attname::text,
        CASE WHEN NOT o.collisdeterministic THEN o.collname::text END
   FROM pg_catalog.pg_class AS c

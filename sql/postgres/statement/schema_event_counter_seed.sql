@@ -1,3 +1,3 @@
--- The schema script makes the sequence, which needs no row. One that is not
--- there is told here.
+-- The schema script creates the sequence, which needs no row. This statement
+-- only fails if the sequence is missing.
 SELECT '${event_store_global_position_table}'::regclass

@@ -1,7 +1,6 @@
--- How many of the six seed rows are there: version, partition count, two
--- counters (sequences, here), and the marks of the two topics that always
--- exist; the mark of read models, which only this dialect has, takes one off
--- when it is missing.
+-- Counts the six seed rows: version, partition count, two counters (sequences
+-- here), and the marks of the two built-in topics. It subtracts one if the read
+-- model mark, which only this dialect has, is missing.
 SELECT (SELECT count(*) FROM ${schema_version_table} WHERE id = 1)
      + (SELECT count(*) FROM ${partition_metadata_table} WHERE id = 1)
      + (SELECT count(*) FROM ${event_store_global_position_table})

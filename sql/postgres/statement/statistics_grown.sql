@@ -1,5 +1,5 @@
--- Which of some tables have grown much since the server looked at them, or are
--- large though it never did; by their place in the list.
+-- The list positions of the tables that have grown a lot since they were last
+-- analyzed, or are large and were never analyzed.
 -- not for: sqlite mysql
 -- ?1 tables
 SELECT want.place

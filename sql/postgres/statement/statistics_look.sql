@@ -1,4 +1,3 @@
--- Has the server look at a table; filled in for one at a time. Waits for
--- nobody.
+-- Analyzes one table, unless it is locked.
 -- not for: sqlite mysql
 ANALYZE (SKIP_LOCKED) ${event_store_table}

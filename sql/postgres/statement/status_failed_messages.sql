@@ -1,5 +1,6 @@
--- A consumer's undelivered messages that have a reason, in position order. One
--- whose keys are not known lies in several partitions and is given once.
+-- A consumer's undelivered messages that have a failure reason, in position
+-- order. A message with unknown keys has rows in several partitions but is
+-- returned once.
 -- ?1 consumer id  ?2 limit
 SELECT message_position, resolved_key, status, failure_count, failure_reason,
        min(message_copy)

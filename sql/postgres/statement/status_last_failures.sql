@@ -1,4 +1,4 @@
--- Rows of failures.
+-- The failure details of undelivered rows.
 -- ?1 ids
 SELECT u.message_position, u.resolved_key, u.status, u.failure_count,
        u.failure_reason, u.recorded_at, u.consumer_id::text

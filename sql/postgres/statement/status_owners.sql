@@ -1,4 +1,4 @@
--- Who holds which partition of each consumer, and whether that instance lives.
+-- The owner of each consumer's partitions, and whether that instance is live.
 SELECT o.consumer_type, o.consumer_name, o.partition_no, o.instance_id,
        i.host_name, coalesce(i.expires_at > clock_timestamp(), false)
   FROM ${partition_ownership_table} AS o

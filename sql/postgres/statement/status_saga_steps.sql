@@ -1,4 +1,5 @@
--- Steps of sagas that need an operator's eye, and the saga of one of them.
+-- Counts the saga steps that need an operator's attention, with one saga id as
+-- an example.
 SELECT s.saga_type, s.state, count(*), min(s.saga_id)
   FROM ${saga_steps_table} AS s
  WHERE s.state IN ('OVERDUE', 'STUCK')

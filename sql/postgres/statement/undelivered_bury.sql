@@ -1,5 +1,4 @@
--- What waits behind messages that have become their keys' dead letters lies
--- dead with them.
+-- Turns the waiting messages of these keys into dead letters too.
 -- ?1 consumer id  ?2 source  ?3 keys
 UPDATE ${consumer_undelivered_messages_table} AS u
    SET status = 'DEAD_LETTER_KEY'

@@ -1,4 +1,4 @@
--- What is recorded of some messages whose keys are not known.
+-- The rows of the given messages that have unknown keys.
 -- ?1 consumer id  ?2 source  ?3 positions
 SELECT u.id::text, u.message_position, u.partition_no, u.resolved_key, u.status,
        u.failure_count, u.unresolved, u.failure_reason, u.next_retry_at

@@ -1,7 +1,7 @@
--- The keys that hold later messages back, and whether these lie dead, too; of
--- messages whose keys are not known, their partitions. What lies dead alone
--- holds nothing, and a message that its partition has not come to yet holds
--- none before it.
+-- The keys that block later messages, and whether those become dead letters
+-- too. For messages with unknown keys, it returns their partitions. A plain
+-- DEAD_LETTER blocks nothing, and neither does a message that its checkpoint
+-- has not reached.
 -- ?1 consumer id  ?2 source
 SELECT u.resolved_key, u.unresolved,
        CASE WHEN u.unresolved THEN u.partition_no ELSE 0 END,

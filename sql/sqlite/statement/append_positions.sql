@@ -1,7 +1,7 @@
--- Draws positions; the counter row stays locked until the transaction ends. For
--- another topic than the event store its own counter stands here.
+-- Draws positions. The counter row stays locked until the transaction ends.
+-- Other topics substitute their own counter table.
 -- ?1 how many
--- Gives runs of positions, rising: the first of the run, how many.
+-- Gives ascending ranges of positions: first position, length.
 UPDATE ${event_store_global_position_table}
    SET val = val + ?1
  WHERE id = 1

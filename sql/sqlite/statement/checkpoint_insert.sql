@@ -1,5 +1,5 @@
--- Makes the checkpoints of partitions 0 to ?3 - 1 where they are missing,
--- under the epoch of the consumer.
+-- Creates the missing checkpoints of partitions 0 to ?3 - 1, with the
+-- consumer's epoch.
 -- ?1 consumer id  ?2 source  ?3 number of partitions
 WITH RECURSIVE numbers (n) AS (
     SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ?3

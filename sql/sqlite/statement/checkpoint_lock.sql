@@ -1,6 +1,6 @@
--- Every checkpoint of a consumer's read of a source, with the state of the
--- consumer and whether it has undelivered or skipped messages there. The
--- transaction holds the writer's lock already.
+-- A consumer's checkpoints for a source, with the consumer's state and whether
+-- the source has undelivered or skipped messages. The transaction already holds
+-- the write lock.
 -- ?1 consumer id  ?2 source
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,

@@ -1,7 +1,7 @@
--- What a batch is applied under: of some partitions the leases and the
--- checkpoints, with the state of the consumer and whether it has undelivered
--- messages in these partitions, or skipped ones, and a topic that is on. The
--- transaction holds the writer's lock already.
+-- The leases and checkpoints of some partitions for a batch. It also returns
+-- the consumer's state, whether these partitions have undelivered messages,
+-- whether there are skips, and whether the projection's topic is on. The
+-- transaction already holds the write lock.
 -- ?1 consumer id  ?2 source  ?3 partitions
 SELECT k.partition_no, k.position, k.replay_through, k.incomplete_through,
        c.state, c.halt_reason, c.epoch,

@@ -1,4 +1,4 @@
--- Takes back one deadline of each saga in a list; both lists have one order.
+-- Cancels one deadline of each listed saga; the two lists are parallel.
 -- ?1 saga type  ?2 saga ids  ?3 names
 DELETE FROM ${saga_deadlines_table}
  WHERE saga_type = ?1

@@ -1,4 +1,4 @@
--- What is due in some partitions, in the order in which it fires.
+-- The due deadlines of some partitions, in firing order.
 -- ?1 saga type  ?2 now  ?3 partitions  ?4 limit
 SELECT id, instance_id, saga_id, name, partition_no, due_at,
        attempts, payload_json, metadata_json, failure_reason,

@@ -1,5 +1,5 @@
--- Those of some instances that have lapsed. The transaction holds the writer's
--- lock already.
+-- The given instances that have expired. The transaction already holds the
+-- write lock.
 -- ?1 instances
 -- Gives: instance.
 SELECT instance_id

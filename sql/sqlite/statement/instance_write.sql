@@ -1,6 +1,6 @@
--- An instance lives from now on. One that was taken for dead has lost its row,
--- and writes it anew.
--- ?1 instance  ?2 name of its host or NULL  ?3 how long it lives, microseconds
+-- Writes an instance's row. An instance that was presumed dead has lost its
+-- row, and this recreates it.
+-- ?1 instance  ?2 name of its host or NULL  ?3 lifetime in microseconds
 INSERT INTO ${partition_instances_table}
        (instance_id, host_name, started_at, last_heartbeat, expires_at)
 VALUES (?1, ?2, @now, @now,

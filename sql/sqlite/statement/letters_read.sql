@@ -1,9 +1,9 @@
--- Undelivered messages of one consumer, or of all, in position order. The rows
--- of a message whose keys are not known follow each other.
+-- Undelivered messages of one or all consumers, in position order. The rows of
+-- a message with unknown keys are adjacent.
 -- ?1 consumer id, or NULL  ?2 status, or NULL
--- ?3 of copies: 0 nothing, 1 what lies before the payload, 2 all
--- ?4 position, or NULL  ?5 whether what only waits behind another is wanted
--- Sorted without the copies, which would all be held at once otherwise.
+-- ?3 message copy: 0 none, 1 the part before the payload, 2 all
+-- ?4 position, or NULL  ?5 whether to include messages that only wait
+-- It sorts without the copies, which would otherwise all be in memory at once.
 WITH sorted AS MATERIALIZED (
     SELECT u.id, u.consumer_id, c.consumer_type, c.consumer_name, u.source_name,
            u.message_position, u.partition_no, u.resolved_key, u.status,

@@ -1,4 +1,4 @@
--- A fresh budget, due at once.
+-- Resets the attempts of undelivered messages and makes them due now.
 -- ?1 ids
 UPDATE ${consumer_undelivered_messages_table}
    SET status = 'FAILED', failure_count = 0, next_retry_at = NULL

@@ -1,5 +1,5 @@
--- Every checkpoint of a consumer, for an operator's verb. The transaction holds
--- the writer's lock already.
+-- All checkpoints of a consumer, for an operator's action. The transaction
+-- already holds the write lock.
 -- ?1 consumer id
 SELECT k.source_name, k.partition_no, k.position, k.incomplete_through
   FROM ${consumer_checkpoints_table} k

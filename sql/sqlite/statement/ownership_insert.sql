@@ -1,4 +1,4 @@
--- Makes the leases of partitions 0 to ?3 - 1 where they are missing, free.
+-- Creates the missing leases of partitions 0 to ?3 - 1, without an owner.
 -- ?1 consumers' types  ?2 their names  ?3 number of partitions
 WITH RECURSIVE numbers (n) AS (
     SELECT 0 UNION ALL SELECT n + 1 FROM numbers WHERE n + 1 < ?3

@@ -1,11 +1,10 @@
--- Those of some leases that stand as they were seen, and that the instance may
--- take: they are free, or whoever held them does not live. The transaction
--- holds the writer's lock already.
+-- The given leases that still have the expected generation and are free or held
+-- by an expired instance. The transaction already holds the write lock.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
 -- ?5 generations
--- Gives: place of the lease in the arrays (from 0).
--- The lists are put side by side by place: joined by their keys, which have no
--- index, they would be gone through again and again.
+-- Gives: index of the lease in the arrays (from 0).
+-- The lists are matched by array index, because a join on their unindexed keys
+-- would scan them repeatedly.
 SELECT t.key
   FROM json_each(?2) AS t
  CROSS JOIN ${partition_ownership_table} AS o

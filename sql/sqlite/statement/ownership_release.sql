@@ -1,7 +1,7 @@
--- An instance lets go of some leases; what it has lost already stays.
+-- Releases some leases, except those that the instance has already lost.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
--- The lists are put side by side by place: joined by their keys, which have no
--- index, they would be gone through again and again.
+-- The lists are matched by array index, because a join on their unindexed keys
+-- would scan them repeatedly.
 UPDATE ${partition_ownership_table} AS o
    SET instance_id = NULL
   FROM json_each(?2) AS t

@@ -1,8 +1,8 @@
 -- Gives locked leases to an instance. Their generations rise, which fences
--- whoever had them.
+-- the previous holders.
 -- ?1 instance  ?2 consumers' types  ?3 their names  ?4 partitions
--- The lists are put side by side by place: joined by their keys, which have no
--- index, they would be gone through again and again.
+-- The lists are matched by array index, because a join on their unindexed keys
+-- would scan them repeatedly.
 UPDATE ${partition_ownership_table} AS o
    SET instance_id = ?1, generation = o.generation + 1
   FROM json_each(?2) AS t

@@ -1,5 +1,5 @@
--- Draws positions of the topic of a projection; its counter row stays locked
--- until the transaction ends.
+-- Draws positions for a projection's topic. The counter row stays locked until
+-- the transaction ends.
 -- not for: postgres
 -- ?1 topic  ?2 how many
 -- Gives the first of them.

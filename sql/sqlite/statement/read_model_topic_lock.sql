@@ -1,4 +1,4 @@
--- Keeps everybody from applying for a projection, which the writer's lock that
--- the transaction holds does already.
+-- Does nothing, because the transaction's write lock already excludes the
+-- projection's batches.
 -- ?1 projection
 SELECT 1 WHERE ?1 IS NULL

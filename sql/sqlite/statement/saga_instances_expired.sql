@@ -1,5 +1,5 @@
--- Locks sagas that were completed long ago, the oldest first. One with a step
--- whose answer is still awaited stays.
+-- Sagas that completed before a given time, oldest first. It skips sagas that
+-- still await a reply.
 -- ?1 completed before  ?2 limit
 -- Gives: id, saga type, saga id, version.
 SELECT s.id, s.saga_type, s.saga_id, s.version

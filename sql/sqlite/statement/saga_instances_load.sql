@@ -1,7 +1,7 @@
--- The sagas of some ids. CROSS keeps the order of the join: each id is looked
--- up.
+-- Loads sagas by their ids. CROSS fixes the join order, so each id is an index
+-- lookup.
 -- ?1 saga type  ?2 saga ids
--- Gives: place of the id in the array (from 0), id, version, completed_at,
+-- Gives: index of the id in the array (from 0), id, version, completed_at,
 -- state.
 SELECT wanted.key, s.id, s.version, s.completed_at, s.state_json
   FROM json_each(?2) AS wanted

@@ -1,8 +1,8 @@
--- The steps of some instances. CROSS keeps the order of the join: each id is
--- looked up.
+-- The steps of some instances. CROSS fixes the join order, so each id is an
+-- index lookup.
 -- ?1 instance ids
--- Gives: place of the id in the array (from 0) and the row; of a step, the
--- rounds in order.
+-- Gives: index of the id in the array (from 0) and the row, ordered by step and
+-- round.
 SELECT wanted.key, s.id, s.step_name, s.round, s.state, s.command_id,
        s.compensation_id, s.sends, s.compensation_sends, s.message_json,
        s.failure_reason, s.deadline_at, s.sent_at, s.answered_at,

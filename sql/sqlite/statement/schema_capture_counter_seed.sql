@@ -1,3 +1,3 @@
--- A counter that is there keeps its value.
+-- An existing counter keeps its value.
 INSERT INTO ${event_capture_global_position_table} (id, val) VALUES (1, 0)
     ON CONFLICT (id) DO NOTHING

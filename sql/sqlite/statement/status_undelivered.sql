@@ -1,9 +1,6 @@
--- Undelivered messages: how many, how many of
--- these failed themselves, when the oldest was recorded, when the next one is
--- tried again and how many have such a time, and the row that failed last (ids
--- rise with time). Of a message whose keys are not known, which lies in several
--- partitions and counts once, the position. Here each row stands for
--- itself: a GROUP BY would sort them all, and the reader adds them up as well.
+-- The same columns as in the other dialects, but with one result row per
+-- undelivered row. A GROUP BY would sort them all, and the caller adds them up
+-- anyway.
 -- ?1 consumer id, or NULL: of all
 SELECT consumer_id, status,
        CASE WHEN unresolved THEN message_position ELSE 0 END,

@@ -1,6 +1,6 @@
--- When the next message of some partitions is tried again, NULL when none is to
--- be. One that its partition has not come to yet is not. What has a time has
--- failed, so it has a reason, too.
+-- The next retry time in some partitions, or NULL. Messages that their
+-- checkpoint has not reached do not count. A row with a retry time always has a
+-- failure reason.
 -- ?1 consumer id  ?2 source  ?3 partitions
 SELECT MIN(u.next_retry_at)
   FROM ${consumer_undelivered_messages_table} u
