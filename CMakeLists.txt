@@ -9,7 +9,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug" FORCE)
 endif()
-# Assertions stay: a broken promise must stop a batch, not commit it.
+# Keep assertions in release builds: a violated invariant must stop a batch, not commit it.
 set(CMAKE_C_FLAGS_RELEASE "-O2 -g")
 option(MOONTIDE_ASAN "Build with AddressSanitizer and UBSan" OFF)
 option(MOONTIDE_FUZZ "Build the libFuzzer targets (clang)" OFF)
@@ -69,7 +69,7 @@ add_custom_command(
   VERBATIM)
 add_custom_target(generated_sql DEPENDS ${GENERATED}/sql_statements.h)
 
-# One library per top-level folder; each links only what lies below it.
+# One library per top-level folder; each links only the layers below it.
 set(BELOW "")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS host/layers.txt)
 file(STRINGS host/layers.txt MOONTIDE_LAYERS REGEX "^[a-z]")
@@ -196,9 +196,8 @@ if(MOONTIDE_FUZZ)
   endforeach()
 endif()
 
-# What is installed works under any prefix: the program has its SQL and Lua
-# inside; the files are for people, for other migration tools, and for busted
-# under a plain luajit.
+# An installation works under any prefix, because the program embeds its SQL and Lua. These files
+# are for users, migration tools, and busted under a plain luajit.
 if(TARGET moontide_core)
   install(TARGETS moontide_core
     LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lua/5.1/moontide)

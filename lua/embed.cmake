@@ -15,7 +15,7 @@ foreach(FILE IN LISTS FILES)
   else()
     set(MODULE moontide.${NAME})
   endif()
-  # As numbers: a string literal has a length limit and its own escapes.
+  # Embed the bytes as numbers, because a string literal has a length limit and needs escapes.
   file(READ ${FILE} HEX HEX)
   string(REGEX REPLACE "(..)" "0x\\1," BYTES "${HEX}")
   string(REGEX REPLACE "(0x..,0x..,0x..,0x..,0x..,0x..,0x..,0x..,)" "\\1\n"
