@@ -1,5 +1,4 @@
--- Aggregates: what a command may not decide, what is said about it, and what
--- many commands at the same time leave behind.
+-- Aggregates: invalid decisions of commands, their error messages, and concurrent commands.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
@@ -58,7 +57,7 @@ dialect.each(function(database)
       return rig:value "SELECT count(*) AS value FROM EVENT_STORE"
     end
 
-    it("gives no event to an aggregate that has no apply for it", function()
+    it("cannot emit an event for an aggregate that has no apply for it", function()
       start()
       assert.matches('event of type "purse.Burnt", but aggregate "spec.purse" has no apply for "purse.Burnt"',
         refused("elsewhere", { type = "purse.Burnt" }), 1, true)
@@ -70,7 +69,7 @@ dialect.each(function(database)
       assert.equal(2, events())
     end)
 
-    it("returns one value: nil and a reason is no acceptance", function()
+    it("must return one value, so nil and a reason is not an acceptance", function()
       start()
       assert.matches('command "lua_style" returned several values; return one of: moontide.reject(reason)',
         refused "lua_style", 1, true)
@@ -78,7 +77,7 @@ dialect.each(function(database)
       assert.equal(0, events())
     end)
 
-    it("rejects with a reason for a person, and with details that can be stored", function()
+    it("must reject with a readable reason and storable details", function()
       start(nil, { payload = "1KiB" })
       for _, args in ipairs { { reason = "" }, {}, { reason = 5 } } do
         assert.matches("handlers/spec.lua:%d+: moontide.reject takes a reason first", refused("reject", args))
@@ -93,7 +92,7 @@ dialect.each(function(database)
       assert.equal(longest, rig.host:command("spec.purse", "A", "reject", { reason = longest }).reason)
     end)
 
-    it("gives no older event of which the steps make what the aggregate has no apply for", function()
+    it("cannot emit an old revision that upcasts to a type without an apply", function()
       start(nil, nil, [[moontide.event_type "purse.Changed" { revision = 1, into = { "purse.Filled", "purse.Burnt" },
         upcast = { [0] = function(payload)
           local parts = { moontide.event("purse.Filled", { by = payload.by }) }
@@ -114,7 +113,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("gives no event a revision that is none", function()
+    it("cannot emit an event with an invalid revision", function()
       start()
       for _, revision in ipairs { 1.5, -1, "2", 2 ^ 31, { 1 } } do
         assert.matches("revision is not a whole number from "
@@ -123,7 +122,7 @@ dialect.each(function(database)
       assert.equal(7, rig.host:command("spec.purse", "A", "of_revision", { revision = 7 }).events[1].revision)
     end)
 
-    it("gives no event a revision that its type cannot be read from, whoever's stream it is for", function()
+    it("cannot emit an unreadable revision, to its own stream or another", function()
       start(nil, nil, [[moontide.event_type "purse.Filled" { revision = 3, upcast = { [2] = function() end } }]])
       for _, revision in ipairs { 1, 4 } do
         for _, id in ipairs { "A", "B" } do
@@ -137,7 +136,7 @@ dialect.each(function(database)
       assert.equal(1, rig.host:command("spec.purse", "B", "state").details.sum)
     end)
 
-    it("is told what an event has that no event can have", function()
+    it("fails with the name of an event's invalid member", function()
       start()
       for text, args in pairs {
         ["an event whose aggregate_id is a number, not a string"] = { aggregate_id = 7 },
@@ -154,7 +153,7 @@ dialect.each(function(database)
       assert.equal(0, events())
     end)
 
-    it("has its events tried as they will be read: with their own time", function()
+    it("has its events applied as a test, with their own time", function()
       start()
       rig.host:command("spec.purse", "A", "dated")
       assert.equal(1, rig.host:command("spec.purse", "A", "state").details.late)
@@ -163,7 +162,7 @@ dialect.each(function(database)
       assert.equal(1, events())
     end)
 
-    it("names the stored event that the aggregate cannot be made of", function()
+    it("names the stored event that the aggregate fails to apply", function()
       start()
       rig.host:append("spec.purse", "A", { moontide.event("purse.Filled", { by = 1 }),
         moontide.event("purse.Filled", { by = 13 }) })
@@ -171,7 +170,7 @@ dialect.each(function(database)
         .. "revision 0, position 2", refused "state")
     end)
 
-    it("loses no race to a snapshot that another one stores", function()
+    it("does not fail when a concurrent command stores a snapshot", function()
       start "snapshot = { every = 1 }"
       rig.host:append("spec.purse", "A", { moontide.event("purse.Filled", { by = 1 }) })
       rig.host:close()

@@ -5,7 +5,7 @@ local moontide = require "moontide"
 
 local ID = "01890a5d-ac96-774b-bcce-b302099a8057"
 
--- `more` are members of the aggregate, `others` declarations beside it.
+-- `more` holds extra members of the aggregate, and `others` extra declarations.
 local function account(more, others)
   return ([[return { moontide.aggregate "spec.account" {
     initial = function(id) return { id = id, balance = 0, count = 0 } end,
@@ -83,7 +83,7 @@ dialect.each(function(database)
       return rig:value("SELECT count(*) AS value FROM " .. (table_name or "EVENT_STORE"))
     end
 
-    it("decides on what its events say, and appends what it decides", function()
+    it("decides on the state from its events, and appends the new events", function()
       start()
       assert.equal("accepted", command("deposit", { amount = 10 }).outcome)
       local outcome = command("withdraw", { amount = 3 })
@@ -128,7 +128,7 @@ dialect.each(function(database)
       assert.matches("has no apply", refused "nothing", 1, true)
     end)
 
-    it("names the command that gives no decision", function()
+    it("names a command that returns an invalid decision", function()
       start()
       assert.matches('handlers/spec.lua:%d+: command "number" returned 7', refused "number")
     end)
@@ -147,7 +147,7 @@ dialect.each(function(database)
       assert.matches("^.*timeout:", refused "forever")
     end)
 
-    it("does not know another command, and names the nearest", function()
+    it("refuses an unknown command and suggests the nearest", function()
       start()
       assert.matches("no command 'depositt'; did you mean 'deposit'?", refused "depositt", 1, true)
       local good, problem = pcall(rig.host.command, rig.host, "spec.acount", "A-1", "deposit")
@@ -155,7 +155,7 @@ dialect.each(function(database)
       assert.matches("no aggregate is called 'spec.acount'; did you mean 'spec.account'?", problem, 1, true)
     end)
 
-    it("reads old events by the steps of their types, and stamps new ones", function()
+    it("upcasts old events, and gives new ones the newest revision", function()
       start(account("", [[moontide.event_type "account.Deposited" { revision = 1, fields = { amount = t.integer() },
         upcast = { [0] = { rename = { cents = "amount" } } } }]]))
       rig:append("A-1", "account.Deposited", { cents = 5 }, { aggregate_type = "spec.account", revision = 0 })
@@ -166,7 +166,7 @@ dialect.each(function(database)
     end)
 
     describe("command with an id", function()
-      it("is done once and gives the first outcome again", function()
+      it("runs once and returns the first outcome when repeated", function()
         start()
         local first = command("deposit", { amount = 10 }, { id = ID })
         local second = command("deposit", { amount = 10 }, { id = ID })
@@ -177,7 +177,7 @@ dialect.each(function(database)
         assert.equal(1, count())
       end)
 
-      it("stays rejected, and stays accepted without an event, whatever happens in between", function()
+      it("keeps a rejection or an empty acceptance despite later events", function()
         start()
         local other = "01890a5d-ac96-774b-bcce-b302099a8058"
         command("withdraw", { amount = 3 }, { id = ID })
@@ -190,14 +190,14 @@ dialect.each(function(database)
         assert.equal(1, count())
       end)
 
-      it("refuses to stand for another command", function()
+      it("refuses an id that another command has used", function()
         start()
         command("nothing", nil, { id = ID })
         assert.matches(ID .. " was used for 'nothing' of spec.account \"A-1\" already",
           refused("deposit", { amount = 1 }, { id = ID }), 1, true)
       end)
 
-      it("is forgotten after its time", function()
+      it("is forgotten after commands.keep", function()
         start(account(), { commands = { keep = "1h" } })
         command("withdraw", { amount = 3 }, { id = ID })
         rig.host:advance "2h"
@@ -213,7 +213,7 @@ dialect.each(function(database)
         return account(("snapshot = { every = %d, version = %d }"):format(every or 60, version or 1))
       end
 
-      it("begins to read after the latest", function()
+      it("reads only the events after the latest snapshot", function()
         start(snapshots())
         deposits(60)
         assert.equal(60, command("nothing").loaded)
@@ -225,7 +225,7 @@ dialect.each(function(database)
         assert.same({ id = "A-1", balance = 1830 + 820, count = 100 }, found)
       end)
 
-      it("comes to the same without them", function()
+      it("reaches the same state without them", function()
         start(snapshots(1, 7))
         for _ = 1, 5 do
           deposits(6)
@@ -239,7 +239,7 @@ dialect.each(function(database)
         assert.same(without, with)
       end)
 
-      it("reads everything when the version is another", function()
+      it("reads all events when the snapshot version differs", function()
         start(snapshots())
         deposits(60)
         command "nothing"
@@ -252,7 +252,7 @@ dialect.each(function(database)
         assert.equal(2, rig:value "SELECT max(snapshot_version) AS value FROM AGGREGATE_SNAPSHOTS")
       end)
 
-      it("keeps two versions of a script apart that run side by side, whichever stores one", function()
+      it("keeps the snapshots of two concurrent script versions apart", function()
         start(snapshots(1, 3))
         rig.app:exec("mkdir", "-p", "newer/handlers")
         rig.app:exec("cp", "moontide.conf.lua", "newer/")
@@ -277,7 +277,7 @@ dialect.each(function(database)
         assert.same({ balance = 15 + 6 + 18, count = 20, id = "A-1" }, (state()))
       end)
 
-      it("leaves one aside that is ahead of the stream, or no state, and says so", function()
+      it("ignores and logs a snapshot that is ahead of the stream or invalid", function()
         start(snapshots(1, 1000), { log = { level = "warn" } })
         deposits(100)
         local function plant(sequence, payload)
@@ -293,7 +293,7 @@ dialect.each(function(database)
         plant(50, '"no state"')
       end)
 
-      it("keeps none of what a command has done to its state", function()
+      it("does not store a command's changes to the state", function()
         start(([[return moontide.aggregate "spec.account" {
           commands = { spoil = function(state) state.total = 1000000 end,
             state = function(state) return moontide.reject("as asked", state) end },
@@ -318,7 +318,7 @@ dialect.each(function(database)
       assert.equal(0, state().balance)
     end)
 
-    it("decides one command after the other when many are sent at the same time", function()
+    it("runs concurrent commands one after the other", function()
       start()
       command("deposit", { amount = 3 })
       rig.host:close()

@@ -1,7 +1,7 @@
--- Text that some layer might refuse which another one has taken: NUL, bytes
--- that are no UTF-8, surrogates, control characters, long keys of wide letters.
--- Each place where a handler can put a text decides at once, in the same way on
--- every database; what it takes comes back as it was.
+-- Text that one layer might accept and another refuse: NUL, invalid UTF-8,
+-- surrogates, control characters and long keys of multibyte characters.
+-- Wherever a handler passes text, it is accepted or refused at once, equally on
+-- every database. Accepted text reads back unchanged.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -14,7 +14,7 @@ local TEXTS = {
 local NO_UTF8 = { byte = true, overlong = true, surrogate = true, beyond = true, cut = true }
 
 
--- What a place takes, or a part of its error.
+-- These say whether a place accepts a text, or give part of the expected error.
 local function value(name) return NO_UTF8[name] and "not valid UTF%-8" end
 local function parameter(name)
   return (name == "nul" or NO_UTF8[name]) and "NUL or invalid UTF%-8; wrap binary data in moontide.bytes"
@@ -31,7 +31,7 @@ local function column(name)
 end
 local function anything() return false end
 
--- { what judges, declaration with TEXT(event) for the text }
+-- { expectation, declaration with TEXT(event) in place of the text }
 local function listener(body)
   return ("moontide.listener(NAME) { start = 'beginning', on = { ['spec.Text'] = function(event, ctx) %s end } }")
     :format(body)
@@ -123,7 +123,7 @@ dialect.each(function(database)
       return list
     end
 
-    it("is taken or refused where it is given, and comes back as it was", function()
+    it("is accepted or refused at once, and reads back unchanged", function()
       rig = kit.new { database = database, handlers = handlers(), files = { ["sql/texts.sql"] = TABLES },
         on_error = "dead_letter", retry = { attempts = 1 } }
       local at, events = {}, {}
@@ -163,7 +163,7 @@ dialect.each(function(database)
       assert.equal(#at - 5, #found)
     end)
 
-    it("that names something is compared to its end", function()
+    it("that is a name is compared in full, past any NUL", function()
       local tried = {
         'ctx:read("seen\\0x", "A")', 'ctx:upsert("texts\\0x", { id = 1 }, { text = "x" })',
         'ctx:upsert("texts", { ["id\\0x"] = 1 }, { text = "x" })', 'ctx:publish("mail\\0x", "a.Mail", {})',

@@ -1,10 +1,10 @@
--- Deadlines of sagas: set in the saga's transaction, fired once by who holds the
--- saga's partition, and of no effect on any other instance of its id.
+-- Saga deadlines are set in the saga's transaction and fired once by the owner
+-- of the saga's partition. They never affect another instance with the same id.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
 
--- An order that is to be paid in time. What its handlers saw is emitted.
+-- An order that must be paid in time. Its handlers emit what they saw.
 local ORDER = [[
   local function note(saga, ctx, what, more)
     local seen = more or {}
@@ -139,18 +139,18 @@ dialect.each(function(database)
       assert.same({ "A placed", "B placed", "C placed", "A paid", "C late", "B late" }, seen())
     end)
 
-    it("is due at a point in time, too", function()
+    it("can be due at an absolute time", function()
       start()
       place("A", { within = "2031-01-31T12:00:00Z" })
       rig:run()
       assert.match("^2031%-01%-31.12:00:00", rig:query("SELECT * FROM SAGA_DEADLINES")[1].due_at)
       assert.same({ "A payment PENDING 0" }, rows())
-      place("B", { within = "2001-01-31T12:00:00Z" }) -- past: at once
+      place("B", { within = "2001-01-31T12:00:00Z" }) -- a past time is due at once
       rig:run()
       assert.same({ "A placed", "B placed", "B late" }, seen())
     end)
 
-    it("goes with its saga, also in the same page", function()
+    it("is deleted when its saga completes, even in the same page", function()
       start()
       place "A"
       place "B"
@@ -164,7 +164,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "B placed", "C placed", "B late" }, seen())
     end)
 
-    it("may complete its saga, which takes its other deadlines along", function()
+    it("may complete its saga, which deletes the other deadlines", function()
       start()
       place("A", { carry = { closes = true } })
       rig:run()
@@ -190,7 +190,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "A late", "A late" }, seen())
     end)
 
-    it("that a deadline's handler sets is due a second later at the earliest, and said to be", function()
+    it("that a deadline's handler sets is delayed by at least a second, with a warning", function()
       start(nil, { log = { level = "warn" } })
       place("A", { carry = { at_once = 0 } })
       place("B", { carry = { at_once = "2001-01-31T12:00:00Z" } })
@@ -210,7 +210,7 @@ dialect.each(function(database)
       assert.is_true(state("A").late > late)
     end)
 
-    it("is told apart from an event of its name", function()
+    it("is distinct from an event of the same name", function()
       start()
       place("A", { within = "1m", carry = { order = "A" } })
       rig:run()
@@ -221,7 +221,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "A event", "A late" }, seen())
     end)
 
-    it("brings its name, its payload and where it comes from", function()
+    it("passes on its name, payload and origin", function()
       start()
       place("A", { carry = { amount = 3, list = moontide.array {}, none = moontide.null } })
       rig:run()
@@ -233,12 +233,12 @@ dialect.each(function(database)
       assert.are_not.equal(placed.metadata.causation_id, late.metadata.causation_id)
     end)
 
-    it("does nothing to a later instance of its saga's id, however the first one went", function()
+    it("does not affect a later instance with the same saga id, however the first ended", function()
       start()
       place "A"
       rig:run()
-      rig:query "DELETE FROM SAGA_INSTANCES" -- by hand, which no host does
-      rig:query "UPDATE SAGA_DEADLINES SET name = 'other'" -- or it were moved
+      rig:query "DELETE FROM SAGA_INSTANCES" -- by hand; a host never does this
+      rig:query "UPDATE SAGA_DEADLINES SET name = 'other'" -- otherwise it would be moved
       place("A", { within = "2h" })
       rig:run()
       assert.same({ "A other PENDING 0", "A payment PENDING 0" }, rows())
@@ -248,7 +248,7 @@ dialect.each(function(database)
       assert.equal(0, state("A").late)
     end)
 
-    it("comes after the messages that were there when it was found due", function()
+    it("fires after the messages that existed when it became due", function()
       start()
       place "A"
       place "B"
@@ -259,7 +259,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "B placed", "A paid", "B late" }, seen())
     end)
 
-    it("waits while a message of its saga does", function()
+    it("waits while its saga has an undelivered message", function()
       start(nil, { retry = { attempts = 3, delay = "1h", factor = 1, jitter = 0 } })
       place "A"
       place "B"
@@ -271,7 +271,7 @@ dialect.each(function(database)
       assert.same({ "A payment PENDING 0" }, rows())
       assert.match("waiting for a failed message of its "
         .. "saga", rig:query("SELECT * FROM SAGA_DEADLINES")[1].failure_reason)
-      later "6s" -- held once more, which is no failure either
+      later "6s" -- postponed again, which is not a failure either
       assert.same({ "A payment PENDING 0" }, rows())
       rig:query "UPDATE SAGA_DEADLINES SET status = 'FAILED'"
       assert.equal(0, rig.app:json("status").deadlines[1].failed)
@@ -279,7 +279,7 @@ dialect.each(function(database)
       assert.equal(1, rig.app:json("status").deadlines[1].failed)
     end)
 
-    it("waits while its partition does for a message whose saga cannot be told", function()
+    it("waits while its partition is blocked by a message with an unknown saga id", function()
       start(nil, { retry = { attempts = 1 }, on_error = "dead_letter_key" })
       place "A"
       rig:run()
@@ -297,7 +297,7 @@ dialect.each(function(database)
       assert.same({}, rows())
     end)
 
-    it("fires in the order of due times, whatever the transaction takes", function()
+    it("fires in the order of due times, whatever the batch size", function()
       start(nil, { batch = 7 })
       local list, wanted = {}, {}
       for i = 1, 30 do
@@ -318,7 +318,7 @@ dialect.each(function(database)
     describe("whose handler fails", function()
       local SOON = { attempts = 3, delay = "1m", factor = 2, jitter = 0 }
 
-      it("is tried again by the saga's policy, and leaves nothing of the attempt", function()
+      it("is retried by the saga's policy, and the failed attempt leaves nothing", function()
         start(nil, { retry = SOON })
         place("A", { carry = { fails = 2 } })
         place "B"
@@ -338,7 +338,7 @@ dialect.each(function(database)
         assert.equal(3, rig.host:emitted("spec.Seen")[4].payload.attempt)
       end)
 
-      it("is told by status, when it is tried again and why it failed", function()
+      it("is shown by status with its next retry and its error", function()
         start(nil, { retry = SOON })
         place("A", { carry = { fails = 99 } })
         place "B"
@@ -365,7 +365,7 @@ dialect.each(function(database)
         assert.match("has 1 dead deadline, most recently 'payment' of saga 'A': ", report.problems[1], 1, true)
       end)
 
-      it("is a dead letter in the end, and what follows is applied", function()
+      it("becomes a dead letter after its last attempt, and later messages are applied", function()
         start(nil, { retry = SOON })
         place("A", { carry = { fails = 99 } })
         rig:run()
@@ -378,7 +378,7 @@ dialect.each(function(database)
         assert.equal("RUNNING", rig:state "order")
       end)
 
-      it("is one at once when it says that it fails for good", function()
+      it("becomes a dead letter at once after a permanent error", function()
         start(nil, { retry = SOON })
         place("A", { carry = { gives_up = true } })
         rig:run()
@@ -386,7 +386,7 @@ dialect.each(function(database)
         assert.same({ "A payment DEAD_LETTER 1" }, rows())
       end)
 
-      it("is one when the saga has no handler for it any more", function()
+      it("becomes a dead letter when the saga no longer has a handler for it", function()
         start(nil, { retry = { attempts = 1 } })
         place "A"
         rig:run()
@@ -398,7 +398,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("of a paused saga stays, and fires once that is resumed", function()
+    it("of a paused saga waits, and fires when the saga is resumed", function()
       start()
       place "A"
       rig:run()
@@ -411,7 +411,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "A late" }, seen())
     end)
 
-    it("survives a start of the host, and fires what came due meanwhile", function()
+    it("survives a restart of the host, and fires if it became due meanwhile", function()
       start()
       place "A"
       rig:run()

@@ -1,5 +1,5 @@
--- Deadlines of one saga that come due together are fired in one transaction,
--- and mean what they would mean in one each.
+-- Deadlines of one saga that are due together fire in one transaction, with the
+-- same result as in separate ones.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -32,7 +32,7 @@ local ORDER = [[
     deadlines = { d1 = act, d2 = act, d3 = act } }]]
 
 dialect.each(function(database)
-  describe("of deadlines of one saga that are due together", function()
+  describe("among deadlines of one saga that are due together,", function()
     local rig
 
     before_each(function() rig = kit.start(database, ORDER) end)
@@ -43,7 +43,7 @@ dialect.each(function(database)
       rig:run()
     end
 
-    -- One saga, all of whose deadlines are due.
+    -- Starts one saga whose deadlines are all due.
     local function due(...)
       rig:append("A", "spec.Placed", { order = "A", deadlines = { ... } })
       rig:run()
@@ -65,7 +65,7 @@ dialect.each(function(database)
     end
 
     for _, does in ipairs { "cancels", "sets_and_cancels" } do
-      it("one does not fire that one before it " .. does, function()
+      it("one does not fire if an earlier one " .. does, function()
         due({ [does] = "d2" }, {}, {})
         assert.same({ "d1", "d3" }, fired())
         assert.same({}, rows())
@@ -75,7 +75,7 @@ dialect.each(function(database)
     end
 
     for _, does in ipairs { "moves", "cancels_and_sets" } do
-      it("one fires only at its new time that one before it " .. does, function()
+      it("one fires only at its new time if an earlier one " .. does, function()
         due({ [does] = "d2" }, {}, {})
         assert.same({ "d1", "d3" }, fired())
         assert.same({ "d2 PENDING 0" }, rows())
@@ -85,13 +85,13 @@ dialect.each(function(database)
       end)
     end
 
-    it("none fires behind one that completes the saga", function()
+    it("none fires after one that completes the saga", function()
       due({ completes = true }, {}, {})
       assert.same({ "d1" }, fired())
       assert.same({}, rows())
     end)
 
-    it("one fires that another wanted to cancel, and failed", function()
+    it("one fires if the handler that cancelled it has failed", function()
       due({ cancels = "d2", fails = 1 }, {}, {})
       assert.same({ "d2", "d3" }, fired())
       assert.same({ "d1 FAILED 1" }, rows())
@@ -100,13 +100,13 @@ dialect.each(function(database)
       assert.same({}, rows())
     end)
 
-    it("one that has failed is not tried again when one behind it cancels it", function()
+    it("a failed one is not retried when a later one cancels it", function()
       due({ fails = 1 }, { cancels = "d1" })
       assert.same({ "d2" }, fired())
       assert.same({}, rows())
     end)
 
-    it("one that has failed begins anew when one behind it moves it", function()
+    it("a failed one starts afresh when a later one moves it", function()
       due({ fails = 1 }, { moves = "d1" })
       assert.same({ "d2" }, fired())
       assert.same({ "d1 PENDING 0" }, rows())
@@ -115,13 +115,13 @@ dialect.each(function(database)
       assert.same({}, rows())
     end)
 
-    it("one that has failed goes when one behind it completes the saga", function()
+    it("a failed one is deleted when a later one completes the saga", function()
       due({ fails = 3 }, { completes = true }, {})
       assert.same({ "d2" }, fired())
       assert.same({}, rows())
     end)
 
-    it("each means the same where the statement of one is refused", function()
+    it("the results are the same when the SQL of one fails", function()
       rig:query "CREATE TABLE written (n INTEGER NOT NULL PRIMARY KEY)"
       rig:query "INSERT INTO written (n) VALUES (7)"
       due({ cancels = "d2" }, {}, { writes = 7 })

@@ -62,7 +62,7 @@ dialect.each(function(database)
       return rig.host:read("watch", "A").seen
     end
 
-    it("leads an event from its stored revision to the newest when a handler reads it", function()
+    it("is upcast from its stored revision to the newest when a handler reads it", function()
       start(named(RENAMING))
       rig:append_all { { "A", "spec.Named", { n = "x" }, { revision = 0 } },
         { "A", "spec.Named", { name = "y", tags = { "t" } }, { revision = 1 } },
@@ -99,7 +99,7 @@ dialect.each(function(database)
       assert.same({ revision = 0, payload = '{"n":"x"}' }, row)
     end)
 
-    it("lets an event of a newer revision wait, without a handler and without an attempt", function()
+    it("lets an event of a newer revision wait, without calling a handler or using an attempt", function()
       start(named "revision = 1", { retry = { attempts = 1, delay = "1s" }, log = { level = "warn" } })
       rig:append_all { { "A", "spec.Named", { from = "later" }, { revision = 2 } }, { "A", "spec.Named", { x = 1 } },
         { "B", "spec.Named", { x = 2 } } }
@@ -122,7 +122,7 @@ dialect.each(function(database)
       assert.same({}, rig:undelivered())
     end)
 
-    it("says in status that an event of a newer revision holds a consumer with keys, and not its function", function()
+    it("makes status blame a newer revision, not the key function, for a blocked consumer", function()
       start(([[return { moontide.event_type "spec.Named" { revision = 1 }, moontide.projection "keyed" {
         key = moontide.by "x", on = { ["spec.Named"] = function() end } } }]]), { retry = { attempts = 1 } })
       rig:append_all { { "A", "spec.Named", { x = "1" }, { revision = 2 } }, { "B", "spec.Named", { x = "2" } } }
@@ -169,7 +169,7 @@ dialect.each(function(database)
       assert.same(before, seen())
     end)
 
-    it("fails a message of which a step makes no payload, and says what it made", function()
+    it("fails a message whose step returns an invalid payload, and describes the value", function()
       for result, shown in pairs { ["payload.n == 1"] = "true (a boolean)", ["print"] = "a function",
         ["moontide.delete"] = "a userdata", ["moontide.reject 'no'"] = "a table",
         ["coroutine.create(print)"] = "a thread" } do
@@ -193,7 +193,7 @@ dialect.each(function(database)
     end)
 
     describe("that is split", function()
-      it("is handed over part by part, which share position and are numbered", function()
+      it("is passed on in numbered parts that share a position", function()
         start(SPLITTING)
         rig:append("A", "spec.Changed", { name = "x", places = { "here", "there", "here" } }, { revision = 0 })
         rig:run()
@@ -201,7 +201,7 @@ dialect.each(function(database)
         assert.same({ here = { parts = { 2, 4 } }, there = { parts = { 3 } } }, rig.host:read "places")
       end)
 
-      it("leaves consumers alone that no part is for", function()
+      it("is skipped by consumers that handle none of its parts", function()
         start(SPLITTING)
         rig:append_all { { "A", "spec.Changed", { places = { "here" } }, { revision = 0 } },
           { "B", "spec.Changed", { whatever = true } }, { "C", "spec.Changed", {}, { revision = 0 } } }
@@ -212,7 +212,7 @@ dialect.each(function(database)
         assert.equal(3, (rig:checkpoints "names"))
       end)
 
-      it("waits with a part of a newer revision than the script knows, like an event that is stored so", function()
+      it("waits when a part has an unknown newer revision, like a stored event", function()
         local function splitting(moved)
           return ([[return {
             moontide.event_type "spec.Moved" { %s },
@@ -235,7 +235,7 @@ dialect.each(function(database)
           rig:run()
         end
         assert.same({ "1 A FAILED" }, rig:waiting "whole")
-        assert.equal(kit.partitions, #rig:undelivered "places") -- whose key could not be asked for
+        assert.equal(kit.partitions, #rig:undelivered "places") -- its key function could not be called
         for _, row in ipairs(rig:undelivered()) do
           assert.equal("FAILED", row.status)
           assert.equal(0, row.failures)
@@ -251,7 +251,7 @@ dialect.each(function(database)
         assert.same({}, rig:undelivered())
       end)
 
-      it("fails as one for a key", function()
+      it("fails as a whole for a key", function()
         start(SPLITTING, { retry = { attempts = 1 }, on_error = "dead_letter" })
         rig:append("A", "spec.Changed", { places = { "nowhere", "here", "nowhere" } }, { revision = 0 })
         rig:run()
@@ -274,7 +274,7 @@ dialect.each(function(database)
         return problem
       end
 
-      it("takes a payload of its shape, and others as they are", function()
+      it("accepts a matching payload, and leaves other types unchecked", function()
         start(FIELDS)
         rig:append("A", "spec.Placed", { items = { { sku = "a", price = "1.50" } }, colours = { "red" }, note = "n" })
         rig:append("A", "spec.Placed", { anything = 1 }, { revision = 0 })
@@ -282,7 +282,7 @@ dialect.each(function(database)
         assert.equal(3, rig:value "SELECT count(*) AS value FROM EVENT_STORE")
       end)
 
-      it("names the path of what is wrong", function()
+      it("names the path of an invalid value", function()
         start(FIELDS)
         local array = require("moontide").array
         local function placed(price)
@@ -304,7 +304,7 @@ dialect.each(function(database)
         assert.matches("payload.at: expected an RFC 3339 time", refused(payload), 1, true)
       end)
 
-      it("takes times as fine as a nanosecond, keeps them as they are, and no finer ones", function()
+      it("keeps times of up to nanosecond precision unchanged, and refuses finer ones", function()
         start(FIELDS)
         local array = require("moontide").array
         local function at(time) return { items = array(), colours = array(), at = time } end
@@ -324,7 +324,7 @@ dialect.each(function(database)
         assert.equal(4, rig:value "SELECT count(*) AS value FROM EVENT_STORE")
       end)
 
-      it("takes no field for another one that a NUL cuts short, and tells sets of any values", function()
+      it("compares field names past a NUL, and finds duplicates in sets of any type", function()
         start([[return moontide.event_type "spec.Placed" { fields = { note = t.text { optional = true },
           places = t.set(t.record { x = t.integer() }), numbers = t.set(t.integer()) } }]])
         local array = require("moontide").array
@@ -348,15 +348,15 @@ dialect.each(function(database)
         assert.matches("payload.numbers[2] duplicates item 1;", problem, 1, true)
       end)
 
-      it("looks at a set of any size in the time that reading it takes", function()
-        start(FIELDS, { limits = { time = "20s" } }) -- a look at each pair would take far longer
+      it("checks a large set in linear time", function()
+        start(FIELDS, { limits = { time = "20s" } }) -- comparing all pairs would take far longer
         local colours = require("moontide").array()
         for i = 1, 200000 do colours[i] = "c" .. i end
         rig:append("A", "spec.Placed", { items = require("moontide").array(), colours = colours })
         assert.equal(1, rig:value "SELECT count(*) AS value FROM EVENT_STORE")
       end)
 
-      it("holds for `moontide append`, which names the line", function()
+      it("is also checked by `moontide append`, which names the line", function()
         start(FIELDS)
         local good = { aggregate_type = "spec.thing", type = "spec.Placed", payload = '{"items":[],"colours":[]}' }
         local bad = { aggregate_type = "spec.thing", type = "spec.Placed", payload = '{"items":[]}' }

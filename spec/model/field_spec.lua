@@ -1,4 +1,4 @@
--- Declared fields: every type, what is stored of it, and what is refused.
+-- Declared fields: how each type is stored, and which values it refuses.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -13,8 +13,7 @@ end
 local COMPARE = "SELECT CASE WHEN f = %s THEN 'same' ELSE 'another' END AS value FROM given%d WHERE read_model_id = ?"
 local REASON = "^state: handlers/spec.lua:%d+: field f: "
 
--- declaration · { value as JSON, value that is stored } ... · values that are
--- refused, as JSON
+-- declaration · { JSON value, stored value } ... · refused JSON values
 local CASES = {
   { "t.text()", { { [["x"]], "x" }, { [["é\n\"'"]], "é\n\"'" }, { [[""]], "" },
       { '"' .. ("é"):rep(255) .. '"', ("é"):rep(255) } },
@@ -44,8 +43,8 @@ local CASES = {
   { "t.bytes()", { { [["AAH/"]], "0001ff" }, { [[""]], "" } }, { [["A"]], [["!!!!"]], "1", [["AAH"]] } },
 }
 
--- The declarations of all types: one that must be there, one that gets nothing,
--- and one that may be missing. A database and a host for all of them.
+-- Three declarations per type: a required field, a required field that gets no
+-- value, and an optional field. All share one database and host.
 local function declarations()
   local parts = {}
   for i, case in ipairs(CASES) do
@@ -88,7 +87,7 @@ dialect.each(function(database)
 
     teardown(function() rig:close() end)
 
-    -- The keys of undelivered messages, and that each failed by this rule.
+    -- Returns the keys of the undelivered messages, and asserts that each failed for `reason`.
     local function refused(consumer, reason)
       local keys = {}
       for i, row in ipairs(rig:undelivered(consumer)) do
@@ -132,7 +131,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("that is an enum names its words when it meets something else", function()
+    it("that is an enum lists its values when it gets another", function()
       rig = kit.new { database = database, handlers = one 't.enum { "open", "closed" }' }
       rig.app:append {
         { type = "spec.Set", aggregate_id = "A", payload = '{"f":"shut"}' },
@@ -145,7 +144,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("is written again when it changes, and emptied when it goes", function()
+    it("is updated when it changes, and set to NULL when it is removed", function()
       rig = kit.new { database = database, handlers = one "t.text { optional = true }" }
       for _, value in ipairs { '"a"', '"b"', "null", '"c"' } do
         rig.app:append { { type = "spec.Set", payload = '{"f":' .. value .. "}" } }

@@ -5,7 +5,7 @@ local testing = require "moontide.testing"
 
 local function money(amount) return moontide.event("purse.Filled", { amount = amount }) end
 
--- Made in a spec: its functions run here.
+-- Declared in the spec, so its functions run in this Lua state.
 local here = moontide.aggregate "spec.purse" {
   initial = function() return { sum = 0 } end,
   commands = {
@@ -64,13 +64,13 @@ for _, where in ipairs { "in a file", "in a spec" } do
 
     after_each(function() app:close() end)
 
-    it("accepts what is so", function()
+    it("passes when the expectation holds", function()
       given(purse, { money(3), money(4) }):when("drain", { amount = 9 }):rejects("too much", { missing = 2 })
       given(purse, {}):when("fill", { amount = 5 }):emits(money(5)):leaves { sum = 5 }
         :when("drain", { amount = 5 }):accepts():emits_nothing()
     end)
 
-    it("says what is instead", function()
+    it("reports the actual outcome when it does not", function()
       local rejected = given(purse, {}):when("drain", { amount = 9 })
       assert.matches([['drain' rejects with "too much" {"missing":9}; expected it to accept]],
         problem(rejected.accepts, rejected), 1, true)
@@ -92,7 +92,7 @@ for _, where in ipairs { "in a file", "in a spec" } do
       assert.matches("has no command 'spil'", problem(check.when, check, "spil"), 1, true)
     end)
 
-    it("is what the assertions take", function()
+    it("works with the assertions", function()
       assert.rejected(given(purse, {}):when("drain", { amount = 9 }), "too much", { missing = 9 })
       assert.is_not.rejected(given(purse, {}):when("drain", { amount = 0 }))
       assert.emitted(given(purse, {}):when("fill", { amount = 5 }), "purse.Filled", { amount = 5 })
@@ -100,7 +100,7 @@ for _, where in ipairs { "in a file", "in a spec" } do
     end)
 
     if where == "in a file" then
-      it("reads what is given by the steps of its types, and checks what is emitted", function()
+      it("upcasts the given events, and checks the emitted ones", function()
         given(purse, { moontide.event("purse.Filled", { cents = 3 }, { revision = 0 }) })
           :when("fill", { amount = 1 }, { metadata = { by = "me" } }):leaves { sum = 4 }
           :emits(moontide.event("purse.Filled", { amount = 1 }, { revision = 1 }))

@@ -1,5 +1,5 @@
--- What one handler call cannot leave to the next, and what a projection gives
--- whenever and however it is run.
+-- Handler calls are isolated from each other, and a projection gives the same
+-- result whenever and however it runs.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -12,7 +12,7 @@ dialect.each(function(database)
       rig = nil
     end)
 
-    -- `first` runs for key A, `then_do` for key B; B's state is what is seen.
+    -- Runs `first` for key A and `then_do` for key B, and returns B's state.
     local function after(first, then_do, setup)
       rig = kit.new { database = database, handlers = ([[
         %s
@@ -35,7 +35,7 @@ dialect.each(function(database)
       "_G.leak = 1", "leak = 1", "string.format = nil", "table.insert = print", "math.random = nil",
       "moontide.delete = nil", "getmetatable('').__index = nil", "moontide.null.x = 1",
     } do
-      it("cannot change what all see: " .. name, function()
+      it("cannot change shared globals: " .. name, function()
         local state = after(name, [[
           state.fine = leak_or_nil == nil and ("%d"):format(7) == "7" and #table.concat { "a" } == 1
             and type(math.random()) == "number" and moontide.delete ~= nil]], "local leak_or_nil")
@@ -44,7 +44,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("can do nothing with a ctx that is not its own", function()
+    it("cannot use another declaration's ctx", function()
       rig = kit.new { database = database, handlers = [[
         local kept
         local function try(fn)
@@ -69,11 +69,11 @@ dialect.each(function(database)
       end
     end)
 
-    it("is what a ctx kept from an earlier one of its projection tells of", function()
+    it("is described by a ctx kept from an earlier call of its projection", function()
       assert.same({ key = "B" }, after("kept = ctx", "state.key = kept.key", "local kept"))
     end)
 
-    it("cannot keep its event's payload unread for a later one", function()
+    it("cannot leave its event's payload for a later call to read", function()
       local state = after("kept = event", [[
         local good, problem = pcall(function() return kept.payload end)
         state.good, state.problem = good, tostring(problem)]], "local kept")
@@ -113,14 +113,14 @@ dialect.each(function(database)
           end } }]] }
       rig:append("-", "spec.Put", { key = "k" })
       rig:run()
-      rig:reopen() -- or its next batch may be a smaller one, where the first took long
+      rig:reopen() -- otherwise a slow first batch could shrink the next one
       rig:append_all { { "-", "spec.Put", { key = "k" } }, { "-", "spec.Put", { key = "k", bad = true } },
         { "-", "spec.Put", { key = "k" } }, { "-", "spec.Put", { key = "other" } } }
       rig:run()
       assert.same({ k = { list = { 1, 2 } }, other = { list = { 5 } } }, rig.host:read "seen")
     end)
 
-    it("gets no state that another key's handler has in hand", function()
+    it("never gets the state of another key", function()
       rig = kit.new { database = database, handlers = [[
         local last
         return moontide.projection "seen" {
@@ -135,7 +135,7 @@ dialect.each(function(database)
       assert.same({ A = { list = { 1, 3 } }, B = { list = { 2 } } }, rig.host:read "seen")
     end)
 
-    it("has numbers by chance that hang on the message alone", function()
+    it("gets random numbers that depend only on the message", function()
       rig = kit.new { database = database, handlers = [[
         return moontide.projection "seen" { on = { ["spec.Put"] = function(state, event)
           if event.payload.burn then for _ = 1, 10 do math.random() end end
@@ -169,7 +169,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("has the event's time as its own", function()
+    it("gets the event's time as the current time", function()
       rig = kit.new { database = database, handlers = [[
         return moontide.projection "seen" { on = { ["spec.Put"] = function(state, event, ctx)
           state.now, state.at = ctx:now(), event.occurred_at
@@ -181,8 +181,9 @@ dialect.each(function(database)
     end)
   end)
 
-  -- Handlers that do whatever could differ: chance, time, order of pairs,
-  -- integers of 64 bits, bits, unpack with holes, text in loops.
+  -- Handlers that use everything that could vary: random numbers, time, the
+  -- order of pairs, 64-bit integers, bit operations, unpack with holes, and
+  -- strings built in loops.
   local MIXED = [[
     local bit = bit
     local function digest(s)
@@ -242,7 +243,7 @@ dialect.each(function(database)
       return list
     end
 
-    -- The whole of what is stored, message ids apart.
+    -- Everything that is stored, except message ids.
     local function result(settings)
       local options = { database = database, handlers = MIXED, files = { ["sql/sums.sql"] = SUMS } }
       for key, value in pairs(settings) do options[key] = value end
@@ -265,7 +266,7 @@ dialect.each(function(database)
       return all
     end
 
-    it("gives the same from scratch each time, in batches of any size, years later", function()
+    it("gives the same result from scratch, with any batch size and at any time", function()
       local first = result { batch = 500 }
       assert.same(first, result { batch = 500, clock_offset = "90000h" })
       assert.same(first, result { batch = 7 })
@@ -288,7 +289,7 @@ dialect.each(function(database)
       assert.is_true(#first > 5)
       for epoch = 1, 2 do
         assert.equal(epoch, rig.host:rebuild("mixed").epoch)
-        rig:query "UPDATE mixed SET state = '{}'" -- nothing of before may do
+        rig:query "UPDATE mixed SET state = '{}'" -- no earlier row may be reused
         assert.same(first, states())
       end
     end)

@@ -3,7 +3,7 @@ local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
--- `key` is Lua text: what the key function does with the event.
+-- `key` is the Lua body of the key function.
 local function keyed(key)
   return ([[
     return moontide.projection "keyed" {
@@ -74,7 +74,7 @@ dialect.each(function(database)
       assert.same({ ["7"] = "1 2", ["9007199254740993"] = "3" }, seen())
     end)
 
-    it("decides the partition by its key and not by the message's", function()
+    it("determines the partition by its own key, not the message's", function()
       start("return event.payload.to", { batch = 2 })
       local hash = { ["café-42"] = 6, ["order-1"] = 1, ["Ünïcode"] = 3, ["日本-7"] = 5 }
       rig:script [[
@@ -88,7 +88,7 @@ dialect.each(function(database)
       end
     end)
 
-    -- What is no key: documented values mean "none", all else is an error.
+    -- Values that are not keys: the documented ones mean "none", and all others are errors.
     for _, case in ipairs {
       { "false", "false", "boolean" },
       { "an empty object", "moontide.object()", "table" },
@@ -129,7 +129,7 @@ dialect.each(function(database)
         seen())
     end)
 
-    it("that raises holds everything after its message, also on later starts", function()
+    it("that raises blocks all later messages, even after a restart", function()
       start 'if event.payload.bad then error("no idea whose this is") end return event.payload.to'
       rig:append_all { { "A", "spec.Set", { to = "x" } }, { "A", "spec.Set", { bad = true } },
         { "B", "spec.Set", { to = "y" } } }
@@ -148,7 +148,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("that is mended lets the message and all after it pass, in order", function()
+    it("that is fixed lets the message and all later ones through, in order", function()
       start('if event.payload.bad then error("no") end return event.payload.to', { batch = 2 })
       rig:append_all { { "A", "spec.Set", { to = "x" } }, { "A", "spec.Set", { bad = true, to = "x" } },
         { "B", "spec.Set", { to = "x" } }, { "B", "spec.Set", { to = "y" } } }
@@ -163,8 +163,8 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "keyed")
     end)
 
-    it("that is mended to several keys applies each once, whatever fails", function()
-      -- all keys in one partition, so that one row stands for them
+    it("that is fixed to give several keys applies each once, even if some fail", function()
+      -- all keys are in one partition, so one row covers them
       rig = kit.new { database = database, partitions = 1, handlers = keyed 'error("no")' }
       rig:append_all { { "A", "spec.Set", { keys = { "x", "y", "z" } } }, { "A", "spec.Set", { keys = { "x", "y" } } } }
       rig:run()

@@ -1,5 +1,5 @@
--- A read model that is being built was never analyzed: what a batch reads must
--- depend on the batch, and not on what is there already.
+-- The table of a new read model has no statistics yet. The rows that a batch
+-- reads must depend on the batch, not on the size of the table.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -14,7 +14,7 @@ local HANDLERS = [[
     ["spec.Gone"] = function() return moontide.delete end } }]]
 
 dialect.each(function(database)
-  if database.name ~= "postgres" then return end -- whose plans are kept
+  if database.name ~= "postgres" then return end -- it caches plans
 
   it("a burst of keys replaces the lookup plan that was made for a small table", function()
     local rig = kit.start(database, HANDLERS, { batch = 500 })
@@ -35,7 +35,7 @@ dialect.each(function(database)
     assert.are_not.equal(before, prepared_at())
   end)
 
-  describe("a batch on tables that nobody has analyzed", function()
+  describe("a batch on tables without statistics", function()
     local app
 
     after_each(function() app:close() end)
@@ -46,14 +46,14 @@ dialect.each(function(database)
       app:append(events)
     end
 
-    -- A session's figures are there when it has ended.
+    -- A session's statistics appear only after it has ended.
     local function rows_read(name)
       local row = app.db:query(([[SELECT seq_tup_read + idx_tup_fetch AS n, n_tup_del AS gone
         FROM pg_stat_user_tables WHERE relname = '%s' AND schemaname = current_schema()]]):format(name))[1]
       return tonumber(row[1] or row.n), tonumber(row[2] or row.gone)
     end
 
-    it("reads the epochs of read models that go, and no others", function()
+    it("reads only the epochs of the deleted read models", function()
       app = application.new { database = database, config = "partitions = 12",
         handlers = { ["spec.lua"] = HANDLERS } }
       app:ok("run", "--until-idle")

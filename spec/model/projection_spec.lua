@@ -1,4 +1,4 @@
--- Keyed projections: what handlers do to states, and what is stored of it.
+-- Keyed projections: how handlers change states, and what is stored.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -77,7 +77,7 @@ dialect.each(function(database)
       assert.same({ seen = true }, rig.host:read("counters", "A"))
     end)
 
-    it("goes on from the stored state after a restart", function()
+    it("continues from the stored state after a restart", function()
       start()
       rig:append("A", "spec.Added", { by = 2 })
       rig:run()
@@ -123,7 +123,7 @@ dialect.each(function(database)
       assert.same({ "counters A 0" }, epochs())
     end)
 
-    it("starts anew from `initial` after a delete, in one batch", function()
+    it("restarts from `initial` after a delete, in one batch", function()
       start()
       rig:append_all {
         { "A", "spec.Added", { by = 7 } }, { "A", "spec.Removed" }, { "A", "spec.Added", { by = 1 } },
@@ -133,7 +133,7 @@ dialect.each(function(database)
       assert.same({ "counters A 0" }, epochs())
     end)
 
-    it("starts anew from `initial` after a delete, over batches", function()
+    it("restarts from `initial` after a delete, across batches", function()
       start(COUNTER, { batch = 1 })
       rig:append_all {
         { "A", "spec.Added", { by = 7 } }, { "A", "spec.Removed" }, { "A", "spec.Added", { by = 1 } },
@@ -153,7 +153,7 @@ dialect.each(function(database)
       assert.same({ "counters A 0" }, epochs())
     end)
 
-    it("writes nothing for a read model that comes and goes in one batch", function()
+    it("writes nothing for a read model that is created and deleted in one batch", function()
       start()
       rig:append_all { { "A", "spec.Added", { by = 7 } }, { "A", "spec.Removed" } }
       rig:run()
@@ -161,7 +161,7 @@ dialect.each(function(database)
       assert.same({}, epochs())
     end)
 
-    it("deletes what is not there without a fault", function()
+    it("deletes a missing read model without an error", function()
       start()
       rig:append("A", "spec.Removed")
       local _, failed = rig:run()
@@ -182,14 +182,14 @@ dialect.each(function(database)
       rig:run()
       local first = message_id "A"
       rig:append_all(list)
-      rig:reopen() -- or its next batch may be a smaller one, where the first took long
+      rig:reopen() -- otherwise a slow first batch could shrink the next one
       rig:run()
       assert.same({ { state = '{"of":"A","total":210}' }, { state = '{"of":"A","total":420}' } },
         rig:query "SELECT state FROM written")
       assert.not_equal(first, message_id "A")
     end)
 
-    it("gives a read model a new message id with every batch that changed it, and no other", function()
+    it("gives a read model a new message id only when a batch changes it", function()
       start()
       rig:append("A", "spec.Added", { by = 1 })
       rig:append("B", "spec.Added", { by = 1 })
@@ -218,7 +218,7 @@ dialect.each(function(database)
             end } }]]):format(database.intrusion, database.intrusion))
         rig:append_all { { "A", "spec.Put" }, { "B", "spec.Put" } }
         rig:run()
-        rig:reopen() -- one that was slow would write each of them by itself
+        rig:reopen() -- after a slow batch, each message would be written separately
         rig:intrude { on = "counters", key = "A",
           body = ("UPDATE counters SET message_id = %s WHERE read_model_id = 'B'"):format(database.fresh_id) }
         rig:append_all { { "A", case[2] }, { "B", case[2] } }
@@ -226,7 +226,7 @@ dialect.each(function(database)
         assert.equal(1, rig.host:read("counters", "A").total)
         assert.equal(1, rig.host:read("counters", "B").total)
         assert.equal(2, (rig:checkpoints "counters"))
-        assert.same({}, rig:undelivered()) -- it is no fault of the messages
+        assert.same({}, rig:undelivered()) -- the messages are not at fault
         rig:end_intrusion()
         rig:run()
         local b = rig.host:read("counters", "B")
@@ -234,7 +234,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("fails the message whose state is too large, alone, and tells size and limit", function()
+    it("fails only the message whose state is too large, and reports size and limit", function()
       local handlers = [[
         return moontide.projection "texts" { on = { ["spec.Set"] = function(state, event)
           state.text = ("x"):rep(event.payload.n)
@@ -309,7 +309,7 @@ dialect.each(function(database)
       return list
     end
 
-    it("fail the message that would repeat a value, and no other of its page", function()
+    it("fail only the message that would duplicate a value", function()
       start()
       rig:append_all {
         { "A", "spec.Set", { iban = "X" } }, { "B", "spec.Set", { iban = "Y" } },
@@ -325,7 +325,7 @@ dialect.each(function(database)
       assert.matches("iban", reason, 1, true)
     end)
 
-    it("let the waiting messages in once the value is free", function()
+    it("let the waiting messages through once the value is free", function()
       start()
       rig:append_all { { "A", "spec.Set", { iban = "X" } }, { "B", "spec.Set", { iban = "X" } } }
       rig:run()
@@ -342,7 +342,7 @@ dialect.each(function(database)
       assert.same({}, rig:waiting())
     end)
 
-    it("may change hands between two keys within one batch", function()
+    it("may move from one key to another within one batch", function()
       start()
       rig:append_all { { "B", "spec.Set", { iban = "Y" } }, { "A", "spec.Set", { iban = "X" } } }
       rig:run()

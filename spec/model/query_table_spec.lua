@@ -1,4 +1,4 @@
--- Query tables: made from the declaration, and checked when they are there.
+-- Query tables are created from the declaration, and checked if they exist.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -10,8 +10,8 @@ return moontide.projection "account-summary" {
   end } }
 ]]
 
--- The table of these handlers as somebody else makes it; `change` gets its
--- columns by name and its indexes, and alters or removes what it wants.
+-- The DDL of these handlers' table as another tool would create it. `change`
+-- may alter or remove its columns (by name) and indexes.
 local function table_of(database, change)
   local columns = {
     read_model_id = { "read_model_id", "key", "NOT NULL PRIMARY KEY" },
@@ -38,8 +38,7 @@ dialect.each(function(database)
       rig = nil
     end)
 
-    -- A database whose table was made by somebody else, and what the host
-    -- says to it.
+    -- Creates the table by hand, starts the host, and returns its error.
     local function with_table(sql, settings)
       rig = kit.new { database = database, handlers = [[
         return moontide.projection "other" { on = { x = function() end } }]] }
@@ -68,7 +67,7 @@ dialect.each(function(database)
       end
     end
 
-    it("is made with its key, guard, state, fields and their indexes", function()
+    it("is created with its key, guard, state, fields and their indexes", function()
       rig = kit.new { database = database, handlers = HANDLERS }
       local wanted = {}
       for i, column in ipairs { { "read_model_id", "key" }, { "message_id", "uuid" }, { "state", "document" },
@@ -80,7 +79,7 @@ dialect.each(function(database)
         { name = "idx_account_summary_iban", is_unique = 1 } }, rig.app.db:indexes "account_summary")
     end)
 
-    it("that fits is taken as it is, more columns and other indexes included", function()
+    it("that matches is accepted, even with extra columns and other indexes", function()
       assert.is_nil(with_table(table_of(database, function(columns, indexes)
         columns.more = { "more", "text", "DEFAULT 'kept'" }
         indexes[2] = { "mine", "more, iban" }
@@ -91,7 +90,7 @@ dialect.each(function(database)
         rig:query "SELECT iban, balance, more FROM account_summary")
     end)
 
-    -- A column of this kind instead, as the error names it.
+    -- Changes a column to this kind, and also returns the type's name in the error.
     local function column(name, kind)
       return function(columns) columns[name][2] = kind end, database:column_type(kind)
     end
@@ -100,7 +99,7 @@ dialect.each(function(database)
     local no_id, no_id_type = column("message_id", "integer")
     local no_text, no_text_type = column("iban", "bytes")
 
-    -- what is wrong · what is changed · what the error says · with a remedy
+    -- the defect · the change · the expected error · whether it has a remedy
     for _, case in ipairs {
       { "is something else", function(columns, indexes)
         columns.id = { "id", "key", "PRIMARY KEY" }
@@ -132,12 +131,12 @@ dialect.each(function(database)
         assert.matches('table "account_summary"', problem, 1, true)
         for _, words in ipairs(case[3]) do assert.matches(words, problem, 1, true) end
         if case[4] then remedy(problem) end
-        -- nothing was touched, nobody was registered
+        -- nothing was changed or registered
         assert.equal("0", rig.app.db:value "SELECT count(*) FROM CONSUMERS WHERE consumer_name = 'account-summary'")
       end)
     end
 
-    it("that is missing stops the start when schema.create is off, with the statement that makes it", function()
+    it("that is missing stops the start when schema.create is off, and its DDL is shown", function()
       local problem = with_table("SELECT 1", { schema = { create = false } })
       assert.matches('table "account_summary" is missing', problem, 1, true)
       local statement = problem:match "CREATE TABLE.*"
@@ -188,7 +187,7 @@ dialect.each(function(database)
           on = { x = function() end } }]]):format(("n"):rep(57)) }
     end)
 
-    it("is refused a decimal that it cannot hold exactly", function()
+    it("refuses a decimal that it cannot hold exactly", function()
       local good, problem = pcall(kit.new, { database = database, handlers = ([[
         return moontide.projection "mine" { fields = { d = t.decimal(%d, 2) }, on = { x = function() end } }]])
           :format(database.decimal_digits + 1) })

@@ -1,5 +1,6 @@
--- Steps that sagas under way need and that are not declared any more: their
--- answers are of no wanted type, so nothing may be applied until they are.
+-- Steps that active sagas need but that are no longer declared. Their replies
+-- match no wanted type, so nothing may be applied until the steps are declared
+-- again.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -13,7 +14,7 @@ end
 
 local PAYMENT, SHIPMENT = step "payment", step "shipment"
 
--- With these steps, or with none and a handler; and another consumer.
+-- A saga with these steps, or with only a handler, and a second consumer.
 local function order(...)
   return ([[
   return { moontide.publisher "out" { to = "stdout:" },
@@ -68,19 +69,19 @@ dialect.each(function(database)
 
     local SENT = [[step 'payment' of saga 'X-1' is SENT, but it is no longer declared; restore it until the]]
 
-    it("is refused by a reload, which says whose", function()
+    it("is refused by a reload, which names the saga", function()
       tell("X-1", "order.Placed")
       reload_fails("saga 'order' would stall: " .. SENT, order(SHIPMENT))
       reload_fails("saga 'order' would stall: " .. SENT, order())
       tell("X-1", "payment.Done")
       assert.same({ "payment SUCCEEDED", "shipment SENT" }, steps "X-1")
-      -- it may have to be undone
+      -- it may need compensation
       reload_fails([[step 'payment' of saga 'X-1' is SUCCEEDED]], order(SHIPMENT))
       tell("X-1", "shipment.Done")
       rig.host:reload()
     end)
 
-    it("stands still with the next start, passes nothing, and goes on when it is declared again", function()
+    it("stalls at the next start, skips nothing, and continues when the step is declared again", function()
       tell("X-1", "order.Placed")
       assert.equal("", problems())
       rig:script(order(SHIPMENT))
@@ -100,7 +101,7 @@ dialect.each(function(database)
       assert.equal("", problems())
     end)
 
-    it("stands still after a reload that was told to go on", function()
+    it("stalls after a reload with accept", function()
       tell("X-1", "order.Placed")
       rig:script(order(SHIPMENT))
       rig.host:reload { accept = true }
@@ -112,7 +113,7 @@ dialect.each(function(database)
       assert.same({ "payment SUCCEEDED", "shipment SENT" }, steps "X-1")
     end)
 
-    it("needs its compensation while that awaits its confirmation", function()
+    it("needs its compensation declared while that is unconfirmed", function()
       tell("X-1", "order.Placed")
       tell("X-1", "payment.Done")
       tell("X-1", "shipment.Declined")
@@ -123,13 +124,13 @@ dialect.each(function(database)
       append("X-1", "payment.Undone")
       rig.host:advance "1h"
       run_fails(BACK)
-      rig:script(order(PAYMENT)) -- nobody needs the other one any more
+      rig:script(order(PAYMENT)) -- the other step is no longer needed
       rig.host:reload()
       rig:run()
       assert.same({ "payment COMPENSATED", "shipment FAILED" }, steps "X-1")
     end)
 
-    it("stands still by the rule when another host has sent it meanwhile", function()
+    it("also stalls when another host has sent the step meanwhile", function()
       tell("X-2", "order.Placed")
       rig:script(order(step("payment"):gsub('"payment"', '"other"', 1), SHIPMENT))
       rig:query "UPDATE SAGA_STEPS SET step_name = 'other'"

@@ -1,5 +1,4 @@
--- Sagas under way whose steps another script declares in another order, or
--- with others before and behind them.
+-- Active sagas whose steps a later script reorders, or surrounds with new steps.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -24,7 +23,7 @@ local function order(...)
 end
 
 dialect.each(function(database)
-  describe("a saga under way whose steps are declared otherwise", function()
+  describe("an active saga whose declared steps change", function()
     local rig
 
     local function start(...) rig = kit.start(database, order(...)) end
@@ -59,7 +58,7 @@ dialect.each(function(database)
       return list
     end
 
-    it("sends none a second time when they change places", function()
+    it("sends no command twice when the steps are reordered", function()
       start("payment", "stock")
       tell("order.Placed", "payment.Authorized")
       declare("stock", "payment", "fraud")
@@ -70,7 +69,7 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "order.Completed")
     end)
 
-    it("undoes what was done when they change places", function()
+    it("compensates the completed steps when they are reordered", function()
       start("payment", "stock")
       tell("order.Placed", "payment.Authorized")
       declare("stock", "payment")
@@ -79,7 +78,7 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "order.Cancelled")
     end)
 
-    it("goes on with new ones behind what it has reached, not with those before", function()
+    it("runs new steps after its current one, but not those before it", function()
       start "payment"
       tell "order.Placed"
       declare("stock", "payment", "fraud")
@@ -88,7 +87,7 @@ dialect.each(function(database)
       assert.equal(1, #rig.host:emitted "order.Cancelled")
     end)
 
-    it("takes a late success once, though the steps before it are declared no more", function()
+    it("handles a late success once, although the earlier steps are no longer declared", function()
       start("payment", "stock")
       tell("order.Placed", "payment.Authorized")
       rig.host:advance "5m"

@@ -1,6 +1,6 @@
--- Two writers of one saga. Its partition has one holder at a time, so there is
--- no such thing unless a lease was lost; then the constraint and the version of
--- its row are what keeps one from overwriting the other.
+-- Two writers of one saga, which happens only after a lost lease because a
+-- partition has one owner. The unique constraint and the row's version then
+-- keep one from overwriting the other.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -13,7 +13,7 @@ return moontide.saga "order" { id = moontide.by "order", starts = { "thing.Place
   on = { ["thing.Placed"] = function(saga, event) table.insert(saga.state.seen, event.payload.n) end } }
 ]]
 
--- Whether a session waits for a lock of another one; a file has one writer.
+-- Counts the sessions that wait for a lock. SQLite has only one writer.
 local WAITING = {
   postgres = "SELECT count(*) FROM pg_locks WHERE NOT granted",
   mysql = "SELECT count(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
@@ -22,12 +22,12 @@ local WAITING = {
 local OTHER = "0190f3a2-0000-7000-8000-000000000001"
 
 dialect.each(function(database)
-  describe("a saga that another process writes, too,", function()
+  describe("a saga with a concurrent writer", function()
     local app
 
     before_each(function()
       app = application.new { database = database, handlers = { ["order.lua"] = SAGA } }
-      app:ok("run", "--until-idle") -- makes the tables
+      app:ok("run", "--until-idle") -- creates the tables
     end)
 
     after_each(function() app:close() end)
@@ -36,8 +36,7 @@ dialect.each(function(database)
       app:append { { aggregate_id = "x", type = "thing.Placed", payload = ('{"order":"A","n":%d}'):format(n) } }
     end
 
-    -- Lets the other session's statement stand uncommitted until the host waits
-    -- for it, and commits it then.
+    -- Runs the statement in another session, and commits it once the host is waiting for it.
     local function race(statement)
       local begin = database.name == "sqlite" and "BEGIN IMMEDIATE" or "BEGIN"
       local held = app.db:hold(("%s; %s;"):format(begin, statement))
@@ -57,7 +56,7 @@ dialect.each(function(database)
       return id, json.decode(app.db:value "SELECT state_json FROM SAGA_INSTANCES").seen
     end
 
-    it("is begun once, and the page runs again on what the other has begun", function()
+    it("is started once, and the page is repeated on the other writer's instance", function()
       place(1)
       race(([[INSERT INTO SAGA_INSTANCES (id, saga_type, saga_id, state_json, version)
         VALUES ('%s', 'order', 'A', '{"seen":["other"]}', 7)]]):format(OTHER))
@@ -68,7 +67,7 @@ dialect.each(function(database)
       assert.equal("0", tostring(app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES"))
     end)
 
-    it("is not overwritten: the page runs again on what the other has written", function()
+    it("is not overwritten, and the page is repeated on the other writer's state", function()
       place(1)
       app:ok("run", "--until-idle")
       place(2)
@@ -78,7 +77,7 @@ dialect.each(function(database)
       assert.equal("0", tostring(app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES"))
     end)
 
-    it("that was deleted and begun anew meanwhile is another one, which keeps what it has", function()
+    it("that was deleted and restarted meanwhile is a new instance and keeps its state", function()
       place(1)
       app:ok("run", "--until-idle")
       place(2)

@@ -1,10 +1,10 @@
--- Process managers: a saga per id, whose state, effects and checkpoint are one
--- transaction.
+-- Process managers: one saga per id, whose state, effects and checkpoint commit
+-- in one transaction.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
 
--- An order: begun by Placed, worked on by Paid, ended by Shipped.
+-- An order: Placed starts it, Paid advances it, and Shipped ends it.
 local ORDER = [[
   return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" }, %s
     initial = function(id) return { id = id, steps = moontide.array() } end,
@@ -73,7 +73,7 @@ dialect.each(function(database)
       rig:run()
       local first = sagas().A
       rig:append_all { order("A", "spec.Paid"), order("A", "spec.Paid") }
-      rig:reopen() -- or its next page may be a smaller one, where the first took long
+      rig:reopen() -- otherwise a slow first page could shrink the next one
       rig:run()
       local second = sagas().A
       assert.same({ "placed", "paid", "paid", "paid", "paid" }, second.state.steps)
@@ -81,7 +81,7 @@ dialect.each(function(database)
       assert.equal(first.version + 1, second.version)
     end)
 
-    it("begins at a random version, as another instance each time", function()
+    it("starts each instance with a new id and a random version", function()
       start(ORDER:format "")
       rig:append("A", "spec.Placed", { order = "A" })
       rig:run()
@@ -94,7 +94,7 @@ dialect.each(function(database)
       assert.are_not.equal(first.version, second.version)
     end)
 
-    it("does nothing twice, also when an answer is lost or the host starts anew", function()
+    it("does nothing twice, even after a lost acknowledgement or a restart", function()
       start(ORDER:format "")
       rig:append_all { order("A", "spec.Placed"), order("A", "spec.Paid") }
       rig:redeliver()
@@ -105,7 +105,7 @@ dialect.each(function(database)
       assert.same({ "A placed", "A paid", "A paid" }, emitted())
     end)
 
-    it("applies a type that begins one to a live one by its handler", function()
+    it("passes a starting event for an active saga to its handler", function()
       start(ORDER:format "")
       rig:append_all { order("A", "spec.Placed"), order("A", "spec.Placed") }
       rig:run()
@@ -114,7 +114,7 @@ dialect.each(function(database)
       assert.same({ "placed", "placed", "placed" }, sagas().A.state.steps)
     end)
 
-    it("that is complete takes no event any more, in the same page and later", function()
+    it("that is complete ignores further events, in the same page and later", function()
       start(ORDER:format "")
       rig:append_all { order("A", "spec.Placed"), order("A", "spec.Shipped"), order("A", "spec.Paid"),
         order("A", "spec.Placed") }
@@ -129,8 +129,8 @@ dialect.each(function(database)
       assert.same({ "A placed" }, emitted())
     end)
 
-    describe("for an event that begins none and finds none", function()
-      it("does nothing, unless it says otherwise", function()
+    describe("for an event that neither starts nor finds one", function()
+      it("does nothing by default", function()
         start(ORDER:format "")
         rig:append_all { order("A", "spec.Paid"), order("A", "spec.Shipped") }
         rig:run()
@@ -139,7 +139,7 @@ dialect.each(function(database)
         assert.same({}, rig:undelivered "order")
       end)
 
-      it("has it lie dead at once, whatever the policy for failures is", function()
+      it("makes it a dead letter at once, whatever the failure policy", function()
         start(ORDER:format 'unknown = "dead_letter", on_error = "halt",')
         rig:append_all { order("A", "spec.Paid"), order("B", "spec.Placed") }
         rig:run()
@@ -151,7 +151,7 @@ dialect.each(function(database)
         assert.same({ "B placed" }, emitted())
       end)
 
-      it("counts it as a failed attempt, which may meet its saga yet", function()
+      it("counts a failed attempt, so that a retry may find the saga", function()
         start(ORDER:format 'unknown = "error", retry = { attempts = 3, delay = "1s" },')
         rig:append("A", "spec.Paid", { order = "A" })
         rig:append("A", "spec.Placed", { order = "A" })
@@ -162,7 +162,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("leaves nothing of an event that fails, and goes on from what was before", function()
+    it("keeps nothing of a failed event, and continues from the previous state", function()
       start(ORDER:format 'retry = { attempts = 1 }, on_error = "dead_letter",')
       rig:append_all { order("A", "spec.Placed"), order("A", "spec.Paid"), order("A", "spec.Paid", { fails = true }),
         order("A", "spec.Paid"), order("B", "spec.Placed") }
@@ -172,7 +172,7 @@ dialect.each(function(database)
       assert.equal(3, rig:undelivered("order")[1].position)
     end)
 
-    it("has no deadline of an event that failed, and keeps the one from before", function()
+    it("drops a deadline set by a failed event, and keeps the earlier one", function()
       start([[return {
         moontide.event_type "spec.Seen" { fields = { n = t.integer() } },
         moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
@@ -193,7 +193,7 @@ dialect.each(function(database)
       assert.is_false(sagas().A.completed)
     end)
 
-    it("asks for nothing inside a ctx:try that failed", function()
+    it("drops the requests made inside a failed ctx:try", function()
       start [[
         return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
           deadlines = { pay = function() end, ship = function() end, call = function() end },
@@ -224,7 +224,7 @@ dialect.each(function(database)
       assert.same({}, rig:undelivered())
     end)
 
-    it("that fails with its first event does not come to be", function()
+    it("whose first event fails is not created", function()
       start((ORDER:gsub('"spec.Placed" },', '"spec.Paid" },')):format
         'retry = { attempts = 1 }, on_error = "dead_letter",')
       rig:append_all { order("A", "spec.Paid", { fails = true }), order("B", "spec.Paid") }
@@ -233,7 +233,7 @@ dialect.each(function(database)
       assert.same({ "paid" }, sagas().B.state.steps)
     end)
 
-    it("holds back the later events of its id while one is tried again", function()
+    it("holds back the later events of its id while one is retried", function()
       start([[
         return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
           retry = { attempts = 3, delay = "1s" },
@@ -253,7 +253,7 @@ dialect.each(function(database)
       assert.equal("12", sagas().A.state.seen)
     end)
 
-    it("undoes what a failed event wrote by SQL, also what ran at once", function()
+    it("undoes the SQL of a failed event, including immediate statements", function()
       start([[
         return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
           retry = { attempts = 1 }, on_error = "dead_letter",
@@ -272,7 +272,7 @@ dialect.each(function(database)
       assert.equal(1, sagas().A.state.count)
     end)
 
-    it("fails at what is wrong with an emitted event, and keeps its state", function()
+    it("fails on an invalid emitted event, and keeps its state", function()
       start([[return {
         moontide.event_type "spec.Seen" { fields = { n = t.integer() } },
         moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
@@ -305,7 +305,7 @@ dialect.each(function(database)
       assert.equal(moontide.json.encode(payload), stored)
     end)
 
-    it("refuses a state that is too large, is no table or is no JSON, by the line of the handler", function()
+    it("refuses a state that is too large, not a table or not JSON, and names the handler's line", function()
       start([[
         return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
           retry = { attempts = 1 }, on_error = "dead_letter",
@@ -330,7 +330,7 @@ dialect.each(function(database)
       assert.same({ value = "good" }, sagas().A.state)
     end)
 
-    it("is refused what a saga does not have, and its use outside of its handler", function()
+    it("refuses unknown members, and any use outside its handler", function()
       start([[
         local kept
         return moontide.saga "order" { id = moontide.by "order", starts = { "spec.Placed" },
@@ -399,7 +399,7 @@ dialect.each(function(database)
         ["by-both C"] = 1 }, found)
     end)
 
-    it("passes over an event without an id, and fails at one that is none", function()
+    it("skips an event without an id, and fails one with an invalid id", function()
       start([[
         return moontide.saga "order" { id = function(event) return event.payload.id end, starts = { "spec.Placed" },
           retry = { attempts = 1 }, on_error = "dead_letter",
@@ -454,7 +454,7 @@ dialect.each(function(database)
       assert.equal(1, #rig:undelivered "order")
     end)
 
-    it("goes on after a changed script as it stood", function()
+    it("continues from its stored state after a script change", function()
       start(ORDER:format "")
       rig:append("A", "spec.Placed", { order = "A" })
       rig:run()
@@ -467,7 +467,7 @@ dialect.each(function(database)
 
     for words, declared in pairs { ["and no event types"] = "", ["and event types"] =
       'moontide.event_type "spec.Other" { fields = {} },' } do
-      it("has an event fail that waits for a handler of before, with a script without it " .. words, function()
+      it("fails a waiting event whose handler the new script lacks, " .. words, function()
         local text = "return { " .. declared .. ORDER:format('retry = { attempts = 2, delay = "1s" },'
           .. ' on_error = "dead_letter",'):gsub("return", "", 1) .. " }"
         start(text)
@@ -507,7 +507,7 @@ dialect.each(function(database)
       assert.equal(id, stream[1].metadata.causation_id)
     end)
 
-    it("is run to the end of what the commands of its deadlines lead to", function()
+    it("runs until the effects of its deadlines' commands are applied too", function()
       start([[return {
         moontide.projection "sums" { on = { ["purse.Filled"] = function(state) state.n = (state.n or 0) + 1 end } },
         moontide.aggregate "spec.purse" { apply = { ["purse.Filled"] = function() end },
@@ -524,7 +524,7 @@ dialect.each(function(database)
       assert.equal(1, rig.host:read("sums", "A").n)
     end)
 
-    it("begins at the beginning, or, if it says so, with what comes from now on", function()
+    it("starts at the beginning of the topic, or at its end if so declared", function()
       start [[return moontide.projection "other" { on = { ["spec.Placed"] = function() end } }]]
       rig:append("A", "spec.Placed", { order = "A" })
       rig:script(ORDER:format 'start = "now",' .. "")
@@ -534,7 +534,7 @@ dialect.each(function(database)
       assert.same({ "B placed" }, emitted())
     end)
 
-    it("is deleted some time after its end, with its deadlines and steps, and its id may begin anew", function()
+    it("is deleted with its deadlines and steps after sagas.keep, and its id can be reused", function()
       local text = ORDER:format "deadlines = { late = function() end },"
       start(text:gsub('table.insert%(saga.state.steps, "placed"%)', '%0 saga:deadline("late", "1d")'),
         { sagas = { keep = "2d" } })
@@ -543,7 +543,7 @@ dialect.each(function(database)
       local first = sagas().A
       assert.is_true(first.completed)
       assert.same({ { saga_id = "B" } }, rig:query "SELECT saga_id FROM SAGA_DEADLINES")
-      -- what an operator, or a script of before, has left
+      -- left by an operator or an earlier script
       rig:query([[INSERT INTO SAGA_STEPS (id, instance_id, saga_type, saga_id, step_no, step_name, state, command_id,
         sent_at, updated_at) SELECT id, id, 'order', 'A', 1, 'x', 'DONE', id, completed_at, completed_at
         FROM SAGA_INSTANCES WHERE completed_at IS NOT NULL]])
@@ -566,7 +566,7 @@ dialect.each(function(database)
       assert.are_not.equal(first.id, second.id)
     end)
 
-    it("stays while a step of it awaits an answer", function()
+    it("is kept while one of its steps awaits a reply", function()
       start(ORDER:format "", { sagas = { keep = "1m" } })
       rig:append_all { order("A", "spec.Placed"), order("A", "spec.Shipped") }
       rig:run()

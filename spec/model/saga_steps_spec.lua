@@ -1,5 +1,5 @@
--- Orchestrated sagas: the host sends the commands of the steps, takes the
--- answers, and undoes what was done when one fails.
+-- Orchestrated sagas: the host sends each step's command, handles the replies,
+-- and compensates the completed steps when one fails.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local process = require "spec.support.process"
@@ -43,7 +43,7 @@ dialect.each(function(database)
       rig = kit.start(database, handlers or ORDER, settings)
     end
 
-    -- Events of the saga O-1, applied.
+    -- Appends events for the saga O-1 and applies them.
     local function tell(...)
       for _, event_type in ipairs { ... } do
         local payload = { order = "O-1" }
@@ -59,7 +59,7 @@ dialect.each(function(database)
       rig:run()
     end
 
-    -- Types of what was staged, in order.
+    -- The types of the staged messages, in order.
     local function sent()
       local types = {}
       for i, message in ipairs(rig.host:published()) do types[i] = message.type end
@@ -94,7 +94,7 @@ dialect.each(function(database)
       return list
     end
 
-    -- A host looks now and then at what operators have made due.
+    -- A host polls only periodically for deadlines that an operator has made due.
     local function run_until(condition)
       process.wait_until(function()
         rig:run()
@@ -103,7 +103,7 @@ dialect.each(function(database)
     end
 
     for timeout, text in pairs { ["10m"] = "10 min", ["90s"] = "90 s", ["1500ms"] = "1500 ms" } do
-      it("says how long it has waited for an answer in vain: " .. text, function()
+      it("reports how long it waited for a missing reply: " .. text, function()
         start((ORDER:gsub('timeout = "10m"', ("timeout = %q"):format(timeout))))
         tell "order.Placed"
         rig.host:advance(timeout)
@@ -133,11 +133,11 @@ dialect.each(function(database)
       assert.is_not_nil(rig:query("SELECT completed_at FROM SAGA_INSTANCES")[1].completed_at)
     end)
 
-    it("undoes the steps that were done, newest first, each when the one before is confirmed", function()
+    it("compensates the completed steps in reverse order, each after the previous confirmation", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Reserved", "shipment.Rejected")
       assert.same({ "payment.Authorize", "stock.Reserve", "shipment.Request", "stock.Release" }, sent())
-      tell "payment.Voided" -- not its turn
+      tell "payment.Voided" -- out of turn
       assert.equal(4, #sent())
       tell "stock.Released"
       assert.equal("payment.Void", sent()[5])
@@ -149,7 +149,7 @@ dialect.each(function(database)
       assert.same({}, deadlines())
     end)
 
-    it("takes each answer once, whatever comes again", function()
+    it("ignores duplicate events and replies", function()
       start()
       tell("order.Placed", "order.Placed", "payment.Authorized", "payment.Authorized", "order.Placed")
       tell("payment.Declined", "stock.Unavailable", "stock.Unavailable", "payment.Authorized")
@@ -160,7 +160,7 @@ dialect.each(function(database)
       assert.same({ "payment 1 COMPENSATED", "stock 1 FAILED" }, steps())
     end)
 
-    it("undoes a step of which nothing was heard, for it may have been done", function()
+    it("compensates a step that timed out, because it may have succeeded", function()
       start()
       tell("order.Placed", "payment.Authorized")
       rig.host:advance "5m"
@@ -171,7 +171,7 @@ dialect.each(function(database)
       assert.same({ "Cancelled" }, ended())
     end)
 
-    it("undoes a late success in a round of its own, also after its end", function()
+    it("compensates a late success in a new round, even after the saga has ended", function()
       start()
       tell("order.Placed", "payment.Authorized")
       rig.host:advance "5m"
@@ -192,7 +192,7 @@ dialect.each(function(database)
       assert.same({ "Cancelled" }, ended())
     end)
 
-    it("sends the pivot's command again under its id, and never undoes it for silence", function()
+    it("resends the pivot's command under the same id after a timeout, and never compensates it", function()
       start(nil, { log = { level = "warn" } })
       tell("order.Placed", "payment.Authorized", "stock.Reserved")
       local id = message("shipment.Request").id
@@ -204,7 +204,7 @@ dialect.each(function(database)
       assert.equal(id, pending[1].event_id)
       assert.equal("shipment 1 OVERDUE", steps()[3])
       assert.matches("shipment.* of saga .*O%-1.* timed out", rig:log())
-      rig:query "DELETE FROM OUTBOX" -- what was published is not kept for ever
+      rig:query "DELETE FROM OUTBOX" -- published messages are eventually deleted
       rig.host:advance "1h"
       rig:run()
       assert.equal(id, message("shipment.Request").id)
@@ -230,7 +230,7 @@ dialect.each(function(database)
       assert.same({ "Cancelled" }, ended())
     end)
 
-    it("tells receivers what a command is of, and takes answers by its id", function()
+    it("adds the saga and step to a command's metadata, and matches replies by id", function()
       start()
       tell("order.Placed")
       local command = message "payment.Authorize"
@@ -238,7 +238,7 @@ dialect.each(function(database)
       assert.same({ saga_id = "O-1", saga_type = "order", step = "payment", kind = "command", round = 1 }, metadata)
       assert.equal("O-1", command.ordering_key)
       tell_of("payment.Authorized", { command_id = "018bcfe5-6804-7d58-9ebe-a5595a2782f2" })
-      for _, id in ipairs { "", "payment-1", 7, command.id:sub(2) } do -- of somebody who counts otherwise
+      for _, id in ipairs { "", "payment-1", 7, command.id:sub(2) } do -- replies with ids in other formats are ignored
         tell_of("payment.Authorized", { command_id = id })
       end
       assert.same({ "payment 1 SENT" }, steps())
@@ -246,7 +246,7 @@ dialect.each(function(database)
       assert.equal("stock.Reserve", sent()[2])
     end)
 
-    it("does nothing twice when an answer is lost or the host starts anew", function()
+    it("does nothing twice after a lost acknowledgement or a restart", function()
       start()
       for _, event_type in ipairs { "order.Placed", "payment.Authorized", "stock.Unavailable", "payment.Voided" } do
         rig:append("O-1", event_type, { order = "O-1", total = 1 })
@@ -258,7 +258,7 @@ dialect.each(function(database)
       assert.same({ "Cancelled" }, ended())
     end)
 
-    it("leaves nothing of a step whose message cannot be made, and goes on when it can", function()
+    it("keeps nothing of a step whose message function fails, and continues once it works", function()
       start((ORDER:gsub("message = function%(saga%) return", 'message = function(saga) error "no way" return')))
       tell("order.Placed", "payment.Authorized")
       tell "stock.Unavailable"
@@ -273,7 +273,7 @@ dialect.each(function(database)
         { sent()[1], sent()[2], sent()[#sent()] })
     end)
 
-    it("leaves nothing of a failed event in the page of those before it", function()
+    it("keeps nothing of a failed event that shares a page with earlier ones", function()
       start((ORDER:gsub("message = function%(saga%) return", 'message = function(saga) error "no way" return')))
       rig:append_all { { "O-1", "order.Placed", { order = "O-1", total = 1 } },
         { "O-1", "payment.Authorized", { order = "O-1" } }, { "O-1", "stock.Unavailable", { order = "O-1" } } }
@@ -315,7 +315,7 @@ dialect.each(function(database)
       assert.same({ "moontide:step" }, deadlines())
     end)
 
-    it("gets its deadline back by an operator's order when somebody has deleted the row", function()
+    it("gets its deadline back from an operator's order after the row was deleted", function()
       start()
       tell "order.Placed"
       rig:query "DELETE FROM SAGA_DEADLINES"
@@ -329,7 +329,7 @@ dialect.each(function(database)
       assert.same({ "moontide:step" }, deadlines())
     end)
 
-    it("goes on with its chain where silence leads it, and where an operator does", function()
+    it("keeps its correlation id after a timeout and after an operator's order", function()
       start()
       tell("order.Placed")
       local first = message("payment.Authorize")
@@ -358,7 +358,7 @@ dialect.each(function(database)
         rig:query("SELECT metadata_json AS metadata FROM SAGA_DEADLINES")[1].metadata)
     end)
 
-    it("sends again what its relay has given up, by itself and by an operator's word", function()
+    it("resends a parked message, automatically and on an operator's order", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Unavailable")
       local function park()
@@ -382,7 +382,7 @@ dialect.each(function(database)
       assert.same({ "payment.Void 0 nil" }, revived())
     end)
 
-    it("is deleted with its steps, and says what it leaves", function()
+    it("is deleted with its steps, and reports the remaining messages", function()
       start()
       tell("order.Placed", "payment.Authorized")
       rig:append("O-2", "order.Placed", { order = "O-2", total = 1 })
@@ -398,7 +398,7 @@ dialect.each(function(database)
       assert.same({ "payment 1 SENT", "payment 1 SENT" }, steps())
       tell("payment.Declined")
       assert.same({ "Cancelled" }, ended())
-      tell("payment.Authorized") -- it was, after all
+      tell("payment.Authorized") -- it succeeded after all
       assert.matches("is completed, its step 'payment' is COMPENSATING",
         rig.app:fails(3, "sagas", "delete", "order", "O-1"))
       tell("payment.Voided")
@@ -406,7 +406,7 @@ dialect.each(function(database)
       assert.same({ "completed", 0, 2 }, { gone.state, gone.deadlines, gone.steps })
     end)
 
-    it("goes by its id as it is, whatever that looks like", function()
+    it("uses its id verbatim, whatever characters it has", function()
       start()
       local ids = { "a b", "é☃", "'; DROP TABLE x", "moontide:step", ("x"):rep(255), "a\\b", '"q"', "a ", "A", "a" }
       local list, answers = {}, {}
@@ -427,7 +427,7 @@ dialect.each(function(database)
       assert.same({}, deadlines())
     end)
 
-    it("is not said to be deletable by its deadline when that lies dead", function()
+    it("is not advised to delete its deadline when that is a dead letter", function()
       start()
       tell "order.Placed"
       local function problem()
@@ -444,7 +444,7 @@ dialect.each(function(database)
       assert.matches("`retry` fires them again, `delete` discards them", problem(), 1, true)
     end)
 
-    it("shows operators its steps, and does what they say about what it awaits", function()
+    it("shows operators its steps, and follows their orders about the awaited one", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Unavailable")
       local shown = rig.app:json("sagas", "show", "order", "O-1").steps
@@ -455,7 +455,7 @@ dialect.each(function(database)
       assert.equal(message("payment.Void").id, shown[1].compensation_id)
       local text = rig.app:ok("sagas", "show", "order", "O-1")
       assert.matches("payment +1 +COMPENSATING +2", text)
-      -- the ids under which the outbox has what was sent
+      -- the ids of the sent messages in the outbox
       assert.matches(("payment +1 +%s +%s\n"):format(shown[1].command_id, shown[1].compensation_id):gsub("%-", "%%-"),
         text)
       assert.matches(("stock +1 +%s *\n"):format(shown[2].command_id):gsub("%-", "%%-"), text)
@@ -484,14 +484,14 @@ dialect.each(function(database)
       assert.matches("steps payment, stock, shipment %(pivot%), confirm\n", rig.app:ok "check")
     end)
 
-    it("is not undone by an operator's retry, and goes on when a command is taken as done", function()
+    it("is not compensated by an operator's retry, and continues when a command is confirmed", function()
       start()
       tell "order.Placed"
       rig.app:ok("sagas", "retry", "order", "O-1")
       run_until(function() return tonumber(rig:query("SELECT sends FROM SAGA_STEPS")[1].sends) == 2 end)
       assert.same({ "payment 1 SENT" }, steps())
       rig.app:ok("sagas", "confirm", "order", "O-1", "payment")
-      tell "payment.Authorized" -- it comes before the order is carried out
+      tell "payment.Authorized" -- the reply arrives before the order is carried out
       assert.same({ "payment 1 SUCCEEDED", "stock 1 SENT" }, steps())
       assert.same({ "moontide:step" }, deadlines())
       rig.app:ok("sagas", "confirm", "order", "O-1", "stock")
@@ -499,7 +499,7 @@ dialect.each(function(database)
       assert.same({ "payment 1 SUCCEEDED", "stock 1 SUCCEEDED", "shipment 1 SENT" }, steps())
     end)
 
-    it("is told of in the status while it has no answer", function()
+    it("is reported by status while a reply is overdue", function()
       start(nil, { log = { level = "error" } })
       tell("order.Placed", "payment.Authorized", "stock.Reserved")
       assert.same({}, rig.app:json("status").sagas)

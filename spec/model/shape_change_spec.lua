@@ -1,4 +1,4 @@
--- A declaration that no longer fits what is stored: noticed at the start.
+-- A declaration that no longer matches the stored table is detected at startup.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -39,18 +39,18 @@ dialect.each(function(database)
       { "t.boolean()", true, "t.integer()" },
       { "t.uuid()", "01890a5d-ac96-774b-bcce-b302099a8057", "t.text()" },
     } do
-      it(("of %s is refused to %s"):format(change[1], change[3]), function()
+      it(("of %s is refused for %s"):format(change[1], change[3]), function()
         start(change[1], change[2])
         assert.matches('column "f"', reopen("models", change[3]) or "it was taken", 1, true)
       end)
     end
 
-    it("of a decimal is taken by one with fewer digits of the same scale", function()
+    it("of a decimal accepts a declaration with fewer digits and the same scale", function()
       start("t.decimal(8, 2)", "5.50")
       assert.is_nil(reopen("models", "t.decimal(6, 2)"))
     end)
 
-    it("is not made anew, empty, once the projection has read", function()
+    it("is not recreated empty once the projection has made progress", function()
       start("t.text()", "x")
       local problem = reopen("other", "t.text()")
       assert.matches("has read up to position 1", problem, 1, true)

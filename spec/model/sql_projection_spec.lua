@@ -8,8 +8,8 @@ CREATE TABLE IF NOT EXISTS notes ("key" TEXT NOT NULL PRIMARY KEY, n INTEGER NOT
 CREATE TABLE IF NOT EXISTS steps (n INTEGER PRIMARY KEY AUTOINCREMENT, what TEXT NOT NULL);
 ]]
 
--- What a script may not run, in the words of any of the databases: each of them
--- refuses all of it, be it as nonsense.
+-- Statements that a script may not run, in every dialect. Each database refuses
+-- them all, if only as syntax errors.
 local FORBIDDEN = {
   "BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT mine", "RELEASE mine", "RELEASE SAVEPOINT mine", "START TRANSACTION",
   "/* c */ pragma user_version = 7", "-- c\ncommit", "UPDATE notes SET n = 1; COMMIT", "",
@@ -29,7 +29,7 @@ dialect.each(function(database)
   describe("an SQL projection", function()
     local rig
 
-    -- `handlers`: the inside of `on`.
+    -- `handlers` is the content of `on`.
     local function start(handlers, settings)
       local options = { database = database, files = { ["sql/notes.sql"] = TABLES },
         handlers = ('return moontide.sql_projection "notes" { tables = "sql/notes.sql", on = {\n%s\n} }'):format(
@@ -87,7 +87,7 @@ dialect.each(function(database)
       assert.same({ A = "0", B = "1", C = "2" }, notes())
     end)
 
-    it("keeps the order of the program between execute and upsert", function()
+    it("keeps the program order between execute and upsert", function()
       start [[
         ["spec.Mixed"] = function(event, ctx)
           ctx:upsert("notes", { key = "k" }, { n = 1 })
@@ -121,7 +121,7 @@ dialect.each(function(database)
       assert.equal(1, (rig:checkpoints "notes"))
     end)
 
-    it("takes back what a failing handler queued, and nothing of its neighbours", function()
+    it("drops the statements that a failing handler queued, and no others", function()
       start [[
         ["spec.Put"] = function(event, ctx)
           ctx:upsert("notes", { key = "all" }, { n = moontide.add(1) })
@@ -140,7 +140,7 @@ dialect.each(function(database)
       assert.same({ "2 B HALTED", "4 B WAITING" }, rig:waiting())
     end)
 
-    it("takes back what a failing handler ran at once, and nothing of its neighbours", function()
+    it("undoes the immediate statements of a failing handler, and no others", function()
       start [[
         ["spec.Put"] = function(event, ctx)
           ctx:update("INSERT INTO steps (what) VALUES (?)", ctx.key)
@@ -148,7 +148,7 @@ dialect.each(function(database)
           local rows = ctx:query("SELECT count(*) AS n FROM steps")
           if event.payload.bad then error("bad at " .. rows[1].n) end
         end,]]
-      -- the first page is the one that finds out that savepoints are needed
+      -- the first page discovers that savepoints are needed
       for _ = 1, 2 do
         rig:append_all {
           { "A", "spec.Put", {} }, { "B", "spec.Put", { bad = true } }, { "C", "spec.Put", {} },
@@ -163,7 +163,7 @@ dialect.each(function(database)
       assert.equal("A C A A C A", steps())
     end)
 
-    it("lets a statement that fails fail its message, with the line that queued it", function()
+    it("fails the message of a failed statement, with the line that queued it", function()
       start [[
         ["spec.Put"] = function(event, ctx)
           ctx:execute("INSERT INTO notes VALUES (?, ?, NULL)", event.payload.at, 1)
@@ -195,7 +195,7 @@ dialect.each(function(database)
       rig:run()
       local rows = rig:undelivered()
       assert.equal(3, #rows)
-      -- the rest is what the database says of its column
+      -- the rest is the database's message about the column
       assert.matches("^sql: handlers/spec.lua:5: .*%f[%w]n%f[%W]", rows[1].reason)
       assert.matches("^sql: handlers/spec.lua:8: .", rows[2].reason)
       assert.matches("^sql: handlers/spec.lua:11: .*%f[%w]n%f[%W]", rows[3].reason)
@@ -207,7 +207,7 @@ dialect.each(function(database)
       'update "INSERT OR ROLLBACK INTO steps (what) VALUES (NULL)"',
       'upsert("notes", { key = "end" }, { n = 1 })',
     } or {}) do
-      it("lets a statement that ends the whole transaction fail its message, with its line: " .. call, function()
+      it("fails the message of a statement that aborts the transaction, with its line: " .. call, function()
         start(([[
           ["spec.Put"] = function(event, ctx)
             ctx:upsert("notes", { key = "all" }, { n = moontide.add(1) })
@@ -218,7 +218,7 @@ dialect.each(function(database)
         rig:trigger { name = "ends", at = "BEFORE INSERT", on = "notes", only = "NEW.\"key\" = 'end'",
           body = "SELECT RAISE(ROLLBACK, 'NOT NULL, either')" }
         rig:append_all { { "A", "spec.Put", {} }, { "B", "spec.Put", { bad = true } }, { "C", "spec.Put", {} } }
-        for _ = 1, 2 do -- when it is read, and when it is tried again
+        for _ = 1, 2 do -- the first attempt, and the retry
           rig:run()
           assert.same({ all = "1" }, notes())
           assert.same({ "2 B HALTED" }, rig:waiting())
@@ -244,7 +244,7 @@ dialect.each(function(database)
       assert.matches("^sql: handlers/spec.lua:7: ", rig:undelivered()[1].reason)
     end)
 
-    it("goes on after an error inside ctx:try, without what was done in it", function()
+    it("continues after an error inside ctx:try, and undoes the block's writes", function()
       start [[
         ["spec.Put"] = function(event, ctx)
           ctx:upsert("notes", { key = ctx.key }, { n = moontide.add(1) })
@@ -264,7 +264,7 @@ dialect.each(function(database)
       assert.equal("inside good kept lost inside good kept", steps())
     end)
 
-    it("loses what ctx:try kept when the handler fails later", function()
+    it("undoes a successful ctx:try when the handler fails later", function()
       start [[
         ["spec.Put"] = function(event, ctx)
           assert(ctx:try(function() ctx:update("INSERT INTO steps (what) VALUES (?)", ctx.key) end))
@@ -300,7 +300,7 @@ dialect.each(function(database)
       return table.concat(ids, " ")
     end
 
-    it("fails a message whose rows break a rule between tables, and no other", function()
+    it("fails only the message whose rows violate a foreign key", function()
       start_family ""
       assert.equal("a c", children())
       assert.same({ "3 b HALTED" }, rig:waiting())
@@ -313,7 +313,7 @@ dialect.each(function(database)
       assert.same({}, rig:waiting())
     end)
 
-    if database.defers_rules then it("fails a message whose rows break a rule that is judged at the commit", function()
+    if database.defers_rules then it("fails a message whose rows violate a deferred constraint", function()
       start_family "DEFERRABLE INITIALLY DEFERRED"
       assert.equal("a", children())
       assert.same({ "3 b HALTED" }, rig:waiting())
@@ -354,7 +354,7 @@ dialect.each(function(database)
           assert.matches("^%l+: handlers/spec.lua:%d+: ", row.reason)
         end
         assert.same(wanted, refused)
-        -- whoever comes next finds everything as it was
+        -- the next message finds the session unchanged
         assert.same({ good = before:gsub("^1", "2") }, notes())
       end)
     end

@@ -53,7 +53,7 @@ dialect.each(function(database)
       saga = nil
     end)
 
-    it("shows what the start has caused: messages, deadlines, state", function()
+    it("shows the messages, deadlines and state that the start caused", function()
       open()
       saga:start(placed())
       assert.equal("S-1", saga.id)
@@ -107,7 +107,7 @@ dialect.each(function(database)
         saga:start(placed())
       end
 
-      it("lets time pass from one to the next", function()
+      it("advances from one deadline to the next", function()
         beat "30d"
         saga:advance "365d"
         assert.saga_state(saga, { beats = 12 })
@@ -116,7 +116,7 @@ dialect.each(function(database)
         assert.saga_state(saga, { beats = 13 })
       end)
 
-      it("lets exactly that time pass, in one go or in many", function()
+      it("advances by exactly the given time, in one step or in many", function()
         for _, pace in ipairs { { "24h", "24d" }, { "1s", "24s" } } do
           beat(pace[1])
           saga:advance "30d"
@@ -133,7 +133,7 @@ dialect.each(function(database)
         beat "30d"
       end)
 
-      it("ends all the same when it does so at once", function()
+      it("stops with an error when the deadline is always due at once", function()
         beat "0"
         local good, why = pcall(saga.advance, saga, "31d")
         assert.is_false(good)
@@ -141,7 +141,7 @@ dialect.each(function(database)
       end)
     end)
 
-    describe("whose handlers tell the time", function()
+    describe("whose handlers read the time", function()
       local function watch(lines)
         open(nil, nil, ([[
           local moontide = require "moontide"
@@ -176,7 +176,7 @@ dialect.each(function(database)
         assert.same({ 0, 30, 30.0000001, 90 }, minutes_of(saga:state().times))
       end)
 
-      it("fires at each midnight when that is what they ask for", function()
+      it("fires at each midnight if the handlers ask for that", function()
         local midnight = [[saga:deadline("midnight",
           moontide.date.add(ctx:now():sub(1, 10), 1) .. "T00:00:00Z")]]
         watch(([[
@@ -203,7 +203,7 @@ dialect.each(function(database)
         assert.same({ 0, 20 }, minutes_of(saga:state().times))
       end)
 
-      it("goes on from the retry that the host was taken to", function()
+      it("continues from the retry to which the host was advanced", function()
         watch [[on = {
           ["order.Placed"] = function(saga, event, ctx) note(saga, ctx) end,
           ["payment.Authorized"] = function(saga, event, ctx)
@@ -221,7 +221,7 @@ dialect.each(function(database)
         assert.same({ 0, 10, 10 + 24 * 60 }, minutes_of(saga:state().times))
       end)
 
-      it("raises with the reason of a deadline that fails, and tries it again in time", function()
+      it("raises the error of a failed deadline, and retries it on time", function()
         watch [[
           on = { ["order.Placed"] = function(saga, event, ctx)
             note(saga, ctx)
@@ -240,7 +240,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("lets the clock of a host that is its own go on when it is closed", function()
+    it("lets the clock of a borrowed host run again when it is closed", function()
       open()
       local host = saga.host
       local second = testing.saga(saga.declaration, { host = host })
@@ -250,14 +250,14 @@ dialect.each(function(database)
       process.wait_until(function() return host:now() > stood end, 10, "a clock that goes on")
     end)
 
-    it("answers late, behind the deadline", function()
+    it("replies late, after the deadline", function()
       open()
       saga:start(placed()):late "payment.Authorized"
       assert.ended(saga)
       assert.saga_state(saga, { total = 10 })
     end)
 
-    it("changes nothing by a delivery that comes again, or a start of the host", function()
+    it("is not changed by a redelivery or a restart", function()
       open()
       saga:start(placed()):redeliver():restart()
       assert.published(saga, "payments", "payment.Authorize", { count = 1 })
@@ -271,7 +271,7 @@ dialect.each(function(database)
     end)
 
     for source, id in pairs { ["event-store"] = "event.aggregate_id", ["event-capture"] = "event.key" } do
-      it("fills in what the id is taken from where that is the stream, of " .. source, function()
+      it("fills in the stream when the id is taken from it, for " .. source, function()
         local text = ORDER:format(("source = %q,"):format(source))
         text = text:gsub('moontide.by "order_id"', ("function(event) return event.payload.of or %s end"):format(id))
         open({ id = "O-9" }, nil, text)
@@ -295,7 +295,7 @@ dialect.each(function(database)
       assert.matches("handlers/order.lua:%d+: no such card", why)
     end)
 
-    it("says what was wrong of a call", function()
+    it("explains an invalid call", function()
       open()
       for text, call in pairs {
         ["does not start with order.Paid"] = function() saga:start(moontide.event "order.Paid") end,
@@ -312,7 +312,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("shows in a failed assertion what there is", function()
+    it("shows the actual values in a failed assertion", function()
       open()
       saga:start(placed())
       local _, why = pcall(assert.scheduled_in, saga, "shipment", "1h")

@@ -1,11 +1,11 @@
--- ctx:upsert: a batch merges what it can, and nobody can tell by the result.
+-- ctx:upsert: a batch merges upserts where it can, without changing the result.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 local moontide = require "moontide"
 
 local ROUNDS = tonumber(os.getenv "MOONTIDE_SPEC_ROUNDS") or 4
 
--- `b` has a default that is not nothing, so that it matters who makes a row.
+-- `b` has a non-null default, so it matters which upsert creates a row.
 local TABLES = [[
 CREATE TABLE IF NOT EXISTS cells ("key" TEXT NOT NULL, part INTEGER NOT NULL,
   a INTEGER, b INTEGER NOT NULL DEFAULT 100, c REAL, d TEXT, PRIMARY KEY ("key", part));
@@ -56,7 +56,7 @@ dialect.each(function(database)
       return list
     end
 
-    it("makes the row with what is set and added, or changes it", function()
+    it("creates or updates the row with the set and added values", function()
       start()
       rig:append_all { upsert { set = { a = 1, d = "x" }, add = { b = 5, c = 0.5 } } }
       rig:run()
@@ -66,7 +66,7 @@ dialect.each(function(database)
       assert.same({ "k 1: a=3 b=5 c=0.75 d=y" }, cells())
     end)
 
-    it("takes nothing for nothing when it adds to NULL", function()
+    it("treats NULL as zero when it adds", function()
       start()
       rig:append_all { upsert { set = { d = "x" } } }
       rig:run()
@@ -114,14 +114,14 @@ dialect.each(function(database)
         "k2 1: a=200 b=100 c=nil d=v38", "k3 1: a=210 b=100 c=nil d=v39" }, cells())
     end)
 
-    it("keeps the order of a sum and a value of one column", function()
+    it("keeps the order of adding to and setting one column", function()
       start()
       rig:append_all { upsert { add = { a = 5 } }, upsert { set = { a = 0 } }, upsert { add = { a = 5 } } }
       rig:run()
       assert.same({ "k 1: a=5 b=100 c=nil d=nil" }, cells())
     end)
 
-    it("lets the upsert that comes first make the row", function()
+    it("lets the first upsert create the row", function()
       start()
       rig:append_all {
         upsert({ set = { d = "x" } }, "other"), upsert({ add = { b = 1 } }, "k"), upsert({ set = { d = "y" } }, "k"),
@@ -132,7 +132,7 @@ dialect.each(function(database)
         cells())
     end)
 
-    it("adds exactly up to 64 bits, and fails the message that goes beyond, alone", function()
+    it("adds exactly up to 64 bits, and fails only the message that overflows", function()
       start()
       local large = moontide.json.decode "9223372036854775806"
       rig:append_all { upsert({ add = { a = large } }, "k"), upsert({ add = { a = 1 } }, "k") }
@@ -146,7 +146,7 @@ dialect.each(function(database)
       assert.same({ "3 T HALTED" }, rig:waiting())
     end)
 
-    it("names the table that does not take a value", function()
+    it("names the table that refuses a value", function()
       rig = kit.new { database = database, handlers = [[
 return moontide.sql_projection "sums" { tables = "sql/sums.sql", on = {
   ["spec.Summed"] = function(event, ctx) ctx:upsert("sums", { id = event.key }, { n = event.payload.n }) end } }]],
@@ -187,7 +187,7 @@ return moontide.sql_projection "sums" { tables = "sql/sums.sql", on = {
       return list
     end
 
-    -- What program order makes of the table.
+    -- The expected table when the calls run in program order.
     local function model(list)
       local rows, held = {}, {}
       for _, item in ipairs(list) do
@@ -231,7 +231,7 @@ return moontide.sql_projection "sums" { tables = "sql/sums.sql", on = {
 
     local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
     for seed = base, base + ROUNDS - 1 do
-      it(("leaves what the same calls one by one leave (seed %d)"):format(seed), function()
+      it(("gives the same result as the calls run one by one (seed %d)"):format(seed), function()
         local list = sequence(seed)
         local good = {}
         for _, item in ipairs(list) do
@@ -245,7 +245,7 @@ return moontide.sql_projection "sums" { tables = "sql/sums.sql", on = {
   end)
 end)
 
--- Only here a table is cut by the values of its rows.
+-- Only these databases have partitioned tables.
 local PARTITIONED = {
   postgres = [[CREATE TABLE IF NOT EXISTS days (day BIGINT PRIMARY KEY, n BIGINT) PARTITION BY RANGE (day);
     CREATE TABLE IF NOT EXISTS days_of_old PARTITION OF days FOR VALUES FROM (0) TO (10);]],

@@ -1,5 +1,5 @@
--- testing.walk_failures: a good saga passes every scenario, and each kind of
--- wrong one fails in a scenario that the message names.
+-- testing.walk_failures: a correct saga passes every scenario, and each kind of
+-- faulty saga fails in a scenario that the message names.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ffi = require "ffi"
@@ -112,7 +112,7 @@ dialect.each(function(database)
         on_end = 'if outcome == "Cancelled" then error "not cancelled" end' }, {}))
     end)
 
-    it("fails for a receiver that does a command as often as it comes", function()
+    it("fails for a receiver that does not deduplicate commands", function()
       local why = problem(order(), { receivers = { bank = function(message)
         local answers = { ["payment.Authorize"] = "payment.Authorized", ["payment.Void"] = "payment.Voided",
           ["invoice.Write"] = "invoice.Written" }
@@ -130,16 +130,16 @@ dialect.each(function(database)
         end } }))
     end)
 
-    it("fails when what the user checks does", function()
+    it("fails when the user's check fails", function()
       assert.matches("when nothing fails: .*not so", problem(order(), { check = function() error "not so" end }))
     end)
 
-    it("tells what happened up to there", function()
+    it("reports the steps up to the failure", function()
       assert.matches("what happened:\n  order.Placed arrives\n  payment.Authorize goes to bank\n", problem(order(), {
         check = function() error "not so" end }))
     end)
 
-    it("says how to walk what failed alone", function()
+    it("says how to repeat only the failed scenario", function()
       local function check(_, outcome)
         if outcome == "cancelled" then error "not so" end
       end
@@ -149,7 +149,7 @@ dialect.each(function(database)
       assert.equal(why, problem(order(), { check = check, only = only }))
     end)
 
-    it("takes payloads of answers, and says where the id of the saga is missing", function()
+    it("takes reply payloads, and says where the saga's id is missing", function()
       local saga = order { id = "function(event) return event.payload.order end", message = "saga.state.o = saga.id" }
       local start = moontide.event("order.Placed", { order = "O-1", total = 1 })
       assert.matches("when nothing fails: .*payment.Authorized", problem(saga, { start = start }))
@@ -157,7 +157,7 @@ dialect.each(function(database)
       assert.equal(4, #testing.walk_failures(saga, { start = start, replies = replies, only = "declined" }))
     end)
 
-    it("says what it takes", function()
+    it("describes the arguments that it expects", function()
       assert.matches("takes a declaration of moontide.saga with steps", problem({}, {}))
       assert.matches("takes the event that starts the saga", select(2, pcall(testing.walk_failures, order(), {})))
       assert.matches("no scenario name contains", problem(order(), { only = "nobody" }))
