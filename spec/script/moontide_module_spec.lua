@@ -1,4 +1,4 @@
--- The module "moontide" as specs and editors meet it, outside of the host.
+-- The module "moontide" as specs and editors see it, outside the host.
 local moontide = require "moontide"
 
 local LATER = { listener = true }
@@ -63,7 +63,7 @@ describe("a name that the module does not have", function()
   end)
 end)
 
-describe("another Lua than LuaJIT", function()
+describe("a Lua other than LuaJIT", function()
   it("is refused before the core is loaded into it", function()
     for _, file in ipairs { "init", "testing" } do
       local env = { type = type, error = error }

@@ -1,12 +1,12 @@
--- `pairs` gives another order in each process. Nothing that is stored tells of
--- it: what a table becomes has the same bytes whoever makes it.
+-- The order of `pairs` differs between processes, but must not affect stored
+-- data: a table encodes to the same bytes in every process.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
 local PROCESSES = 20
 
--- The table of each message has the same members, put in by another order. A
--- publisher's message that comes again with other bytes fails.
+-- Each message builds a table with the same members, inserted in a different
+-- order. Publishing the same message again with different bytes would fail.
 local HANDLERS = [[
 local moontide = require "moontide"
 local function made(from)
@@ -39,7 +39,7 @@ return {
 
 dialect.each(function(database)
   describe("a table", function()
-    it("becomes the same in every process, at the first attempt and at a retry", function()
+    it("encodes the same in every process, on the first attempt and on a retry", function()
       local app = application.new { database = database, config = 'retry = { attempts = 2, delay = "1ms" }',
         handlers = { ["spec.lua"] = HANDLERS } }
       app:ok("run", "--until-idle")

@@ -1,5 +1,5 @@
--- What jumps out of a host function, wherever it stands in it, leaves nothing
--- behind: no memory, no open result or savepoint, no lock.
+-- An error raised anywhere inside a host function leaks nothing: no memory,
+-- open result, savepoint or lock.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -7,8 +7,8 @@ local process = require "spec.support.process"
 local FIRST = tonumber(os.getenv "MOONTIDE_SPEC_RAISING") or 200 -- messages; then three times as many
 local LONG = 300 -- seconds
 
--- A message makes one of the calls with every wrong value in every place, and
--- ends by raising. Where the database is asked, ctx:try keeps the transaction.
+-- Each message makes one of the calls with every wrong value in every argument,
+-- and then raises. ctx:try keeps the transaction usable around database calls.
 local HANDLERS = [[
 local moontide = require "moontide"
 
@@ -72,13 +72,13 @@ return {
 }]]
 
 dialect.each(function(database)
-  describe("what raises in a host function", function()
-    it("leaves nothing behind, in whichever place its argument stands", function()
+  describe("an error raised in a host function", function()
+    it("leaks nothing, whichever argument causes it", function()
       local app = application.new { database = database, config = "partitions = 3, limits = { memory = '32MiB' }",
         handlers = { ["spec.lua"] = HANDLERS } }
       app:ok("run", "--until-idle")
       app.db:command(app.db:ddl "CREATE TABLE notes (n INTEGER PRIMARY KEY, note TEXT)")
-      -- a sanitizer keeps what was freed; it must not count
+      -- memory that a sanitizer quarantines must not count
       local host = app:start("run", "--workers", "1",
         { timeout = 2 * LONG, env = { ASAN_OPTIONS = "quarantine_size_mb=1" } })
       local sent = 0

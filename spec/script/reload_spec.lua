@@ -1,6 +1,6 @@
--- What a reload takes live and what it refuses, in the process of the spec:
+-- What a reload accepts and refuses, tested in the spec's process.
 -- host:reload() does between two batches what a running host does when a file
--- is saved. How saving gets there: spec/cli/reload_spec.lua.
+-- is saved. spec/cli/reload_spec.lua tests how a save triggers it.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -65,7 +65,7 @@ dialect.each(function(database)
       return state and state.total
     end
 
-    it("applies what comes by the new code, and leaves what came before", function()
+    it("applies new messages with the new code, and keeps earlier results", function()
       open { ["handlers/totals.lua"] = totals() }
       added(1)
       save("handlers/totals.lua", totals { factor = "10 *" })
@@ -79,7 +79,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "totals")
     end)
 
-    it("of the same files does nothing, and one of other bytes is another version", function()
+    it("of the same files does nothing, and any changed byte makes a new version", function()
       open { ["handlers/totals.lua"] = totals() }
       local first = reload()
       assert.same({ false, "" }, { first.changed, first.changes })
@@ -172,7 +172,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
         { word = "its stored shape (fields, tables)", fields = "fields = { total = t.integer() }," },
       }
       for _, change in ipairs(CHANGES) do
-        it("is refused with the place: " .. change.word, function()
+        it("is refused with the location: " .. change.word, function()
           open { ["handlers/totals.lua"] = totals() }
           added(1)
           save("handlers/totals.lua", totals { fields = change.fields, factor = "10 *" })
@@ -197,19 +197,19 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
         end)
       end
 
-      it("goes on with what it has when the operator accepts it", function()
+      it("keeps the existing data when the operator accepts it", function()
         open { ["handlers/totals.lua"] = totals() }
         added(1)
         save("handlers/totals.lua", totals { fields = CHANGES[1].fields, factor = "10 *" })
         assert.is_true(reload({ accept = true }).changed)
         added(1)
         assert.same({ "RUNNING", 11 }, { rig:state "totals", total() })
-        rig:restart() -- and it is the declaration from now on
+        rig:restart() -- the accepted declaration is now the stored one
         added(1)
         assert.same({ "RUNNING", 21 }, { rig:state "totals", total() })
       end)
 
-      it("is taken once the consumer is paused, was rebuilt by its saved form, or is as before", function()
+      it("is accepted once the consumer is paused, rebuilt or restored", function()
         open { ["handlers/totals.lua"] = totals() }
         added(1)
         save("handlers/totals.lua", totals { fields = CHANGES[2].fields, factor = "10 *" })
@@ -224,7 +224,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
         assert.equal("PAUSED", rig:state "totals")
       end)
 
-      it("does not keep others from what they have", function()
+      it("also rejects the other changes saved with it", function()
         open { ["handlers/totals.lua"] = totals() }
         added(1)
         save("handlers/totals.lua", totals { fields = CHANGES[2].fields })
@@ -237,7 +237,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
       end)
     end)
 
-    it("halts nobody by a changed SQL file unless it is accepted, or rebuilds", function()
+    it("refuses a changed SQL file, unless on_change rebuilds the consumer", function()
       open { ["handlers/days.lua"] = DAYS:format "", ["sql/days.sql"] = days() }
       added(1)
       save("sql/days.sql", days ", more INTEGER")
@@ -251,7 +251,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
       rig:query "SELECT more FROM days"
     end)
 
-    it("starts what is new from the beginning, and what comes back where it stood", function()
+    it("starts a new consumer from the beginning, and a returning one at its checkpoint", function()
       open { ["handlers/totals.lua"] = totals() }
       added(1)
       added(2)
@@ -269,7 +269,7 @@ return moontide.sql_projection "kept" { tables = "sql/ledger.sql",
       assert.equal(33, rig.host:read("more", "A").total)
     end)
 
-    it("changes all that require a changed file", function()
+    it("updates every declaration that requires a changed file", function()
       local text = HEAD .. [[
 local factor = require "lib.factor"
 return moontide.projection "%s" { initial = function() return { total = 0 } end,
@@ -284,7 +284,7 @@ return moontide.projection "%s" { initial = function() return { total = 0 } end,
       assert.same({ 101, 101 }, { total(), rig.host:read("others", "A").total })
     end)
 
-    it("is what a late require sees, not what was saved since", function()
+    it("gives a late require the loaded file, not a later save", function()
       open { ["handlers/totals.lua"] = HEAD .. [[
 return moontide.projection "totals" { initial = function() return { total = 0 } end,
   on = { ["spec.Added"] = function(state, event)
@@ -300,7 +300,7 @@ return moontide.projection "totals" { initial = function() return { total = 0 } 
       assert.equal(101, total())
     end)
 
-    it("does not let a handler load a file that is no part of it", function()
+    it("does not let a handler load a file outside the version", function()
       open { ["handlers/totals.lua"] = HEAD .. [[
 return moontide.projection "totals" { on = { ["spec.Added"] = function(state)
   state.total = require("lib." .. "factor")
@@ -309,7 +309,7 @@ end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       assert.matches("not part of the loaded version", rig:undelivered()[1].reason, 1, true)
     end)
 
-    it("tries what a handler failed on again, by the new code", function()
+    it("retries a failed message with the new code", function()
       open({ ["handlers/totals.lua"] = totals { factor = "nil *" }, ["handlers/more.lua"] =
         totals({ factor = "nil *" }):gsub('"totals"', '"more"') }, { retry = { attempts = 1 } })
       added(1)
@@ -317,7 +317,7 @@ end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       save("handlers/totals.lua", totals())
       reload()
       assert.equal("RUNNING", rig:state "totals")
-      assert.equal("HALTED APPLY_ERROR", rig:state "more") -- nothing of it has changed
+      assert.equal("HALTED APPLY_ERROR", rig:state "more") -- its code has not changed
       rig:run()
       assert.equal(1, total())
       assert.same({}, rig:undelivered "totals")
@@ -346,7 +346,7 @@ end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       assert.equal("RUNNING", rig:state "totals")
     end)
 
-    it("counts on, and a hundred of them cost no memory", function()
+    it("can be repeated a hundred times without leaking memory", function()
       open { ["handlers/totals.lua"] = totals() }
       added(1)
       local function resident()
@@ -365,7 +365,7 @@ end } }]], ["handlers/lib/factor.lua"] = "return 1" }
       end
       local before = many(30)
       local after = many(100)
-      -- a sanitizer keeps what was freed, and looks for leaks itself
+      -- a sanitizer quarantines freed memory, and checks for leaks itself
       local maps = assert(io.open "/proc/self/maps")
       local allowed = maps:read "*a":find "libasan" and 64000 or 4000
       maps:close()

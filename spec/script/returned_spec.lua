@@ -1,11 +1,11 @@
--- What the functions of a script give back: what would be dropped in silence is
--- an error that says what and where.
+-- The results of script functions: a value that would be silently dropped is an
+-- error that says what and where.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
 local POLICY = 'start = "beginning", retry = { attempts = 1 }, on_error = "dead_letter",'
 
--- What each kind of declaration makes of an event, by the body of its handler.
+-- A declaration of each kind, with a placeholder for its handler's body.
 local HANDLERS = {
   listener = [[moontide.listener "spec" { %s
     on = { ["spec.Put"] = function(event, ctx) %s end } }]],
@@ -47,7 +47,7 @@ dialect.each(function(database)
       return row and row.reason
     end
 
-    it("is told when it returns what nothing is done with", function()
+    it("fails when it returns a value that would be ignored", function()
       for _, case in ipairs {
         { "listener", 'return moontide.event("spec.Seen", {})', "returned a table; " .. NOTHING },
         { "listener", "return false", "returned false (a boolean); " .. NOTHING },
@@ -68,7 +68,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("may return nothing, or as many nils", function()
+    it("may return nothing, or only nils", function()
       for kind in pairs(HANDLERS) do
         assert.is_nil(reason_of(kind, "return"))
         assert.is_nil(reason_of(kind, "return nil, nil"))
@@ -88,7 +88,7 @@ dialect.each(function(database)
       assert.is_nil(reason_of("sql_projection", 'return ctx:update("DELETE FROM spec_t")'))
     end)
 
-    it("that gives a state or a payload to begin with gives one", function()
+    it("that gives an initial state or a payload must return one value", function()
       start [[return {
         moontide.projection "state" { retry = { attempts = 1 }, on_error = "dead_letter",
           initial = function() return {}, "why" end,
@@ -107,7 +107,7 @@ dialect.each(function(database)
         rig:undelivered("order")[1].reason)
     end)
 
-    it("that decides on a failure returns one word", function()
+    it("that chooses an error policy must return one word", function()
       start [[return moontide.projection "spec" { retry = { attempts = 1 },
         on_error = function() return "dead_letter", "why" end,
         on = { ["spec.Put"] = function() error "wrong" end } }]]
@@ -138,7 +138,7 @@ dialect.each(function(database)
       assert.matches("handlers/spec.lua:4: the function returned several values; " .. NOTHING, problem, 1, true)
     end)
 
-    it("that decides a command gives events with members that events have", function()
+    it("that decides a command must return events with only known members", function()
       start [[return moontide.aggregate "spec.purse" {
         commands = {
           list = function(_, args) return { args } end,
@@ -162,8 +162,8 @@ dialect.each(function(database)
       assert.equal("B", rig:value "SELECT aggregate_id AS value FROM EVENT_STORE")
     end)
 
-    describe("that leads an event to a newer revision", function()
-      -- What is told of an event of revision 0, by the body of its step.
+    describe("that upcasts an event", function()
+      -- Returns what a handler sees of a revision 0 event, given the body of its step.
       local function told(body, more)
         start(([[return { moontide.event_type "spec.Put" { revision = 1, %s
           upcast = { [0] = function(payload) %s end } },
@@ -178,7 +178,7 @@ dialect.each(function(database)
         return row and row.reason or state.payload
       end
 
-      it("returns no event for a payload", function()
+      it("may not return an event in place of a payload", function()
         for body, more in pairs {
           ['return moontide.event("spec.Put", payload)'] = "",
           ['return { moontide.event("spec.Put", payload, { revision = 1 }) }'] = "",
@@ -191,7 +191,7 @@ dialect.each(function(database)
         end
       end)
 
-      it("returns a payload that only looks like an event", function()
+      it("may return a payload that only looks like an event", function()
         assert.same({ type = "other", payload = { n = 1 } }, told 'return { type = "other", payload = payload }')
         assert.same({ type = "spec.Put", payload = 1, n = 1 },
           told 'payload.type, payload.payload = "spec.Put", 1')
@@ -203,7 +203,7 @@ dialect.each(function(database)
         assert.matches("upcast[0] returned several values; change the payload", told 'return nil, "why"', 1, true)
       end)
 
-      it("gives a part what a part has", function()
+      it("may give a part only the members that parts have", function()
         assert.matches('event type "spec.Put": upcast[0] returned a part with "key"; a part has type, payload and '
           .. 'revision, and inherits the rest from the stored event',
           told('return moontide.split { moontide.event("spec.Moved", payload, { key = "B" }) }',
