@@ -20,7 +20,7 @@ local function without(name)
   return (line:gsub('"' .. name .. '":@,?', ""):gsub(",}", "}"))
 end
 
--- What is wrong with a line, the line, and what the error must say.
+-- The defect, the line, and the expected error.
 local BAD_LINES = {
   { "is not JSON", "hello", "not JSON: expected a value at byte 0" },
   { "is cut off", event():sub(1, -2), "not JSON: the line ends before its object does" },
@@ -110,7 +110,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("stands far behind the start of the file", function()
+    it("is far from the start of the file", function()
       local lines = {}
       for i = 1, 3000 do lines[i] = { payload = '"' .. ("x"):rep(300) .. '"', aggregate_id = "K-" .. i % 11 } end
       lines[2345] = "oops"
@@ -128,7 +128,7 @@ dialect.each(function(database)
   end)
 
   describe("a failed append", function()
-    it("keeps the batches before, says up to which line, and where to go on", function()
+    it("keeps the earlier batches, and says at which line to continue", function()
       local lines = {}
       for i = 1, 10 do lines[i] = { payload = tostring(i) } end
       lines[8] = "oops"
@@ -140,7 +140,7 @@ dialect.each(function(database)
       assert.same({ "1", "2", "3", "4", "5", "6" }, app:payloads())
     end)
 
-    it("can be gone on with from the line it names", function()
+    it("can be continued from the line that it names", function()
       local lines = {}
       for i = 1, 9 do lines[i] = event { payload = tostring(i) } end
       lines[6] = "oops"
@@ -153,7 +153,7 @@ dialect.each(function(database)
       assert.same({ "1", "2", "3", "4", "5", "6", "7", "8", "9" }, app:payloads())
     end)
 
-    it("tells the same with --json", function()
+    it("reports the same with --json", function()
       local result = app:moontide("append", "--json", { stdin = "oops\n" })
       assert.equal(1, result.code)
       assert.equal("", result.out)
@@ -162,7 +162,7 @@ dialect.each(function(database)
       assert.matches("standard input:1: not JSON", problem.message, 1, true)
     end)
 
-    it("of a stream's conflict names the line and ends with 3", function()
+    it("with a stream conflict names the line and exits with 3", function()
       local err = app:refuses({ {}, {}, { expected = 7 } }, 3)
       assert.matches("standard input:3: stream spec.thing \"A-1\"", err, 1, true)
       assert.equal(0, app:count())
@@ -263,7 +263,7 @@ dialect.each(function(database)
   end)
 
   describe("append --batch", function()
-    it("makes one transaction of so many events", function()
+    it("commits that many events per transaction", function()
       local lines = {}
       for i = 1, 5 do lines[i] = { payload = tostring(i) } end
       lines[6] = "oops"
@@ -273,7 +273,7 @@ dialect.each(function(database)
       assert.equal(5, app:count())
     end)
 
-    it("is the batch of the configuration when it is not given", function()
+    it("defaults to the configured batch size", function()
       app:configure "batch = 2"
       app:refuses({ {}, {}, {}, "oops" }, 1)
       assert.equal(2, app:count())
@@ -286,19 +286,19 @@ dialect.each(function(database)
     end
   end)
 
-  describe("append says", function()
+  describe("append reports", function()
     it("how many events it appended, and where", function()
       assert.equal("appended 1 event, position 1\n", app:ok("append", { stdin = event() }))
       assert.equal("appended 2 events, positions 2 to 3\n", app:ok("append", { stdin = application.ndjson { {}, {} } }))
     end)
 
-    it("how many were there already", function()
+    it("how many were already stored", function()
       local line = event { id = "01890a5d-ac96-774b-bcce-b302099a8057" }
       app:ok("append", { stdin = line })
       assert.equal("appended 0 events; 1 was already stored\n", app:ok("append", { stdin = line }))
     end)
 
-    it("nothing with --quiet, and the JSON all the same", function()
+    it("nothing with --quiet, except requested JSON", function()
       assert.equal("", app:ok("append", "--quiet", { stdin = event() }))
       assert.equal(1, app:json("append", "--quiet", { stdin = event() }).appended)
     end)
@@ -315,7 +315,7 @@ dialect.each(function(database)
   end)
 
   describe("a signal", function()
-    it("ends append after its batch; what it says was kept is what is there", function()
+    it("stops append after its batch, and the report matches what is stored", function()
       local lines = {}
       for i = 1, 40000 do lines[i] = { payload = '"' .. i .. '"', aggregate_id = "K-" .. i % 13 } end
       local append = app:start("append", "--batch", "10", { stdin = application.ndjson(lines) })

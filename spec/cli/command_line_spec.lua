@@ -15,14 +15,14 @@ describe("the command line", function()
     folder:close()
   end)
 
-  it("alone prints the help and ends with 64", function()
+  it("without arguments prints the help and exits with 64", function()
     local code, out, err = folder:run()
     assert.equal(64, code)
     assert.equal("", out)
     assert.matches("Usage: moontide", err)
   end)
 
-  it("prints the help of the program and of every verb it names", function()
+  it("prints the help of the program and of every subcommand it lists", function()
     local code, out = folder:run "--help"
     assert.equal(0, code)
     local verbs = 0
@@ -35,7 +35,7 @@ describe("the command line", function()
     assert.is_true(verbs >= 12)
   end)
 
-  it("names the nearest verb and the nearest option", function()
+  it("suggests the nearest subcommand and the nearest option", function()
     local code, _, err = folder:run "apend"
     assert.equal(64, code)
     assert.matches("did you mean 'append'", err, 1, true)
@@ -45,7 +45,7 @@ describe("the command line", function()
     assert.matches("did you mean --batch", err, 1, true)
   end)
 
-  it("takes global options before and after the verb", function()
+  it("takes global options before and after the subcommand", function()
     assert.same({ folder:run("--json", "schema") }, { folder:run("schema", "--json") })
   end)
 
@@ -55,26 +55,26 @@ describe("the command line", function()
     assert.equal("usage", decode(err:match "\n({.*})").error.status)
   end)
 
-  it("does not lose output in silence", function()
+  it("reports lost output", function()
     local code, _, err = folder:shell [["$MOONTIDE" --help >/dev/full]]
     assert.equal(1, code)
     assert.matches("cannot write to standard output", err)
   end)
 
-  it("refuses several workers where one process writes at a time", function()
+  it("refuses several workers on a single-writer database", function()
     local code, _, err = folder:run("run", "--workers", "2")
     assert.equal(64, code)
     assert.matches("one writer at a time", err, 1, true)
   end)
 
-  it("ends with 78 for a configuration it cannot use", function()
+  it("exits with 78 for an invalid configuration", function()
     folder:write("moontide.conf.lua", "return { partitons = 4 }")
     local code, _, err = folder:run "check"
     assert.equal(78, code)
     assert.matches("did you mean 'partitions'", err, 1, true)
   end)
 
-  it("ends with 69 for a database that is not there", function()
+  it("exits with 69 for a missing database", function()
     local code = folder:run("--database", "sqlite:nowhere/x.db", "status")
     assert.equal(69, code)
   end)
@@ -109,7 +109,7 @@ dialect.each(function(database)
       return folder:run("run", "--until-idle")
     end
 
-    it("is not written over something", function()
+    it("does not overwrite existing files", function()
       local code, _, err = folder:run("new", ".")
       assert.equal(3, code)
       assert.matches("not empty", err)
@@ -121,7 +121,7 @@ dialect.each(function(database)
       assert.matches("5 successes / 0 failures / 0 errors", out)
     end)
 
-    it("is good", function()
+    it("passes check", function()
       local code, out = folder:run("check", "--json")
       assert.equal(0, code)
       local found = decode(out)
@@ -132,7 +132,7 @@ dialect.each(function(database)
       assert.same({}, found.warnings)
     end)
 
-    it("runs to the read models of its sample", function()
+    it("builds the read models of its sample events", function()
       local code, out, err = fill()
       assert.equal(0, code)
       assert.equal("", out)
@@ -172,7 +172,7 @@ dialect.each(function(database)
       assert.matches("did you mean 'orders'", err, 1, true)
     end)
 
-    it("tells its lag before and after it ran", function()
+    it("reports its lag before and after a run", function()
       folder:run("append", "events.ndjson")
       local code, out = folder:run("status", "--json")
       assert.equal(0, code)
@@ -190,7 +190,7 @@ dialect.each(function(database)
       assert.same({}, status.problems)
     end)
 
-    it("says that a message waits for another attempt, and ends with 75", function()
+    it("reports a message that awaits a retry, and exits with 75", function()
       folder:shell [[sed -i 's/order.paid = true/error "no payment"/' handlers/orders.lua]]
       local code, _, err = fill()
       assert.equal(75, code)
@@ -200,7 +200,7 @@ dialect.each(function(database)
       assert.equal(0, (folder:run("run", "--until-idle")))
     end)
 
-    it("says what halted it, in which line, and goes on once that is mended", function()
+    it("reports the line that halted it, and continues once that is fixed", function()
       folder:shell [[sed -i 's/order.paid = true/error "no payment"/' handlers/orders.lua]]
       folder:shell [[sed -i 's/^return {/return { retry = { attempts = 1 },/' moontide.conf.lua]]
       local code, _, err = fill()
@@ -233,7 +233,7 @@ dialect.each(function(database)
       assert.equal(78, (folder:run("run", "--until-idle")))
     end)
 
-    it("finishes and ends with 0 when it is told to stop", function()
+    it("finishes and exits with 0 when it is asked to stop", function()
       folder:run("append", "events.ndjson")
       local code, out = folder:shell [[
         "$MOONTIDE" run & pid=$!

@@ -1,4 +1,4 @@
--- `moontide command`: what it prints and how it ends.
+-- `moontide command`: its output and exit status.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"
@@ -27,7 +27,7 @@ dialect.servers(function(database)
 
     before_each(function()
       app = application.new { database = database, handlers = HANDLERS }
-      app:ok("run", "--until-idle") -- makes the tables
+      app:ok("run", "--until-idle") -- creates the tables
     end)
 
     after_each(function() app:close() end)
@@ -38,7 +38,7 @@ dialect.servers(function(database)
         local first = app:moontide("--json", "--database", proxied.url, unpack(WORDS))
         assert.is_true(proxied:has_cut())
         local again = app:json(unpack(WORDS))
-        -- whoever got an answer all the same got the one that stands
+        -- if the first call still got a result, it is the stored one
         if first.code == 0 then
           assert.same(application.json.decode(first.out).events, again.events)
         else
@@ -82,7 +82,7 @@ dialect.each(function(database)
       assert.equal(5, app:events()[1].payload.amount)
     end)
 
-    it("ends with 3 when it is rejected, with reason and details", function()
+    it("exits with 3 when it is rejected, with reason and details", function()
       assert.equal('moontide: rejected: insufficient funds {"missing":5}\n',
         app:fails(3, "command", "bank.account", "A-1", "withdraw"))
       local result = app:expect(3, "--json", "command", "bank.account", "A-1", "withdraw")
@@ -105,7 +105,7 @@ dialect.each(function(database)
         app:fails(3, "command", "bank.account", "A-1", "look", "--id", ID), 1, true)
     end)
 
-    it("says what is wrong with its words", function()
+    it("explains invalid arguments", function()
       assert.matches("no aggregate is called 'bank.acount'; did you mean 'bank.account'?",
         app:fails(64, "command", "bank.acount", "A-1", "look"), 1, true)
       assert.matches("has no command 'lok'; did you mean 'look'? (handlers/account.lua:2)",
@@ -122,7 +122,7 @@ dialect.each(function(database)
     end)
 
     it("reads its arguments from standard input", function()
-      local note = ("x"):rep(100000) -- more than one read, and than a system may allow as a word
+      local note = ("x"):rep(100000) -- more than one read, and more than a command-line argument may hold
       app:ok("command", "bank.account", "A-1", "deposit", "-",
         { stdin = ('{"amount":5,\n"note":"%s"}\n'):format(note) })
       assert.equal(5, app:events()[1].payload.amount)
@@ -135,7 +135,7 @@ dialect.each(function(database)
       assert.equal(1, app:count())
     end)
 
-    it("ends with 1 and the script's line when the command fails", function()
+    it("exits with 1 and names the script's line when the command fails", function()
       assert.matches("error: handlers/account.lua:9: broken", app:fails(1, "command", "bank.account", "A-1", "fail"), 1,
         true)
     end)

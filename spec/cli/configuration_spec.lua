@@ -1,6 +1,6 @@
 local application = require "spec.support.application"
 
--- A key, a value, what the error must say beside the key.
+-- A key, a value, and the text that the error must contain besides the key.
 local REFUSED = {
   { "partitions", "0", "a whole number from 1 to 1024, not 0" },
   { "partitions", "1025", "not 1025" },
@@ -105,7 +105,7 @@ describe("the configuration", function()
   local function refused(...)
     local err = app:fails(78, "check")
     for _, part in ipairs { ... } do assert.matches(part, err, 1, true) end
-    -- and no verb starts with it
+    -- and no subcommand starts with it
     app:fails(78, "append", { stdin = application.event() })
     app:fails(78, "run", "--until-idle")
     assert.is_nil(app:read "moontide.db")
@@ -122,7 +122,7 @@ describe("the configuration", function()
     app:ok "check"
   end)
 
-  it("that was asked for must be there", function()
+  it("that --config names must exist", function()
     local err = app:fails(78, "check", "--config", "other.lua")
     assert.matches("cannot read the configuration other.lua: No such file or directory", err, 1, true)
   end)
@@ -170,7 +170,7 @@ describe("the configuration", function()
     end
   end)
 
-  it("that reaches for os or io is told what there is instead, and where", function()
+  it("that uses os or io gets an error with the line and the alternative", function()
     app:write("moontide.conf.lua", 'return {\n  database = os.getenv "URL",\n}')
     refused("moontide.conf.lua:2:", 'env "NAME" reads an environment variable')
     app:write("moontide.conf.lua", 'return { database = io.open("url"):read() }')
@@ -209,7 +209,7 @@ describe("the configuration", function()
       refused("unknown key 'limits.tim'", "did you mean 'limits.time'")
     end)
 
-    it("and lists what there is when nothing is near", function()
+    it("and lists the valid keys when none is similar", function()
       app:configure "colour = 4"
       refused("unknown key 'colour'", "partitions", "log.level")
     end)
@@ -246,7 +246,7 @@ describe("the configuration", function()
     end)
   end
 
-  it("refuses a longest pause below the shortest", function()
+  it("refuses a maximum poll interval below the minimum", function()
     app:configure 'poll = { min_interval = "1s", max_interval = "10ms" }'
     refused("poll.max_interval", "poll.min_interval")
   end)
@@ -276,7 +276,7 @@ describe("the configuration", function()
     assert.is_nil(app:read "x.db")
   end)
 
-  it("is printed whole by check, for people too", function()
+  it("is printed in full by check, also as text", function()
     local out = app:ok "check"
     for key in pairs(app:json("check").configuration) do assert.matches(key .. " = ", out, 1, true) end
     assert.matches("batch = 5000 (default)", out, 1, true)

@@ -1,4 +1,4 @@
--- The verb `deadlines`: what an operator sees and does, with and without a host.
+-- The `deadlines` subcommand: what an operator sees and does, with and without a host.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -37,7 +37,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- "saga name" of what the filter means.
+    -- "saga name" of each deadline that matches the filter.
     local function listed(...)
       local answer, list = app:json("deadlines", "list", ...), {}
       for i, one in ipairs(answer.deadlines) do list[i] = one.saga_id .. " " .. one.name end
@@ -45,7 +45,7 @@ dialect.each(function(database)
       return list
     end
 
-    it("lists what is set, the next ones first, by what is asked for", function()
+    it("lists the matching deadlines, the earliest first", function()
       start { ["O-1"] = '"within":"2h"', ["O-2"] = '"within":"1h"' }
       local out = app:ok "deadlines"
       assert.matches("saga +id +deadline +due at +due +status +attempts +reason\n", out)
@@ -65,7 +65,7 @@ dialect.each(function(database)
       assert.matches("the first 1 of 4", app:moontide("deadlines", "--limit", "1").err)
     end)
 
-    it("shows one with what it was set with", function()
+    it("shows one with its payload", function()
       start { ["O-1"] = '"within":"2031-01-31T12:00:00Z","more":{"a":[1,null]}' }
       local out = app:ok("deadlines", "show", "order", "O-1", "payment")
       assert.matches('payload +{"a":%[1,null%]}', out)
@@ -78,7 +78,7 @@ dialect.each(function(database)
       assert.matches("no deadline matches", app:fails(1, "deadlines", "show", "order", "O-9"))
     end)
 
-    it("changes nothing that nobody asked for", function()
+    it("changes nothing without a selection", function()
       start { ["O-1"] = '"within":"1h"' }
       for _, verb in ipairs { "fire", "retry", "delete", "show" } do
         assert.matches("specify which deadlines", app:fails(64, "deadlines", verb))
@@ -89,7 +89,7 @@ dialect.each(function(database)
       assert.equal(2, #listed())
     end)
 
-    it("deletes them unfired, and takes dead ones up again", function()
+    it("deletes them without firing, and retries dead ones", function()
       start { ["O-1"] = '"within":"1h"', ["O-2"] = '"within":"0"' , ["O-3"] = '"within":"0"' }
       assert.same({ changed = 1, dead_letters = 0, of_host = 0 },
         app:json("deadlines", "delete", "order", "O-1", "payment"))
@@ -99,7 +99,7 @@ dialect.each(function(database)
       assert.same({ "O-1 reminder", "O-3 reminder" }, listed())
     end)
 
-    it("that set themselves again at once let a run to idle end", function()
+    it("that keep setting themselves do not keep --until-idle from ending", function()
       start { ["O-1"] = '"within":"1h"' }
       app:ok("deadlines", "fire", "order", "O-1", "payment")
       app:moontide("run", "--until-idle", { env = { SPEC_AGAIN = "1" } })
@@ -108,7 +108,7 @@ dialect.each(function(database)
       assert.same({ "O-1 payment", "O-1 reminder" }, listed())
     end)
 
-    it("are told by status when they are dead or overdue", function()
+    it("are reported by status when they are dead or overdue", function()
       start { ["O-1"] = '"within":"1h"', ["O-2"] = '"within":"1h"' }
       app:ok("deadlines", "fire", "--name", "payment")
       app:moontide("run", "--until-idle", { env = { SPEC_FAILS = "1" } })

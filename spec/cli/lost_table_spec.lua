@@ -1,5 +1,5 @@
--- A consumer whose table is gone, or lacks what is declared, blames no message
--- and stands still: the status says so first, and what to do.
+-- A consumer whose table is missing or incomplete stalls without blaming a
+-- message. The status reports that first, with a remedy.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -40,7 +40,7 @@ dialect.each(function(database)
 
     local function first_problem() return app:json "status".problems[1] end
 
-    it("says first that the table of a projection is missing, with nothing to apply, too", function()
+    it("says first that the table of a projection is missing, even with nothing to apply", function()
       start { ["counts.lua"] = KEYED }
       app:ok("pause", "others")
       app.db:execute "DROP TABLE counts"
@@ -64,7 +64,7 @@ dialect.each(function(database)
         first_problem())
     end)
 
-    it("tells of the first table that is missing of those that the file of an SQL projection creates", function()
+    it("reports the first missing table of an SQL projection's DDL file", function()
       start({ ["notes.lua"] = SQL:format "reset = function(ctx) ctx:execute 'DELETE FROM Notes' end," }, DDL)
       app.db:execute "DROP TABLE seen"
       assert.equal("projection 'notes' is stalled, or will be at the next message: its table 'seen' is missing; "
@@ -75,7 +75,7 @@ dialect.each(function(database)
       assert.is_nil(first_problem())
     end)
 
-    it("tells that a table of an SQL projection without a reset cannot be derived anew", function()
+    it("says that the table of an SQL projection without a reset cannot be rebuilt", function()
       start({ ["notes.lua"] = SQL:format "" }, DDL)
       app.db:execute "DROP TABLE Notes"
       assert.matches("its table 'Notes' is missing; restore it: if recreated from sql/notes.sql, it would lack the "

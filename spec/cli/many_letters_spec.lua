@@ -1,4 +1,4 @@
--- Dead letters by the thousand: retry and delete take them a stretch at a time.
+-- Thousands of dead letters: retry and delete process them in batches.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -16,7 +16,7 @@ dialect.each(function(database)
       app = application.new { database = database, config = "partitions = 12", handlers = { ["notes.lua"] = HANDLER } }
       local events = {}
       for i = 1, MANY do events[i] = { aggregate_id = "k" .. i, type = "spec.Put" } end
-      for i = 1, 5 do events[MANY + i] = { aggregate_id = "k" .. i, type = "spec.Put" } end -- lie behind
+      for i = 1, 5 do events[MANY + i] = { aggregate_id = "k" .. i, type = "spec.Put" } end -- blocked
       app:append(events)
       app:ok("run", "--until-idle")
       assert.equal(tostring(MANY + 5), app.db:value(LETTERS))

@@ -1,13 +1,13 @@
--- Verbs that change rows by the thousand do it in transactions of a thousand:
--- one that fails, or is stopped by a signal, keeps what those before it did, and
--- a repeat does the rest.
+-- Subcommands that change many rows use transactions of a thousand. After a
+-- failure or a signal, the committed ones remain, and repeating the subcommand
+-- does the rest.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
 local MANY = 2500 -- more than two transactions take
-local VERY_MANY = 8000 -- so many that a signal comes before the last of them
-local TRIES = 50 -- to send a signal while a verb is at work
+local VERY_MANY = 8000 -- enough for a signal to arrive before the last transaction
+local TRIES = 50 -- attempts to signal a subcommand while it works
 local HANDLER = [[
   return require("moontide").projection "notes" { on_error = "halt", on = {
     ["spec.Put"] = function(_, event) error("no good: " .. event.key) end } }]]
@@ -25,7 +25,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- Rows of a table, each column by its expression of n.
+    -- Inserts rows, with each column given as an expression of n.
     local function fill(table_name, columns, many)
       local names, values = {}, {}
       for name, value in pairs(columns) do
@@ -62,7 +62,7 @@ dialect.each(function(database)
 
     local function count(what) return tonumber(app.db:value("SELECT count(*) FROM " .. what)) end
 
-    -- While fn runs no row like that can be changed in such a way.
+    -- Makes this change of the matching rows fail while fn runs.
     local function stuck(at, on, only, fn)
       for _, sql in ipairs(app.db:trigger { name = "stuck", at = at, on = on, only = only, fails = "stuck here" }) do
         app.db:command(sql)
@@ -77,7 +77,7 @@ dialect.each(function(database)
       assert.matches(("%%(%s before that; run the command again to finish%%)"):format(done), err)
     end
 
-    it("are made due by `deadlines fire`, each once, by one that is stopped and asked for again", function()
+    it("are made due once each by a `deadlines fire` that is interrupted and repeated", function()
       deadlines "PENDING"
       stuck("AFTER UPDATE", "SAGA_DEADLINES", "OLD.saga_id = 'S-2100'", function()
         fails_behind("2000 deadlines were made due", "deadlines", "fire", "--all")
@@ -90,7 +90,7 @@ dialect.each(function(database)
         app:ok("deadlines", "fire", "--all"))
     end)
 
-    it("are given a fresh budget by `deadlines retry` and deleted by `deadlines delete`", function()
+    it("get fresh attempts from `deadlines retry` and are deleted by `deadlines delete`", function()
       deadlines "DEAD_LETTER"
       assert.equal(0, app:json("deadlines", "fire", "--all").changed)
       stuck("AFTER UPDATE", "SAGA_DEADLINES", "OLD.saga_id = 'S-1001'", function()
@@ -108,7 +108,7 @@ dialect.each(function(database)
       assert.equal(2, count "SAGA_DEADLINES")
     end)
 
-    it("are taken by a filter of `deadlines`, and no others", function()
+    it("are selected exactly by a filter of `deadlines`", function()
       deadlines "PENDING"
       app.db:execute "UPDATE SAGA_DEADLINES SET saga_type = 'other' WHERE saga_id LIKE '%7'"
       assert.equal(MANY / 10, app:json("deadlines", "delete", "other").changed)
@@ -128,7 +128,7 @@ dialect.each(function(database)
       assert.equal(0, app:json("outbox", "retry", "--all").changed)
     end)
 
-    it("that halted a consumer keep it halted until `resume` has given the last of them a fresh budget", function()
+    it("that halted a consumer keep it halted until `resume` has reset the attempts of all", function()
       halting()
       stuck("AFTER UPDATE", "CONSUMER_UNDELIVERED_MESSAGES", "OLD.message_position = 1700", function()
         fails_behind("1000 messages were retried", "resume", "notes")
@@ -141,14 +141,14 @@ dialect.each(function(database)
       assert.equal(1, count "CONSUMERS WHERE state IS NULL")
     end)
 
-    it("that halted a consumer are skipped by `resume --past`, whatever was recorded of them before", function()
+    it("that halted a consumer are skipped by `resume --past`, even if recorded as skipped before", function()
       halting()
       stuck("AFTER DELETE", "CONSUMER_UNDELIVERED_MESSAGES", "OLD.message_position = 2222", function()
         fails_behind("2000 messages were skipped", "resume", "notes", "--past")
       end)
       assert.equal("HALTED", app.db:value "SELECT state FROM CONSUMERS")
       assert.equal(2000, count "CONSUMER_SKIPPED_MESSAGES")
-      app.db:execute "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES" -- and once more, as if all of it came again
+      app.db:execute "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES" -- once more, as if all were delivered again
       app.db:execute "UPDATE CONSUMER_SKIPPED_MESSAGES SET every_key = true WHERE message_position = 5"
       halting()
       local result = app:json("resume", "notes", "--past")
@@ -158,7 +158,7 @@ dialect.each(function(database)
       assert.equal(0, count "CONSUMER_UNDELIVERED_MESSAGES")
     end)
 
-    it("that halted a consumer are skipped by `--every-key` with what waits for other keys", function()
+    it("that halted a consumer are skipped by `--every-key`, with their rows for other keys", function()
       halting()
       app.db:execute [[UPDATE CONSUMER_UNDELIVERED_MESSAGES SET status = 'WAITING', key_hash = -1,
         message_position = message_position - 1 WHERE message_position % 10 = 0]]
@@ -179,8 +179,8 @@ dialect.each(function(database)
     local HALTED = "CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'HALTED'"
     local MORE = " before that; run the command again to finish)"
 
-    -- The verb is stopped while it has something left to do: how many rows of
-    -- that, and what it said. One that was faster than the signal did it all.
+    -- Stops the subcommand while work remains, and returns the remaining rows
+    -- and its result. Tries again if it finished before the signal.
     local function stopped(signal, left, prepare, ...)
       for _ = 1, TRIES do
         prepare()
@@ -199,7 +199,7 @@ dialect.each(function(database)
       error("no signal came in time: " .. table.concat({ ... }, " "))
     end
 
-    -- { signal, what is left to do, how it got there, what is said, verb }
+    -- { signal, query for the remaining rows, setup, expected message, subcommand }
     local function pending() deadlines("PENDING", VERY_MANY) end
     local function dead() deadlines("DEAD_LETTER", VERY_MANY) end
     local function halted() halting(VERY_MANY) end
@@ -223,7 +223,7 @@ dialect.each(function(database)
       local signal, left, prepare, said = unpack(case, 1, 4)
       local verb = { unpack(case, 5) }
 
-      it(("are told of by `%s` that SIG%s stops, and done by the next one"):format(table.concat(verb, " "), signal),
+      it(("are reported by `%s` on SIG%s, and finished by the next run"):format(table.concat(verb, " "), signal),
         function()
           local rest, result = stopped(signal, left, prepare, "--json", unpack(verb))
           assert.equal(1, result.code)

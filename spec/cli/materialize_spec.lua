@@ -1,4 +1,4 @@
--- One read model computed from its messages, beside the one that is stored.
+-- One read model recomputed from its messages and compared with the stored one.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -60,7 +60,7 @@ dialect.each(function(database)
   end
 
   describe("a materialized read model", function()
-    it("is what its messages give, those too that no host has applied", function()
+    it("is computed from all its messages, including those not yet applied", function()
       app:append { paid("a", 5), paid("b", 7), paid("a", 6, "bob") }
       app:ok("run", "--until-idle")
       app:append { paid("a", 1, "cid"), paid("b", 1) }
@@ -71,7 +71,7 @@ dialect.each(function(database)
         model.differences })
     end)
 
-    it("says where the stored one differs, member by member, and ends with 3", function()
+    it("shows where the stored one differs, member by member, and exits with 3", function()
       app:append { paid("a", 5), paid("a", 6, "bob") }
       app:ok("run", "--until-idle")
       handlers "2"
@@ -87,7 +87,7 @@ dialect.each(function(database)
       materialize(0, "totals", "a")
     end)
 
-    it("is one that a foreign hand has changed or deleted, too", function()
+    it("detects a stored one that another program changed or deleted", function()
       app:append { paid("a", 5), paid("b", 5) }
       app:ok("run", "--until-idle")
       app.db:execute [[UPDATE totals SET state = '{"by":{"ann":5,"eve":1},"sum":5}' WHERE read_model_id = 'a']]
@@ -98,14 +98,14 @@ dialect.each(function(database)
       assert.same({ null, "" }, { model.stored, model.differences[1].path })
     end)
 
-    it("of a key function is found by asking every message", function()
+    it("of a key function is found by computing every message's keys", function()
       app:append { paid("a", 1, "ann"), paid("b", 1, "bob"), paid("c", 1, "ann") }
       app:ok("run", "--until-idle")
       local model = materialize(0, "payers", "ann")
       assert.same({ { n = 2 }, 2, true }, { model.state, model.messages, model.compared })
     end)
 
-    it("that was deleted by its last message is none, and ends with 1", function()
+    it("that its last message deleted is absent, and exits with 1", function()
       app:append { paid("a", 1), closed "a" }
       app:ok("run", "--until-idle")
       local model, result = materialize(1, "totals", "a")
@@ -114,7 +114,7 @@ dialect.each(function(database)
       materialize(1, "totals", "nobody")
     end)
 
-    it("goes through many pages, starts anew behind a deletion, and writes nothing", function()
+    it("reads many pages, restarts after a deletion, and writes nothing", function()
       local events = {}
       for i = 1, 12000 do events[i] = paid("a", 1) end
       events[2500] = closed "a"
@@ -152,7 +152,7 @@ dialect.each(function(database)
         { model.state.n, model.compared, model.reason })
     end)
 
-    it("is asked for by key, and by nothing else", function()
+    it("requires a key, and accepts no filter", function()
       assert.matches("specify its key", app:fails(64, "read", "totals", "--materialize"), 1, true)
       assert.matches("cannot be combined with "
         .. "it", app:fails(64, "read", "totals", "a", "--materialize", "--limit", "1"), 1,

@@ -1,5 +1,5 @@
--- The operator's verbs as programs: beside a host that runs, what they print,
--- and how they end.
+-- The operator subcommands as processes: their output, their exit status, and
+-- their effect on a running host.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -16,12 +16,12 @@ return moontide.sql_projection "notes" { tables = "sql/ledger.sql", %s on = {
     %s
   end } }]]
 
--- Takes some milliseconds: hundreds of them outlast the start of a verb.
+-- Takes some milliseconds, so hundreds of them outlast the start of a subcommand.
 local SLOW = [[ctx:query("WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM c WHERE x < 50000) "
       .. "SELECT max(x) AS m FROM c")]]
 local BAD = 'if event.payload.bad then error("no good:\\n" .. event.key) end'
 
--- No host dies here, and who stands for a while on a busy machine is not dead.
+-- No host dies here, so a long lease keeps a slow one on a busy machine alive.
 local LEASE = 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
 
 local function set_up(database)
@@ -32,7 +32,7 @@ local function set_up(database)
       config = ("partitions = %d, %s, %s"):format(PARTITIONS, LEASE, config or ""),
       handlers = { ["notes.lua"] = NOTES:format(options or "", handler or "") } }
     world.app:write("sql/ledger.sql", world.app.db:ddl(kit.LEDGER_SQL))
-    world.app:ok("run", "--until-idle") -- makes the tables that the specs look at
+    world.app:ok("run", "--until-idle") -- creates the tables that the specs query
   end
 
   function world.stop() world.app:close() end
@@ -88,7 +88,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end
 
-    it("pause lets nothing be applied after it has returned, and resume lets all of it", function()
+    it("pause stops all processing before it returns, and resume continues it", function()
       world.start(SLOW, nil, "batch = 5")
       local list = {}
       for i = 1, 800 do list[i] = { "k" .. i % 7 } end
@@ -101,7 +101,7 @@ dialect.each(function(database)
       assert.is_true(tonumber(count) < 800, "it was done before it was paused")
       assert.equal(world.value "SELECT max(position) FROM ledger",
         world.value "SELECT max(position) FROM CONSUMER_CHECKPOINTS")
-      -- the host lives and looks at the topic, but applies nothing
+      -- the host is alive and polls the topic, but applies nothing
       for round = 1, 3 do
         world.append { { "x" } }
         world.until_value(MARK, tostring(800 + round), host)
@@ -114,13 +114,13 @@ dialect.each(function(database)
       stop_host()
     end)
 
-    it("resume and resume --past let a halted consumer go on, without a restart", function()
+    it("resume and resume --past let a halted consumer continue without a restart", function()
       world.start(BAD)
       world.append { { "A" }, { "B", '{"bad":true}' }, { "B" } }
       host = world.app:start "run"
       world.until_value("SELECT count(*) FROM CONSUMERS WHERE state = 'HALTED'", "1", host)
       world.app:ok("resume", "notes")
-      -- it has been tried again when it says so a second time
+      -- a second log line shows that it was retried
       process.wait_until(function() return select(2, host:err():gsub("could not apply", "")) >= 2 end, 30,
         function() return host:err() end)
       world.until_value("SELECT count(*) FROM CONSUMERS WHERE state = 'HALTED'", "1", host)
@@ -134,15 +134,15 @@ dialect.each(function(database)
       stop_host()
     end)
 
-    it("dead-letters retry and delete are seen by a host that has nothing to do", function()
+    it("dead-letters retry and delete are noticed by an idle host", function()
       world.start('if event.payload.bad and ctx.attempt < 3 then error "not yet" end',
         'on_error = "dead_letter_key", retry = { attempts = 2, delay = "10ms", jitter = 0 },')
       world.append { { "A", '{"bad":true}' }, { "A" }, { "B", '{"bad":true}' }, { "B" }, { "C" } }
       host = world.app:start "run"
       world.until_value(DEAD, "4", host)
       assert.same({ "C:5" }, world.ledger())
-      -- attempts count anew after a retry, so it lies dead again: a second one
-      -- would not help either, but what is deleted lets its key go
+      -- a retry resets the attempts, so it becomes a dead letter again; another
+      -- retry would not help, but deleting it unblocks its key
       assert.equal(1, world.app:json("dead-letters", "retry", "1").retried)
       process.wait_until(function() return select(2, host:err():gsub("could not apply", "")) >= 6 end, 30,
         function() return host:err() end)
@@ -158,7 +158,7 @@ dialect.each(function(database)
       stop_host()
     end)
 
-    it("unsubscribe is refused while the host would go on, and by force stops that consumer only", function()
+    it("unsubscribe is refused while the host runs the consumer, and --force stops only that one", function()
       world.start()
       world.app:write("handlers/others.lua", [[local moontide = require "moontide"
         return moontide.projection "others" { on = {
@@ -185,7 +185,7 @@ dialect.each(function(database)
         world.app:write("handlers/others.lua", [[local moontide = require "moontide"
           return moontide.projection "others" { on = {
             ["spec.Other"] = function(state, event) state.n = (state.n or 0) + 1 end } }]])
-        world.app:ok("run", "--until-idle") -- makes the table that is looked at
+        world.app:ok("run", "--until-idle") -- creates the table that is queried
         local proxied = proxy.start(world.app, {})
         host = world.app:start("run", "--workers", "0", "--database", proxied.url)
         world.app:append { { type = "spec.Other" } }
@@ -204,14 +204,14 @@ dialect.each(function(database)
       end)
     end
 
-    it("unsubscribe just before a stop lets that end in order", function()
+    it("unsubscribe just before a stop still lets the host stop cleanly", function()
       world.start()
       world.app:write("handlers/others.lua", [[local moontide = require "moontide"
         return moontide.projection "others" { on = {
           ["spec.Other"] = function(state, event) state.n = event.position end } }]])
-      world.app:ok("run", "--until-idle") -- makes the table that is looked at
+      world.app:ok("run", "--until-idle") -- creates the table that is queried
       host = world.app:start("run", "--workers", "0")
-      -- a stretch without a message of its own, which it has not saved
+      -- unsaved progress past messages for other consumers
       world.app:append { { type = "spec.Other" } }
       world.until_value("SELECT state FROM others", '{"n":1}', host)
       host:signal "STOP"
@@ -224,7 +224,7 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("the operator's verbs", function()
+  describe("the operator subcommands", function()
     local world = set_up(database)
 
     after_each(function() world.stop() end)
@@ -235,7 +235,7 @@ dialect.each(function(database)
       world.app:expect(1, "run", "--until-idle")
     end
 
-    it("say what they changed, and that nothing changed, in sentences and with 0", function()
+    it("report what they changed, or that nothing changed, and exit with 0", function()
       halt()
       local function says(text, ...) assert.equal(text .. "\n", world.app:ok(...)) end
       says("projection 'notes' is already halted and keeps its halt reason: it applies nothing until it is resumed: "
@@ -263,7 +263,7 @@ dialect.each(function(database)
         world.app:fails(3, "pause", "notes"), 1, true)
     end)
 
-    it("unsubscribe leaves no lease of the consumer, and all of its neighbour's", function()
+    it("unsubscribe deletes the consumer's leases and no others", function()
       world.start()
       world.app:write("handlers/others.lua", [[local moontide = require "moontide"
         return moontide.projection "others" { on = {
@@ -275,13 +275,13 @@ dialect.each(function(database)
       world.app:ok("unsubscribe", "notes", "--force")
       assert.equal("0", world.value(leases:format "notes"))
       assert.equal(tostring(PARTITIONS), world.value(leases:format "others"))
-      world.append { { "B" } } -- one that comes back has what it needs
+      world.append { { "B" } } -- a consumer that is declared again works
       world.value 'DELETE FROM ledger'
       world.app:ok("run", "--until-idle")
       assert.same({ "A:1", "B:2" }, world.ledger())
     end)
 
-    it("are what status tells to use, with the consumer's name", function()
+    it("are suggested by status, with the consumer's name", function()
       halt()
       local function problem() return world.app:json("status").problems[1] end
       assert.matches("`moontide resume notes` or restart the host; add --past to skip the message", problem(),
@@ -324,7 +324,7 @@ dialect.each(function(database)
       assert.matches("no host has run it yet", world.app:fails(3, "pause", "notes"), 1, true)
     end)
 
-    it("work although a script is broken; only unsubscribe wants force then", function()
+    it("work although a script is broken; only unsubscribe then needs --force", function()
       halt()
       world.app:write("handlers/broken.lua", "this is no Lua")
       world.app:ok("dead-letters", "delete", "2")
@@ -351,7 +351,7 @@ dialect.each(function(database)
       assert.equal("no undelivered messages\n", world.app:moontide("dead-letters", "--key", "A").err)
     end)
 
-    it("tell type and id of messages without reading their payloads, whatever their keys hold", function()
+    it("show the type and id of messages without reading payloads, whatever their keys contain", function()
       local keys = { '\\",\\"payload\\":\\"', ("é"):rep(255), "plain" }
       world.start(BAD, 'on_error = "dead_letter", retry = { attempts = 1 },')
       local events = {}
@@ -371,7 +371,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("list at most so many, and say how many there are", function()
+    it("limit the list, and report the total", function()
       world.start(BAD, 'on_error = "dead_letter", retry = { attempts = 1 },')
       local list = {}
       for i = 1, 105 do list[i] = { "k" .. i, '{"bad":true}' } end
@@ -385,7 +385,7 @@ dialect.each(function(database)
       assert.equal(105, world.app:json("dead-letters", "delete", "--all").deleted)
     end)
 
-    it("want to be told which messages are meant", function()
+    it("require a selection of messages", function()
       halt()
       for _, word in ipairs { "show", "retry", "delete" } do
         assert.matches("an id, a filter such as --consumer, or --all", world.app:fails(64, "dead-letters", word),
@@ -427,7 +427,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "B:2" }, world.ledger())
     end)
 
-    it("makes a table of the projection that is gone", function()
+    it("creates a missing table of the projection", function()
       world.start("", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,')
       world.append { { "A" } }
       world.app:ok("run", "--until-idle")
@@ -437,7 +437,7 @@ dialect.each(function(database)
       assert.same({ "A:1" }, world.ledger())
     end)
 
-    it("makes it beside a host that runs, whichever of the two comes to the reset first", function()
+    it("creates it beside a running host, whichever of the two resets first", function()
       world.start("", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,')
       world.append { { "A" } }
       world.app:ok("run", "--until-idle")
@@ -451,7 +451,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait(30).code)
     end)
 
-    it("of other tables makes them before anything else, or leaves all as it was", function()
+    it("with changed tables creates them first, or changes nothing", function()
       world.start("", 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,')
       world.append { { "A" } }
       world.app:ok("run", "--until-idle")
@@ -473,14 +473,13 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("an operator's verb that is killed", function()
+  describe("an operator subcommand that is killed", function()
     local world = set_up(database)
     local GROUPS, SIZE = 12, 20
 
     after_each(function() world.stop() end)
 
-    -- Rows and skips of the messages of one group, which lie one after another,
-    -- in one view.
+    -- Counts the rows and skips of one group of consecutive messages, in one snapshot.
     local function left(group)
       local range = ("message_position BETWEEN %d AND %d"):format((group - 1) * SIZE + 1, group * SIZE)
       return world.value(([[SELECT (SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES WHERE %s),
@@ -508,7 +507,7 @@ dialect.each(function(database)
         verb:wait()
         local found = left(group)
         assert.is_true(found == "0|20" or found == "20|0", found)
-        -- a COMMIT that was on its way may have come first
+        -- a COMMIT that was already sent may have succeeded
         local deleted = world.app:json(unpack(words)).deleted
         assert.is_true(deleted == 0 or found == "20|0" and deleted == SIZE)
         assert.equal("0|20", left(group))
@@ -516,13 +515,13 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("operator's verbs at the same time", function()
+  describe("concurrent operator subcommands", function()
     local world = set_up(database)
     local file = database.name == "sqlite"
 
     after_each(function() world.stop() end)
 
-    it("and beside a host come one after the other: each message is applied once or skipped", function()
+    it("beside a host are serialized, so each message is applied once or skipped", function()
       world.start('if event.payload.bad then error "no" end', 'on_error = "dead_letter", retry = { attempts = 1 },')
       local host = world.app:start "run"
       local list = {}
@@ -539,7 +538,7 @@ dialect.each(function(database)
       for i, words in ipairs(verbs) do started[i] = world.app:start(unpack(words)) end
       for i, verb in ipairs(started) do
         local result = verb:wait(60)
-        -- one at a time writes to a file, and a busy machine lets some wait long
+        -- SQLite has one writer, and on a busy machine the wait may time out
         while file and result.code == 75 do result = world.app:moontide(unpack(verbs[i])) end
         assert.equal(0, result.code, result.err)
       end
@@ -556,16 +555,16 @@ dialect.each(function(database)
 end)
 
 dialect.servers(function(database)
-  describe("an operator's verb whose answer is lost", function()
+  describe("an operator subcommand whose acknowledgement is lost", function()
     local world = set_up(database)
 
     after_each(function() world.stop() end)
 
-    it("says that doing it again is safe, and is done once then", function()
+    it("says that repeating it is safe, and then takes effect once", function()
       world.start(BAD, 'on_error = "dead_letter", retry = { attempts = 1 },')
       world.append { { "A", '{"bad":true}' }, { "B", '{"bad":true}' }, { "C", '{"bad":true}' }, { "D" } }
       world.app:ok("run", "--until-idle")
-      -- what doing it again changes, and the verb
+      -- what the repetition changes, and the subcommand
       local cuts = {
         before = { { 1, "dead-letters", "delete", "1" }, { 1, "dead-letters", "retry", "3" },
           { true, "pause", "notes" } },
@@ -598,7 +597,7 @@ dialect.servers(function(database)
 
     after_each(function() world.stop() end)
 
-    it("sees what that one has written, and applies nothing when it was a pause", function()
+    it("sees its changes, and applies nothing after a pause", function()
       world.start()
       world.append { { "A" } }
       local host = world.app:start "run"
@@ -608,7 +607,7 @@ dialect.servers(function(database)
       world.append { { "A" } }
       process.wait_until(verb.blocks, 30, function() return "a batch that waits\n" .. host:err() end)
       verb.commit()
-      for round = 3, 4 do -- it goes on with its rounds
+      for round = 3, 4 do -- the host keeps running
         world.append { { "A" } }
         world.until_value(MARK, tostring(round), host)
       end
@@ -619,9 +618,9 @@ dialect.servers(function(database)
   end)
 end)
 
--- The servers keep what is no time out of such columns themselves.
+-- The database servers refuse invalid times in these columns themselves.
 dialect.only("sqlite", function(database)
-  describe("a row that somebody changed by hand", function()
+  describe("a row that was changed by hand", function()
     local world = set_up(database)
 
     before_each(function()
@@ -632,7 +631,7 @@ dialect.only("sqlite", function(database)
 
     after_each(function() world.stop() end)
 
-    it("is told with what it holds and its id by the verbs that cannot read it", function()
+    it("is reported with its value and id by the subcommands that cannot read it", function()
       local id = world.value "SELECT id FROM CONSUMER_UNDELIVERED_MESSAGES WHERE message_position = 2"
       world.app.db:execute("UPDATE CONSUMER_UNDELIVERED_MESSAGES SET recorded_at = 'soon' WHERE message_position = 2")
       for _, words in ipairs { { "dead-letters" }, { "dead-letters", "delete", "--all" } } do
@@ -644,7 +643,7 @@ dialect.only("sqlite", function(database)
       assert.equal("2", world.value(STATUSES))
     end)
 
-    it("is told with its consumer when that has a state that nobody knows", function()
+    it("is reported with its consumer when that has an unknown state", function()
       world.app.db:execute "UPDATE CONSUMERS SET state = 'ODD'"
       assert.matches("projection 'notes': its row holds state 'ODD'",
         world.app:fails(1, "run", "--until-idle"), 1, true)

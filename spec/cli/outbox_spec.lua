@@ -1,5 +1,5 @@
--- `moontide outbox`, and what `check` and `status` say of publishers and of
--- what is staged for them.
+-- `moontide outbox`, and what `check` and `status` report about publishers and
+-- their staged messages.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -64,7 +64,7 @@ dialect.each(function(database)
       assert.matches("takes the id of a message", app:fails(64, "outbox", "show"))
     end)
 
-    it("has parked messages tried again, those that are asked for", function()
+    it("retries the selected parked messages", function()
       local function park()
         app.db:command "UPDATE OUTBOX SET status = 'parked', attempts = 5, last_error = 'too big'"
       end

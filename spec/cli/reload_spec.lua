@@ -1,10 +1,11 @@
--- How saved scripts get into a host that runs: by watching, by SIGHUP and by
--- `moontide reload`. What a reload takes and refuses: spec/script/reload_spec.lua.
+-- How saved scripts reach a running host: by the file watch, SIGHUP and
+-- `moontide reload`. spec/script/reload_spec.lua tests what a reload accepts
+-- and refuses.
 local dialect = require "spec.support.dialect"
 local application = require "spec.support.application"
 local process = require "spec.support.process"
 
-local WAIT = 30 -- seconds, on a machine that does other things
+local WAIT = 30 -- seconds; allows for a busy machine
 
 local TOTALS = [[
 local moontide = require "moontide"
@@ -13,8 +14,8 @@ return moontide.projection "totals" { %s
   on = { ["spec.Added"] = function(state, event) state.total = state.total + %s event.payload.by end } }
 ]]
 
--- The same database as seen from a folder without scripts: what lies in the
--- application's own may not load.
+-- Accesses the same database from a folder without scripts, because the
+-- application's own may be broken.
 local function writer(app)
   app:write("writer/moontide.conf.lua", ("return { database = %q, partitions = 6, %s }"):format(app.db.url,
     app.db.configuration or ""))
@@ -87,12 +88,12 @@ dialect.each(function(database)
       logged "reloaded the scripts"
       add(1)
       becomes(11)
-      app:write("handlers/.totals.lua.swp", totals "100 *") -- another file in its place
+      app:write("handlers/.totals.lua.swp", totals "100 *") -- replaced by a rename
       app:exec("mv", "handlers/.totals.lua.swp", "handlers/totals.lua")
       logged("reloaded the scripts", 2)
       add(1)
       becomes(111)
-      app:exec("mv", "handlers/totals.lua", "handlers/totals.lua~") -- the old one moved away before
+      app:exec("mv", "handlers/totals.lua", "handlers/totals.lua~") -- the old file is moved away first
       app:write("handlers/totals.lua", totals "1000 *")
       wait(function() return host:err():match "totals%.lua changed[^\n]*\n.*totals%.lua changed.*totals%.lua changed" or
         count(host:err(), "reloaded the scripts") >= 3 end, "the third version")
@@ -133,7 +134,7 @@ dialect.each(function(database)
       stop()
     end)
 
-    it("keeps what runs while a save is wrong, and says where, to whoever asks, too", function()
+    it("keeps the running version when a save is invalid, and reports the location", function()
       start()
       app:write("handlers/totals.lua", totals() .. "end")
       logged "handlers/totals.lua:5: '<eof>' expected near 'end'"
@@ -151,7 +152,7 @@ dialect.each(function(database)
       stop()
     end)
 
-    it("tells each save that is wrong, and each new mistake of what was saved, however many came before", function()
+    it("logs every invalid save and every new error, however many came before", function()
       app:configure 'partitions = 6, retry = { attempts = 1 }, on_error = "dead_letter"'
       start()
       for n = 1, 8 do
@@ -169,12 +170,12 @@ dialect.each(function(database)
       logged("reloaded the scripts", 2)
       add(1)
       logged "totals.lua:4: second"
-      -- at once, and not with the sum of what was held back
+      -- logged at once, not in a summary of suppressed lines
       assert.is_nil(host:err():match "totals%.lua:4: second[^\n]* repeats=")
       stop()
     end)
 
-    it("does not blame a script for a load that somebody killed", function()
+    it("does not blame a script when the loading process is killed", function()
       app:configure 'partitions = 6, grants = { "os" }'
       app:write("handlers/totals.lua", "os.execute 'kill -KILL $PPID'")
       assert.matches("was killed, possibly for lack of memory", app:expect(75, "run", "--workers", "1").err, 1, true)
@@ -183,7 +184,7 @@ dialect.each(function(database)
         .. "scripts", app:expect(78, "run", "--workers", "1").err, 1, true)
     end)
 
-    it("ends the load of a file that loops or ends its process, and goes on", function()
+    it("survives a file that loops or exits while it is loaded", function()
       app:configure 'partitions = 6, grants = { "os" }, limits = { time = "500ms" }'
       start()
       app:write("handlers/totals.lua", "while true do end")
@@ -205,7 +206,7 @@ dialect.each(function(database)
 local n = require "lib.deep.m%d"
 return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state.n = n end } }]]):format(i, i))
       end
-      app:shell "mv new/* handlers/" -- as quickly as one after the other can be
+      app:shell "mv new/* handlers/" -- saved in quick succession
       logged "projection 'p30' added"
       add(1)
       wait(function() return app.db:value "SELECT count(*) FROM p30" == "1" end, "the last of them")
@@ -234,7 +235,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       stop()
     end)
 
-    it("shows in status what runs and what was refused, until that is gone", function()
+    it("shows the running and the refused version in status, until the refusal is obsolete", function()
       local function scripts()
         local found = app:json "status"
         return found.scripts[1] or {}, table.concat(found.problems, "\n")
@@ -261,14 +262,14 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       assert.is_nil(scripts().version)
     end)
 
-    it("answers SIGHUP, and says what is the same, and that a configuration takes a restart", function()
+    it("answers SIGHUP, reports unchanged scripts, and says that a new configuration needs a restart", function()
       start()
       host:signal "HUP"
       logged "the scripts are unchanged"
       app:configure "partitions = 6, batch = 7"
       logged "moontide.conf.lua has changed: a reload covers only scripts, so restart the host"
       assert.matches("nothing has changed", app:ok "reload", 1, true)
-      app:write("moontide.conf.lua", "return {") -- scripts are taken all the same, by what the host has read
+      app:write("moontide.conf.lua", "return {") -- reloaded with the old configuration
       app:write("handlers/totals.lua", totals "10 *")
       logged "reloaded the scripts"
       app:configure "partitions = 6"
@@ -276,7 +277,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       assert.matches("no host of this application runs", app:fails(69, "reload"), 1, true)
     end)
 
-    it("goes on without its scripts folder, also with a worker that starts then", function()
+    it("keeps running without its scripts folder, and can still start a worker", function()
       start()
       app:exec("mv", "handlers", "aside")
       logged "the scripts folder"
@@ -293,7 +294,7 @@ return moontide.projection "p%d" { on = { ["spec.Added"] = function(state) state
       stop()
     end)
 
-    it("gives each host of the application its answer", function()
+    it("gets an answer from each host of the application", function()
       start()
       local second = app:start("run", "--workers", "1")
       process.wait_until(function() return second:err():find("running", 1, true) end, WAIT, "the second host")
@@ -328,11 +329,11 @@ CREATE TABLE IF NOT EXISTS kept (
     after_each(function() app:close() end)
 
     local function saves(total, versions, kills)
-      app = application.new { database = database, -- a killed worker's message has spent an attempt
+      app = application.new { database = database, -- killing a worker uses up one attempt of its message
         config = ('partitions = 6, batch = 20, retry = { attempts = %d, delay = "50ms", factor = 1 }'):format(
           kills and 1000 or 5) }
 
-      -- all files of a version at once: a link is put to another folder
+      -- switches all files of a version at once, by pointing a symlink to another folder
       local function save(n)
         app:write(("v%d/lib/page.lua"):format(n), "return " .. n)
         app:write(("v%d/kept.lua"):format(n), VERSION:format(n))
@@ -361,20 +362,20 @@ CREATE TABLE IF NOT EXISTS kept (
       for n = 1, versions do
         save(n)
         if kills then
-          process.pause(n * 10) -- it is checked, or in the middle of its way to the workers
+          process.pause(n * 10) -- the version is being checked or sent to the workers
           local running = host:workers()
           if #running > 0 then process.signal(running[1 + n % #running], "KILL") end
         end
         if n % 3 == 0 then
           app:ok "reload"
-          append(appended + math.floor((total - appended) / 2)) -- what this version finds for certain
+          append(appended + math.floor((total - appended) / 2)) -- events that this version is certain to see
         end
       end
       append(total)
       assert.equal(0, appender:wait(120).code)
       process.wait_until(function() return number "SELECT count(*) FROM kept" >= total end, 120,
         function() return "all messages\n" .. host:err() end)
-      if kills then -- whoever came late runs what was saved last
+      if kills then -- a worker that started late runs the last saved version
         assert.matches("signal 9", host:err(), 1, true)
         app:ok "reload"
         app:append(list)
@@ -392,7 +393,7 @@ CREATE TABLE IF NOT EXISTS kept (
         WHERE b.n > a.n AND b.position < a.position]])
       -- a handler and the module that it requires late are of one version
       assert.equal(0, number "SELECT count(*) FROM kept WHERE version <> page")
-      -- while workers start again on a slow machine versions come and go unseen
+      -- on a slow machine, some versions pass while workers restart
       assert.is_true(number "SELECT count(DISTINCT version) FROM kept" > (kills and 1 or 3))
     end
 
@@ -400,7 +401,7 @@ CREATE TABLE IF NOT EXISTS kept (
       saves(6000, 25)
     end)
 
-    it("does so while its workers are killed, too, and each of them comes to the newest version", function()
+    it("does the same while workers are killed, and each reaches the newest version", function()
       saves(1500, 9, true)
     end)
   end)

@@ -129,7 +129,7 @@ return moontide.projection "own" {
       assert.equal(1, mentions)
     end)
 
-    it("says the same to people, and touches no database", function()
+    it("gives the same as text, and touches no database", function()
       local out = app:ok "check"
       assert.matches("projection orders (handlers/orders.lua:4)", out, 1, true)
       assert.matches("sql_projection days (handlers/days.lua:2)", out, 1, true)
@@ -137,7 +137,7 @@ return moontide.projection "own" {
       assert.is_false(app.db:made())
     end)
 
-    it("warns of a local that a handler changes, and still ends with 0", function()
+    it("warns of a local that a handler changes, and still exits with 0", function()
       app:write("handlers/warn.lua", [[local moontide = require "moontide"
 local seen = 0
 return moontide.projection "warn" { on = { ["t"] = function() seen = seen + 1 end } }]])
@@ -151,7 +151,7 @@ return moontide.projection "warn" { on = { ["t"] = function() seen = seen + 1 en
       assert.equal("", app:ok("check", "--quiet"))
     end)
 
-    it("warns of variables that nobody declares, in handlers and what the file has beside them", function()
+    it("warns of undeclared variables in handlers and elsewhere in the file", function()
       app:write("handlers/lib/money.lua", "return { total = function() return 1 end }")
       app:write("handlers/warn.lua", [[local moontide = require "moontide"
 local money = require "lib.money"
@@ -172,7 +172,7 @@ return moontide.projection "warn" { on = {
       assert.same(others, app:json("check").warnings)
     end)
 
-    it("warns of variables that nobody declares in modules, whoever requires them and when", function()
+    it("warns of undeclared variables in modules, wherever they are required", function()
       app:write("handlers/lib/money.lua", "return { total = function(e) return rat * tonumber(e.sum) end }")
       app:write("shared/days.lua", "local late = require 'lib.late'\nreturn function() days = late end")
       app:write("handlers/lib/late.lua", "return function() return unheard end")
@@ -190,7 +190,7 @@ return moontide.projection "warn" { on = { ["t"] = function() require("shared.da
       }, app:json("check").warnings)
     end)
 
-    it("warns of a type in on that no event type declares when a declared one is near", function()
+    it("warns of an undeclared type in `on` that resembles a declared one", function()
       app:write("handlers/booking.lua", [[local moontide = require "moontide"
 local nothing = function() end
 return {
@@ -206,7 +206,7 @@ return {
         .. "moontide.event_type declares; did you mean booking.CheckedIn?" }, app:json("check").warnings)
     end)
 
-    it("says that a script took too long or too much, and of no handler, where it is the file", function()
+    it("blames the script, not a handler, when loading a file exceeds a limit", function()
       app:configure 'limits = { time = "200ms", memory = "8MiB" }'
       app:write("handlers/loop.lua", "while true do end")
       assert.matches("handlers/loop.lua:1: script ran longer than limits.time = 200ms", app:fails(78, "check"), 1, true)
@@ -235,7 +235,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       ["an unknown key"] = { [[return require("moontide").projection "p" { onn = { t = function() end } }]],
         "handlers/bad.lua:1", "onn", "on" },
     } do
-      it("ends with 78 for " .. what .. " and says where; run does not start", function()
+      it("exits with 78 for " .. what .. " and says where; run does not start", function()
         app:write("handlers/bad.lua", case[1])
         local err = app:fails(78, "check")
         for i = 2, #case do assert.matches(case[i], err, 1, true) end
@@ -271,7 +271,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.same({ 1, 2, 3, 4, 5, 6, 7 }, app:positions("--topic", "event-store"))
     end)
 
-    it("finds the few among many", function()
+    it("finds rare events among many", function()
       local lines = {}
       for i = 1, 5000 do lines[i] = { aggregate_id = i % 1000 == 0 and "rare" or "common" } end
       app:append(lines)
@@ -279,7 +279,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.same({ 2000, 3000 }, app:positions("--aggregate", "rare", "--after", "1000", "--limit", "2"))
     end)
 
-    it("--export gives what append takes, for a database with other partitions too", function()
+    it("--export gives input for append, even for a database with other partitions", function()
       app:append {
         order("O-1", "Placed", '{"customer":"Ada","n":0.10}'),
         { aggregate_id = "ä\n", type = "x", revision = 7, occurred_at = "2024-02-29T23:00:00+02:00", payload = "[]",
@@ -305,7 +305,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.equal(3, app:json("append", { stdin = exported }).repeated)
     end)
 
-    it("--export keeps the revision of an old event where its type has a newer one by now", function()
+    it("--export keeps the revision of an old event whose type now has a newer one", function()
       app:append { order("O-1", "Placed", '{"client":"Ada"}') }
       app:ok("emit", { stdin = '{"type":"order.Placed","payload":{"client":"Ada"}}' })
       local other = application.new { database = database, handlers = {
@@ -324,12 +324,12 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       other:close()
     end)
 
-    it("--export filters as all else", function()
+    it("--export honours the filters", function()
       fill()
       assert.equal(3, #application.lines(app:ok("events", "--export", "--aggregate", "O-1")))
     end)
 
-    it("shows a table to people, without control characters from the data", function()
+    it("prints a table without control characters from the data", function()
       app:append { { aggregate_id = "a\27[2Jb\nc", payload = '"\\u001b[2J"' } }
       local out = app:ok "events"
       assert.matches("^%s*position%s+id%s+occurred_at%s+type%s+key%s+payload\n", out)
@@ -337,7 +337,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.is_nil(out:find("\27", 1, true))
     end)
 
-    it("--follow shows what comes, and ends with 0 at a signal", function()
+    it("--follow shows new events, and exits with 0 on a signal", function()
       app:append { { payload = "1" } }
       local follow = app:start("events", "--json", "--follow", "--after", "1")
       app:append { { payload = "2" } }
@@ -352,7 +352,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.equal(3, application.lines(result.out)[2].payload)
     end)
 
-    it("--follow with --limit ends when it has shown so many", function()
+    it("--follow with --limit exits after that many events", function()
       app:append { {} }
       local follow = app:start("events", "--json", "--follow", "--limit", "2")
       app:append { {}, {} }
@@ -404,7 +404,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.same({ "o-1", "O-2", "O-1" }, read("--order", "key:desc"))
     end)
 
-    it("refuses a field that is not declared and a value that is none of its type", function()
+    it("refuses an undeclared field and a value of the wrong type", function()
       fill_and_run()
       assert.matches("sents", app:fails(64, "read", "orders", "--where", "sents=1"), 1, true)
       assert.matches("sents", app:fails(64, "read", "orders", "--order", "sents"), 1, true)
@@ -412,7 +412,7 @@ return moontide.projection "p" { fields = { a = moontide.types.txt() }, on = { t
       assert.matches("paid", app:fails(64, "read", "orders", "--where", "paid=perhaps"), 1, true)
     end)
 
-    it("names the words of an enum, as check does", function()
+    it("lists the values of an enum, as check does", function()
       app:write("handlers/doors.lua", [[local moontide = require "moontide"
 return moontide.projection "doors" {
   fields = { state_is = moontide.types.enum { "open", "closed" } }, on = { t = function() end },
@@ -429,7 +429,7 @@ return moontide.projection "doors" {
       assert.same({ "open", "closed" }, doors.fields[1].values)
     end)
 
-    it("tells a table that is gone from one that was never made, and what brings it back", function()
+    it("distinguishes a dropped table from one never created, and gives a remedy", function()
       fill_and_run()
       local before = app:json("read", "orders")
       app.db:execute "DROP TABLE orders"
@@ -441,7 +441,7 @@ return moontide.projection "doors" {
       assert.same(before, app:json("read", "orders"))
     end)
 
-    it("finds what has no value with F= and F=null, and a text that is so", function()
+    it("matches absent values and the literal text with F= and F=null", function()
       app:append { order("O-1", "Placed", '{"customer":"Ada"}'), order("O-2", "Added", '{"cents":1}'),
         order("O-3", "Placed", '{"customer":""}'), order("O-4", "Placed", '{"customer":"null"}') }
       app:ok("run", "--until-idle")
@@ -467,7 +467,7 @@ return moontide.projection "doors" {
       end
     end)
 
-    it("treats values as values", function()
+    it("never interprets values as SQL", function()
       fill_and_run()
       assert.same({}, app:json("read", "orders", "--where", "customer=' OR '1'='1"))
       app:fails(1, "read", "orders", "' OR '1'='1")
@@ -483,7 +483,7 @@ return moontide.projection "doors" {
       assert.matches("days", result.err, 1, true)
     end)
 
-    it("gives an empty list before anything was run, and shows people a table or a word", function()
+    it("gives an empty list without read models, and otherwise prints a table", function()
       app:ok("run", "--until-idle")
       assert.equal("[]\n", app:ok("read", "orders", "--json"))
       assert.equal("", app:ok("read", "orders"))
@@ -531,7 +531,7 @@ return moontide.projection "doors" {
       assert.same({ orders = 7, plain = 3, days = 3 }, lag)
     end)
 
-    it("of one consumer gives that one, and names the nearest to another name", function()
+    it("of one consumer shows only that one, and suggests the nearest for an unknown name", function()
       fill_and_run()
       local found = app:json("status", "orders")
       assert.equal(1, #found.consumers)
@@ -557,7 +557,7 @@ return moontide.projection "doors" {
       assert.matches("'orders' is halted", found.problems[1], 1, true)
       assert.matches("cannot take O-7", found.problems[1], 1, true)
       assert.matches("^problem: projection 'orders' is halted", app:ok "status")
-      -- the others went on
+      -- the other consumers continued
       assert.equal("2", app.db:value "SELECT count(*) FROM days")
     end)
 
@@ -609,7 +609,7 @@ return moontide.projection "doors" {
   end)
 
   describe("run --until-idle", function()
-    it("says to people on standard error what it did, and as JSON on standard output", function()
+    it("prints a summary on standard error, and JSON on standard output", function()
       fill()
       local result = app:moontide("run", "--until-idle")
       assert.equal(0, result.code)
@@ -620,7 +620,7 @@ return moontide.projection "doors" {
       assert.equal(0, found.applied)
     end)
 
-    it("counts a message that a new start applied after all, and one is no plural", function()
+    it("counts a message applied after a restart, in the singular", function()
       app:append { order("O-7", "Broken") }
       app:fails(1, "run", "--until-idle")
       app:write("handlers/orders.lua", (HANDLERS["orders.lua"]:gsub("error%b()", "state.paid = true")))

@@ -2,8 +2,8 @@ local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
--- Writes each event into a ledger, in the transaction that applies it; the
--- cell of a named event takes its time.
+-- Writes each event to a ledger in the transaction that applies it. Some event
+-- types are deliberately slow.
 local HANDLER = [[
 local moontide = require "moontide"
 return moontide.sql_projection "ledger" {
@@ -55,7 +55,7 @@ dialect.each(function(database)
     return list
   end
 
-  -- Once its worker has used the processor for long, the handler is in its loop.
+  -- The handler is in its loop once the worker has used enough CPU time.
   local function in_its_loop(host)
     local worker = host:worker()
     process.wait_until(function() return process.cpu(worker) > 0.5 end, 30, function()
@@ -64,7 +64,7 @@ dialect.each(function(database)
   end
 
   describe("a running host", function()
-    it("ends with 1 when the batch in hand outlasts stop_timeout, and keeps nothing of it", function()
+    it("exits with 1 when the current batch outlasts stop_timeout, and rolls it back", function()
       app:configure 'partitions = 12, stop_timeout = "1s", limits = { time = "60s" }'
       app:append(events(1))
       app:append { { aggregate_id = "K-1", type = "thing.Slow", payload = '{"loops":1e15}' } }
@@ -78,7 +78,7 @@ dialect.each(function(database)
       assert.equal(0, applied())
     end)
 
-    it("applies what is there and what comes", function()
+    it("applies existing and new events", function()
       app:append(events(10))
       local host = app:start "run"
       wait_for(10, host)
@@ -93,7 +93,7 @@ dialect.each(function(database)
     end)
 
     for _, name in ipairs { "TERM", "INT" } do
-      it("ends with 0 at SIG" .. name .. " when it is idle, and its checkpoints are saved", function()
+      it("exits with 0 on SIG" .. name .. " when it is idle, and its checkpoints are saved", function()
         app:append(events(7))
         local host = app:start "run"
         wait_for(7, host)
@@ -108,10 +108,10 @@ dialect.each(function(database)
       end)
     end
 
-    it("finishes the batch in hand at SIGTERM: all of it is applied, with its checkpoint", function()
+    it("finishes the current batch on SIGTERM, and commits it with its checkpoint", function()
       app:configure "partitions = 12, batch = 10"
       app:append(events(160, "thing.Slow"))
-      local host = app:start("run", "--workers", "1") -- whose batches follow each other
+      local host = app:start("run", "--workers", "1") -- one worker, so batches run in sequence
       wait_for(1, host)
       host:signal "TERM"
       local result = host:wait(30)
@@ -126,7 +126,7 @@ dialect.each(function(database)
       assert.equal(160, applied())
     end)
 
-    it("ends at once at a second signal, and loses nothing by it", function()
+    it("exits at once on a second signal, and loses nothing", function()
       app:configure 'partitions = 12, limits = { time = "60s" }'
       app:append { { type = "thing.Slow", payload = '{"loops":3000000000}' } }
       local host = app:start("run", "--workers", "1")
@@ -142,7 +142,7 @@ dialect.each(function(database)
     end)
 
     it("killed at any moment has applied each event once, or not yet", function()
-      -- whatever a killed host had in hand has failed once
+      -- each kill counts as a failed attempt of the current message
       app:configure 'partitions = 12, batch = 7, retry = { attempts = 100, delay = "10ms", factor = 1 }'
       app:append(events(160, "thing.Slow"))
       local kills = 0
@@ -189,7 +189,7 @@ dialect.each(function(database)
     end)
 
     it("logs at the level that is asked for", function()
-      app:append(events(1)) -- first: both would make the tables
+      app:append(events(1)) -- append first, or both processes would create the tables
       local host = app:start("run", { env = { MOONTIDE_LOG_LEVEL = "warn" } })
       wait_for(1, host)
       host:signal "TERM"
@@ -199,7 +199,7 @@ dialect.each(function(database)
   end)
 
   describe("run --until-idle", function()
-    it("ends with 1 when a consumer is halted, each time, until it is mended", function()
+    it("exits with 1 on every run while a consumer is halted", function()
       app:append { {}, { type = "thing.Broken" }, {} }
       for _ = 1, 2 do
         assert.matches("is halted with APPLY_ERROR", app:fails(1, "run", "--until-idle"), 1, true)
@@ -210,7 +210,7 @@ dialect.each(function(database)
       assert.equal(2, applied())
     end)
 
-    it("ends with 0 at SIGTERM and leaves the rest for later", function()
+    it("exits with 0 on SIGTERM and leaves the rest for later", function()
       app:configure "partitions = 12, batch = 10"
       app:append(events(160, "thing.Slow"))
       local host = app:start("run", "--until-idle")

@@ -1,4 +1,4 @@
--- moontide sagas: which sagas there are, and one of them; and what check says.
+-- moontide sagas: listing and showing sagas, and what check reports about them.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -37,7 +37,7 @@ dialect.each(function(database)
       return found
     end
 
-    it("list says which there are, and narrows that down", function()
+    it("list shows the sagas and filters them", function()
       local all = { "order A active", "order B completed", "other A active", "other B active" }
       assert.same(all, listed())
       assert.same({ all[1], all[2] }, listed "order")
@@ -59,7 +59,7 @@ dialect.each(function(database)
       local shown = rig.app:json("sagas", "show", "order", "A")
       assert.same({ note = "é" }, shown.data)
       assert.equal("active", shown.state)
-      -- all digits of a number that a double does not keep
+      -- all digits, although a double could not hold them
       assert.equal(tostring(rig:value [[SELECT CAST(version AS CHAR(20)) AS value FROM SAGA_INSTANCES
         WHERE saga_type = 'order' AND saga_id = 'A']]):gsub(" ", ""), shown.version)
       assert.equal("late", shown.deadlines[1].name)
@@ -75,7 +75,7 @@ dialect.each(function(database)
       assert.same({}, shown.deadlines)
     end)
 
-    it("delete removes one that is completed, and with --force one that is under way", function()
+    it("delete removes a completed saga, and with --force an active one", function()
       assert.same({ type = "order", id = "B", state = "completed", deadlines = 0, steps = 0, outbox = 0,
         instance = rig:value "SELECT id AS value FROM SAGA_INSTANCES WHERE saga_type = 'order' AND saga_id = 'B'" },
         rig.app:json("sagas", "delete", "order", "B"))
@@ -94,7 +94,7 @@ dialect.each(function(database)
         rig.app:fails(64, "sagas", "show", "order", "A", "--force"), 1, true)
     end)
 
-    it("begin anew under the id of one that was deleted", function()
+    it("can start again with the id of a deleted one", function()
       local before = rig.app:json("sagas", "show", "order", "A")
       rig.app:ok("sagas", "delete", "order", "A", "--force")
       rig:append("x", "spec.Shipped", { order = "A" })
@@ -108,7 +108,7 @@ dialect.each(function(database)
       assert.equal(1, #after.deadlines)
     end)
 
-    it("refuse what is not there", function()
+    it("report a saga that does not exist", function()
       assert.matches("there is no saga 'C' of type 'order'; moontide sagas lists them",
         rig.app:fails(1, "sagas", "show", "order", "C"), 1, true)
       assert.matches("missing argument 'id'", rig.app:fails(64, "sagas", "show", "order"), 1, true)

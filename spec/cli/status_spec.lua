@@ -1,5 +1,4 @@
--- What `moontide status` says is wrong and what to do about it, and how it goes
--- on looking with --watch.
+-- The problems and remedies that `moontide status` reports, and its polling with --watch.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -18,7 +17,7 @@ return moontide.projection "notes" {
   end },
 }]]
 
--- A second one that is content with everything.
+-- A second projection that never fails.
 local CALM = [[
 local moontide = require "moontide"
 return moontide.projection "calm" { on = { ["spec.Put"] = function(state) state.seen = true end } }]]
@@ -50,7 +49,7 @@ dialect.each(function(database)
 
     local function problems() return app:json("status").problems end
 
-    it("names a message that halted a consumer, counts the others, and says when they are settled", function()
+    it("names the message that halted a consumer, counts the others, and says when they are resolved", function()
       start "retry = { attempts = 1 },"
       put { { "A", true }, { "B", true }, { "C", true } }
       app:expect(1, "run", "--until-idle")
@@ -62,7 +61,7 @@ dialect.each(function(database)
         problems()[1])
     end)
 
-    it("counts dead letters by status with the oldest's age, and apart from what lies behind them", function()
+    it("counts dead letters by status with the oldest's age, apart from the messages they block", function()
       start 'on_error = "dead_letter_key",'
       put { { "A", true }, { "A" }, { "A" }, { "B", true }, { "C" } }
       app:ok("run", "--until-idle")
@@ -77,7 +76,7 @@ dialect.each(function(database)
       assert.matches("projection 'notes' has 2 dead letters: 2 DEAD_LETTER_KEY, the oldest %d+ s old; 2 messages are "
         .. "blocked; the last failed at position 4, key 'B': error: handlers/notes.lua:6: cannot take B; `moontide "
         .. "dead%-letters %-%-consumer notes` lists them, `retry` retries them, `delete` skips them", said)
-      -- it does what it says
+      -- the suggested remedy works
       app:ok("dead-letters", "delete", "--consumer", "notes", "--all")
       app:ok("run", "--until-idle")
       assert.same({}, problems())
@@ -113,13 +112,13 @@ dialect.each(function(database)
       assert.matches("'notes' is registered in the database, but no script declares it", problems()[2], 1, true)
     end)
 
-    it("says which messages hold partitions because their keys are not known", function()
+    it("says which messages block partitions because their keys are unknown", function()
       start [[on_error = "dead_letter_key",
         key = function(e) return assert(not e.payload.bad and "k", "no key") end,]]
       put { { "A", true }, { "B" } }
       app:ok("run", "--until-idle")
       local notes = consumer "notes"
-      assert.equal(12, notes.blocked_partitions) -- with a key of its own, every partition reads it
+      assert.equal(12, notes.blocked_partitions) -- with a key function, every partition reads the message
       assert.equal(1, notes.undelivered.DEAD_LETTER_KEY)
       assert.matches("^projection 'notes' cannot determine the keys of 1 message and is blocked in 12 partitions: fix "
         .. "its key function, or run `moontide dead%-letters delete 1 %-%-consumer notes` to skip the message$",
@@ -137,7 +136,7 @@ dialect.each(function(database)
       assert.equal(0, consumer("notes").blocked_partitions)
     end)
 
-    it("tells how far a replay has come and where it ends, and that nobody moves it", function()
+    it("reports a replay's progress and end, and that no host is running it", function()
       start()
       put { { "A" }, { "B" }, { "A" } }
       app:ok("run", "--until-idle")
@@ -157,7 +156,7 @@ dialect.each(function(database)
       assert.same({}, app:json("status").notes)
     end)
 
-    it("tells how long a replay takes while a host does it", function()
+    it("estimates the remaining time of a running replay", function()
       start(nil, "batch = 1, log = { level = 'error' }")
       local list = {}
       for i = 1, 3000 do list[i] = { "k" .. i % 7 } end
@@ -178,7 +177,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end)
 
-    it("says of a rebuild that was asked for and not begun who begins it", function()
+    it("says what will start a requested rebuild", function()
       start()
       put { { "A" } }
       app:ok("run", "--until-idle")
@@ -251,7 +250,7 @@ dialect.each(function(database)
     end)
 
     describe("--watch", function()
-      --- documents(watching, n): waits for the first n.
+      --- documents(watching, n): waits for the first n JSON documents.
       local function documents(watching, n)
         local found
         process.wait_until(function()
@@ -261,14 +260,14 @@ dialect.each(function(database)
         return found
       end
 
-      it("looks again after so many seconds, tells the rate, and ends with 0 on SIGINT", function()
+      it("polls at the given interval, reports the rate, and exits with 0 on SIGINT", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
         local watching = app:start("status", "--watch", "0.1", "--json", "calm")
         local found = documents(watching, 3)
         assert.equal(1, #found[1].consumers)
-        assert.equal(NULL, found[1].consumers[1].rate) -- nobody looked before
+        assert.equal(NULL, found[1].consumers[1].rate) -- there is no earlier report
         assert.equal(0, found[2].consumers[1].rate)
         put { { "A" }, { "B" } }
         app:ok("run", "--until-idle")
@@ -282,7 +281,7 @@ dialect.each(function(database)
         assert.equal(0, watching:wait(10).code)
       end)
 
-      it("says that nobody applies what is there, once it has looked some times", function()
+      it("reports a stalled consumer after several polls", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
@@ -296,13 +295,13 @@ dialect.each(function(database)
         assert.equal(0, watching:wait(10).code)
       end)
 
-      it("says that a consumer falls behind while it moves", function()
+      it("reports a consumer that makes progress but falls behind", function()
         start()
         put { { "A" } }
         app:ok("run", "--until-idle")
         local watching = app:start("status", "notes", "--watch=1", "--json")
         local found, said = documents(watching, 1), nil
-        -- it moves between each two looks, however long that takes
+        -- it advances between any two polls, however long they take
         process.wait_until(function()
           watching:signal "STOP"
           put { { "A" }, { "B" }, { "C" }, { "D" } }
@@ -319,7 +318,7 @@ dialect.each(function(database)
         watching:wait(10)
       end)
 
-      it("draws over what it drew before on a terminal, and not into a file", function()
+      it("redraws on a terminal, but not in a file", function()
         start()
         app:ok("run", "--until-idle")
         local function seen(watching)
@@ -336,7 +335,7 @@ dialect.each(function(database)
         assert.is_true(select(2, drawn:gsub("\27%[H\27%[2J", "")) >= 3)
       end)
 
-      it("refuses what is no number of seconds", function()
+      it("refuses an invalid interval", function()
         start()
         for _, word in ipairs { "0", "0.05", "-1", "often", "90000", "1x" } do
           assert.matches([[--watch takes seconds from 0.1 to 86400 or text like "2m", not ']] .. word,
@@ -350,7 +349,7 @@ end)
 
 dialect.servers(function(database)
   describe("status --watch whose connection is lost", function()
-    it("says so, and looks again over a new one", function()
+    it("reports that, and polls again on a new connection", function()
       local app = application.new { database = database, handlers = { ["calm.lua"] = CALM } }
       app:append { { type = "spec.Put" } }
       app:ok("run", "--until-idle")

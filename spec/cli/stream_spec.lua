@@ -33,7 +33,7 @@ dialect.each(function(database)
       { "status" }, { "status", "--json" }, { "schema", "print" }, { "check" }, { "--help" }, { "--version" },
       { "completion", "bash" }, { "new", "fresh" }, { "schema", "upgrade" } }
 
-    it("that takes nothing is a failure of every verb that prints", function()
+    it("that is full fails every subcommand that prints", function()
       for i, words in ipairs(PRINTING) do
         words = { unpack(words) }
         if words[1] == "new" then words[2] = "fresh" .. i end
@@ -44,14 +44,14 @@ dialect.each(function(database)
       end
     end)
 
-    it("that takes nothing does not undo an append, which says that it could not say so", function()
+    it("that is full does not undo an append, which reports the lost output", function()
       local result = app:moontide("append", { stdin = application.event(), stdout = "/dev/full" })
       assert.equal(1, result.code)
       assert.matches("cannot write to standard output", result.err, 1, true)
       assert.equal(20001, app:json("status").topics[1]["end"])
     end)
 
-    it("that is closed ends a long answer with an error, not with a signal", function()
+    it("that is closed ends long output with an error, not a signal", function()
       for _, words in ipairs { "events --json", "events", "read sums --json", "read sums" } do
         local result = app:shell(([[
           { "$MOONTIDE" %s 2>err; echo $? >code; } | head -n 1 >/dev/null; cat code]]):format(words))
@@ -60,7 +60,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("that was never open is no file of the database", function()
+    it("that was never open does not become a database file", function()
       local result = app:shell [["$MOONTIDE" events --json >&- ; echo $?]]
       assert.equal("1\n", result.out)
       result = app:shell [["$MOONTIDE" append <events.ndjson >&- 2>&- ; echo $?]]
@@ -115,7 +115,7 @@ describe("colours", function()
 end)
 
 dialect.each(function(database)
-  describe("the language and the time zone of the machine", function()
+  describe("the locale and the time zone of the machine", function()
     local app
 
     before_each(function()
@@ -128,7 +128,7 @@ dialect.each(function(database)
 
     local EVENTS = { '{"n":1.5}', '{"n":1e-7}', '{"n":-0.25}', '{"n":1234567.875}' }
 
-    -- All that the program prints about the same events, without what differs by time.
+    -- Everything that the program prints about the same events, without time-dependent parts.
     local function story(env)
       app.db:wipe()
       local events = {}
@@ -162,8 +162,9 @@ dialect.each(function(database)
       return table.concat(bytes)
     end
 
-    -- A language of our own that writes 1.234,5, so that it is there on every machine: glibc's compiled form of
-    -- LC_NUMERIC, which is a magic number, the number of fields, their offsets, and the fields.
+    -- Builds a locale that writes 1.234,5, so that every machine has one. It
+    -- uses glibc's compiled form of LC_NUMERIC: a magic number, the number of
+    -- fields, their offsets and the fields.
     local function language_with_commas()
       local fields = { ",\0", ".\0", "\3\3\0\0", little_endian(44), little_endian(46), "ANSI_X3.4-1968\0" }
       local head = { little_endian(0x20031114), little_endian(#fields) }
@@ -175,7 +176,7 @@ dialect.each(function(database)
       end
       app:write("languages/comma/LC_NUMERIC", table.concat(head) .. table.concat(fields))
       local env = { LOCPATH = app:file "languages", LC_NUMERIC = "comma" }
-      -- other programs do write it so
+      -- other programs do use the comma
       assert.equal("1,5", app:exec("/usr/bin/printf", "%.1f", "1,5", { env = env }).out)
       return env
     end

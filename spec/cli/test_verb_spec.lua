@@ -14,7 +14,7 @@ describe("moontide test", function()
     app:close()
   end)
 
-  -- A spec file that writes down what busted was given.
+  -- Awkward arguments, which must reach busted unchanged.
   local AWKWARD = {
     "a b", " leading and trailing ", "it's", 'say "hi"', "$HOME", "`id`", "$(id)", "a;b", "a&b", "a|b", "<>", "*", "?",
     "[a-z]", "~", "\\", "a\\ b", "#x", "%s %d", "tab\there", "line\nbreak", "Ünï", "!", "{a..b}", "--", "'\"'\"'",
@@ -49,7 +49,7 @@ describe("moontide test", function()
     assert.matches("1..1\n", app:ok("test", "-o", "TAP", "spec/it's a \"file\"/one_spec.lua"), 1, true)
   end)
 
-  it("ends with busted's exit code", function()
+  it("exits with busted's exit code", function()
     app:write("spec/some_spec.lua", PASSING)
     app:ok "test"
     app:write("spec/bad_spec.lua", 'it("fails", function() assert.equal(1, 2) end)\n')

@@ -41,7 +41,7 @@ dialect.each(function(database)
       app:ok("test", { env = { DATABASE_URL = app.db.url } })
     end
 
-    it("says what was wrong of a call at the line of the spec", function()
+    it("reports an invalid call at the spec's line", function()
       passes [[it("is told", function()
         local host = testing.host { database = testing.database() }
         local here = "spec/kit_spec.lua:%d+: "
@@ -125,7 +125,7 @@ dialect.each(function(database)
     end)
 
     describe("host:run", function()
-      it("raises as long as a failure that nobody asked for stands", function()
+      it("raises as long as an unexpected failure remains", function()
         passes [[it("raises again", function()
           local host = testing.host { log = { level = "error" } }
           host:append("club.member", "M-1", { joined, barred })
@@ -155,12 +155,12 @@ dialect.each(function(database)
       end)
     end)
 
-    describe("a failure that is asked for", function()
+    describe("a requested failure", function()
       before_each(function()
         app:configure "retry = { attempts = 3, delay = '1s', jitter = 0 }, on_error = 'dead_letter_key'"
       end)
 
-      it("spreads over the attempts of a message, which advance_to_retry goes to", function()
+      it("spans several attempts of a message, which advance_to_retry reaches", function()
         passes [[it("goes on", function()
           local host = testing.host {}
           host:append("club.member", "M-1", { joined, came, came })
@@ -194,7 +194,7 @@ dialect.each(function(database)
         end)]]
       end)
 
-      it("leads to a dead letter when the budget is spent, and what lies behind it waits", function()
+      it("leads to a dead letter after the last attempt, and later messages wait", function()
         passes [[it("goes on", function()
           local host = testing.host {}
           host:append("club.member", "M-1", { joined, came, came })
@@ -219,7 +219,7 @@ dialect.each(function(database)
     end)
 
     describe("an assertion", function()
-      it("that fails says what there is", function()
+      it("that fails shows the actual values", function()
         passes [[
           local host
 
@@ -267,7 +267,7 @@ dialect.each(function(database)
         end
       ]]
 
-      --- fails_with(handlers, wanted): prove must raise a text that has these.
+      --- fails_with(handlers, ...): prove must raise an error that contains these texts.
       local function fails_with(text, ...)
         app:write("handlers/members.lua", [[
           local moontide = require "moontide"
@@ -281,7 +281,7 @@ dialect.each(function(database)
         end)]]):format(table.concat(wanted, "\n")))
       end
 
-      it("is one line for a projection that is right, and gives its states", function()
+      it("passes a correct projection, and returns its states", function()
         passes(EVENTS .. [[it("is proven", function()
           local states = testing.prove(require "handlers.members", events)
           assert.equal(3, states["M-0"].visits)
@@ -298,7 +298,7 @@ dialect.each(function(database)
           end } }]], "projection 'members': key \"M%-%d\", member 'place' is %d+ in order and %d+ after a rebuild")
       end)
 
-      it("finds one that does not start its read models anew in a rebuild", function()
+      it("finds one that gives different results in a rebuild", function()
         fails_with([[return moontide.projection "members" { on = { ["member.Came"] = function(m, _, ctx)
             m.n = (m.n or 0) + (ctx.replaying and 2 or 1)
           end } }]], "member 'n' is 3 in order and 6 after a rebuild")
@@ -325,7 +325,7 @@ dialect.each(function(database)
           "members could not apply the message at position 4: error: handlers/members.lua:%d+: never")
       end)
 
-      it("keeps the order of events that meet in a key of the projection's own", function()
+      it("keeps the order of events that the key function maps to one key", function()
         app:write("handlers/members.lua", [[
           local moontide = require "moontide"
           return moontide.projection "members" { key = function() return "all" end,
@@ -337,7 +337,7 @@ dialect.each(function(database)
         end)]])
       end)
 
-      it("takes an SQL projection when it is told what to compare", function()
+      it("takes an SQL projection when it is given what to compare", function()
         app:write("sql/visits.sql", app.db:ddl 'CREATE TABLE IF NOT EXISTS visits ("key" TEXT PRIMARY KEY, n INTEGER)')
         app:write("handlers/members.lua", [[
           local moontide = require "moontide"

@@ -1,5 +1,5 @@
--- `moontide topics`: which topics of read models are on, and how one is switched
--- off again, beside hosts that run.
+-- `moontide topics`: listing the read model topics that are on, and switching
+-- one off while hosts run.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -20,7 +20,7 @@ local READER = [[
 
 local BOTH, ALONE = TOTALS:format "" .. READER, TOTALS:format "" .. "return totals"
 
--- What its batches hold for as long as they run.
+-- The locks that a batch holds while it runs.
 local HELD = {
   postgres = [[BEGIN; SELECT 1 FROM CONSUMER_CHECKPOINTS AS k JOIN CONSUMERS AS c ON c.id = k.consumer_id
     WHERE c.consumer_name = 'totals' FOR SHARE OF k;]],
@@ -56,7 +56,7 @@ dialect.each(function(database)
       return table.concat(list, " ")
     end
 
-    -- As an operator does before it is switched off.
+    -- Removes the reader, as an operator does before switching the topic off.
     local function let_go()
       app:write("handlers/spec.lua", ALONE)
       app:ok("unsubscribe", "seen")
@@ -90,7 +90,7 @@ dialect.each(function(database)
       assert.matches("is off: nothing changed", app:ok("topics", "off", "totals"), 1, true)
     end)
 
-    it("that are on again tell what is there by then, behind all positions before", function()
+    it("that are switched on again get the current read models, after all earlier positions", function()
       start(BOTH)
       append("spec.Add", { "A", "B", "C" })
       app:ok("run", "--until-idle")
@@ -109,7 +109,7 @@ dialect.each(function(database)
       assert.is_true(tonumber(first) > tonumber(before))
     end)
 
-    it("off that was interrupted goes on when it is said again", function()
+    it("off continues an interrupted deletion when it is repeated", function()
       start(BOTH)
       append("spec.Add", { "A", "B" })
       app:ok("run", "--until-idle")
@@ -122,7 +122,7 @@ dialect.each(function(database)
       assert.equal(0, count "READ_MODEL_TOPICS")
     end)
 
-    it("that were left so are emptied by who reads them next", function()
+    it("whose deletion was interrupted are emptied by their next reader", function()
       start(BOTH)
       append("spec.Add", { "A", "B" })
       app:ok("run", "--until-idle")
@@ -137,7 +137,7 @@ dialect.each(function(database)
       assert.equal(1, count "READ_MODEL_CAPTURE_RECORDS")
     end)
 
-    it("off is refused while somebody reads it, or would again", function()
+    it("off is refused while a consumer reads the topic or is declared to", function()
       start(BOTH)
       assert.matches("projection 'seen' reads", app:fails(3, "topics", "off", TOPIC), 1, true)
       app:write("handlers/spec.lua", ALONE)
@@ -155,7 +155,7 @@ dialect.each(function(database)
       assert.matches("missing argument 'topic'", app:fails(64, "topics", "off"), 1, true)
     end)
 
-    it("that a consumer reads no more, which reads another now, are let go of without it", function()
+    it("that a consumer has left for another can be released without removing the consumer", function()
       start(BOTH)
       append("spec.Add", { "A" })
       app:ok("run", "--until-idle")
@@ -173,7 +173,7 @@ dialect.each(function(database)
       assert.equal("read-model:sums", app:json("topics")[1].topic)
     end)
 
-    it("off is safe beside a host that applies", function()
+    it("off is safe beside a running host", function()
       start(BOTH)
       append("spec.Add", { "A" })
       app:ok("run", "--until-idle")
@@ -191,21 +191,21 @@ dialect.each(function(database)
       assert.equal(0, count "READ_MODEL_CAPTURE_RECORDS")
     end)
 
-    it("are named by who unsubscribes the last reader", function()
+    it("are named when their last reader is unsubscribed", function()
       start(BOTH)
       app:write("handlers/spec.lua", ALONE)
       assert.matches("`moontide topics off read-model:totals`", app:ok("unsubscribe", "seen"), 1, true)
     end)
 
-    it("are named by who unsubscribes the last reader, in JSON too", function()
+    it("are named in JSON too when their last reader is unsubscribed", function()
       start(BOTH)
       app:write("handlers/spec.lua", ALONE)
       assert.equal(TOPIC, app:json("unsubscribe", "seen").unread_topic)
     end)
 
     if database.name ~= "sqlite" then
-      -- where one writes at a time, nobody could hold more than the file
-      it("that somebody else holds are not waited for without end", function()
+      -- SQLite has only one write lock, for the whole file
+      it("that another session has locked are not waited for indefinitely", function()
         start(ALONE)
         app:write("handlers/spec.lua", BOTH)
         local held = app.db:hold(HELD[database.name])

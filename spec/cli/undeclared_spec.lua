@@ -1,5 +1,5 @@
--- A consumer that was renamed or removed in the scripts begins anew under its
--- new name, and what it has left behind waits for ever: an operator is told.
+-- A renamed consumer starts from scratch under its new name. The data of a
+-- renamed or removed consumer would wait forever, so the operator is warned.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -38,7 +38,7 @@ dialect.each(function(database)
       .. RENAMED:format "order" .. ", and `moontide sagas delete order ID --force` deletes a saga"
     local COUNTS_REST = RENAMED:format "counts"
 
-    it("is told by the status, with its sagas that are under way, and by what it says all can be mended", function()
+    it("is reported by status with its active sagas and a remedy that works", function()
       rename()
       local known = " is registered in the database, but no script declares it: it is not running"
       assert.same({ "projection 'counts'" .. known .. COUNTS_REST, "saga 'order'" .. known .. SAGA_REST },
@@ -51,7 +51,7 @@ dialect.each(function(database)
       assert.equal(2, app:json("sagas", "list", "order").total)
     end)
 
-    it("is not rebuilt, and said to be declared nowhere, in every state that it may be left in", function()
+    it("cannot be rebuilt and is reported as undeclared, in every state", function()
       rename()
       for _, state in ipairs { "NULL", "'PAUSED'", "'REBUILDING'" } do
         app.db:execute("UPDATE CONSUMERS SET state = " .. state)
@@ -65,7 +65,7 @@ dialect.each(function(database)
       app:ok("rebuild", "counts", "--cancel")
     end)
 
-    it("is told in the log by a run, once for each", function()
+    it("is logged once by a run", function()
       assert.is_nil(app:moontide("run", "--until-idle").err:find("no script", 1, true))
       rename()
       local err = app:moontide("run", "--until-idle").err
@@ -75,7 +75,7 @@ dialect.each(function(database)
       assert.equal(2, select(2, err:gsub("no script of this host", "")))
     end)
 
-    it("is told by a host with workers when it starts, and when a reload takes the declaration away", function()
+    it("is logged by a host with workers at startup, and when a reload removes the declaration", function()
       app:configure("partitions = 4, workers = " .. (database.name == "sqlite" and 1 or 2))
       local host = app:start "run"
       local function said(times)

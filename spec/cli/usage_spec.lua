@@ -16,7 +16,7 @@ describe("the command line", function()
   end)
 
   describe("help", function()
-    it("names every verb, every global option and every exit code", function()
+    it("names every subcommand, every global option and every exit code", function()
       local out = app:ok "--help"
       for _, verb in ipairs(VERBS) do
         if verb ~= "help" then assert.matches("\n  " .. verb, out, 1, true) end
@@ -35,7 +35,7 @@ describe("the command line", function()
       end
     end)
 
-    it("of the hidden verb is in no list", function()
+    it("does not list the hidden subcommand", function()
       assert.is_nil(app:ok("--help"):find("\n  lua ", 1, true))
       assert.is_nil(app:ok("completion", "bash"):find(" lua ", 1, true))
     end)
@@ -53,7 +53,7 @@ describe("the command line", function()
       end)
     end
 
-    it("of a verb names its options", function()
+    it("of a subcommand names its options", function()
       for verb, options in pairs {
         run = { "--until-idle", "--workers N" }, append = { "--batch N" }, schema = { "--dialect D", "--raw" },
         events = { "--topic T", "--aggregate ID", "--type T", "--after P", "--limit N", "--follow" },
@@ -68,7 +68,7 @@ describe("the command line", function()
       end
     end)
 
-    it("alone goes to standard error, for it was a mistake", function()
+    it("without arguments goes to standard error, because that is a usage error", function()
       local result = app:moontide()
       assert.equal(64, result.code)
       assert.equal("", result.out)
@@ -93,7 +93,7 @@ describe("the command line", function()
       for _, part in ipairs { ... } do assert.matches(part, result.err, 1, true) end
     end
 
-    it("in a verb is told with the nearest one", function()
+    it("in a subcommand is reported with the nearest one", function()
       mistake({ "apend" }, "unknown subcommand 'apend'", "did you mean 'append'")
       mistake({ "stauts" }, "did you mean 'status'")
       mistake({ "help", "evnts" }, "did you mean 'events'")
@@ -101,7 +101,7 @@ describe("the command line", function()
       mistake({ "" }, "unknown subcommand ''")
     end)
 
-    it("in an option is told with the nearest one", function()
+    it("in an option is reported with the nearest one", function()
       mistake({ "append", "--btach", "3" }, "unknown option --btach", "did you mean --batch")
       mistake({ "--databse=x", "status" }, "did you mean --database")
       mistake({ "run", "--frobnicate" }, "unknown option --frobnicate", "moontide run --help")
@@ -109,7 +109,7 @@ describe("the command line", function()
       mistake({ "check", "--batch", "3" }, "unknown option --batch")
     end)
 
-    it("in the number of arguments is told", function()
+    it("in the number of arguments is reported", function()
       mistake({ "new" }, "DIR")
       mistake({ "read" }, "PROJECTION")
       mistake({ "new", "a", "b" }, "b")
@@ -120,13 +120,13 @@ describe("the command line", function()
       mistake({ "completion" }, "bash|zsh|fish")
     end)
 
-    it("in a word is told with the words there are", function()
+    it("in a fixed word is reported with the valid words", function()
       mistake({ "schema", "drop" }, "drop", "print", "upgrade")
       mistake({ "completion", "tcsh" }, "tcsh", "bash", "zsh", "fish")
       mistake({ "dead-letters", "retyr" }, "did you mean 'retry'")
     end)
 
-    it("in a value is told with the option", function()
+    it("in a value is reported with the option", function()
       mistake({ "events", "--limit", "0" }, "--limit")
       mistake({ "events", "--after", "-1" }, "--after")
       mistake({ "events", "--limit", "many" }, "--limit", "many")
@@ -148,7 +148,7 @@ describe("the command line", function()
       mistake({ "resume", "x", "--past", "--accept" }, "--past", "--accept")
     end)
 
-    it("is also told as JSON on standard error when JSON is asked for, wherever --json stands", function()
+    it("is also reported as JSON on standard error, wherever --json appears", function()
       for _, words in ipairs { { "--json", "apend" }, { "apend", "--json" }, { "append", "--btach", "--json" } } do
         local result = app:moontide(unpack(words))
         assert.equal(64, result.code)
@@ -159,7 +159,7 @@ describe("the command line", function()
       end
     end)
 
-    it("of bytes that are no text is told, but for paths", function()
+    it("of invalid UTF-8 is reported, except in paths", function()
       mistake({ "read", "orders", "\255" }, "an argument of read is not valid UTF-8")
       mistake({ "dead-letters", "--key", "a\192" }, "--key is not valid UTF-8")
       mistake({ "command", "account", "\237\160\128", "open" }, "an argument of command is not valid UTF-8")
@@ -167,7 +167,7 @@ describe("the command line", function()
       app:ok("append", "\255.ndjson")
     end)
 
-    it("of several workers is refused where one process writes at a time", function()
+    it("of several workers on a single-writer database is refused", function()
       mistake({ "run", "--workers", "2" }, "one writer at a time")
       app:ok("--database", "sqlite::memory:", "run", "--until-idle", "--workers", "1")
       app:ok("--database", "sqlite::memory:", "run", "--until-idle", "--workers", "0")
@@ -175,7 +175,7 @@ describe("the command line", function()
   end)
 
   describe("global options", function()
-    it("stand before or after the verb", function()
+    it("may come before or after the subcommand", function()
       local before = app:ok("--json", "--database", "sqlite:x.db", "check")
       assert.equal(before, app:ok("check", "--json", "--database=sqlite:x.db"))
       assert.equal("sqlite:x.db", application.json.decode(before).configuration.database.value)
@@ -198,22 +198,22 @@ describe("the command line", function()
       return app:json(unpack(words)).configuration.database
     end
 
-    it("is a file in the application's folder unless something is said", function()
+    it("is a file in the application's folder by default", function()
       assert.same({ value = "sqlite:moontide.db", origin = "default" }, database_of {})
     end)
 
-    it("is that of the file, before the default", function()
+    it("from the file overrides the default", function()
       app:configure 'database = "sqlite:file.db"'
       assert.same({ value = "sqlite:file.db", origin = "moontide.conf.lua" }, database_of {})
     end)
 
-    it("is that of DATABASE_URL, before the file", function()
+    it("from DATABASE_URL overrides the file", function()
       app:configure 'database = "sqlite:file.db"'
       assert.same({ value = "sqlite:env.db", origin = "DATABASE_URL" },
         database_of({}, { DATABASE_URL = "sqlite:env.db" }))
     end)
 
-    it("is that of --database, before DATABASE_URL", function()
+    it("from --database overrides DATABASE_URL", function()
       app:configure 'database = "sqlite:file.db"'
       assert.same({ value = "sqlite:option.db", origin = "--database" },
         database_of({ "--database", "sqlite:option.db" }, { DATABASE_URL = "sqlite:env.db" }))
@@ -226,7 +226,7 @@ describe("the command line", function()
       assert.equal("SQLite format 3", app:read("env.db"):sub(1, 15))
     end)
 
-    it("is not that of an empty DATABASE_URL", function()
+    it("ignores an empty DATABASE_URL", function()
       assert.equal("default", database_of({}, { DATABASE_URL = "" }).origin)
     end)
 
@@ -239,7 +239,7 @@ describe("the command line", function()
       assert.is_nil((result.out .. result.err):find("s3cret", 1, true))
     end)
 
-    it("with an unknown scheme is refused with the forms there are", function()
+    it("with an unknown scheme is refused with the valid forms", function()
       local err = app:fails(78, "--database", "oracle:x", "status")
       assert.matches("--database: database must be sqlite:PATH", err, 1, true)
       assert.matches("oracle:x", err, 1, true)
@@ -248,7 +248,7 @@ describe("the command line", function()
   end)
 
   describe("completion", function()
-    it("of bash offers verbs, options and words", function()
+    it("of bash offers subcommands, options and words", function()
       app:write("completion", app:ok("completion", "bash"))
       local function offers(...)
         local words = { ... }
@@ -285,7 +285,7 @@ describe("the command line", function()
   end)
 
   describe("new", function()
-    it("writes an application whose check, specs and run are good", function()
+    it("writes an application whose check, specs and run succeed", function()
       local out = app:json("new", "shop")
       assert.equal("shop", out.folder)
       for _, name in ipairs(out.files) do assert.is_string(app:read("shop/" .. name), name) end
@@ -298,7 +298,7 @@ describe("the command line", function()
       assert.same({}, app:json("status", where).problems)
     end)
 
-    it("tells editors where the annotations of an installed program lie", function()
+    it("points editors to the annotations of an installed program", function()
       app:shell('mkdir -p "tree/bin" "tree/share/moontide/meta" && cp "$MOONTIDE" tree/bin/moontide')
       app:exec(app:file "tree/bin/moontide", "new", "shop")
       local settings = require("moontide").json.decode(app:read "shop/.luarc.json")
