@@ -45,7 +45,7 @@ describe("daily turnover", function()
     }, days())
   end)
 
-  it("goes on from what an earlier run has stored", function()
+  it("continues from what an earlier run has stored", function()
     host:append("bank.account", "A-1", { moved("Deposited", 1, "2025-03-01T00:00:00Z") })
     host:run()
     host:append("bank.account", "A-1", { moved("Deposited", 2, "2025-03-01T00:00:00Z") })

@@ -18,7 +18,7 @@ describe("large withdrawals", function()
     return moved[1].id
   end
 
-  it("are told, once", function()
+  it("are reported once", function()
     withdraw(1000000)
     host:redeliver()
 
@@ -26,13 +26,13 @@ describe("large withdrawals", function()
     assert.emitted(host, "watch.LargeWithdrawal", { key = "A-1", payload = payload, count = 1 })
   end)
 
-  it("are told with the movement that caused it", function()
+  it("are reported with the withdrawal as their cause", function()
     local moved = withdraw(2000000)
 
     assert.equal(moved, host:emitted("watch.LargeWithdrawal")[1].metadata.causation_id)
   end)
 
-  it("are no others", function()
+  it("do not include smaller ones", function()
     withdraw(999999)
 
     assert.is_not.emitted(host, "watch.LargeWithdrawal")

@@ -13,7 +13,7 @@ describe("the watch over a delivery", function()
 
   after_each(function() saga:close() end)
 
-  it("is content when the parcel arrives in a week, and asks for a review", function()
+  it("ends when the parcel arrives within a week, and asks for a review", function()
     assert.scheduled_in(saga, "delivery", "7d")
     saga:reply "parcel.Delivered"
     assert.published(saga, "mail", "mail.AskForReview", { count = 1 })
@@ -33,7 +33,7 @@ describe("the watch over a delivery", function()
     assert.ended(saga)
   end)
 
-  it("hears of a parcel that arrives late", function()
+  it("handles a parcel that arrives late", function()
     saga:late("parcel.Delivered", {})
     assert.published(saga, "carrier", "parcel.Trace", { count = 1 })
     assert.published(saga, "mail", "mail.AskForReview", { count = 1 })

@@ -4,7 +4,7 @@ local testing = require "moontide.testing"
 local fulfilment = require "handlers.order_fulfilment"
 
 local placed = moontide.event("order.Placed", { customer = "Ada", item = "tea", total = 450 }, {
-  aggregate_type = "shop.order", -- the id is left out: every walk is another order
+  aggregate_type = "shop.order", -- no id, so that every walk uses a new order
 })
 
 local function order_state(saga)
@@ -12,7 +12,7 @@ local function order_state(saga)
   return state and state.status
 end
 
---- The order is placed as in life: by its aggregate.
+--- Places the order through its aggregate, as in production.
 local function place(host, id)
   local outcome = host:command("shop.order", id, "place", { customer = "Ada", item = "tea", total = 450 })
   assert.equal("accepted", outcome.outcome)
@@ -20,7 +20,7 @@ local function place(host, id)
 end
 
 describe("the fulfilment of an order", function()
-  it("ends well, or undoes what it did, whatever fails", function()
+  it("completes or compensates, whatever fails", function()
     testing.walk_failures(fulfilment, {
       start = placed,
       replies = { ["payment.Authorized"] = { authorization = "A-7" } },
@@ -31,7 +31,7 @@ describe("the fulfilment of an order", function()
   end)
 
   it("never keeps the money of an order that it cancels", function()
-    local held, done = 0, {} -- cents; commands that the payments have done, by id
+    local held, done = 0, {} -- cents held; ids of the commands that the payment service has run
     testing.walk_failures(fulfilment, {
       start = placed,
       only = "payment",
@@ -90,7 +90,7 @@ describe("the fulfilment of an order", function()
       assert.equal("cancelled", order_state(saga))
     end)
 
-    it("gives up when nobody says that it is paid, and voids what may have been", function()
+    it("cancels when the payment times out, and voids it in case it succeeded", function()
       saga:advance "11m"
       assert.published(saga, "payments", "payment.Void", { count = 1 })
       saga:reply "payment.Voided"

@@ -16,7 +16,7 @@ describe("an order", function()
       :rejects "the total must be a positive number of cents"
   end)
 
-  it("is completed or cancelled, and saying so again changes nothing", function()
+  it("is completed or cancelled, and repeating that changes nothing", function()
     testing.given(order, { placed }, "O-1"):when("complete", {})
       :emits(moontide.event("order.Completed", { order_id = "O-1" }))
       :when("complete", {}):emits_nothing():when("cancel", {}):rejects "the order is completed"

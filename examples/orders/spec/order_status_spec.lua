@@ -12,7 +12,7 @@ local function told(id, event_type, payload)
 end
 
 describe("the status of orders", function()
-  it("is what was heard last, and stays when the order has ended", function()
+  it("follows the latest event, and stays fixed once the order has ended", function()
     local states = testing.project(status, {
       told("O-1", "order.Placed", { total = 450 }), told("O-2", "order.Placed", { total = 100 }),
       told("O-1", "payment.Authorized"), told("O-2", "order.Cancelled"), told("O-1", "stock.Reserved"),
