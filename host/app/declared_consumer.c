@@ -11,8 +11,8 @@
 #include "outbox/route.h"
 #include "outcall/caller.h"
 
-/* A transaction's payloads together, about: memory stays bounded whatever
- * the size of messages. */
+/* Approximate limit on the payload bytes of a transaction, which bounds memory
+ * whatever the message size. */
 #define BATCH_BYTES (8 << 20)
 
 struct consumer_env declared_consumer_env(const struct application *app)
@@ -72,7 +72,7 @@ static struct applier make_applier(struct declared_consumer *declared,
         });
         return projection_applier(declared->projection);
     case DECLARATION_SQL_PROJECTION:
-    case DECLARATION_AGGREGATE: /* it is no consumer */
+    case DECLARATION_AGGREGATE: /* not a consumer */
         break;
     case DECLARATION_LISTENER:
         declared->listener = listener_new(&(struct listener_options){

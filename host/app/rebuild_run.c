@@ -9,7 +9,7 @@
 #include "consumer/run/start.h"
 #include "sql_statements.h"
 
-/* How long a rebuild that met another transaction is tried again. */
+/* How long a rebuild retries after conflicts with other transactions. */
 #define TRY_FOR_US (10 * CLOCK_SECOND)
 
 static enum status check(const struct declaration *declaration,
@@ -38,7 +38,7 @@ static enum status check(const struct declaration *declaration,
     return STATUS_OK;
 }
 
-/* With schema.create off nobody may drop or make the table. */
+/* With schema.create off, the table may not be dropped or created. */
 static enum status refuse_table(struct application *app,
                                 const struct declaration *declaration,
                                 struct diag *diag)
@@ -118,7 +118,7 @@ static enum status run_once(struct application *app,
                    ? rebuild_changed(app, declared, report, diag)
                    : status;
     }
-    if (unfit) /* says what is wrong with it, or makes it */
+    if (unfit) /* creates the table or describes the mismatch */
         status = declared_table_prepare(app, declared->declaration, diag);
     if (status != STATUS_OK)
         return status;
@@ -140,7 +140,7 @@ enum status rebuild_run(struct application *app,
     const struct declaration *declaration;
     struct declared_consumer *declared;
     int64_t end = clock_monotonic() + TRY_FOR_US;
-    bool made = false; /* a table that was not there */
+    bool made = false; /* a missing table was created */
     enum status status = declared_consumer_find(app, order->consumer,
                                                 &declaration, diag);
 
@@ -185,7 +185,7 @@ static enum status take_hosts(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Nobody else replays: without one of them nothing moves. */
+/* Counts the hosts that run the consumer. A replay needs at least one. */
 static enum status read_hosts(struct application *app,
                               const struct consumer_name *name, int64_t *hosts,
                               struct diag *diag)
