@@ -13,7 +13,7 @@
 
 /* One thing that the batch will send: a statement, or an upsert. */
 struct entry {
-    const struct db_table *upsert; /* NULL: a statement */
+    const struct db_table *upsert; /* NULL for a plain statement */
     const struct db_sql *sql;
     struct db_value *params;
     size_t nparams;
@@ -25,18 +25,18 @@ struct handler_sql {
     bool may_write;
     handler_guard_fn guard;
     void *guard_arg;
-    struct arena arena; /* entries' bytes, of the batch */
+    struct arena arena; /* the entries' data; reset for each batch */
     struct entry *entries;
     size_t count, capacity;
     size_t sent;                 /* entries handed to the connection */
     struct upsert_shape *shapes; /* of the upserts since the last statement */
-    /* the call under way */
-    size_t call_first; /* entries it added start here */
-    bool call_ran;     /* it wrote in the database at once */
+    /* the current call */
+    size_t call_first; /* index of its first entry */
+    bool call_ran;     /* it ran a statement immediately */
     bool call_wrote;   /* not counting plain queries */
     bool doomed;       /* the transaction has failed */
     bool timed;        /* the connection has a deadline */
-    int tries;         /* savepoints of ctx:try that are open */
+    int tries;         /* open savepoints of ctx:try */
 };
 
 struct handler_sql *handler_sql_new(struct db *db)
@@ -287,8 +287,8 @@ const char *handler_sql_where(const struct handler_sql *sql, int64_t tag)
     return sql->entries[tag].where;
 }
 
-/* What was queued before goes out first, in order. When one of those fails it
- * is not the doing of the statement that follows: `doomed` tells. */
+/* Sends the queued statements first, to keep the order. If one fails, sets
+ * `doomed`, because the next statement is not at fault. */
 static enum status send_before(struct handler_sql *sql, struct diag *diag)
 {
     bool own = sql->count > sql->call_first && sql->sent < sql->count;
@@ -309,7 +309,7 @@ static enum status send_before(struct handler_sql *sql, struct diag *diag)
 static enum status note(struct handler_sql *sql, enum status status)
 {
     if (status != STATUS_OK)
-        sql->doomed = true; /* until a savepoint takes it back */
+        sql->doomed = true; /* until a rollback to a savepoint */
     return status;
 }
 
@@ -414,7 +414,7 @@ enum status handler_sql_try_end(struct handler_sql *sql, bool keep,
         return note(sql, db_release(sql->db, diag));
     if (keep)
         return status;
-    /* what was queued inside was sent by nobody: forget it, then go back */
+    /* drop the unsent statements queued inside the block, then roll back */
     sql->count = sql->sent;
     status = db_rollback_to(sql->db, diag);
     sql->doomed = status != STATUS_OK;

@@ -13,23 +13,25 @@
 
 struct handler_sql;
 
-/** A value of ctx:upsert: to set, or to add (moontide.add). */
+/** A column of ctx:upsert, which is set or, with moontide.add, incremented. */
 struct handler_value {
     const char *column;
     bool add;
     struct db_value value;
 };
 
-/** Appends a table's or column's name as the database takes it. */
+/** Appends a table or column name in the database's syntax. */
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
                             struct buffer *out);
 
 /** May the call write? Projections with state may only query. */
 bool handler_sql_may_write(const struct handler_sql *sql);
 
-/** Statements that run at once are interrupted (FAILED) at this time of
- * clock_monotonic; 0: never. The hook that watches a script does not run while
- * the database works. */
+/**
+ * Sets the clock_monotonic time at which immediate statements are interrupted
+ * with FAILED; 0 means never. The Lua time limit hook cannot run while the
+ * database works.
+ */
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us);
 
 /** `where` is "script:line" of the caller, for the error; copied. */
@@ -50,16 +52,19 @@ enum status handler_sql_query(struct handler_sql *sql,
 /** `keys` and `values` are sorted by column name by the caller, so that the
  * same upsert always has the same shape. INVALID: bad name, key is NULL, no
  * key. */
-/** Writes "script:line" of the caller; asked for only when it is kept. */
+/** Writes the caller's "script:line". Called only if the location is needed. */
 typedef void (*handler_where_fn)(void *arg, char *out, size_t size);
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                const struct handler_value *keys, size_t nkeys,
                                const struct handler_value *values,
                                size_t nvalues, handler_where_fn where,
                                void *arg, struct diag *diag) MUST_CHECK;
-/** Something else is about to write at once on the call's behalf: sends what
- * was queued before, as handler_sql_update does. Then, with what came of it: a
- * failure is the call's whatever its script does. */
+/**
+ * Call these around a write that other code makes directly for the handler. The
+ * first sends the queued statements, as handler_sql_update does. The second
+ * takes the write's status; a failure fails the call even if the script catches
+ * it.
+ */
 enum status handler_sql_other(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
 enum status handler_sql_other_done(struct handler_sql *sql,
@@ -75,26 +80,33 @@ void handler_sql_free(struct handler_sql *sql);
 void handler_sql_batch_begin(struct handler_sql *sql, bool may_write);
 /** Frees the values of a batch whose transaction was sent or rolled back. */
 void handler_sql_trim(struct handler_sql *sql);
-/** Starts a call; what it queues can be undone until the next call. */
+/** Starts a call. Its queued statements can be undone until the next call. */
 void handler_sql_call_begin(struct handler_sql *sql);
-/** Takes back what the call queued. False when it had already written in the
- * database, or the transaction has failed: then only a savepoint or a
- * rollback helps. */
+/**
+ * Drops the statements that the call queued. Returns false if it has already
+ * written to the database or the transaction has failed; the caller must then
+ * roll back, fully or to a savepoint.
+ */
 bool handler_sql_call_undo(struct handler_sql *sql);
-/** After a rollback to a savepoint that was set before the call: what it
- * queued is gone, and the transaction lives. */
+/**
+ * Call after rolling back to a savepoint set before the call. Drops the call's
+ * queued statements and marks the transaction as usable.
+ */
 void handler_sql_call_forget(struct handler_sql *sql);
-/** Whether the call ran a statement in the database at once. */
+/** Whether the call has run a statement immediately instead of queueing it. */
 bool handler_sql_call_ran(const struct handler_sql *sql);
 /** Whether it has sent a statement that writes or locks, as far as the text
  * shows. */
 bool handler_sql_call_wrote(const struct handler_sql *sql);
 /** Counts an effect outside the database as such a statement. */
 void handler_sql_note_effect(struct handler_sql *sql);
-/** Hands everything to the connection's queue; tags are places in the batch. */
+/**
+ * Moves all statements to the connection's queue, tagged with their index in
+ * the batch.
+ */
 enum status handler_sql_send(struct handler_sql *sql,
                              struct diag *diag) MUST_CHECK;
-/** "script:line" of what was sent under a tag, or "". */
+/** Returns the "script:line" of the statement with this tag, or "". */
 const char *handler_sql_where(const struct handler_sql *sql, int64_t tag);
 
 /** From now on, `guard` can refuse the text of a statement with INVALID. */
