@@ -41,7 +41,7 @@ static enum status listener_apply(void *self, struct db *db, size_t unit,
     if (status == STATUS_OK && *verdict == APPLY_DONE &&
         effects_unit_check(l->effects, &l->options.handler, failure) ==
             STATUS_FAILED)
-        *verdict = APPLY_STUCK; /* what it queued is the batch's already */
+        *verdict = APPLY_STUCK; /* too late to drop its statements */
     if (status == STATUS_OK && *verdict != APPLY_DONE)
         effects_call_undo(l->effects);
     if (l->gate.self != NULL)
