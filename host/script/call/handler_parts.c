@@ -49,7 +49,7 @@ void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,
 
     if (job->splits == NULL) {
         if (job->declared && !job->needs_all && !is_wanted(job))
-            return; /* it was read for what older ones are split into */
+            return; /* read only for older, split revisions */
         fn(L, job);
         return;
     }
