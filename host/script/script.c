@@ -17,7 +17,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#define SOURCE_MAX ((size_t)4 << 20) /* bytes of one script */
+#define SOURCE_MAX ((size_t)4 << 20) /* bytes per script */
 
 struct script {
     struct script_state *state;
@@ -55,7 +55,7 @@ static bool is_script(const char *name)
     return name[0] != '.' && len > 4 && strcmp(name + len - 4, ".lua") == 0;
 }
 
-/* Folders below hold modules for require; they declare nothing. */
+/* Subfolders are skipped, because they hold only modules for require. */
 static enum status list_files(const char *folder, struct file_list *list,
                               struct diag *diag)
 {
@@ -84,12 +84,12 @@ static enum status list_files(const char *folder, struct file_list *list,
     return STATUS_OK;
 }
 
-/* What the protected steps below work on. */
+/* The arguments of the protected steps below. */
 struct loading {
     struct script *script;
-    const char *file; /* as messages name it */
+    const char *file; /* name for messages */
     struct text source;
-    struct diag diag; /* of a chunk that does not compile */
+    struct diag diag; /* compile error */
     bool bad_source;
 };
 
@@ -125,7 +125,8 @@ static int step_end(lua_State *L)
     return 0;
 }
 
-/* Once it is known what handlers require late. */
+/* Runs after sealing, so that modules required only by handlers are
+ * included. */
 static int step_warn(lua_State *L)
 {
     struct loading *loading = lua_touserdata(L, 1);
@@ -182,8 +183,8 @@ static enum status load_folder(struct loading *loading,
     struct buffer folder = BUFFER_EMPTY;
     enum status status;
 
-    /* the real path: where a link is put to another folder meanwhile, all
-     * files are those of one of them */
+    /* use the real path, so that all files come from one folder even if a
+     * symlink is switched meanwhile */
     if (loading->script->state->scripts != NULL)
         buffer_append_string(&folder, loading->script->state->scripts);
     else
@@ -229,7 +230,7 @@ static enum status load_all(struct script *script,
     return status;
 }
 
-/* What only a handler will require must at least compile. */
+/* Checks that modules required only by handlers at least compile. */
 static enum status check_late(struct script_state *state, struct diag *diag)
 {
     struct text source;
@@ -253,7 +254,7 @@ static enum status find_warnings(struct script *script, struct diag *diag)
     return run_step(&loading, step_warn, diag);
 }
 
-/* What is collected at the end may still ask for modules. */
+/* Frees the sources last, because finalizers may still require modules. */
 static void close_state(struct script *script)
 {
     struct source_set *sources = script->state->sources;

@@ -31,11 +31,11 @@ struct script_limits {
 struct script_options {
     const char *app_dir; /* folder of moontide.conf.lua */
     const char *scripts; /* folder of declarations, relative to app_dir */
-    struct text bundle;  /* load this and nothing from the disk; NULL: no */
+    struct text bundle;  /* load this instead of the disk, unless NULL */
     const char *dialect; /* picks SQL texts given per dialect */
     int partitions;
     struct script_limits limits;
-    struct failure_policy policy; /* where a declaration does not say */
+    struct failure_policy policy; /* default for declarations */
     bool jit;
     const char *const *grants; /* NULL-terminated names, or NULL */
     struct script_inputs inputs;
@@ -44,32 +44,35 @@ struct script_options {
 };
 
 /**
- * Loads and checks every file. CONFIG: the first error as
- * "handlers/x.lua:12: what, and what to do". INVALID: a damaged bundle.
+ * Loads and checks every file. CONFIG gives the first error as
+ * "handlers/x.lua:12: problem and remedy". INVALID if the bundle is damaged.
  */
 enum status script_open(const struct script_options *options,
                         struct script **script, struct diag *diag) MUST_CHECK;
 void script_close(struct script *script); /* NULL is allowed */
 
-/** The consumers that were declared, in the order of files (sorted) and of
- * their lists. */
+/**
+ * The declared consumers, ordered by file name and then by place in the file.
+ */
 const struct declaration *script_declarations(const struct script *script,
                                               size_t *count);
 
-/** What was loaded: a digest of all files that were read, which differs when
- * any byte or name of them does. */
+/** A digest of the names and bytes of all loaded files. */
 const char *script_version(const struct script *script);
 
-/** The files that were read, sorted by name: handlers, what they require, SQL
- * files. */
+/**
+ * The loaded files, sorted by name: handlers, required modules and SQL files.
+ */
 const struct source_digest *script_files(const struct script *script,
                                          size_t *count);
 
 /** Appends the files as they were read, for script_options.bundle. */
 void script_bundle(const struct script *script, struct buffer *out);
 
-/** Warnings of the load (upvalues assigned in handlers ...), NULL-terminated,
- * owned by the script. */
+/**
+ * Warnings from loading, such as upvalues assigned in handlers. The list is
+ * NULL-terminated and owned by the script.
+ */
 const char *const *script_warnings(const struct script *script);
 
 /**
@@ -113,8 +116,10 @@ enum status script_inbox_check(struct script *script,
 /** User code for the models. */
 struct handler script_handler(struct script *script);
 
-/** Says in the slot which call of user code is under way, from now on.
- * Borrowed; NULL: nowhere. */
+/**
+ * Records each later call of user code in the slot, which is borrowed. NULL
+ * stops that.
+ */
 void script_watch(struct script *script, struct attempt_slot *slot);
 
 /** Makes the next `times` calls of the handler fail with "failure asked for
