@@ -20,7 +20,7 @@
 
 #define NAMES_MAX 64 /* consumers named in a suggestion */
 
-/* --- topics -------------------------------------------------------------- */
+/* --- topics --------------------------------------------------------------- */
 
 static enum status take_topic_name(void *arg, struct db_rows *row,
                                    struct diag *diag)
@@ -66,7 +66,7 @@ static enum status read_topics(struct status_reading *reading,
                                       topic->name, &mark, diag);
         if (status != STATUS_OK)
             break;
-        /* a topic that never held anything is not worth a line */
+        /* omit a topic that has always been empty */
         if (strcmp(topic->name, TOPIC_EVENT_STORE) != 0 && mark.end == 0 &&
             mark.mark == 0)
             continue;

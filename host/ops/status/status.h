@@ -1,7 +1,7 @@
 /*
- * Status -- what the database tells about topics and consumers, read in one
- * stable view and without a writer's lock: marks, positions, lag, undelivered
- * messages, and what is wrong. `moontide status` and the console show it.
+ * Status -- the report on topics and consumers: marks, positions, lag,
+ * undelivered messages and problems. It is read from one consistent snapshot
+ * without write locks. `moontide status` and the console show it.
  */
 #ifndef HOST_OPS_STATUS_STATUS_H
 #define HOST_OPS_STATUS_STATUS_H
@@ -12,35 +12,35 @@
 #include "job/job_view.h"
 #include "outbox/outbox_list.h"
 
-/** Lag is counted up to here; more is shown as "at least". */
+/** Lag is counted up to this limit; more is shown as "at least". */
 #define STATUS_LAG_LIMIT INT64_C(1000000)
 
-#define STATUS_UNKNOWN INT64_C(-1) /* a number that cannot be told */
+#define STATUS_UNKNOWN INT64_C(-1) /* a number that cannot be determined */
 
 struct status_topic {
     const char *name;
     int64_t mark;
     int64_t end;
     int64_t start;
-    const char *blocked; /* who keeps the mark below the end; NULL: nobody */
+    const char *blocked; /* what holds the mark back, or NULL */
 };
 
 struct status_undelivered {
     const char *status; /* FAILED, WAITING, HALTED ... */
     int64_t count;      /* messages */
-    int64_t failed;     /* of them, those that failed themselves */
+    int64_t failed;     /* those that failed, rather than wait */
     int64_t oldest_at;  /* when the oldest was recorded */
 };
 
-/** So many failed messages are listed, when one consumer is asked for. */
+/** Maximum failed messages listed for a single consumer. */
 #define STATUS_FAILED_LIMIT 20
 
 struct status_failure {
     int64_t position; /* 0: there is none */
     const char *key;
-    const char *type; /* of the message; "" in the newest failure */
+    const char *type; /* message type; "" in the newest failure */
     const char *status;
-    int64_t count;       /* attempts that failed */
+    int64_t count;       /* failed attempts */
     const char *reason;  /* class, message, script and line */
     int64_t recorded_at; /* 0 in the list */
 };
@@ -48,8 +48,8 @@ struct status_failure {
 /** One instance that holds partitions of a consumer. */
 struct status_owner {
     const char *instance;
-    const char *host; /* "" when it is not known */
-    bool live;        /* else it has lapsed, and others will take over */
+    const char *host; /* "" if unknown */
+    bool live;        /* false: expired, and others will take over */
     int64_t *partitions;
     size_t npartitions;
 };
@@ -75,7 +75,8 @@ struct status_consumer {
     const char *state;       /* RUNNING, PAUSED, HALTED, REBUILDING, NEW */
     const char *halt_reason; /* "" unless HALTED */
     int64_t state_since;
-    /* The declaration beside what is stored; EQUAL unless there is both. */
+    /* The declaration compared with the stored one; EQUAL if either is
+     * absent. */
     struct fingerprint_change change;
     bool rebuild_on_change;
     bool awaits_switch;       /* a side-by-side rebuild covers the change */
@@ -84,84 +85,83 @@ struct status_consumer {
     const char *tables;       /* file of an SQL projection's tables, or NULL */
     struct status_owner *owners;
     size_t nowners;
-    const char *table_problem; /* a sentence; NULL: none is known */
-    int64_t sagas;             /* under way, of one that no script declares */
+    const char *table_problem; /* a sentence, or NULL */
+    int64_t sagas;             /* active sagas of an undeclared consumer */
     int64_t epoch;
-    int64_t position; /* everything up to it is done; 0: nothing yet */
+    int64_t position; /* all messages up to here are done; 0: none */
     int64_t lag;      /* messages to apply; STATUS_UNKNOWN when undeclared */
-    int64_t lag_us;   /* age of the oldest of them; 0 when there is none */
-    int64_t replay_through;     /* a rebuild replays so far; 0: none does */
+    int64_t lag_us;   /* age of the oldest of them, or 0 */
+    int64_t replay_through;     /* end of the running replay, or 0 */
     int64_t incomplete_through; /* history was missing up to here; 0: none */
     struct status_undelivered *undelivered;
     size_t nundelivered;
-    bool retry_at_once;         /* a FAILED one is due */
-    int64_t next_retry_at;      /* of those that are due later; 0: none is */
-    bool unresolved;            /* there are messages whose keys are unknown */
-    int64_t blocking;           /* those of them that hold partitions ... */
-    int64_t blocked_partitions; /* ... which are so many */
-    int64_t blocked_by;         /* position of the first; 0: none ... */
-    const char *blocked_reason; /* ... and why that one is; "" */
-    /* Only beside an earlier report, else STATUS_UNKNOWN and 0. */
-    double rate;     /* messages a second since then */
-    int64_t left_us; /* until the replay is over, at that pace */
-    int64_t rising;  /* looks in a row that found more lag than before */
-    int64_t
-        stalled_polls; /* looks in a row that found it where it was, with lag */
-    int64_t rising_lag, rising_us; /* lag when that began, and since when */
+    bool retry_at_once;         /* a FAILED message is due */
+    int64_t next_retry_at;      /* earliest future retry, or 0 */
+    bool unresolved;            /* some messages have unknown keys */
+    int64_t blocking;           /* those that block partitions */
+    int64_t blocked_partitions; /* partitions that they block */
+    int64_t blocked_by;         /* position of the first, or 0 */
+    const char *blocked_reason; /* the first one's reason, or "" */
+    /* Set only if there is an earlier report; otherwise UNKNOWN and 0. */
+    double rate;           /* messages per second since then */
+    int64_t left_us;       /* estimated time until the replay ends */
+    int64_t rising;        /* consecutive polls in which the lag grew */
+    int64_t stalled_polls; /* consecutive polls with lag but no progress */
+    /* lag and monotonic time when the growth began */
+    int64_t rising_lag, rising_us;
     struct status_failure failure;
     struct status_failure *failed; /* by position; request->consumer only */
     size_t nfailed;                /* at most STATUS_FAILED_LIMIT */
 };
 
-/** The deadlines of one saga type. */
-/** One deadline that could not be fired. */
+/** A deadline that failed to fire. */
 struct status_deadline_failure {
-    const char *saga; /* its id; NULL: there is no such deadline */
+    const char *saga; /* saga id; NULL if there is no such deadline */
     const char *name;
     const char *status;
     const char *reason;
     int64_t attempts;
-    int64_t next_at; /* when it is tried again; 0: never */
+    int64_t next_at; /* time of the next retry; 0: never */
 };
 
 struct status_deadlines {
     const char *type;
     int64_t count;
-    int64_t failed;     /* they are tried again */
-    int64_t dead;       /* they wait for an operator */
-    int64_t dead_host;  /* of these: the host's own */
+    int64_t failed;     /* will be retried */
+    int64_t dead;       /* waiting for an operator */
+    int64_t dead_host;  /* dead ones that the host set itself */
     int64_t overdue;    /* should have fired by now */
-    int64_t overdue_at; /* since when; 0: none */
-    int64_t next_at;    /* when the next one is due; 0: none is */
-    /* the last of those that lie dead, and of those that are tried again */
+    int64_t overdue_at; /* earliest missed due time, or 0 */
+    int64_t next_at;    /* next due time, or 0 */
+    /* the latest dead one, and the latest one awaiting a retry */
     struct status_deadline_failure last_dead, last_failed;
 };
 
-/** How far the topic of a projection's read models is compacted. */
+/** The compaction progress of a projection's read model topic. */
 struct status_compaction {
     const char *topic;
-    int64_t through; /* -1: it never was */
+    int64_t through; /* -1: never compacted */
     int64_t mark;
-    int64_t waiting_since; /* age of the first message behind; 0: none is */
-    /* With an age set for tombstones: the consumer that keeps those behind its
-     * position; NULL: none does. */
+    int64_t waiting_since; /* time of the first message after `through`, or 0 */
+    /* If tombstones have a maximum age: the consumer whose position keeps them
+     * from being deleted, or NULL. */
     const char *holder_type, *holder;
     int64_t holder_position;
 };
 
-/** A host that runs, and its scripts. */
+/** A running host and its script version. */
 struct status_script {
     const char *host_id;
-    const char *host;    /* name of its machine */
-    const char *version; /* that it runs */
+    const char *host;    /* machine name */
+    const char *version; /* the running version */
     int64_t since;
-    const char *changes; /* what it changed */
+    const char *changes; /* changes in that version */
     bool runs;
-    int64_t refused_at; /* saved scripts, after that; 0: none were */
-    const char *error;  /* why */
+    int64_t refused_at; /* when a later version was refused, or 0 */
+    const char *error;  /* reason for the refusal */
 };
 
-/** Steps of orchestrated sagas that need an operator's eye. */
+/** Steps of orchestrated sagas that need an operator's attention. */
 struct status_saga {
     const char *type;
     const char *state; /* OVERDUE, STUCK */
@@ -169,14 +169,14 @@ struct status_saga {
     const char *example; /* id of one of the sagas */
 };
 
-/** Memory comes from `arena`; status_report_free. */
+/** Memory comes from `arena`. Free with status_report_free. */
 struct status_report {
     struct arena arena;
     int64_t now_us;   /* the host's clock */
     int64_t taken_us; /* clock_monotonic */
     struct status_topic *topics;
     size_t ntopics;
-    const char *wal_growth; /* of the database by others; NULL: none is */
+    const char *wal_growth; /* WAL growth caused by another program, or NULL */
     struct status_consumer *consumers;
     size_t nconsumers;
     struct status_compaction *compactions; /* by topic */
@@ -185,8 +185,8 @@ struct status_report {
     size_t nscripts;
     struct status_deadlines *deadlines;
     size_t ndeadlines;
-    int64_t deadline_us;            /* the clock that they are judged by */
-    struct outbox_pending *pending; /* messages that are staged, by publisher */
+    int64_t deadline_us;            /* current time on the deadlines' clock */
+    struct outbox_pending *pending; /* staged messages, by publisher */
     size_t npending;
     struct status_saga *sagas;
     size_t nsagas;
@@ -195,25 +195,28 @@ struct status_report {
     struct job_counts jobs;
     const char **problems; /* sentences, the worst first */
     size_t nproblems;
-    const char **notes; /* sentences about what is not wrong */
+    const char **notes; /* informational sentences */
     size_t nnotes;
 };
 
 struct status_request {
     const struct script *script; /* NULL: the application's */
-    /* What is declared; NULL: the scripts could not be loaded. */
+    /* The declarations; NULL if the scripts could not be loaded. */
     const struct declaration *declarations;
     size_t ndeclarations;
-    /* Why they could not, or NULL. */
+    /* The load error, or NULL. */
     const char *script_error;
     const char *consumer; /* only this one, or NULL */
-    /* An earlier report of the same request: what moved since then is told as
-     * a rate. NULL: nobody looked before. */
+    /* An earlier report for the same request, used to compute rates; or
+     * NULL. */
     const struct status_report *before;
 };
 
-/** `app` has a database. USAGE: no consumer has that name (with the nearest);
- * otherwise what the database says. On failure nothing is owed. */
+/**
+ * `app` must have a database. USAGE, suggesting the nearest name, if the
+ * consumer is unknown. Other failures come from the database. After a failure
+ * there is nothing to free.
+ */
 enum status status_read(struct application *app,
                         const struct status_request *request,
                         struct status_report *report,
