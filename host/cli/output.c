@@ -7,7 +7,7 @@
 
 #define GAP "  " /* between columns */
 
-/* Length in bytes of the character at `data`, whose text is valid. */
+/* Length in bytes of the valid UTF-8 character at `data`. */
 static size_t character_length(const char *data)
 {
     unsigned char c = (unsigned char)data[0];
@@ -44,8 +44,8 @@ static uint32_t code_point(const char *data, size_t len)
     return code;
 }
 
-/* The ranges that matter for columns: combining marks and joiners take no
- * room, East Asian wide characters and pictures two columns. */
+/* Combining marks and joiners take no columns. East Asian wide characters and
+ * emoji take two. */
 static size_t character_width(uint32_t code)
 {
     static const struct {
@@ -90,7 +90,7 @@ size_t output_width(struct text text)
     return width;
 }
 
-/* C0, DEL, C1, and the marks that turn the direction of a line. */
+/* C0, DEL, C1 and the bidirectional control characters. */
 static bool drives_terminal(uint32_t code)
 {
     return code < 0x20 || (code >= 0x7f && code < 0xa0) ||

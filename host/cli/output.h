@@ -1,6 +1,6 @@
 /*
- * Output -- tables and fields for people, aligned by characters, and pieces of
- * text that are safe on a terminal. JSON is written with base/json.h.
+ * Output -- readable tables and fields, aligned by display width, and text that
+ * is safe for a terminal. For JSON, see base/json.h.
  */
 #ifndef HOST_CLI_OUTPUT_H
 #define HOST_CLI_OUTPUT_H
@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/** A table that is collected and printed at once. */
+/** A table that is collected first and then printed whole. */
 struct output_table {
     size_t ncolumns;
     struct buffer *cells; /* row-major */
@@ -24,27 +24,33 @@ struct output_table {
     bool no_color; /* headings are bold unless set */
 };
 
-/** Headings ending with NULL; a heading that starts with '>' is a column of
- * numbers, aligned to the right (the '>' is not printed). */
+/**
+ * `headings` is NULL-terminated. A leading '>' marks a right-aligned column,
+ * and is not printed.
+ */
 void output_table_begin(struct output_table *table, const char *const *headings,
                         bool color);
 /** Adds the next cell, left to right. Control characters become escapes. */
 void output_cell(struct output_table *table, struct text text);
 void output_cell_string(struct output_table *table, const char *string);
 void output_cell_int64(struct output_table *table, int64_t value);
-/** Prints and frees it. Rows that are not complete are filled with blanks. */
+/** Prints and frees the table. An incomplete row is padded with blanks. */
 void output_table_end(struct output_table *table, FILE *out);
-/** Frees it unprinted. */
+/** Frees the table without printing it. */
 void output_table_free(struct output_table *table);
 
-/** Appends `text` with control characters and bad UTF-8 made visible: a
- * stored value must not drive the terminal. */
+/**
+ * Appends `text` with control characters and invalid UTF-8 escaped, so that a
+ * stored value cannot control the terminal.
+ */
 void output_safe(struct buffer *out, struct text text);
 
-#define OUTPUT_FIELD_WIDTH 14 /* of names of at most 13 characters */
+#define OUTPUT_FIELD_WIDTH 14 /* fits names of up to 13 characters */
 
-/** A line of one row that is shown whole: its name in `width` columns, and its
- * value made safe; nothing when the value's data is NULL. */
+/**
+ * Prints one field of a record: its name in `width` columns and its escaped
+ * value. Prints nothing if the value's data is NULL.
+ */
 void output_field(FILE *out, int width, const char *name, struct text value);
 void output_field_id(FILE *out, int width, const char *name,
                      const struct uuid *id);
