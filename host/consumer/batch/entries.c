@@ -104,7 +104,7 @@ void entries_report(struct consumer *c)
             c->retries.doubtful = true;
         if (e->unresolved && e->status != UNDELIVERED_DEAD_LETTER)
             c->held.blocked[e->partition] = true;
-        /* without keys it lies in every partition: told once */
+        /* A keyless message has a row per partition, but is reported once. */
         if (e->failure == NULL ||
             (i > 0 && e->unresolved && e->message == e[-1].message))
             continue;

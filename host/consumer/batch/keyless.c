@@ -2,7 +2,7 @@
 
 #include "consumer/batch/entries.h"
 
-/* What is tried again by this instance. */
+/* Whether this instance will retry the keyless row. */
 static bool is_tried_here(const struct consumer *c,
                           const struct undelivered_recorded *row)
 {
@@ -10,8 +10,8 @@ static bool is_tried_here(const struct consumer *c,
            row->reason.data != NULL && leases_hold(&c->leases, row->partition);
 }
 
-/* Of as many failures, the one that tells what failed says more than one of
- * which nothing was heard; and nobody is tried before its time. */
+/* The higher failure count wins, then a known error over a crash, then the
+ * later retry time. */
 static bool outranks(const struct undelivered_recorded *a,
                      const struct undelivered_recorded *b)
 {
@@ -32,7 +32,8 @@ static bool says_the_same(const struct undelivered_recorded *a,
            failure_is_crash(a->reason) == failure_is_crash(b->reason);
 }
 
-/* Rows of one message: adds those that are to say what another one says. */
+/* Adds to `differ` the rows of one message that differ from its highest-ranking
+ * row. */
 static void align_message(struct consumer *c,
                           const struct undelivered_recorded *rows, size_t count,
                           struct undelivered_failed *differ, size_t *ndiffer)
@@ -61,7 +62,8 @@ static void align_message(struct consumer *c,
                                                                entry};
 }
 
-/* The messages among what is due; it is in the order of their positions. */
+/* Collects the distinct positions of the keyless rows. `due` is sorted by
+ * position. */
 static size_t positions_of(const struct undelivered_row *due, size_t count,
                            int64_t *positions)
 {

@@ -1,7 +1,8 @@
 /*
- * Keyless -- a message whose keys are not known has a row in each partition
- * that met it, and is one message for whoever holds them. Two instances count
- * apart; when one takes over what the other held, the rows are to be one again.
+ * Keyless -- a message whose key function failed has a row in each partition
+ * that read it. Each instance counts the attempts of its own rows, so the rows
+ * can differ after a takeover. They must agree again to be retried as one
+ * message.
  */
 #ifndef HOST_CONSUMER_BATCH_KEYLESS_H
 #define HOST_CONSUMER_BATCH_KEYLESS_H
@@ -9,11 +10,9 @@
 #include "consumer/core/consumer.h"
 #include "consumer/store/undelivered.h"
 
-/**
- * Queues that all rows of such messages in the partitions held here, of which
- * some are due, say the same: what the one says that has failed most often.
- * *changed when any of them did not; the rows are to be read again then.
- */
+/** For each keyless message in `due`, queues updates that make its rows in this
+ * process's partitions equal the row with the most failures. If *changed is
+ * set, the caller must read the rows again. */
 enum status keyless_align(struct consumer *consumer,
                           const struct undelivered_row *due, size_t count,
                           bool *changed, struct diag *diag) MUST_CHECK;

@@ -3,7 +3,8 @@
 #include "base/hash.h"
 #include "consumer/batch/entries.h"
 
-/* The same failure of the same message waits as long wherever it is met. */
+/* The jitter is deterministic, so that every host computes the same retry
+ * time. */
 static uint64_t jitter_of(const struct message *message, int failures)
 {
     struct text id = {(const char *)message->id.bytes,
@@ -59,7 +60,7 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
                 .message = unit->message,
                 .key = unit->key,
                 .partition = unit->partition,
-                /* what was not tried costs no attempt */
+                /* Waiting does not use an attempt. */
                 .failure_count = failure->waits ? failures - 1 : failures,
                 .failure = entries_keep_failure(c, failure),
                 .unresolved = unresolved,

@@ -1,29 +1,28 @@
 /*
- * Outcome -- decides what becomes of a message that failed, by the consumer's
- * failure policy: another attempt later, a dead letter, a halt, or a skip.
+ * Outcome -- applies the consumer's failure policy to a failed message: retry
+ * later, dead letter, halt or skip.
  */
 #ifndef HOST_CONSUMER_BATCH_OUTCOME_H
 #define HOST_CONSUMER_BATCH_OUTCOME_H
 
 #include "consumer/core/consumer.h"
 
-/** What becomes of a failed unit. */
 struct outcome {
-    bool skip;                      /* no row: it is passed over for good */
-    struct undelivered_entry entry; /* otherwise */
+    bool skip;                      /* it is skipped, and has no row */
+    struct undelivered_entry entry; /* its row, unless skipped */
     enum key_hold hold;             /* for the later messages of its key */
 };
 
-/** When a message that has failed so often is tried again. */
+/** The time of the next attempt after `failures` failures. */
 int64_t outcome_retry_at(const struct retry_policy *retry,
                          const struct message *message, int failures,
                          int64_t now_us);
 
 /**
- * The outcome of a unit that has failed `failures` times now. The failure is
- * copied into the memory of the batch. `unresolved` says that its keys are not
- * known. A policy function that raises, or gives no word of the list, is
- * logged and means halt.
+ * The outcome of a unit's failure number `failures`. The failure is copied into
+ * the batch's arena. `unresolved` says that the message's keys are unknown. If
+ * on_error raises or returns an invalid policy, that is logged and the consumer
+ * halts.
  */
 struct outcome outcome_of(struct consumer *consumer, const struct unit *unit,
                           int failures, bool unresolved,

@@ -6,8 +6,8 @@
 #include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
 
-/* Units that a page may have for each of its messages, on average, before it
- * is cut short. */
+/* A page ends early when it has this many units per message of the batch
+ * limit. */
 #define UNITS_PER_MESSAGE 4
 
 struct key_sink {
@@ -39,8 +39,8 @@ static void take_key(void *arg, struct text key)
                  });
 }
 
-/* A message whose keys cannot be told: recorded in every partition that met
- * it, and the page ends there. */
+/* The key function failed: records the message in every partition of the
+ * page. */
 static void unresolved(struct consumer *c, const struct message *message,
                        const struct poll *poll, const struct failure *failure)
 {
@@ -62,8 +62,8 @@ static void unresolved(struct consumer *c, const struct message *message,
     }
 }
 
-/* A message that is recorded for want of keys: it ends the page, and the
- * partitions that were not told of it are told. */
+/* The message already has a keyless row: copies it to the page's partitions
+ * that lack one. */
 static void recorded_before(struct consumer *c, const struct message *message,
                             const struct poll *poll,
                             const struct recorded *recorded,
@@ -89,8 +89,8 @@ static void recorded_before(struct consumer *c, const struct message *message,
     }
 }
 
-/* Without a key a message is no projection's; who takes it all the same has it
- * stand by itself, in the partition that its id has brought it to. */
+/* Projections ignore a message without a key. Listeners and routes use its id
+ * as the key. */
 struct text page_units_key(struct consumer *c, const struct message *m)
 {
     char id[UUID_TEXT_LEN + 1];
@@ -156,8 +156,8 @@ enum status page_units(struct consumer *c, const struct poll *poll,
         }
         if (status != STATUS_OK)
             return diag_set(diag, status, "%s", failure.reason);
-        /* a key function may make many of one, or take its time: the
-         * transaction stays short */
+        /* Keep the transaction short if the key function is slow or returns
+         * many keys. */
         if (c->batch.nunits >= UNITS_PER_MESSAGE * c->batch.limit ||
             units_time_is_up(c)) {
             *through = m->position;

@@ -10,14 +10,13 @@ bool pending_commit_is_of(const struct consumer *c)
     return c->env->pending_commit != NULL && c->env->pending_commit->owner == c;
 }
 
-/* Where the first stored checkpoint stands; not where each does. */
+/* The stored checkpoint of the first leased partition. */
 static int64_t stored_at(const struct consumer *c)
 {
     return c->checkpoints.stored.position[c->leases.mine[0]];
 }
 
-/* What was read over without a message for this process is not stored, but as
- * one position for all. */
+/* The conditional update compares all checkpoints with one position. */
 static bool all_stand_together(const struct consumer *c)
 {
     for (size_t i = 1; i < c->leases.count; i++)
@@ -51,8 +50,8 @@ enum status pending_commit_advance(struct consumer *c, int64_t through,
         db_integer(c->row.epoch),
         db_boolean(c->retries.any),
         db_boolean(c->topic_on)};
-    /* what a statement compares is as it was when the statement began, so the
-     * waiting for a lock must be over by then */
+    /* A statement sees the rows as they were when it began, so an earlier
+     * statement must wait for the locks. */
     enum status status = db_queue(
         env->db, catalog_sql(env->catalog, SQL_CHECKPOINT_TAKE), params, 3,
         DB_ANY_ROWS, -1, diag);
@@ -125,7 +124,8 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     applier_drop_cache(&c->applier);
     move_to(c, pending_commit->stored, pending_commit->after);
     c->batch.may_pipeline = false;
-    /* somebody's doing: find out whose, or whether it was moved or stopped */
+    /* Repeat the page on the locked path. It isolates a unit's fault, or finds
+     * out what another process has changed. */
     c->batch.per_unit = applier_is_fault(status);
     return c->batch.per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;
 }

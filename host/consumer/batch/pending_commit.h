@@ -1,16 +1,17 @@
 /*
- * Flight -- a batch whose COMMIT was sent and is not answered yet. While the
- * database writes it, the next page is folded, of the same consumer or of
- * another one on the connection.
+ * Pending commit -- a batch whose COMMIT has been sent but not acknowledged.
+ * While the database works, the host runs the handlers of the next page, for
+ * the same or another consumer.
  *
- * Its transaction did not look before it wrote: one statement in it moves the
- * checkpoints if they stand where memory has them, the leases are held, the
- * consumer runs, messages are undelivered or not as memory has it, none of
- * these is the page's own, none is skipped, and its topic is on or off as
- * memory has that, and fails otherwise. Memory is ahead of the database until
- * the answer, and goes back when that is a failure; then the page is read again
- * and applied as consumer/run/page.h says. Messages that wait behind what is
- * undelivered go along; a failure of one that is to be told does not.
+ * Such a transaction does not read the checkpoints first. One statement
+ * advances them, and fails unless memory is right about the checkpoints, the
+ * leases, the consumer's state, its topic, and the presence of undelivered
+ * messages. It also fails if a message of the page is undelivered or skipped.
+ *
+ * Memory is ahead of the database until the reply arrives. After a failure,
+ * memory is restored and the page is applied again on the locked path. The
+ * batch may record waiting messages, but no new failure, because a failure is
+ * logged only after a known commit.
  */
 #ifndef HOST_CONSUMER_BATCH_PENDING_COMMIT_H
 #define HOST_CONSUMER_BATCH_PENDING_COMMIT_H
@@ -18,42 +19,43 @@
 #include "consumer/core/consumer.h"
 #include "consumer/core/poll.h"
 
-/** One for a connection, all zero at first. Fields are for flight.c. */
+/** One per connection, initially zero. Only pending_commit.c uses the
+ * fields. */
 struct pending_commit {
-    struct consumer *owner; /* NULL: nothing is in flight */
-    int64_t stored;         /* where every checkpoint stood before it */
-    int64_t after;          /* ... and how far it had been read in memory */
-    size_t messages;        /* passed by it */
+    struct consumer *owner; /* NULL: no commit is pending */
+    int64_t stored;         /* `checkpoints.stored` before the batch */
+    int64_t after;          /* `checkpoints.reached` before the batch */
+    size_t messages;        /* messages that the batch applies */
     size_t page;            /* messages of its page */
     int64_t backlog;        /* positions left after it */
     int64_t sent_at;        /* monotonic */
 };
 
-/** Whether the page of `poll` may be applied without a look before. */
+/** Whether the page of `poll` may be applied without reading the checkpoints
+ * first. */
 bool pending_commit_allowed(const struct consumer *consumer,
                             const struct poll *poll);
 
-/** Queues the statement that moves the checkpoints; first in the transaction.
- */
+/** Queues the conditional checkpoint update. It must be the first statement of
+ * the transaction. */
 enum status pending_commit_advance(struct consumer *consumer, int64_t through,
                                    struct diag *diag) MUST_CHECK;
 
-/** Commits without waiting, and moves memory. Nothing else may be in flight.
- * On anything but OK the transaction is over and nothing was moved. */
+/** Sends COMMIT without waiting, and advances the cached checkpoints. No other
+ * commit may be pending. After an error, the transaction is over and the cache
+ * is unchanged. */
 enum status pending_commit_send(struct consumer *consumer,
                                 const struct poll *poll, int64_t through,
                                 struct diag *diag) MUST_CHECK;
 
-/**
- * Waits for the answer of what is in flight, if anything is. *undone tells
- * that it failed and its consumer, who knows by now, is to apply the page
- * again; a transaction that was begun since is doomed. Anything but OK is the
- * connection's trouble.
- */
+/** Waits for the pending commit, if there is one. Sets *undone if it failed.
+ * Its consumer will then apply the page again, and a transaction that began
+ * meanwhile must be rolled back. A status other than OK is a connection
+ * error. */
 enum status pending_commit_wait(struct pending_commit *pending_commit,
                                 bool *undone, struct diag *diag) MUST_CHECK;
 
-/** Whether a batch of this consumer is in flight. */
+/** Whether the pending commit belongs to this consumer. */
 bool pending_commit_is_of(const struct consumer *consumer);
 
 #endif

@@ -58,7 +58,6 @@ enum status transaction_commit(struct consumer *c, bool per_unit,
     struct db *db = c->env->db;
     enum status status;
 
-    /* unit by unit everything was sent under a limit of its own */
     if (!per_unit)
         db_deadline(db, clock_monotonic() + c->env->time_limit);
     status = db_commit(db, NULL, diag);
@@ -66,16 +65,16 @@ enum status transaction_commit(struct consumer *c, bool per_unit,
     return status;
 }
 
-/* A batch is repeated whole so many times before it is taken apart, and a
- * message alone so many times before it counts as failed (design 3). */
+/* A batch is split after CONFLICTS_WHOLE conflicts. A single message counts as
+ * failed after CONFLICTS_ALONE more. */
 #define CONFLICTS_WHOLE 3
 #define CONFLICTS_ALONE 10
 
-/* Counts one more in a row. True: a batch is to be taken apart, a message
- * alone has failed. */
+/* Counts a conflict. Returns true when the batch must be split, or when the
+ * single message has failed. */
 static bool one_more_conflict(int *count, bool alone)
 {
-    /* what is alone from the beginning has met none as part of a batch */
+    /* A message that starts alone skips the allowance for whole batches. */
     if (alone && *count < CONFLICTS_WHOLE)
         *count = CONFLICTS_WHOLE;
     if (alone || *count < CONFLICTS_WHOLE)
@@ -83,8 +82,8 @@ static bool one_more_conflict(int *count, bool alone)
     return *count >= CONFLICTS_WHOLE + (alone ? CONFLICTS_ALONE : 0);
 }
 
-/* A statement that ends the connection, or the server, each time it is run is
- * its message's doing, as a conflict that never ends is. */
+/* Lost connections count like conflicts, because a message's statement may be
+ * what ends the connection each time. */
 static bool may_pass(enum status status)
 {
     return status == STATUS_CONFLICT || status == STATUS_LOST;

@@ -30,7 +30,7 @@ void units_set_slot(const struct consumer *c, int64_t after)
                                         });
 }
 
-/* A batch that has run so long takes no further message. */
+/* A batch takes no further message after running this long. */
 #define LONGEST_US CLOCK_SECOND
 
 bool units_time_is_up(const struct consumer *c)
@@ -38,7 +38,8 @@ bool units_time_is_up(const struct consumer *c)
     return clock_monotonic() - c->batch.began >= LONGEST_US;
 }
 
-/* True when the batch ends before the unit, the first one of its message. */
+/* Cuts the batch before `unit` if time is up. The units of one message stay
+ * together. */
 static bool ends_before(struct consumer *c, size_t unit)
 {
     if (unit == 0 ||
@@ -49,7 +50,6 @@ static bool ends_before(struct consumer *c, size_t unit)
     return true;
 }
 
-/* Why a refused statement (by its tag) or commit (tag -1) fails a unit. */
 void units_refusal(struct consumer *c, int64_t tag, const struct diag *diag,
                    struct failure *failure)
 {
@@ -79,8 +79,8 @@ static void unit_done(struct consumer *c, const struct units_run *run,
         run->done(c, run->arg, unit);
 }
 
-/* True when the unit has to wait, and was told so; or it waits in its row, and
- * those behind it wait with it. */
+/* Whether the unit must wait because its key is blocked, or because it already
+ * has an undelivered row. Such a row also blocks the later units of its key. */
 static bool unit_waits(struct consumer *c, const struct units_run *run,
                        size_t unit)
 {
@@ -108,8 +108,8 @@ static int64_t replay_epoch(const struct consumer *c)
     return c->replay.through != CHECKPOINT_NONE ? c->row.epoch : 0;
 }
 
-/* What is loaded for a batch is the host's own: when the database refuses
- * that, a table is gone or changed, and no message is to blame. */
+/* Loading states uses only the host's own SQL. If the database refuses it, a
+ * table is missing or changed, and no message is at fault. */
 static enum status begin(struct consumer *c, const struct unit *units,
                          size_t count, struct diag *diag)
 {
@@ -128,8 +128,8 @@ static enum status begin(struct consumer *c, const struct unit *units,
                     refused.message);
 }
 
-/* Whether a unit failed because a table of its consumer is gone: CONFIG then,
- * as for the tables that the host itself writes. */
+/* Returns CONFIG if a unit failed because a table that its consumer declares is
+ * missing. */
 static enum status table_is_there(const struct consumer *c,
                                   const struct failure *failure,
                                   struct diag *diag)
@@ -144,7 +144,8 @@ static enum status table_is_there(const struct consumer *c,
                     missing, failure->reason);
 }
 
-/* The batch as a whole: one load, one write. Undoes nothing itself. */
+/* Runs all units with one load and one write. The caller rolls back if *repeat
+ * is set. */
 static enum status run_together(struct consumer *c, const struct units_run *run,
                                 bool *repeat, struct diag *diag)
 {
@@ -181,14 +182,14 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
     if (status == STATUS_OK)
         status = ops->finish(self, c->env->db, &failure, diag);
     if (applier_is_fault(status)) {
-        *repeat = true; /* some unit's doing: find out which */
+        *repeat = true; /* find the responsible unit */
         return STATUS_OK;
     }
     return status;
 }
 
-/* Queued statements are part of the handler's time: in SQL, too, nothing may
- * run for ever while it holds the database. */
+/* Queued statements count towards the handler's time limit, because they hold
+ * locks too. */
 static enum status flush_in_time(struct consumer *c, int64_t *tag,
                                  struct diag *diag)
 {
@@ -201,7 +202,7 @@ static enum status flush_in_time(struct consumer *c, int64_t *tag,
     return status;
 }
 
-/* One unit under its own savepoint: its failure is certainly its own. */
+/* Runs one unit under its own savepoint, so that any failure is its own. */
 static enum status run_alone(struct consumer *c, size_t unit,
                              enum apply_verdict *verdict,
                              struct failure *failure, struct diag *diag)

@@ -6,45 +6,45 @@
 
 #include "consumer/core/consumer.h"
 
-/**
- * Runs consumer->batch.units, all at once or each under a savepoint. A unit
- * whose key is held (in consumer->batch.newly, or in `held`) is passed to
- * `waits`; a failed one to `fails`, which says how its key is held from then
- * on; an applied one to `done`. *repeat asks for a rollback and a repetition
- * with `careful`. When the batch has run for too long, the units of the
- * messages that are left are taken off consumer->batch.units.
- */
+/** The mode and the callbacks of units_apply. Each unit reaches one callback:
+ * `waits` if its key is blocked (in `held` or by this batch), `fails` or
+ * `done`. `fails` returns how the key is blocked from then on. */
 struct units_run {
     bool per_unit;
-    const struct failure *refused; /* not NULL: their commit was refused, so
-                                      none is applied and each fails of this */
+    const struct failure
+        *refused; /* if not NULL, each unit fails with it, without a call */
     const struct undelivered_keys *held; /* may be NULL */
     void (*done)(struct consumer *consumer, void *arg, size_t unit);
     enum key_hold (*fails)(struct consumer *consumer, void *arg, size_t unit,
                            const struct failure *failure);
     void (*waits)(struct consumer *consumer, void *arg, size_t unit,
                   enum key_hold hold);
-    /* told when the units were run, before what they write together is sent:
-     * what it queues theirs may undo. May be told of a run that is repeated. */
+    /* Called after the handlers and before the applier queues its writes, which
+     * may therefore override what it queues. The batch may still be
+     * repeated. */
     enum status (*ran)(struct consumer *consumer, void *arg, struct diag *diag);
-    void *arg; /* for the four; `done` and `ran` may be NULL */
+    void *arg; /* passed to the callbacks; `done` and `ran` may be NULL */
 };
 
+/** Runs consumer->batch.units, together or under a savepoint each. *repeat asks
+ * for a rollback and a repetition with `per_unit`. If time runs out, the units
+ * of the remaining messages are removed from the batch. */
 enum status units_apply(struct consumer *consumer, const struct units_run *run,
                         bool *repeat, struct diag *diag) MUST_CHECK;
 
-/** Whether the batch, which began at consumer->batch.began, has run so long
- * that it ends behind the message in hand: others wait for what it has locked.
- */
+/** Whether the batch has held its locks so long that it must end after the
+ * current message. */
 bool units_time_is_up(const struct consumer *consumer);
 
-/** Says in the worker's slot that the calls to come are this consumer's, for
- * messages behind `after` (ATTEMPT_RETRY: for undelivered ones). */
+/** Names this consumer in the attempt slot. `after` is the position before the
+ * page, or ATTEMPT_RETRY. */
 void units_set_slot(const struct consumer *consumer, int64_t after);
 
 /** Adds a unit to the batch. */
 void units_add(struct consumer *consumer, const struct unit *unit);
 
+/** Describes a refused statement (by its tag) or commit (tag -1) as a failure.
+ */
 void units_refusal(struct consumer *consumer, int64_t tag,
                    const struct diag *diag, struct failure *failure);
 

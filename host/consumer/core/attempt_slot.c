@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-/* A live worker may be at its next call each time somebody looks. */
+/* A running worker may change the slot during each read. */
 #define READ_TRIES 100
 
 /* --- the worker's side ---------------------------------------------------- */
@@ -28,8 +28,9 @@ static void change_end(struct attempt_slot *slot)
     atomic_store_explicit(&slot->version, version + 1, memory_order_release);
 }
 
-/* clock_monotonic of the last tick of the system's timer, some milliseconds ago
- * at most: supervisors look every 50, and reading it costs next to nothing. */
+/* The monotonic time, at most a few milliseconds old. It is much cheaper than
+ * clock_monotonic, and precise enough for a supervisor that polls every 50
+ * ms. */
 static int64_t coarse_now(void)
 {
     struct timespec now;
@@ -39,7 +40,7 @@ static int64_t coarse_now(void)
     return (int64_t)now.tv_sec * CLOCK_SECOND + now.tv_nsec / 1000;
 }
 
-/* What does not fit is cut: no column holds more. */
+/* Truncates to `room`, which is at least the size of the matching column. */
 static uint16_t put(char *to, size_t room, struct text t)
 {
     size_t len = t.len < room ? t.len : room;
@@ -143,7 +144,7 @@ bool attempt_slot_waits(const struct attempt_slot *slot)
     return atomic_load_explicit(&slot->waits, memory_order_relaxed) != 0;
 }
 
-/* A copy of the page as it stood at one moment of no change. */
+/* Takes a consistent copy of the slot (a sequence lock). */
 static bool copy_page(const struct attempt_slot *slot,
                       struct attempt_slot *copy, int64_t *started_at)
 {
@@ -168,8 +169,8 @@ static bool copy_page(const struct attempt_slot *slot,
     return false;
 }
 
-/* Text of the page, as a string. False for what no worker writes. Whether the
- * bytes are text is for the database to say, as with those of a message. */
+/* Copies a text of the slot and terminates it. False if it is too long or
+ * contains NUL. The database checks the encoding later. */
 static bool take(const char *from, size_t len, size_t room, char *to)
 {
     if (len > room || memchr(from, '\0', len) != NULL)

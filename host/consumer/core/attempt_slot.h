@@ -1,13 +1,12 @@
 /*
- * Attempt slot -- what a worker says about itself in the page of memory that
- * it shares with its supervisor: that it is alive, and which message its user
- * code runs for, since when. When the worker dies or hangs, the supervisor
- * reads there whose attempt that was (consumer/recovery/crash_record.h counts
- * it).
+ * Attempt slot -- a page of memory in which a worker shows its supervisor that
+ * it is alive, and which message its user code is handling since when. If the
+ * worker dies or hangs, the supervisor records a failed attempt for that
+ * message (consumer/recovery/crash_record.h).
  *
- * The worker writes, a few stores for each call; the page lies in a memfd, so
- * it outlives the worker. Its bytes are not trusted by who reads them. Within
- * one process (workers = 0) there is no page: every writer takes NULL.
+ * The page is a memfd, so it outlives the worker. Readers do not trust its
+ * contents. With workers = 0 there is no slot, and every writing function
+ * accepts NULL.
  */
 #ifndef HOST_CONSUMER_CORE_ATTEMPT_SLOT_H
 #define HOST_CONSUMER_CORE_ATTEMPT_SLOT_H
@@ -17,10 +16,10 @@
 
 #include <stdatomic.h>
 
-/** Bytes to map. All zero is a slot that says nothing yet. */
+/** Bytes to map. A zeroed slot is empty. */
 #define ATTEMPT_SLOT_SIZE 4096
 
-/** In place of where a page begins: retries of undelivered messages. */
+/** The value of `after` for a batch of retries or deadlines. */
 #define ATTEMPT_RETRY INT64_MIN
 
 /* A column of 255 characters, in UTF-8. */
@@ -30,21 +29,21 @@
 
 /** Which of the user's functions runs. */
 enum attempt_kind {
-    ATTEMPT_HANDLER,  /* one that applies the message */
-    ATTEMPT_KEY,      /* the one that tells its keys */
-    ATTEMPT_ON_ERROR, /* the one that says what a spent budget means */
-    ATTEMPT_RESET,    /* one that runs for no message */
-    ATTEMPT_DEADLINE, /* one of a saga's deadline, whose id is the message's */
+    ATTEMPT_HANDLER,  /* a message handler */
+    ATTEMPT_KEY,      /* the key function */
+    ATTEMPT_ON_ERROR, /* the on_error function */
+    ATTEMPT_RESET,    /* the reset function, which has no message */
+    ATTEMPT_DEADLINE, /* a deadline handler; the message id is the deadline's */
 };
 
-/** The shared page. Fields are for attempt_slot.c: `version` is odd while the
- * fields behind it change. */
+/** The shared page. Only attempt_slot.c uses the fields. `version` is odd while
+ * the fields after it are being written. */
 struct attempt_slot {
     _Atomic int64_t ticked_at;
     _Atomic int64_t started_at;
     _Atomic uint32_t version;
     _Atomic uint32_t waits;
-    _Atomic uint32_t kept_alive; /* by the supervisor */
+    _Atomic uint32_t kept_alive; /* set by the supervisor */
     int32_t kind;
     int32_t partition;
     int32_t attempt;
@@ -68,12 +67,12 @@ struct attempt_slot {
 _Static_assert(sizeof(struct attempt_slot) <= ATTEMPT_SLOT_SIZE,
                "the slot is one page");
 
-/** Whose messages the calls from now on are for. Borrowed during the call. */
+/** The consumer of the following calls. Borrowed during the call. */
 struct attempt_consumer {
     const char *type, *name, *source;
     const char *id; /* of its row, UUID_TEXT_LEN characters */
     int64_t epoch;
-    int64_t after; /* the page's: what it reads begins behind it */
+    int64_t after; /* position before the page, or ATTEMPT_RETRY */
     struct retry_policy retry;
 };
 
@@ -83,33 +82,33 @@ struct attempt_call {
     const struct message *message; /* RESET: any */
     struct text key;               /* NULL data: none */
     int partition;
-    int attempt;       /* from 1; ON_ERROR: how often it has failed */
+    int attempt;       /* from 1; ON_ERROR: the number of failures */
     const char *where; /* "handlers/x.lua:12": the function; NULL: unknown */
 };
 
-/** The worker's side; `slot` may be NULL. Ticks: the main loop, between steps
- * and while it waits. */
+/** The worker's side; `slot` may be NULL. The main loop ticks between steps and
+ * while it waits. */
 void attempt_slot_tick(struct attempt_slot *slot);
 void attempt_slot_consumer(struct attempt_slot *slot,
                            const struct attempt_consumer *consumer);
 void attempt_slot_start(struct attempt_slot *slot,
                         const struct attempt_call *call);
 void attempt_slot_end(struct attempt_slot *slot);
-/** Whether the call waits for the database, which ends that by itself. */
+/** Marks the call as waiting for the database, which has its own time limit. */
 void attempt_slot_wait(struct attempt_slot *slot, bool waits);
 
-/** When the worker last ticked and when the call under way began, both in
- * clock_monotonic; 0: never, no call. Cheap: for the supervisor's rounds. */
+/** The monotonic time of the last tick, and of the start of the current call. 0
+ * if there is none. */
 int64_t attempt_slot_ticked_at(const struct attempt_slot *slot);
 int64_t attempt_slot_started_at(const struct attempt_slot *slot);
 /** Whether the worker says that its call waits for the database. */
 bool attempt_slot_waits(const struct attempt_slot *slot);
 
-/** The supervisor beats for this instance from now on; whether it does. */
+/** The supervisor sets this flag once it sends the instance's heartbeats. */
 void attempt_slot_keep_alive(struct attempt_slot *slot);
 bool attempt_slot_is_kept_alive(const struct attempt_slot *slot);
 
-/** A copy of what the slot says, checked. Texts end with a NUL. */
+/** A validated copy of the slot. Texts end with a NUL. */
 struct attempt {
     int64_t started_at;
     enum attempt_kind kind;
@@ -129,11 +128,9 @@ struct attempt {
     char where[ATTEMPT_WHERE_MAX + 1];
 };
 
-/**
- * False when no call is under way, when the slot changes all the time (the
- * worker lives and goes on), or when it holds what no worker writes. For a
- * worker that has ended the answer is final.
- */
+/** False if no call is running, if the slot keeps changing because the worker
+ * is making progress, or if its contents are invalid. The result is final once
+ * the worker has exited. */
 bool attempt_slot_read(const struct attempt_slot *slot,
                        struct attempt *attempt);
 

@@ -5,23 +5,22 @@
 
 #include <assert.h>
 
-/* A processing transaction holds locks, so it is kept below 50 ms: pages grow
- * as long as they take no longer than this. */
+/* A processing transaction holds locks, so it should stay below 50 ms. Pages
+ * grow until they take this long. */
 #define TARGET_US (40 * CLOCK_SECOND / 1000)
 
-/* A replay locks rows that no other work waits for, unless the database lets
- * one program write at a time: the more of its messages go together, the fewer
- * times a read model is written. */
+/* No other work waits for the rows of a replay, unless the database has a
+ * single writer. Larger batches write each read model less often. */
 #define REPLAY_TARGET_US (100 * CLOCK_SECOND / 1000)
 
 /* With more than a full batch waiting, a projection's throughput matters most:
  * a larger batch writes each read model less often. */
 #define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
 
-/* Messages of the first page, when nothing is known of what they cost. */
+/* Size of the first page, before the cost of a message is known. */
 #define FIRST_LIMIT 500
 
-/* More than any clock_offset, so that no interval begins below zero. */
+/* Exceeds any clock offset, so that consumer_time is never negative. */
 #define TIME_ORIGIN_US (200 * INT64_C(365) * 24 * 3600 * CLOCK_SECOND)
 
 int64_t consumer_time(const struct consumer_env *env)
@@ -120,7 +119,7 @@ void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
 
 bool consumer_is_behind(const struct consumer *c, int64_t mark)
 {
-    /* positions start at 1: there is nothing to read in an empty topic */
+    /* Positions start at 1, so a mark of 0 means an empty topic. */
     for (int p = 0;
          mark > 0 && consumer_runs(c) && p < c->checkpoints.reached.partitions;
          p++)

@@ -1,8 +1,6 @@
 /*
- * Consumer -- one declared consumer at work in this process: what it reads,
- * where it stands, and what applies its messages. One step polls a page
- * (consumer/core/poll.h) and applies it in one transaction
- * (consumer/run/page.h).
+ * Consumer -- the state of one declared consumer, for one source, in this
+ * process. consumer/run/step.h runs it.
  */
 #ifndef HOST_CONSUMER_CORE_CONSUMER_H
 #define HOST_CONSUMER_CORE_CONSUMER_H
@@ -19,12 +17,12 @@
 #include "topic/high_water_mark.h"
 #include "topic/page_cache.h"
 
-/** What all consumers of a process share; borrowed, one thread. */
+/** Shared by all consumers of a process. Borrowed, and used by one thread. */
 struct attempt_slot;   /* consumer/core/attempt_slot.h */
 struct pending_commit; /* consumer/batch/pending_commit.h */
 
 struct consumer_env {
-    const char *instance; /* whose leases are applied under; NULL: a verb's */
+    const char *instance; /* owner of the leases; NULL in a subcommand */
     struct db *db;
     const struct catalog *catalog;
     const struct names *names;
@@ -34,76 +32,76 @@ struct consumer_env {
     const struct log *log;
     struct telemetry telemetry;
     int partitions;
-    size_t batch;       /* messages per transaction at most */
-    int64_t time_limit; /* microseconds a handler call may take */
-    size_t batch_bytes; /* payload bytes per transaction, about */
+    size_t batch;       /* maximum messages per transaction */
+    int64_t time_limit; /* per handler call, in microseconds */
+    size_t batch_bytes; /* approximate payload bytes per transaction */
     struct pending_commit *pending_commit; /* of the connection */
     struct page_cache *pages;              /* may be NULL */
-    size_t *cached_bytes;      /* of all appliers; NULL: they cache nothing */
-    struct attempt_slot *slot; /* told whose attempts are made; may be NULL */
+    size_t *cached_bytes;      /* of all appliers; NULL disables caching */
+    struct attempt_slot *slot; /* shows the supervisor each call; may be NULL */
 };
 
-/** When undelivered messages are looked at. */
+/** The schedule of retries. Written by retry_turn.c, retry.c and entries.c. */
 struct consumer_retries {
     bool any;           /* there may be undelivered messages */
-    bool yields;        /* the last step was theirs: now a page's turn */
-    int64_t next_at;    /* consumer_clock: one is due, INT64_MAX: none */
-    int64_t polled_at;  /* consumer_time of the last look */
-    int64_t not_before; /* consumer_time: looking shall cost little */
-    int64_t gathers;    /* consumer_time: until then pages go before it */
-    bool doubtful;      /* some were recorded behind what was held before: an
-                           operator may have let go of it */
-    bool cut;           /* not all that was due was read at once */
-    size_t one_by_one;  /* so many are tried one by one */
-    int conflicts;      /* in a row */
+    bool yields;        /* the last step fired, so a page goes next */
+    int64_t next_at;    /* consumer_clock of the next retry, or INT64_MAX */
+    int64_t polled_at;  /* consumer_time of the last poll */
+    int64_t not_before; /* consumer_time; limits the cost of empty polls */
+    int64_t gathers;    /* consumer_time until which pages go first */
+    bool doubtful; /* messages were queued behind a failure that an operator may
+                      have resolved since */
+    bool cut;      /* the last batch did not include all due rows */
+    size_t one_by_one; /* rows left to retry in a transaction each */
+    int conflicts;     /* consecutive */
 };
 
-/** When deadlines of a saga are looked at (consumer/run/fire.h). */
+/** The schedule of a saga's deadlines. Written by fire.c and step.c. */
 struct consumer_fire {
-    int64_t next_at;    /* clock of consumer/store/deadline.h: one is due;
-                           INT64_MAX:    none is known; INT64_MIN: look */
-    int64_t not_before; /* consumer_time: looking shall cost little */
-    int64_t gathers;    /* consumer_time: until then pages go before it */
-    bool yields;        /* the last step was theirs: now a page's turn */
-    int64_t through; /* messages up to here go first, CHECKPOINT_NONE: what is
-                        due was not noticed yet */
-    int64_t noticed_at; /* clock_monotonic */
-    size_t limit;       /* adapts so that a transaction stays short */
-    size_t one_by_one;  /* so many are fired one by one */
-    int conflicts;      /* in a row */
-    /* so many of what comes first were perhaps in the hand of one that died */
+    int64_t next_at; /* deadline_clock of the next deadline; INT64_MAX: none is
+                        known; INT64_MIN: poll now */
+    int64_t not_before; /* consumer_time; limits the cost of empty polls */
+    int64_t gathers;    /* consumer_time until which pages go first */
+    bool yields;        /* the last step fired, so a page goes next */
+    int64_t through; /* messages up to here are applied first; CHECKPOINT_NONE
+                        until a deadline is found due */
+    int64_t noticed_at; /* clock_monotonic when `through` was set */
+    size_t limit;       /* deadlines per transaction; adapts to keep it short */
+    size_t one_by_one;  /* deadlines left to fire in a transaction each */
+    int conflicts;      /* consecutive */
+    /* Number of due deadlines that are still suspect after a crash. */
     size_t recovering;
-    /* the attempt that was counted before it is made: its row, and the count;
-     * 0: there is none */
+    /* The deadline whose attempt was counted in advance, and its count (0:
+     * none). */
     struct uuid counted;
     int counted_attempts;
 };
 
 #define RECOVERY_UNKNOWN INT64_MAX
 
-/** How a partition is read that was taken over from an instance that lapsed,
- * which may have died of what lies there. */
+/** The recovery of a partition whose previous owner expired, possibly because
+ * one of its messages crashed that process. */
 struct recovery_partition {
-    int64_t through; /* carefully so far; CHECKPOINT_NONE: not at all;
-                        RECOVERY_UNKNOWN: how far is not known yet */
-    bool counted;    /* what counts a page there is of this process */
+    int64_t through; /* last suspect position; CHECKPOINT_NONE: no recovery;
+                        RECOVERY_UNKNOWN: not yet determined */
+    bool counted;    /* this process wrote the partition's page count */
 };
 
-/** The attempt that was counted before it is made
- * (consumer/recovery/recovery.h), by the row that says so. */
+/** Identifies the row of the attempt that was counted in advance
+ * (consumer/recovery/recovery.h). */
 struct consumer_counted {
     int64_t position; /* 0: there is none */
     int partition;
     struct buffer key;
     bool unresolved;
-    bool retried;         /* it is counted in the row of an earlier failure */
-    int failures;         /* with this one */
-    int64_t page_through; /* or a page was counted, to here; 0: none */
+    bool retried;         /* counted in the row of an earlier failure */
+    int failures;         /* including this attempt */
+    int64_t page_through; /* end of a page counted as a whole, or 0 */
 
-    /* the step in hand */
-    int64_t began;              /* clock_monotonic */
-    const struct message *next; /* behind the one in hand, NULL: unknown */
-    bool rides; /* that one's count is in the transaction under way */
+    /* The current step. */
+    int64_t began;              /* clock_monotonic when `through` was set */
+    const struct message *next; /* the message after the current one, or NULL */
+    bool rides; /* the open transaction also counts the attempt of `next` */
 };
 
 /** Fixed after consumer_init. */
@@ -232,11 +230,11 @@ static inline bool consumer_runs(const struct consumer *consumer)
     return consumer->row.state == CONSUMER_RUNNING;
 }
 
-/** What retries are due by, on whatever host they were recorded: the database's
- * clock as it was last asked for, plus the offset; the host's own until then.
- */
+/** The clock for retry times, which all hosts must agree on: the database's
+ * clock plus a test's offset. It is the local clock until the database's has
+ * been read. */
 int64_t consumer_clock(const struct consumer_env *env);
-/** Measures intervals: never goes back, and a test's clock moves it on. */
+/** A monotonic clock for intervals, which a test's clock also advances. */
 int64_t consumer_time(const struct consumer_env *env);
 
 /** The applier is borrowed; it and the env must outlive the consumer. */
@@ -246,28 +244,29 @@ void consumer_init(struct consumer *consumer, const struct consumer_env *env,
                    const struct applier *applier);
 void consumer_free(struct consumer *consumer);
 
-/** What start and reload compare with what is stored, see
- * consumer/core/declared.h. Borrowed. */
+/** Sets the declaration that is compared with the stored one
+ * (consumer/core/declared.h). It is borrowed. */
 void consumer_declare(struct consumer *consumer,
                       const struct fingerprint *declared,
                       bool rebuild_on_change);
 
-/** Shrinks or grows the page after one of `count` messages took so long.
- * `backlog` is the number of positions left to read. */
+/** Adapts the page size after `count` messages took `took_us`. `backlog` is the
+ * number of positions left to read. */
 void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
                     int64_t backlog);
 
-/** Whether it runs and has something to read below `mark`. */
+/** Whether the consumer is running and has messages to read up to `mark`. */
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);
 
-/** Takes what a commit decided into memory. */
+/** Call it after each commit of messages. Notes the time, and logs a halt. */
 void consumer_committed(struct consumer *consumer);
 
-/** Whether the replay has been read to its end in the partitions that are held,
- * and rebuild_finish has to follow. */
+/** Whether this process's partitions have reached the end of the replay, so
+ * that rebuild_finish must follow. */
 bool consumer_has_replayed(const struct consumer *consumer);
 
-/** Whether `other` has the partitions that are held where memory has them. */
+/** Whether `other` equals the cached checkpoints in this process's
+ * partitions. */
 bool consumer_is_at(const struct consumer *consumer,
                     const struct checkpoints *other);
 

@@ -1,7 +1,7 @@
 #include "consumer/core/declared.h"
 
-/* Behind the checkpoints, as every change of state: not beside an operator's
- * or under a batch that runs. */
+/* Locks the checkpoints first, as every state change does, so that it cannot
+ * overlap a batch or an operator action. */
 static enum status set_state(struct consumer *c, enum consumer_state state,
                              enum halt_reason reason, struct diag *diag)
 {
@@ -29,7 +29,8 @@ static bool is_halted_by_change(const struct consumer *c)
            c->row.halt_reason == HALT_DECLARATION_CHANGED;
 }
 
-/* A consumer that would run, or was halted by such a change, meets one. */
+/* Halts the consumer for a changed declaration, and requests a rebuild if
+ * on_change says so. */
 static enum status changed(struct consumer *c, struct declared_outcome *outcome,
                            struct diag *diag)
 {

@@ -1,28 +1,23 @@
 /*
- * Declared -- what a consumer's declaration does to its state, when it is not
- * the one that its read models were derived with
- * (consumer/store/fingerprint.h).
+ * Declared -- compares the loaded declaration with the stored fingerprint
+ * (consumer/store/fingerprint.h), and changes the consumer's state to match.
  *
- *   nothing stored        it is taken, in silence
- *   code differs          nothing: it applies from now on, and what is stored
- *                         stays, so that status tells of it until a rebuild
- *   anything else differs HALTED with DECLARATION_CHANGED
- *   as before again       a consumer halted so runs on, from a start
+ * Without a stored fingerprint, the declaration is stored. Changed code takes
+ * effect at once, but the old fingerprint stays, so that `status` reports it
+ * until a rebuild. Any other change halts the consumer with
+ * DECLARATION_CHANGED, unless an operator accepted it (`takes_over`). A start
+ * with the previous declaration ends that halt.
  *
- * An operator's word (consumer->declaration.takes_over) lets one that runs go
- * on with what it has instead of being halted.
- *
- * With on_change = "rebuild" what differs, and a raised revision, halt it in
- * the same way, and consumer->declaration.asks_rebuild says that this process
- * has to rebuild it now. It is not REBUILDING, for a host with the former
- * declaration that meets that state would reset it.
+ * With on_change = "rebuild", a change or a raised revision also halts the
+ * consumer, and sets `asks_rebuild`. The state is not REBUILDING, because a
+ * host with the old declaration would then do the reset.
  */
 #ifndef HOST_CONSUMER_CORE_DECLARED_H
 #define HOST_CONSUMER_CORE_DECLARED_H
 
 #include "consumer/core/consumer.h"
 
-/** What was done, to be told once it is committed. */
+/** The result of a check, to be logged after the commit. */
 struct declared_outcome {
     enum {
         DECLARED_NOTHING,
@@ -34,43 +29,36 @@ struct declared_outcome {
     struct fingerprint_change change;
 };
 
-/** In the caller's transaction, which has read consumer->row; queues the
- * changes and keeps the row's state up to date. Only a consumer that would run
- * is halted; only a start (`starting`) releases one. */
+/** Runs in the caller's transaction, which has read consumer->row. Queues the
+ * changes and updates that row's state. Only a running consumer is halted, and
+ * only a start (`starting`) ends a halt. */
 enum status declared_check(struct consumer *consumer, bool starting,
                            struct declared_outcome *outcome,
                            struct diag *diag) MUST_CHECK;
 
-/** Whether a start with this declaration would halt the consumer that now runs
- * by another one; *change says what differs. */
+/** Whether starting with this declaration would halt a running consumer.
+ * *change describes the difference. */
 bool declared_halts(const struct consumer_row *row,
                     const struct fingerprint *declared, bool rebuild_on_change,
                     struct fingerprint_change *change);
 
-/**
- * REFUSED when the row, as read now, goes by another declaration since this
- * process has seen it: another one was started, an operator took it over, or
- * it was rebuilt. Then it is this process that has the old one: it must not
- * halt or rebuild what the others run, but stand still.
- */
+/** REFUSED if another process has stored a different declaration since this one
+ * last read `row`. This process is then outdated. It must stall instead of
+ * halting or rebuilding a consumer that other hosts run. */
 enum status declared_overtaken(const struct consumer *consumer,
                                const struct consumer_row *row,
                                struct diag *diag) MUST_CHECK;
 
-/**
- * In a transaction of its own: whether the consumer may go on by what this
- * process has loaded, after an operator let it run, it was rebuilt, or another
- * process has worked in its partitions. Takes the row as it is now, and
- * clears consumer->declaration.unchecked. Statuses as step_consumer.
- */
+/** Checks the declaration again, in its own transaction, after a resume, a
+ * rebuild or a takeover of partitions. Updates consumer->row and clears
+ * `unchecked`. Statuses as step_consumer. */
 enum status declared_check_again(struct consumer *consumer,
                                  struct diag *diag) MUST_CHECK;
 
-/** Says so in the log when the row, as read now, is halted so: it is another
- * host that has done it, and this one would rest without a word. */
+/** Logs a halt with DECLARATION_CHANGED that another host has caused. */
 void declared_log_halted(const struct consumer *consumer);
 
-/** Writes the log line that belongs to it, if any. */
+/** Logs the outcome, unless nothing happened. */
 void declared_log(const struct consumer *consumer,
                   const struct declared_outcome *outcome);
 

@@ -2,9 +2,9 @@
 
 #include <assert.h>
 
-/* A partition that is held, and that no message without keys blocks. Those that
- * are read carefully take turns with the others; a key function is called for
- * all of them, so there it is all the same. */
+/* Whether the next page may include the partition: it is leased, and no keyless
+ * message blocks it. Recovering partitions take turns with the others, except
+ * with a key function, which needs every message for every partition. */
 static bool is_read(const struct consumer *c, int partition)
 {
     bool recovering = c->recovery.at[partition].through != CHECKPOINT_NONE;
@@ -13,8 +13,8 @@ static bool is_read(const struct consumer *c, int partition)
            (c->options.own_key || recovering == c->recovery.turn);
 }
 
-/* Of the partitions that are read: the lowest reached position, and the next
- * one above it (or the mark). */
+/* Finds the lowest position among the readable partitions, and the next higher
+ * one (or the mark). */
 static void find_group(const struct consumer *c, int64_t mark, int64_t *lowest,
                        int64_t *next)
 {
@@ -56,8 +56,8 @@ static struct event_filter filter_of(const struct consumer *consumer,
     return filter;
 }
 
-/* The page behind one of all that is held. Their list lives on, as long as the
- * leases do. */
+/* Only a page for all leased partitions is prefetched, because only their list
+ * outlives the arena. */
 static bool is_of_all(const struct consumer *consumer, const struct poll *poll)
 {
     return poll->npartitions == consumer->leases.count;
@@ -126,7 +126,7 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
 
     assert(reached->partitions > 0);
     find_group(consumer, mark, &range.after, &range.upto);
-    /* positions start at 1: over an empty topic nothing was read */
+    /* Positions start at 1, so a mark of 0 means an empty topic. */
     *found = mark > 0 && range.after < mark;
     if (!*found)
         return STATUS_OK;

@@ -1,7 +1,6 @@
 /*
- * Poll -- the next page of a consumer: the messages after its checkpoints, up
- * to the high-water mark, of those of its partitions that stand furthest
- * behind. Its partitions are the ones whose leases this process holds.
+ * Poll -- reads a consumer's next page. The page covers the leased partitions
+ * with the lowest checkpoint, and ends at the high-water mark at the latest.
  */
 #ifndef HOST_CONSUMER_CORE_POLL_H
 #define HOST_CONSUMER_CORE_POLL_H
@@ -13,31 +12,29 @@ struct poll {
     int64_t *partitions; /* in the consumer's arena */
     size_t npartitions;
     int64_t after;
-    int64_t upto; /* the next of the partitions stands there */
-    int64_t mark; /* as far as reading was allowed */
+    int64_t upto; /* position of the next group of partitions */
+    int64_t mark; /* the limit that the caller gave */
 };
 
 bool poll_has(const struct poll *poll, int partition);
 
-/**
- * Reads the next page into consumer->page and says for which partitions.
- * *found is false when all partitions have reached `mark`; a page may be empty
- * although there are positions to pass.
- */
+/** Reads the next page into consumer->page, and fills *poll. *found is false
+ * when all partitions have reached `mark`. A found page is empty if its range
+ * holds no relevant message. */
 enum status poll_page(struct consumer *consumer, int64_t mark,
                       struct poll *poll, bool *found,
                       struct diag *diag) MUST_CHECK;
 
-/** Says that the page behind `through` will be read after the commit that is
- * about to come. */
+/** Lets the query for the page after `through` be sent with the coming
+ * commit. */
 void poll_announce(struct consumer *consumer, const struct poll *poll,
                    int64_t through);
 
-/** Reads the page of these partitions again, with so many messages at most. */
+/** Reads the page of `poll` again, with at most `limit` messages. */
 enum status poll_read(struct consumer *consumer, const struct poll *poll,
                       size_t limit, struct diag *diag) MUST_CHECK;
 
-/** Reads what was announced, so that the next poll_page finds it in memory. */
+/** Receives the announced page, so that the next poll_page needs no query. */
 void poll_fetch(struct consumer *consumer, const struct poll *poll);
 
 #endif

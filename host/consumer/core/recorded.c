@@ -2,8 +2,8 @@
 
 #include "consumer/store/failure.h"
 
-/* What was read over without a message is stored later, and a row may lie
- * there as well. */
+/* Progress past irrelevant messages is saved late, and a row may lie in that
+ * unsaved range. */
 static int64_t lowest_stored(const struct consumer *c, const struct poll *poll)
 {
     int64_t lowest = poll->after;

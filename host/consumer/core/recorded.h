@@ -1,8 +1,8 @@
 /*
- * Recorded -- what is recorded of the messages ahead of a partition's
- * checkpoint: attempts that were counted before the page came so far, by a
- * supervisor whose worker died or by somebody who takes over with care. A page
- * applies no such message; its row holds the key from its position on.
+ * Recorded -- undelivered rows ahead of a partition's checkpoint. A supervisor
+ * writes one after a worker's crash, and recovery writes one to count an
+ * attempt in advance. A page does not apply such a message, and its row blocks
+ * the key from that position on.
  */
 #ifndef HOST_CONSUMER_CORE_RECORDED_H
 #define HOST_CONSUMER_CORE_RECORDED_H
@@ -15,36 +15,33 @@ struct recorded {
     size_t count;
 };
 
-/** Reads what a page of `poll` may meet, up to a position. */
+/** Reads the rows that a page of `poll` can meet, up to position `upto`. */
 enum status recorded_read(struct consumer *consumer, const struct poll *poll,
                           int64_t upto, struct recorded *recorded,
                           struct diag *diag) MUST_CHECK;
 
-/**
- * Ends the consumer's page at the first row whose message the page does not
- * meet: it is gone from the topic, superseded and compacted since its attempt
- * was counted. What comes behind it in its key waits for it; applied before it,
- * it would be overwritten by what is older. True when the page ends there.
- */
+/** Ends the page at the first row whose message has been compacted out of the
+ * topic. Later messages of its key must wait, or its retry would overwrite them
+ * with older data. Returns whether the page ends there. */
 bool recorded_end_page(struct consumer *consumer, const struct poll *poll,
                        const struct recorded *recorded);
 
-/** The row of a message for a key, NULL: there is none. */
+/** The row of a message for a key, or NULL. */
 const struct undelivered_recorded *recorded_of(const struct recorded *recorded,
                                                const struct message *message,
                                                struct text key, int partition);
 
-/** The row of a message without keys, in any of the polled partitions; what has
- * ended a process is not asked again for another partition either. */
+/** The row of a keyless message in a polled partition, or NULL. A crash counts
+ * in any partition, so that the key function is not called again. */
 const struct undelivered_recorded *
 recorded_without_key(const struct recorded *recorded,
                      const struct message *message, const struct poll *poll);
 
-/** Whether a message without keys has its row in a partition. */
+/** Whether a keyless message has a row in the partition. */
 bool recorded_in(const struct recorded *recorded, const struct message *message,
                  int partition);
 
-/** Whether the row counts a page, of whatever partitions. */
+/** Whether the row is a page count (consumer/recovery/recovery_page.h). */
 bool recorded_counts_page(const struct undelivered_recorded *row);
 
 #endif

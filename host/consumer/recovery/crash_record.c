@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* What the charge of one attempt works on. */
+/* The working state of one call of crash_record_attempt. */
 struct crash {
     const struct consumer_env *env;
     const struct attempt *attempt;
@@ -25,7 +25,7 @@ struct crash {
     struct arena arena;
     struct undelivered_entry *entries; /* to insert */
     size_t nentries;
-    struct undelivered_failed *failed; /* to raise */
+    struct undelivered_failed *failed; /* to update */
     size_t nfailed;
     int64_t now; /* deadline_clock */
 };
@@ -61,7 +61,7 @@ static void reason_set(struct crash *crash, const struct attempt_end *end)
                     colon, word, end->exit_code);
 }
 
-/* --- what is there -------------------------------------------------------- */
+/* --- reading -------------------------------------------------------------- */
 
 static enum status read_held(struct crash *crash, const char *instance_id,
                              struct diag *diag)
@@ -92,7 +92,7 @@ static enum status read_held(struct crash *crash, const char *instance_id,
     return status;
 }
 
-/* The message as its topic holds it; it may be gone from there. */
+/* Reads the message from its topic. *message is NULL if it has been deleted. */
 static enum status read_message(struct crash *crash,
                                 const struct message **message,
                                 struct diag *diag)
@@ -121,7 +121,8 @@ static enum status read_message(struct crash *crash,
     return status;
 }
 
-/* False when the attempt is nobody's concern any more. */
+/* Clears *counts if the attempt no longer matters: the dead instance lost the
+ * lease, or the consumer was rebuilt or removed. */
 static enum status check_owner(struct crash *crash, const char *instance_id,
                                bool *counts, struct diag *diag)
 {
@@ -152,11 +153,11 @@ static enum status check_owner(struct crash *crash, const char *instance_id,
                                 &crash->rows, &crash->nrows, diag);
 }
 
-/* --- what is written ------------------------------------------------------ */
+/* --- writing -------------------------------------------------------------- */
 
-/* A death in on_error is what a raise in it is: it says nothing, which means
- * halt. Anything else is tried again, and whoever does so looks at the budget.
- */
+/* A crash in on_error halts the consumer, as an error in it does. After any
+ * other crash the message is retried, and the retry checks the attempts
+ * left. */
 static struct undelivered_entry entry_of(const struct crash *crash,
                                          const struct message *message)
 {
@@ -176,9 +177,9 @@ static struct undelivered_entry entry_of(const struct crash *crash,
     return entry;
 }
 
-/* What waits for an operator, or has counted this attempt, stays. A failure
- * that on_error was to judge is counted already, and so is an attempt that was
- * made with care: there is only more to tell of it now. */
+/* Whether the row needs an update. Rows that wait for an operator or already
+ * count this attempt do not. A crash in on_error, and an attempt that was
+ * counted in advance, update the reason but not the count. */
 static bool counts_more(const struct crash *crash,
                         const struct undelivered_recorded *row)
 {
@@ -213,7 +214,7 @@ static void insert_for(struct crash *crash,
     added->partition = partition;
 }
 
-/* A row that no key has, in a partition that is held here. */
+/* Whether the row is keyless and in a partition of the dead instance. */
 static bool is_ours_without_key(const struct crash *crash,
                                 const struct undelivered_recorded *row)
 {
@@ -222,8 +223,8 @@ static bool is_ours_without_key(const struct crash *crash,
            crash->held[row->partition];
 }
 
-/* Of a message whose keys were not told there is a row for each partition
- * that met it; all of them stand for the same attempt. */
+/* A keyless message has a row for each partition that read it. All of them
+ * count the same attempt. */
 static enum status record_unresolved(struct crash *crash,
                                      struct undelivered_entry *entry,
                                      struct diag *diag)
@@ -253,8 +254,8 @@ static enum status record_unresolved(struct crash *crash,
     return status;
 }
 
-/* A key that was told only by the retry of such a message stands for its row.
- */
+/* Finds the attempt's row. During a retry, a keyless row stands for the keys
+ * that its key function now returns. */
 static const struct undelivered_recorded *row_of(const struct crash *crash)
 {
     const struct attempt *a = crash->attempt;
@@ -273,10 +274,9 @@ static const struct undelivered_recorded *row_of(const struct crash *crash)
     return found;
 }
 
-/* An attempt that was made with care was counted before the key function told
- * the keys: that row stands for it, and one of a key beside it would have the
- * message applied twice. A page meets no other row without keys in a partition
- * that it reads. */
+/* Recovery counts an attempt in a keyless row before it calls the key function.
+ * Update that row, because a second row for the key would apply the message
+ * twice. A page meets no other keyless row in a partition that it reads. */
 static bool record_counted(struct crash *crash, struct undelivered_entry *entry)
 {
     bool found = false;
@@ -337,8 +337,8 @@ static void log_crash(const struct crash *crash, const struct message *message)
                   a->retry.attempts);
 }
 
-/* The retry's time and the row's copy need the message: a row has a copy of
- * its own where the topic has forgotten it. */
+/* `message` is NULL if the topic has deleted it. Existing rows are still
+ * updated, because they hold a copy. */
 static enum status record(struct crash *crash, const struct message *message,
                           struct diag *diag)
 {
@@ -364,7 +364,7 @@ static enum status record(struct crash *crash, const struct message *message,
     else
         record_key(crash, &entry);
     if (message == NULL)
-        crash->nentries = 0; /* nobody will meet it */
+        crash->nentries = 0; /* no page will read it again */
     if (status == STATUS_OK)
         status = undelivered_fail(env->db, env->names, crash->failed,
                                   crash->nfailed, &crash->arena, diag);

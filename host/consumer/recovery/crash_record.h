@@ -1,11 +1,10 @@
 /*
- * Charge -- counts the attempt of a worker that died, or was ended, while its
- * user code ran for a message: the message is recorded as undelivered, failed
- * once more, exactly as if the handler had raised. Called by whoever outlives
- * the worker, before the dead instance's leases are let go of.
+ * Crash record -- counts a failed attempt for the message that a worker was
+ * handling when it died or was killed, as if the handler had raised an error.
+ * The supervisor calls it before it releases the dead instance's leases.
  *
- * Whether the budget is spent is for the next owner to judge, who has the
- * consumer's error policy at hand.
+ * The next owner decides whether attempts are left, because only a worker has
+ * the consumer's error policy.
  */
 #ifndef HOST_CONSUMER_RECOVERY_CRASH_RECORD_H
 #define HOST_CONSUMER_RECOVERY_CRASH_RECORD_H
@@ -15,20 +14,22 @@
 
 /** How the attempt ended, for the reason that is recorded. */
 struct attempt_end {
-    bool hung;        /* it ran longer than limits.time and was ended for it */
+    bool hung;        /* killed for exceeding limits.time */
     int64_t limit_us; /* limits.time */
-    int signal;       /* otherwise: what ended the process, 0: an exit */
-    int exit_code;    /* ... which this is the code of */
+    int signal;       /* otherwise the fatal signal, or 0 */
+    int exit_code;    /* if `signal` is 0 */
 };
 
 /**
- * Records one failed attempt, in a transaction of its own. *charged is false
- * when there was nothing to count: the attempt is of no message, the dead
- * instance holds the message's partition no more, the message is done or
- * skipped, the consumer was rebuilt or unsubscribed meanwhile, or the attempt
- * is counted already (so that a charge may be repeated when its answer was
- * lost). CONFLICT and LOST: nothing is known to be recorded, try again.
- * Of `env` db, catalog, names, topics, ids, clock, log and partitions are used.
+ * Records one failed attempt in its own transaction. Repeating the call is
+ * safe, so retry it after CONFLICT or LOST.
+ *
+ * *recorded is false if there was nothing to count: the call had no message,
+ * the dead instance lost the partition, the message was applied or skipped, the
+ * consumer was rebuilt or unsubscribed, or the attempt is already counted.
+ *
+ * Uses only db, catalog, names, topics, ids, clock, log and partitions of
+ * `env`.
  */
 enum status crash_record_attempt(const struct consumer_env *env,
                                  const char *instance_id,

@@ -5,17 +5,18 @@
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/recovery/recovery_page.h"
 
-/* So many messages behind its checkpoint the dead one's page is taken to have
- * had. Pages have more only where a message takes less than 0.4 ms
- * (consumer_adapt), and never the first one of a process. What lies further
- * behind may end another process; whoever takes over then begins where that
- * page began, so it is found all the same. */
+/*
+ * Number of messages after the checkpoint that are suspect after a crash. A
+ * page is larger only if a message takes less than 0.4 ms (consumer_adapt), and
+ * a process's first page never is. A later message may therefore crash one more
+ * process, whose successor then finds it within this limit.
+ */
 #define MOST_MESSAGES 500
 
-/* So long one step goes on from message to message. */
+/* Maximum duration of a step that applies messages one by one. */
 #define STEP_US (CLOCK_SECOND / 5)
 
-/* How many messages the dead one can have had in hand. */
+/* The number of suspect messages. */
 static size_t most(const struct consumer *c)
 {
     return c->env->batch < MOST_MESSAGES ? c->env->batch : MOST_MESSAGES;
@@ -93,7 +94,7 @@ void recovery_passed(struct consumer *c, const struct poll *poll,
 
 /* --- pages ---------------------------------------------------------------- */
 
-/* How far these partitions are read with care. */
+/* The last suspect position of the page's partitions. */
 static int64_t furthest(const struct consumer *c, const struct poll *poll)
 {
     int64_t through = CHECKPOINT_NONE;
@@ -130,7 +131,7 @@ static void log_recovery(struct consumer *c, const struct poll *poll)
                   count, through);
 }
 
-/* How far the dead one's page can have reached that began here. */
+/* Determines the last suspect position, for partitions where it is unknown. */
 static enum status find_end(struct consumer *c, const struct poll *poll,
                             struct diag *diag)
 {
@@ -160,8 +161,8 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     return STATUS_OK;
 }
 
-/* The first message of what was read, and perhaps the one behind it. Of one
- * whose keys are not known nobody can say whether it is tried. */
+/* Cuts the page to its first message. Notes the second as `next` if its key is
+ * known, since only then can its attempt be counted in this transaction. */
 static void take_one(struct consumer *c, const struct poll *poll)
 {
     const struct message *m = c->page.messages;
@@ -175,8 +176,8 @@ static void take_one(struct consumer *c, const struct poll *poll)
     c->page.through = m[0].position;
 }
 
-/* Whether a second instance has died here: what it had counted is there, and
- * was not counted by this one. */
+/* A count that this process did not write shows that a recovering instance has
+ * also died here. */
 static bool is_second_death(const struct consumer *c, const struct poll *poll,
                             const struct recorded *recorded)
 {
@@ -195,7 +196,7 @@ static bool is_second_death(const struct consumer *c, const struct poll *poll,
     return false;
 }
 
-/* The count of the page that the first message was of ends with it. */
+/* Replaces the page count with a count for the first message. */
 static enum status count_first(struct consumer *c, const struct poll *poll,
                                struct recorded *recorded, struct diag *diag)
 {
@@ -207,8 +208,8 @@ static enum status count_first(struct consumer *c, const struct poll *poll,
     return recovery_count_message(c, poll, m, diag);
 }
 
-/* No more than the next one will take for what this one had in hand; of one
- * message at a time the one behind it, too. */
+/* A page must fit the range that a successor would treat as suspect. One by
+ * one, it includes the next message, to count that in advance. */
 static size_t page_limit(const struct consumer *c)
 {
     if (c->recovery.one_by_one)
@@ -228,8 +229,7 @@ static enum status read_page(struct consumer *c, const struct poll *poll,
     return poll_read(c, &here, page_limit(c), diag);
 }
 
-/* What may be recorded of these partitions and matters here lies so far ahead.
- */
+/* The position up to which undelivered rows can affect this page. */
 static int64_t read_to(const struct consumer *c, const struct poll *poll)
 {
     int64_t upto = furthest(c, poll);
@@ -241,7 +241,8 @@ static int64_t read_to(const struct consumer *c, const struct poll *poll)
                : upto;
 }
 
-/* Counts what is to be applied: one message where a second one has died. */
+/* Counts the page in advance, or only its first message after a second
+ * crash. */
 static enum status count_page(struct consumer *c, const struct poll *poll,
                               struct recorded *recorded, struct diag *diag)
 {
@@ -268,7 +269,8 @@ enum status recovery_begin_page(struct consumer *c, const struct poll *poll,
     c->recovery.counted.began = clock_monotonic();
     if (status == STATUS_OK)
         status = read_page(c, poll, diag);
-    if (status != STATUS_OK || c->page.count == 0) /* it is gone meanwhile */
+    if (status != STATUS_OK ||
+        c->page.count == 0) /* the messages were deleted */
         return status;
     status = transaction_begin(c, go, &lock, diag);
     if (status != STATUS_OK || !*go)
@@ -313,15 +315,15 @@ int64_t recovery_reads_to(const struct consumer *c)
                : c->page.through;
 }
 
-/* Whether nothing holds the next one back. */
+/* Whether the key of the next message is not blocked. */
 static bool is_free(const struct consumer *c, const struct message *next)
 {
     return undelivered_keys_held(&c->held, next->key) == KEY_FREE &&
            undelivered_keys_held(&c->batch.newly, next->key) == KEY_FREE;
 }
 
-/* Somebody must be careful with the next one still, and what the one in hand
- * has led to must leave it to be tried. */
+/* Whether this transaction can also count the next message. That message must
+ * be suspect, and must be attempted in this step. */
 static bool may_ride(const struct consumer *c, const struct poll *poll,
                      const struct undelivered_recorded *rows, size_t count)
 {
@@ -413,7 +415,7 @@ void recovery_retried(struct consumer *c)
 {
     if (!c->recovery.counted.retried)
         return;
-    /* its rows in other partitions stand for the same attempt */
+    /* A keyless message's rows in other partitions count the same attempt. */
     if (!c->recovery.counted.unresolved)
         c->recovery.counted.position = 0;
     c->recovery.retries -= c->recovery.retries > 0;

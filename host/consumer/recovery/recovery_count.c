@@ -21,8 +21,8 @@ static void keep(struct consumer *c, int64_t position, int partition,
     buffer_append_text(&own->key, key);
 }
 
-/* A message whose keys are to be told first counts for one partition: the page
- * that meets it again records it for the others. */
+/* With a key function, the count is written for one partition. A page that
+ * finds the row copies it to the others. */
 static struct text counted_key(struct consumer *c, const struct message *m)
 {
     return c->options.own_key ? TEXT_NONE : page_units_key(c, m);
@@ -47,9 +47,9 @@ static void set_reason(struct failure *failure)
     failure_recorded(failure, text_of(FAILURE_UNFINISHED));
 }
 
-/* A retry counts for all partitions of this process in which the message was
- * met. Another host that met a count has recorded the message for its own, and
- * has passed it: that row is all that is left of it there. */
+/* A keyless retry counts for all partitions of this process. Another host that
+ * finds a count copies it to its own partitions and advances past the message,
+ * so that row is its only record there. */
 static bool counts_for(const struct consumer *c, int partition)
 {
     return c->recovery.counted.partition == partition ||
@@ -57,8 +57,7 @@ static bool counts_for(const struct consumer *c, int partition)
             leases_hold(&c->leases, partition));
 }
 
-/* Whether a row is the count of the attempt in hand. Somebody else may have
- * changed it since. */
+/* Compares all fields, because another process may have changed the row. */
 static bool is_own(const struct consumer *c, int64_t position, int partition,
                    struct text key, bool unresolved, int failures)
 {
@@ -132,14 +131,13 @@ enum status recovery_count_message(struct consumer *c, const struct poll *poll,
 
 void recovery_count_mark(const struct consumer *c, struct undelivered_row *row)
 {
-    /* a row that says what failed is past the attempt that was counted */
+    /* A row with a real error has finished its counted attempt. */
     row->counted = failure_is_crash(row->reason) &&
                    is_own(c, row->message.position, row->partition, row->key,
                           row->unresolved, row->failure_count);
 }
 
-/* All rows of a message without keys count together, as they are one message.
- */
+/* All rows of a keyless message are counted together. */
 enum status recovery_count_row(struct consumer *c,
                                const struct undelivered_row *row,
                                struct diag *diag)
@@ -161,7 +159,7 @@ enum status recovery_count_row(struct consumer *c,
         return status;
     set_reason(&failure);
     *entry = (struct undelivered_entry){
-        .status = UNDELIVERED_FAILED, /* and due at once */
+        .status = UNDELIVERED_FAILED, /* due immediately */
         .failure_count = failures,
         .failure = entries_keep_failure(c, &failure),
     };

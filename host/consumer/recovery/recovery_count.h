@@ -1,9 +1,8 @@
 /*
- * Careful count -- the attempt of one message that is counted before it is
- * made (consumer/recovery/recovery.h): in a row of its own, or in the one that
- * it has from an earlier failure. consumer->recovery.counted says which row
- * that is; whoever dies of the attempt leaves it behind. Taking it back is for
- * consumer/recovery/recovery.h.
+ * Recovery count -- counts one message's attempt before it is made
+ * (consumer/recovery/recovery.h), in a new row or in the row of an earlier
+ * failure. The row survives if the attempt crashes the process.
+ * consumer->recovery.counted identifies it, and recovery.c deletes it.
  */
 #ifndef HOST_CONSUMER_RECOVERY_RECOVERY_COUNT_H
 #define HOST_CONSUMER_RECOVERY_RECOVERY_COUNT_H
@@ -12,40 +11,39 @@
 #include "consumer/core/poll.h"
 #include "consumer/core/recorded.h"
 
-/** Whether a message is tried by the page that meets it: one that only waits is
- * not, and one that is recorded or no unit of this consumer neither. */
+/** Whether the page will call a handler for the message. It will not if the
+ * message must wait, already has a row, or yields no unit. */
 bool recovery_count_tries(struct consumer *consumer,
                           const struct message *message,
                           const struct recorded *recorded);
 
-/** Whether a row is the count of the attempt in hand. Somebody else may have
- * changed it since. */
+/** Whether the row is the unchanged count of the current attempt. */
 bool recovery_count_is_own(const struct consumer *consumer,
                            const struct undelivered_recorded *row);
 
-/** Queues that the first attempt of a message of a page is counted. */
+/** Queues the count of a message's first attempt. */
 enum status recovery_count_queue(struct consumer *consumer,
                                  const struct poll *poll,
                                  const struct message *message,
                                  struct diag *diag) MUST_CHECK;
 
-/** After the commit of that: it is the attempt in hand. */
+/** After that count has committed: remembers it as the current attempt. */
 void recovery_count_keep(struct consumer *consumer, const struct poll *poll,
                          const struct message *message);
 
-/** Both, with the commit. */
+/** Queues, commits and remembers the count. */
 enum status recovery_count_message(struct consumer *consumer,
                                    const struct poll *poll,
                                    const struct message *message,
                                    struct diag *diag) MUST_CHECK;
 
-/* For consumer/run/retry.c: a row that is due, alone in its batch. */
+/* For consumer/run/retry.c, which retries a suspect row alone. */
 
-/** Says in row->counted whether its attempt is counted already. */
+/** Sets row->counted if this process has counted the coming attempt. */
 void recovery_count_mark(const struct consumer *consumer,
                          struct undelivered_row *row);
 
-/** Queues that it is, for the caller to commit. */
+/** Queues the count of the row's next attempt. The caller commits. */
 enum status recovery_count_row(struct consumer *consumer,
                                const struct undelivered_row *row,
                                struct diag *diag) MUST_CHECK;

@@ -7,8 +7,8 @@
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/store/failure.h"
 
-/* Behind its partition's checkpoint it is all that is left of its message: a
- * program that does not know what it counts has passed it. */
+/* A row at or before the checkpoint is the only record of its message, because
+ * an older program has passed it without knowing page counts. */
 bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
                           const struct undelivered_recorded *row)
 {
@@ -44,8 +44,8 @@ static void add(struct count *count, const struct message *m, int partition)
     };
 }
 
-/* A message whose keys are to be told is tried for all partitions of the page
- * at once. */
+/* With a key function, one message is attempted for all partitions of the
+ * page. */
 static void add_page(struct count *count, const struct poll *poll,
                      const struct recorded *recorded)
 {
@@ -101,8 +101,8 @@ enum status recovery_page_count(struct consumer *c, const struct poll *poll,
                                 consumer_clock(env), &c->arena, diag);
     if (status != STATUS_OK)
         return status;
-    /* also when nobody knows what became of the commit: what is found there
-     * later is of nobody else, as long as the lease is held */
+    /* Set before the commit, whose result may be lost. While this process holds
+     * the lease, any count found there is its own. */
     for (size_t i = 0; i < count.nentries; i++)
         c->recovery.at[count.entries[i].partition].counted = true;
     if (c->recovery.counted.page_through < c->page.through)
@@ -111,7 +111,7 @@ enum status recovery_page_count(struct consumer *c, const struct poll *poll,
     return db_commit(env->db, NULL, diag);
 }
 
-/* --- taking back ---------------------------------------------------------- */
+/* --- deleting counts ------------------------------------------------------ */
 
 enum status recovery_page_undo_count(struct consumer *c,
                                      const struct poll *poll,
@@ -144,7 +144,7 @@ void recovery_page_passed(struct consumer *c, const struct poll *poll)
     c->recovery.counted.page_through = 0;
 }
 
-/* The partitions in which something is left that this process has counted. */
+/* The leased partitions that still have a page count of this process. */
 static struct poll counted_partitions(struct consumer *c)
 {
     struct poll poll = {.after = INT64_MAX};

@@ -7,7 +7,7 @@
 #include "consumer/run/fire.h"
 #include "db/traits.h"
 
-/* Over empty stretches a checkpoint is saved no more often than this. */
+/* Minimum interval between saves of progress past irrelevant messages. */
 #define SAVE_EVERY_US (60 * CLOCK_SECOND)
 
 static void copy_positions(struct checkpoints *to,
@@ -28,7 +28,7 @@ void checkpoint_cache_forget_last_batch(struct consumer *c)
     copy_positions(&c->checkpoints.reached, &c->checkpoints.before);
 }
 
-/* Takes what undelivered messages hold into memory; needs a transaction. */
+/* Reads the blocked keys, in the caller's transaction. */
 static enum status take_holds(struct consumer *c, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -62,8 +62,8 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     event_page_forget(&c->page);
     page_cache_clear(env->pages);
     applier_drop_cache(&c->applier);
-    /* where it has not moved on, it met its conflicts over the same messages:
-     * they count, also when one of them has cost the connection */
+    /* Without progress, the same messages caused the conflicts, so their count
+     * survives a reconnect. */
     if (!consumer_is_at(c, &c->checkpoints.before))
         c->batch.conflicts = 0;
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
@@ -77,8 +77,8 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     return take_holds(c, diag);
 }
 
-/* What was taken over from one that had lapsed begins carefully; what was lost
- * is somebody else's to be careful with. */
+/* Starts recovery in partitions that were taken from an expired instance, and
+ * forgets it in those that were lost. */
 static void take_leases(struct consumer *c)
 {
     for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
@@ -94,7 +94,7 @@ static void take_leases(struct consumer *c)
         c->leases.taken_over[p] = false;
     }
     if (!leases_hold(&c->leases, c->recovery.counted.partition))
-        c->recovery.counted.position = 0; /* it is as it is */
+        c->recovery.counted.position = 0; /* the row stays for the new owner */
     c->leases.changed = false;
 }
 
@@ -105,7 +105,7 @@ enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
     enum status status;
     bool undone;
 
-    /* what became of it is read from the database in any case */
+    /* The result does not matter, because the checkpoints are read next. */
     if (pending_commit_is_of(c))
         (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
     status = db_begin(c->env->db, diag);
@@ -136,8 +136,7 @@ enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)
     return status;
 }
 
-/* Whether some position was reached over an empty stretch and not saved, where
- * it is stored below this one. */
+/* Whether a partition has unsaved progress and is stored below `position`. */
 static bool has_unsaved_below(const struct consumer *c, int64_t position)
 {
     for (int p = 0; p < c->checkpoints.reached.partitions; p++)
@@ -158,12 +157,12 @@ bool checkpoint_cache_save_is_due(const struct consumer *c, int64_t topic_start)
 {
     if (consumer_time(c->env) - c->checkpoints.saved_at >= SAVE_EVERY_US)
         return has_unsaved(c);
-    /* a topic that has lost nothing begins behind one that never saved */
+    /* A stored checkpoint below the topic's start would look like missing
+     * history. */
     return topic_start > 0 && has_unsaved_below(c, topic_start);
 }
 
-/* Partitions of this process that were reached at `position` but not saved
- * there. */
+/* Lists this process's partitions whose unsaved progress is at `position`. */
 static size_t unsaved_at(const struct consumer *c, int64_t position,
                          int64_t *partitions)
 {
@@ -198,7 +197,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     if (!has_unsaved(c) || !consumer_runs(c))
         return STATUS_OK;
     status = transaction_begin(c, &run, &lock, diag);
-    if (status == STATUS_FENCED) /* whoever moved them saves them, too */
+    if (status == STATUS_FENCED) /* the new owner saves them */
         return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK || !run)
         return status;
@@ -211,7 +210,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
         size_t count = unsaved_at(c, c->checkpoints.reached.position[p],
                                   partitions);
 
-        /* each group once: by its lowest partition */
+        /* One statement per position, at its lowest partition. */
         if (count > 0 && partitions[0] == p)
             status = checkpoint_advance(
                 env->db, env->catalog, c->row.id, c->source, partitions, count,

@@ -13,24 +13,24 @@
 #include <limits.h>
 #include <stdio.h>
 
-/* So many of what was due the dead one is taken to have had in hand. */
+/* Maximum number of due deadlines to treat as suspect after a crash. */
 #define RECOVERY_MAX 500
 
-/* So long a mark that is behind its topic's end may keep deadlines waiting. */
+/* Maximum time that deadlines wait for a mark that is behind its topic's
+ * end. */
 #define MARK_FOR_US (CLOCK_SECOND / 2)
 
-/* A deadline of a saga whose messages wait is looked at again so much later. */
+/* Postponement of a deadline whose saga has a blocked message. */
 #define HELD_US (5 * CLOCK_SECOND)
 
-/* Looking for what is due takes a part of the time like one in so many. */
+/* After an empty poll, wait this many times its duration. */
 #define POLL_SHARE 20
 
-/* Deadlines of the first transaction, when nothing is known of what they cost.
- */
+/* Size of the first batch, before the cost of a deadline is known. */
 #define FIRST_LIMIT 500
 
-/* So long a transaction may take while more is due than it takes: what it locks
- * only messages of the same sagas wait for. */
+/* Target duration of a transaction during a backlog. Only messages of the same
+ * sagas wait for its locks. */
 #define TARGET_US (100 * CLOCK_SECOND / 1000)
 
 struct batch {
@@ -39,13 +39,13 @@ struct batch {
     bool *fails;
     size_t count;  /* rows of this transaction */
     int64_t now;   /* deadline_clock */
-    bool whole;    /* these are all that are due */
-    bool counts;   /* it only counts the attempt that the next one makes */
+    bool whole;    /* no other deadline is due */
+    bool counts;   /* it only counts the next batch's attempt */
     bool counted;  /* the one row's attempt is counted already */
-    bool recorded; /* what failed is */
+    bool recorded; /* the failures have been queued */
 };
 
-/* --- when ----------------------------------------------------------------- */
+/* --- scheduling ----------------------------------------------------------- */
 
 void fire_poll_now(struct consumer *c)
 {
@@ -65,7 +65,8 @@ void fire_set_next(struct consumer *c, int64_t due_at)
         c->fire.next_at = due_at;
 }
 
-/* What this process has set is there: to look for it is no waste. */
+/* A poll for a deadline that this process has set will not be empty, so it is
+ * not delayed. */
 void fire_note(struct consumer *c)
 {
     int64_t due_at;
@@ -103,11 +104,11 @@ static bool has_caught_up(struct consumer *c,
         f->through = mark->end > mark->mark ? mark->end : mark->mark;
         f->noticed_at = now;
     }
-    /* what others have not committed by now may never come */
+    /* An open transaction must not delay deadlines for ever. */
     if (f->through > mark->mark && now - f->noticed_at >= MARK_FOR_US)
         f->through = mark->mark;
     *waits = f->through > mark->mark;
-    /* of a topic that is empty nothing was read */
+    /* An empty topic needs no catching up. */
     return !*waits && (f->through == 0 || !consumer_is_behind(c, f->through));
 }
 
@@ -130,7 +131,7 @@ bool fire_may(struct consumer *c, const struct high_water_mark *mark,
     return may;
 }
 
-/* --- what becomes of one -------------------------------------------------- */
+/* --- failures ------------------------------------------------------------- */
 
 static int attempt_of(const struct batch *batch, const struct deadline *row)
 {
@@ -168,7 +169,8 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
     return KEY_FREE; /* neither messages nor other deadlines wait for it */
 }
 
-/* It costs no attempt, nor does the one that was counted for it already. */
+/* Postpones a deadline without using an attempt. One that was counted in
+ * advance is given back. */
 static void waits(struct consumer *c, struct batch *batch, size_t i,
                   const char *why)
 {
@@ -183,8 +185,8 @@ static void waits(struct consumer *c, struct batch *batch, size_t i,
     f->next_at = batch->now + HELD_US;
 }
 
-/* A message of the saga failed and is to be applied yet: what the saga knows is
- * behind what has happened to it, as for its later messages. */
+/* A failed message of the saga awaits its retry. The saga's state is outdated,
+ * so the deadline waits as later messages do. */
 static void unit_waits(struct consumer *c, void *arg, size_t unit,
                        enum key_hold hold)
 {
@@ -201,7 +203,7 @@ static bool is_suspect(const struct consumer *c, const struct deadline *row)
     return c->fire.recovering > 0 || failure_is_crash(row->reason);
 }
 
-/* Whether the row says what this process has counted for it. */
+/* Whether the row holds the count that this process wrote in advance. */
 static bool is_counted(const struct consumer *c, const struct deadline *row)
 {
     return c->fire.counted_attempts > 0 &&
@@ -209,8 +211,8 @@ static bool is_counted(const struct consumer *c, const struct deadline *row)
            uuid_equal(&row->id, &c->fire.counted);
 }
 
-/* Nothing that lies behind such a message is read, and the answer that the
- * deadline is the time-out of may be there. */
+/* A keyless message blocks its partition, and the reply that this deadline
+ * waits for may come after it. */
 static bool is_blocked(const struct consumer *c, const struct deadline *row)
 {
     for (; c != NULL; c = c->sources.next)
@@ -229,15 +231,15 @@ static bool is_held_in_other_source(const struct consumer *c,
     return false;
 }
 
-/* The attempt that spent the budget was counted before it was made, and its
- * host has died of it. */
+/* True if the last attempt was counted in advance and then crashed its host. */
 static bool is_spent(const struct consumer *c, const struct deadline *row)
 {
     return row->reason.data != NULL && row->attempts > 0 &&
            !retry_policy_allows(&c->options.policy.retry, row->attempts);
 }
 
-/* Leaves a batch that needs no care, or the one row that does. */
+/* Cuts the batch before the first suspect row. If that row is the first, it is
+ * fired alone. */
 static void take_suspect(const struct consumer *c, struct batch *batch)
 {
     size_t count = 0;
@@ -254,8 +256,9 @@ static void take_suspect(const struct consumer *c, struct batch *batch)
     batch->count = count;
 }
 
-/* What is sent one by one would meet what one before it has changed of its
- * saga's deadlines: it ends before the second one of a saga. */
+/* Unit by unit, a handler's changes to its saga's deadlines are written at once
+ * and would outdate the rows that were read. The batch therefore ends before a
+ * saga's second deadline. */
 static void take_one_each(struct batch *batch)
 {
     for (size_t i = 1; i < batch->count; i++)
@@ -268,7 +271,7 @@ static void take_one_each(struct batch *batch)
             }
 }
 
-/* It stays the first that is due. */
+/* Keeps the due time, so that the next batch starts with the same deadline. */
 static enum status count_attempt(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
@@ -325,8 +328,8 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
     }
 }
 
-/* Before what the units write is sent: one that was fired after it may have
- * moved the row of one that failed, or have taken it away. */
+/* Runs before the applier's writes, because a later deadline of the batch may
+ * have moved or cancelled one that failed. */
 static enum status record_failed(struct consumer *c, void *arg,
                                  struct diag *diag)
 {
@@ -334,7 +337,7 @@ static enum status record_failed(struct consumer *c, void *arg,
     struct deadline_failed *failed;
     size_t count = 0;
 
-    /* what it has run too long for stays due */
+    /* Deadlines that were cut from a long batch stay due. */
     if (c->batch.nunits > 0 &&
         c->batch.units[c->batch.nunits - 1].origin + 1 < batch->count &&
         units_time_is_up(c)) {
@@ -438,7 +441,7 @@ static enum status run_deadlines(struct consumer *c, void *arg,
     return status;
 }
 
-/* --- after it ------------------------------------------------------------- */
+/* --- after the commit ----------------------------------------------------- */
 
 static void log_failure(const struct consumer *c,
                         const struct deadline_failed *f, int64_t now)
@@ -467,7 +470,7 @@ static void log_failure(const struct consumer *c,
               follows);
 }
 
-/* Grows as long as a transaction stays short. */
+/* Adapts the batch size to the target duration. */
 static void adapt(struct consumer *c, size_t count, int64_t took_us)
 {
     struct consumer_fire *f = &c->fire;
@@ -491,7 +494,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
                                                   : f->one_by_one;
     f->recovering -= batch->count < f->recovering ? batch->count
                                                   : f->recovering;
-    f->next_at = INT64_MIN; /* there may be more of them */
+    f->next_at = INT64_MIN; /* more may be due */
     f->not_before = 0;
     if (batch->whole)
         f->through = CHECKPOINT_NONE;

@@ -1,60 +1,59 @@
 /*
- * Fire -- the turn of a saga's consumer in which deadlines that are due are
- * fired, many per transaction, under the same lease, lock and isolation as a
- * page (consumer/run/page.h): a deadline is a unit without a message of the
- * topic. So a saga's events and its deadlines have one writer.
+ * Fire -- fires a saga's due deadlines in batches. Each deadline is a unit of
+ * the same transaction that pages use (consumer/batch/transaction.h), so a
+ * saga's events and deadlines have one writer.
  *
- * When to look is known without asking: the earliest due time of what this
- * process has set, and of what it found at its last look. What it holds newly
- * is looked at at once; what an operator changed is told by fire_set_next.
+ * The next due time is kept in memory. It comes from the last poll and from the
+ * deadlines that this process has set. New leases cause a poll, and the host
+ * reports an operator's changes with fire_set_next.
  */
 #ifndef HOST_CONSUMER_RUN_FIRE_H
 #define HOST_CONSUMER_RUN_FIRE_H
 
 #include "consumer/core/consumer.h"
 
-/** Whether it fires deadlines at all. Of several sources, the first does. */
+/** Whether the consumer fires deadlines. With several sources, only the first
+ * does. */
 static inline bool fire_can(const struct consumer *consumer)
 {
     return consumer->applier.ops->earliest != NULL &&
            consumer->sources.first == NULL;
 }
 
-/** Looks with the next step: after a start, new leases, or a lost connection.
- */
+/** Makes the next step poll: after a start, a change of leases or a
+ * reconnect. */
 void fire_poll_now(struct consumer *consumer);
 
-/** A partition was taken over from an instance that lapsed: it may have died of
- * what was due there. */
+/** Treats due deadlines as suspect, after a takeover from an expired
+ * instance. */
 void fire_begin_recovery(struct consumer *consumer);
 
-/** Takes what the applier has set into account; after each step. */
+/** Call it after each step. Schedules the deadlines that the applier has
+ * set. */
 void fire_note(struct consumer *consumer);
 
-/** Somebody found out that one is due at this time, by the clock of
- * consumer/store/deadline.h. */
+/** Schedules a poll at `due_at` (deadline_clock), unless one comes earlier. */
 void fire_set_next(struct consumer *consumer, int64_t due_at);
 
-/** Microseconds until something is due, 0 or less when it is, INT64_MAX when
- * nothing is known to be. */
+/** Microseconds until a deadline is due: 0 or less if one is, and INT64_MAX if
+ * none is known. */
 int64_t fire_left(const struct consumer *consumer);
 
 /**
- * Whether this step fires: something is due, and the messages that were there
- * when that was found have been applied; an answer that came in time, while the
- * host was down, is not overtaken by its own time-out. *waits: it is due and
- * waits for a mark that is behind the topic's end, for a moment.
+ * Whether this step may fire. A deadline must be due, and the messages that
+ * existed when it was found due must be applied. A reply that arrived while the
+ * host was down therefore precedes its timeout. *waits is set while the
+ * deadline waits briefly for the mark.
  */
 bool fire_may(struct consumer *consumer, const struct high_water_mark *mark,
               bool *waits);
 
-/** One transaction. *worked is false when nothing was due. Statuses as
+/** Fires one batch. *worked is false if nothing was due. Statuses as
  * step_consumer. */
 enum status fire_due(struct consumer *consumer, bool *worked,
                      struct diag *diag) MUST_CHECK;
 
-/** Before a stop: takes back what was counted for an attempt that will not be
- * made. */
+/** Before a stop: undoes the count of an attempt that will not be made. */
 enum status fire_end(struct consumer *consumer, struct diag *diag) MUST_CHECK;
 
 #endif

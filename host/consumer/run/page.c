@@ -12,7 +12,7 @@
 #include "consumer/recovery/recovery_page.h"
 #include "consumer/run/retry_turn.h"
 
-/* Later messages of a held key wait behind it, in position order. */
+/* Later messages of a blocked key wait in position order. */
 static void page_unit_waits(struct consumer *c, void *arg, size_t unit,
                             enum key_hold hold)
 {
@@ -34,8 +34,8 @@ static enum key_hold page_unit_fails(struct consumer *c, void *arg, size_t unit,
     return outcome.hold;
 }
 
-/* Skips are met again only by a partition that is behind: also by one that
- * another instance applies. */
+/* Deletes the skips that all partitions have passed, including those of other
+ * instances. */
 static enum status forget_skips(struct consumer *c, const struct poll *poll,
                                 int64_t through, struct diag *diag)
 {
@@ -60,14 +60,14 @@ static enum status forget_skips(struct consumer *c, const struct poll *poll,
                         lowest, diag);
 }
 
-/* What of a page was told before its units ran: of a message that ends it
- * because its keys cannot be told. */
+/* The batch's sizes before its units ran. The entries and skips at that point
+ * belong to a keyless message that ends the page. */
 struct page_end {
     size_t units, entries, skipping;
 };
 
-/* The page took so long that it ends before some of its units: what was told
- * of its end is met again. */
+/* The page ran out of time before its last units. Drops the rows of its final
+ * keyless message, which the next page will read again. */
 static void end_early(struct consumer *c, const struct page_end *end,
                       int64_t *through)
 {
@@ -95,8 +95,8 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
                            poll->npartitions == c->leases.count);
 }
 
-/* Everything of the page but begin and the end of the transaction. `looked`
- * is NULL when it passes without a look. */
+/* Applies the page inside an open transaction, without committing. `locked` is
+ * NULL on the pipelined path. */
 static enum status page_run(struct consumer *c, const struct poll *poll,
                             const struct checkpoint_lock *locked,
                             struct transaction_pass *pass, int64_t *through,
@@ -122,8 +122,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     c->batch.met_recorded = false;
     undelivered_keys_clear(&c->batch.newly);
-    /* somebody else may have settled them; of more rows than are known only
-     * this host could be the writer */
+    /* Another process may have deleted undelivered rows, but only this one adds
+     * them. */
     c->retries.any = lock->undelivered;
     if (!lock->undelivered)
         undelivered_keys_clear(&c->held);
@@ -153,7 +153,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         return status;
     if (c->batch.nunits < end.units) {
         pass->repeat = locked ==
-                       NULL; /* it has said already how far it comes */
+                       NULL; /* the queued checkpoint is now too far */
         if (pass->repeat)
             return STATUS_OK;
         end_early(c, &end, through);
@@ -176,7 +176,7 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     return status;
 }
 
-/* What the batch holds is held from now on. */
+/* Keys that the committed batch blocked stay blocked. */
 static void keep_holds(struct consumer *c)
 {
     for (size_t i = 0; i < c->batch.nentries; i++) {
@@ -188,7 +188,7 @@ static void keep_holds(struct consumer *c)
     }
 }
 
-/* Only a known commit moves memory. */
+/* Memory changes only after a known commit. */
 static void page_committed(struct consumer *c, const struct poll *poll,
                            int64_t through)
 {
@@ -208,14 +208,14 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     keep_holds(c);
     entries_report(c);
     consumer_committed(c);
-    if (c->batch.met_recorded) { /* what it holds counts from now on */
+    if (c->batch.met_recorded) { /* its row now blocks the key */
         c->held_known = false;
         retry_turn_now(c);
     }
 }
 
-/* Nothing of the batch is to be told after its commit, or to be held from then
- * on: what it records waits behind what is held already. */
+/* Whether the batch has no failure or skip to report after its commit. Rows
+ * that only wait behind a blocked key need no report. */
 static bool is_plain(const struct consumer *c)
 {
     if (c->batch.nskipping > 0)
@@ -226,11 +226,9 @@ static bool is_plain(const struct consumer *c)
     return true;
 }
 
-/*
- * The page without a look before: *sent when it is in flight now. *again asks
- * for another turn of the consumer: what was in flight did not come to be.
- * CONFLICT, and pass->repeat, ask for an attempt that looks.
- */
+/* Applies the page without reading the checkpoints first. *again is set if the
+ * previous pending commit failed, so that the page must be read again. CONFLICT
+ * and pass->repeat ask for the locked path. */
 static enum status page_apply_pipelined(struct consumer *c,
                                         const struct poll *poll,
                                         struct transaction_pass *pass,
@@ -315,8 +313,8 @@ static enum status page_apply_locked(struct consumer *c,
     return status;
 }
 
-/* As a whole, or message by message, each transaction with the count of the
- * next one. */
+/* Applies a page during recovery: as a whole, or one message per transaction,
+ * each of which also counts the next. */
 static enum status page_recover(struct consumer *c, const struct poll *poll,
                                 struct diag *diag)
 {

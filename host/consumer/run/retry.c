@@ -14,24 +14,24 @@
 
 #include <limits.h>
 
-/* A row under retry, and what became of its units. A row whose keys were not
- * known has a unit for each key that can be told now. */
+/* A retried row and the results of its units. A keyless row has a unit for each
+ * key that its key function now returns. */
 struct retry {
     const struct undelivered_row *row;
     size_t units;
     size_t done;
-    bool apart;  /* some of its keys failed or wait, in rows of their own */
-    bool failed; /* as a whole, with this outcome */
-    struct outcome outcome; /* of the row */
+    bool apart;  /* some keys failed or wait, and got their own rows */
+    bool failed; /* the whole row failed, with `outcome` */
+    struct outcome outcome;
 };
 
 struct batch {
     struct undelivered_row *rows;
     struct retry *attempts;
     size_t count;
-    bool whole;    /* these are all rows that are due */
-    bool behind;   /* some of their keys are held further on */
-    bool prepares; /* it only records what the attempts of the next one need */
+    bool whole;    /* no other row is due */
+    bool behind;   /* later rows block some of these keys */
+    bool prepares; /* it only prepares rows for the next batch */
 };
 
 struct key_sink {
@@ -40,7 +40,7 @@ struct key_sink {
     size_t origin;
 };
 
-/* The number of the attempt that a row is at. */
+/* The number of the row's coming attempt. */
 static int attempt_of(const struct undelivered_row *row)
 {
     if (row->counted)
@@ -61,7 +61,7 @@ static void add_unit(struct consumer *c, struct retry *attempt, size_t origin,
     attempt->units++;
 }
 
-/* An unresolved row stands for the keys of its own partition only. */
+/* A keyless row stands only for the keys of its own partition. */
 static void take_key(void *arg, struct text key)
 {
     const struct key_sink *sink = arg;
@@ -79,7 +79,7 @@ static void unit_done(struct consumer *c, void *arg, size_t unit)
     batch->attempts[c->batch.units[unit].origin].done++;
 }
 
-/* The row as a whole has failed so many times now. */
+/* Records failure number `failures` for the whole row. */
 static enum key_hold row_fails(struct consumer *c, struct retry *attempt,
                                int failures, const struct failure *failure)
 {
@@ -99,8 +99,8 @@ static enum key_hold row_fails(struct consumer *c, struct retry *attempt,
     return attempt->outcome.hold;
 }
 
-/* Takes one key out of a row whose keys can be told now. The row itself must
- * go with that: another attempt would apply its other keys once more. */
+/* Gives a failed key of a keyless row its own row. The keyless row is deleted,
+ * because another attempt would apply its other keys twice. */
 static enum key_hold key_fails(struct consumer *c, struct retry *attempt,
                                size_t unit, const struct failure *failure)
 {
@@ -141,8 +141,8 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
     attempt->done++;
 }
 
-/* A row that cannot be tried fails in its turn, not before an earlier one of
- * its key. */
+/* Whether an earlier unit of the batch has this key. A row that cannot be
+ * attempted must not fail before that unit has run. */
 static bool is_behind(const struct consumer *c, struct text key)
 {
     for (size_t i = 0; i < c->batch.nunits; i++)
@@ -151,8 +151,8 @@ static bool is_behind(const struct consumer *c, struct text key)
     return false;
 }
 
-/* The attempt that spent the budget was counted by somebody else: the worker
- * that made it has died. What that means was left to be decided. */
+/* True if a crash used the row's last attempt. The error policy has not been
+ * applied to it yet. */
 static bool is_spent(const struct consumer *c,
                      const struct undelivered_row *row)
 {
@@ -160,7 +160,8 @@ static bool is_spent(const struct consumer *c,
            !retry_policy_allows(&c->options.policy.retry, row->failure_count);
 }
 
-/* A row that cannot be tried, or must not be tried again. */
+/* Fails a row that is damaged or has no attempts left, without calling a
+ * handler. */
 static enum key_hold row_is_not_tried(struct consumer *c, struct retry *attempt)
 {
     const struct undelivered_row *row = attempt->row;
@@ -180,8 +181,8 @@ static bool is_same_message(const struct undelivered_row *a,
            a->failure_count == b->failure_count;
 }
 
-/* A message without keys has failed once, whatever number of rows it has: it is
- * not asked again, and all of them are due at the same moment. */
+/* The rows of one keyless message share one failure and one retry time. The key
+ * function is called only for the first. */
 static bool fails_as_before(struct batch *batch, size_t i)
 {
     struct retry *attempt = &batch->attempts[i];
@@ -194,7 +195,8 @@ static bool fails_as_before(struct batch *batch, size_t i)
     return true;
 }
 
-/* Turns rows into units; a row without a copy has none and is done. */
+/* Turns rows into units. A row without a copy of its message has none, and
+ * counts as done. */
 static enum status rows_to_units(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
@@ -233,7 +235,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             (void)row_fails(c, attempt, attempt_of(row), &failure);
         else if (status != STATUS_OK)
             return diag_set(diag, status, "%s", failure.reason);
-        if (units_time_is_up(c)) { /* the rows behind it stay due */
+        if (units_time_is_up(c)) { /* the remaining rows stay due */
             batch->whole = batch->whole && i + 1 == batch->count;
             batch->count = i + 1;
         }
@@ -241,8 +243,8 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
     return STATUS_OK;
 }
 
-/* Applied and skipped rows go; a failed one gets its outcome, and a key's dead
- * letter takes with it what waits behind it. */
+/* Deletes applied and skipped rows, and updates failed ones. A DEAD_LETTER_KEY
+ * also turns the waiting rows of its key into dead letters. */
 static enum status settle_rows(struct consumer *c, struct batch *batch,
                                struct diag *diag)
 {
@@ -283,8 +285,8 @@ static enum status settle_rows(struct consumer *c, struct batch *batch,
     return status;
 }
 
-/* Brings the rows of the first one's message together: without keys it has one
- * in each partition, and they are tried as the one message that they are. */
+/* Moves all rows of the first row's message to the front, and returns their
+ * number. A keyless message has one per partition. */
 static size_t gather_message(struct batch *batch)
 {
     size_t count = 1;
@@ -300,9 +302,9 @@ static size_t gather_message(struct batch *batch)
     return count;
 }
 
-/* Leaves a batch that needs no care, or the one message that does. True when
- * the attempt that is about to be made of that must be counted before: it is
- * really made, and is not counted yet. */
+/* Cuts the batch before the first suspect row. If that row is the first, its
+ * message is retried alone. Returns true if its attempt must be counted
+ * first. */
 static bool counts_first(const struct consumer *c, struct batch *batch)
 {
     const struct undelivered_row *row = &batch->rows[0];
@@ -395,8 +397,7 @@ static enum status run_retries(struct consumer *c, void *arg,
     return status;
 }
 
-/* A message whose keys were not known has a row in each partition. They come
- * one after the other, and it counts once. */
+/* A keyless message counts once, although it has a row in each partition. */
 static void count_applied(struct consumer *c, const struct retry *a)
 {
     int64_t position = a->row->message.position;
@@ -409,10 +410,9 @@ static void count_applied(struct consumer *c, const struct retry *a)
         c->counters.retried = position;
 }
 
-/* Keys of which no row is left, or another one holds, are known by now: when
- * all rows that were due have been tried. Of those that went in batches before
- * this one nothing is remembered, so they are read again, as are those that
- * rows further on hold. */
+/* Updates the cached blocked keys. A key can be freed only if this batch held
+ * all due rows. The keys are read again if earlier batches or later rows may
+ * affect them. */
 static void let_go(struct consumer *c, const struct batch *batch)
 {
     if (batch->behind || (batch->whole && c->retries.cut))
@@ -423,7 +423,8 @@ static void let_go(struct consumer *c, const struct batch *batch)
         enum key_hold hold = undelivered_keys_held(&c->batch.newly, row->key);
 
         if (row->unresolved)
-            c->held_known = false; /* its partition, and keys of its own */
+            c->held_known =
+                false; /* it may unblock a partition or block keys */
         else if (batch->whole || hold != KEY_FREE)
             undelivered_keys_hold(&c->held, row->key, hold);
     }
@@ -437,12 +438,12 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
                                  : c->retries.one_by_one;
     let_go(c, batch);
     if (batch->count > 0)
-        c->retries.next_at = 0; /* there may be more of them */
+        c->retries.next_at = 0; /* more may be due */
     for (size_t i = 0; i < batch->count; i++) {
         const struct retry *a = &batch->attempts[i];
 
         count_applied(c, a);
-        /* without keys it lies in every partition: told once */
+        /* A keyless message has a row per partition, but is reported once. */
         if (!a->failed || a->outcome.skip ||
             (i > 0 && a->row->unresolved && a[-1].failed &&
              a[-1].row->message.position == a->row->message.position))

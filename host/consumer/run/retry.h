@@ -1,13 +1,13 @@
 /*
- * Retry -- applies undelivered messages that are due, and those that wait
- * behind them, in position order, in one processing transaction.
+ * Retry -- applies due undelivered messages, and the messages that wait behind
+ * them, in position order and in one transaction.
  */
 #ifndef HOST_CONSUMER_RUN_RETRY_H
 #define HOST_CONSUMER_RUN_RETRY_H
 
 #include "consumer/core/consumer.h"
 
-/** *worked says whether there was anything due. Statuses as step_consumer. */
+/** *worked is false if nothing was due. Statuses as step_consumer. */
 enum status retry_due(struct consumer *consumer, bool *worked,
                       struct diag *diag) MUST_CHECK;
 

@@ -2,16 +2,15 @@
 
 #include "consumer/run/retry.h"
 
-/* Undelivered messages are looked at so often although none is due: an
- * operator may have settled some. */
+/* Polling interval when no retry is due, since an operator may have changed
+ * rows. */
 #define POLL_EVERY_US (2 * CLOCK_SECOND)
 
-/* Looking for what is due takes a part of the time like one in so many. */
+/* After an empty poll, wait this many times its duration. */
 #define POLL_SHARE 20
 
-/* While there are pages, retries that come due one by one are gathered, so that
- * all of them together take one part in so many of the time; none of them waits
- * longer for that. */
+/* While there are pages, due retries are collected so that they take at most
+ * 1/GATHER_SHARE of the time. This delays a retry by at most GATHER_MAX_US. */
 #define GATHER_SHARE  10
 #define GATHER_MAX_US CLOCK_SECOND
 
@@ -44,7 +43,7 @@ bool retry_turn_comes(const struct consumer *c)
            consumer_time(c->env) >= c->retries.gathers;
 }
 
-/* When pages have had their part of the time after a look that took so long. */
+/* The time until which pages go first, after retries that took `took_us`. */
 static int64_t gather_until(const struct consumer_retries *r, int64_t took_us)
 {
     int64_t pages = (GATHER_SHARE - 1) * took_us;
@@ -79,8 +78,8 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
                         : r->polled_at + POLL_SHARE * (r->polled_at - began);
     if (blocked && !*worked)
         c->held_known = false;
-    /* pages and retries take turns, unless some partitions would be read
-     * apart from the others for that */
+    /* Pages go next, unless a partition was blocked: it would fall behind the
+     * others and need its own pages. */
     r->yields = *worked && !blocked;
     r->gathers = r->yields && !r->cut ? gather_until(r, r->polled_at - began)
                                       : 0;

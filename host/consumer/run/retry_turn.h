@@ -1,29 +1,28 @@
 /*
- * Retry turn -- when a step of a consumer is given to its undelivered messages
- * and not to a page: when one of them is due, or was not looked at for long.
- * Pages and retries take turns, and what comes due one by one is gathered, so
- * that pages have most of the time. What such a step does is in
- * consumer/run/retry.h.
+ * Retry turn -- decides when a step retries undelivered messages
+ * (consumer/run/retry.h) instead of applying a page. Retries run when one is
+ * due, and periodically. They take turns with pages, and are batched so that
+ * pages get most of the time.
  */
 #ifndef HOST_CONSUMER_RUN_RETRY_TURN_H
 #define HOST_CONSUMER_RUN_RETRY_TURN_H
 
 #include "consumer/core/consumer.h"
 
-/** Whether the next step is theirs. */
+/** Whether the next step should retry. */
 bool retry_turn_comes(const struct consumer *consumer);
 
-/** Whether they are to be looked at, be it that a page goes before. */
+/** Whether a poll for retries is due, even if a page goes first. */
 bool retry_turn_is_due(const struct consumer *consumer);
 
 /** Whether messages wait for a retry that is not due yet. */
 bool retry_turn_is_awaited(const struct consumer *consumer);
 
-/** Looks at them with the next step, not when it is time. */
+/** Makes the next step poll for retries. */
 void retry_turn_now(struct consumer *consumer);
 
-/** Tries what is due, at most a batch of it, and says when to look again.
- * *worked and statuses as retry_due. */
+/** Retries at most one batch, and schedules the next poll. *worked and statuses
+ * as retry_due. */
 enum status retry_turn_take(struct consumer *consumer, bool *worked,
                             struct diag *diag) MUST_CHECK;
 

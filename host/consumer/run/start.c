@@ -5,10 +5,10 @@
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
 
-/* How long a start that met another one is tried again. */
+/* How long a start is retried after conflicts with other starts. */
 #define START_FOR_US (2 * CLOCK_SECOND)
 
-/* A start gives what halted the consumer a fresh budget (design 3). */
+/* A start resets the attempts of the message that halted the consumer. */
 static enum status revive(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
@@ -26,8 +26,8 @@ static enum status revive(struct consumer *c, struct diag *diag)
     return status;
 }
 
-/* What is there already is not for it. Whatever may still become visible at a
- * lower position is. */
+/* Skips the existing messages. Messages that commit later are not skipped, even
+ * at lower positions. */
 static enum status begin_at(struct consumer *c, int64_t end, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
@@ -106,9 +106,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     return status;
 }
 
-/* Hosts that start together meet in the same rows, and one of them may have to
- * do it again. What does not fit is this consumer's trouble and no other's, so
- * it is found before the first batch, and not here. */
+/* Hosts that start together can conflict. The applier's `fits` check is left to
+ * the first step, so that a mismatch stalls only this consumer. */
 enum status start_consumer(struct consumer *c, struct diag *diag)
 {
     int64_t end = clock_monotonic() + START_FOR_US;

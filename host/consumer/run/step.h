@@ -6,19 +6,18 @@
 
 #include "consumer/core/consumer.h"
 
-/**
- * Whether it may go on by what this process has loaded, where somebody has let
- * it run or rebuilt it since that was last looked at. Statuses as
- * step_consumer, which does the same.
- */
+/** Checks the declaration again if the consumer was resumed, rebuilt or taken
+ * over since the last check. step_consumer does the same. Statuses as
+ * step_consumer. */
 enum status step_check(struct consumer *consumer, struct diag *diag) MUST_CHECK;
 
 /**
- * Applies at most one batch up to mark->mark. A consumer that stands below
- * mark->start has missed history: it is halted, or goes on behind the gap and
- * is marked for that. *worked is false when there was
- * nothing to do (or it is paused or halted). CONFLICT and LOST leave it as
- * before the batch: the caller backs off, or reconnects and reloads.
+ * Applies at most one batch: retries, deadlines, or a page up to mark->mark.
+ * *worked is false if there was nothing to do, or the consumer is paused or
+ * halted.
+ *
+ * After CONFLICT, the caller backs off. After FENCED, it calls
+ * checkpoint_cache_reload. After LOST, it reconnects and does the same.
  */
 enum status step_consumer(struct consumer *consumer,
                           const struct high_water_mark *mark, bool *worked,
