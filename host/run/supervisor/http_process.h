@@ -17,8 +17,10 @@
 struct http_process;
 struct supervisor;
 
-/** Binds the socket. `ended` is called when the server exits during a stop.
- * http_process_close and http_process_free are owed even on failure. */
+/**
+ * Binds the socket. `ended` is called when the server exits during a stop. Call
+ * http_process_close and http_process_free even after a failure.
+ */
 enum status http_process_open(struct supervisor *supervisor,
                               void (*ended)(struct supervisor *),
                               struct http_process **http,

@@ -1,7 +1,7 @@
 /*
- * Reload wish -- a reload that was asked for, by a saved file, a signal or an
- * operator, and who waits to hear what became of it. What is done about it is
- * run/supervisor/reloader.h's.
+ * Reload request -- a reload requested by a saved file, a signal or an
+ * operator, and the clients that wait for its result. run/supervisor/reloader.h
+ * carries it out.
  */
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H
 #define HOST_RUN_SUPERVISOR_RELOAD_REQUEST_H

@@ -1,14 +1,13 @@
 /*
- * Reloader -- which version of the scripts a host runs, and how it comes to
- * another one: somebody saves a file, sends SIGHUP, or runs `moontide reload`;
- * a process checks what lies there (run/supervisor/script_child.h); one worker
- * switches, between two batches and if the database has nothing against it;
- * then all the others do. Whatever goes wrong before the first has switched
- * leaves everything as it was.
+ * Reloader -- tracks the script version that a host runs, and switches to a new
+ * one after a file is saved, on SIGHUP or on `moontide reload`.
  *
- * Workers load what was checked from memory that is shared with them, never
- * from the disk; so does one that is started again. Everything here belongs to
- * the supervisor's loop.
+ * A child process checks the scripts (run/supervisor/script_child.h). Then one
+ * worker switches between two batches, if the stored state allows it, and the
+ * others follow. A failure before that first switch changes nothing.
+ *
+ * Workers, including restarted ones, load the checked version from shared
+ * memory and never from disk. Everything here runs on the supervisor's loop.
  */
 #ifndef HOST_RUN_SUPERVISOR_RELOADER_H
 #define HOST_RUN_SUPERVISOR_RELOADER_H

@@ -1,7 +1,7 @@
 /*
- * Script duty -- the part of the supervisor's duties that keeps SCRIPT_VERSIONS
- * (app/script_record.h): the loop says what the host has taken or refused, the
- * thread with the database writes it down.
+ * Script queue -- maintains SCRIPT_VERSIONS (app/script_record.h). The loop
+ * queues each version that the host accepts or refuses, and the maintenance
+ * thread writes it.
  */
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_QUEUE_H
