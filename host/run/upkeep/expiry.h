@@ -1,7 +1,7 @@
 /*
- * Expiry -- deletes rows that are kept for a set age and are of no use after
- * that, in small batches: what became of commands. Which they are is one table
- * in expiry.c. Captured events are the retainer's (run/upkeep/retainer.h).
+ * Expiry -- deletes rows that have reached their maximum age, such as command
+ * results, in small batches. A table in expiry.c lists the kinds. Captured
+ * events are handled by run/upkeep/retainer.h.
  */
 #ifndef HOST_RUN_UPKEEP_EXPIRY_H
 #define HOST_RUN_UPKEEP_EXPIRY_H

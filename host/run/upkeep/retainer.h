@@ -1,7 +1,6 @@
 /*
- * Retainer -- when captured events are looked at whose time is over, and what
- * the log is told of it, and with them the rows of run/upkeep/expiry.h.
- * Deleting is topic/retention.h.
+ * Retainer -- schedules and logs the deletion of expired captured events, and
+ * of the rows of run/upkeep/expiry.h. topic/retention.h deletes the events.
  */
 #ifndef HOST_RUN_UPKEEP_RETAINER_H
 #define HOST_RUN_UPKEEP_RETAINER_H

@@ -1,6 +1,6 @@
 /*
- * Saga retainer -- when completed sagas are looked at whose time is over
- * (sagas.keep). Deleting is model/saga/saga_retention.h.
+ * Saga retainer -- schedules the deletion of completed sagas that are older
+ * than sagas.keep. model/saga/saga_retention.h does the deleting.
  */
 #ifndef HOST_RUN_UPKEEP_SAGA_RETAINER_H
 #define HOST_RUN_UPKEEP_SAGA_RETAINER_H

@@ -26,10 +26,10 @@ struct wake *wake_open(const struct settings *settings, struct text channel,
 void wake_close(struct wake *wake); /* NULL is allowed */
 
 /**
- * Waits for `us` microseconds at most, until the database tells of something,
- * `other_fd` (-1: none) can be read, or a signal comes. True when there is
- * something to look at in the database: the caller looks, and does so again
- * soon (run/upkeep/pace.h), for it may be there a moment later only.
+ * Waits up to `us` microseconds for a notification, a readable `other_fd` (-1:
+ * none) or a signal. Returns true if the database may have something new. The
+ * caller should then poll, and poll again soon (run/upkeep/pace.h), because the
+ * data may become visible a moment later.
  */
 bool wake_wait(struct wake *wake, int other_fd, int64_t us);
 
