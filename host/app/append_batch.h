@@ -24,9 +24,9 @@ void append_batch_init(struct append_batch *batch, enum input_kind kind,
 void append_batch_free(struct append_batch *batch);
 
 /**
- * Reads the next events, fewer than wanted at the end of the input or when
- * they get too many bytes; *ended is set when there are no more.
- * Statuses are those of input_next. The events of one record stay together.
+ * Reads the next events. The batch may be short at the end of the input or at
+ * its byte limit, and the events of one record stay together. Sets *ended when
+ * the input is exhausted. Statuses are those of input_next.
  */
 enum status append_batch_read(struct append_batch *batch, struct input *reader,
                               bool *ended, struct diag *diag) MUST_CHECK;

@@ -57,9 +57,11 @@ enum status application_open(const struct settings *settings, unsigned needs,
  */
 enum status application_connect(const struct settings *settings, bool read_only,
                                 struct db **db, struct diag *diag) MUST_CHECK;
-/** What application_open does before it reaches for the database: the log, and
- * the scripts, those of a bundle (script/vm/source_bundle.h) or (TEXT_NONE) as
- * they lie there now. application_close is owed on OK only. */
+/**
+ * The first half of application_open, which needs no database: opens the log
+ * and loads the scripts, from a bundle (script/vm/source_bundle.h) or with
+ * TEXT_NONE from disk. Call application_close only after success.
+ */
 enum status application_load(const struct settings *settings, unsigned needs,
                              struct text bundle, struct application *app,
                              struct diag *diag) MUST_CHECK;
@@ -69,8 +71,10 @@ enum status application_load(const struct settings *settings, unsigned needs,
  */
 enum status application_reach(struct application *app, unsigned needs,
                               struct diag *diag) MUST_CHECK;
-/** How long the start of a host waits, in microseconds, for what others hold
- * (run/host/start.h): a host that stands still has lost its locks by then. */
+/**
+ * How long a starting host waits for locks that others hold, in microseconds
+ * (run/host/start.h). A stalled host has lost its locks by then.
+ */
 int64_t application_timeout(const struct settings *settings);
 /**
  * Loads a bundle, or with TEXT_NONE the files on disk, into a new Lua state.

@@ -20,7 +20,7 @@
 struct script_record {
     bool live;                    /* false: the version was refused */
     char version[DIGEST_LEN + 1]; /* empty if the scripts could not be loaded */
-    struct buffer declared;       /* of a live one (app/undeclared.h) */
+    struct buffer declared; /* consumers of a live version (app/undeclared.h) */
     struct buffer changes;
     struct buffer error;
 };

@@ -9,7 +9,7 @@
 #include "app/application.h"
 #include "consumer/store/shadow.h"
 
-/** Not read yet; shadow_free is owed. */
+/** Returns a shadow that is not read yet. Free it with shadow_free. */
 struct shadow shadow_step_of(const struct application *app,
                              const char *projection);
 /** shadow_read in a transaction of its own. */

@@ -1,9 +1,10 @@
 /*
- * Tries -- what a verb writes, done again while other writers win or the
- * connection is lost. Of many writers to one stream one wins each time: how
- * often another one loses says nothing, only how long. It sleeps between the
- * tries, so hosts and workers, which have other work meanwhile, use
- * base/backoff.h alone.
+ * Tries -- repeats a subcommand's transaction after conflicts and lost
+ * connections. The limit is a time, not a count, because with many writers to
+ * one stream all but one lose each round.
+ *
+ * It sleeps between tries. Hosts and workers have other work to do, so they use
+ * base/backoff.h directly.
  */
 #ifndef HOST_APP_TRIES_H
 #define HOST_APP_TRIES_H
