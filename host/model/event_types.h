@@ -1,10 +1,11 @@
 /*
- * Event types -- what a script says of the types of its events: the newest
- * revision, how far back the steps of `upcast` reach, into which types a step
- * may split an event, and the fields of the payload. Stored events never
- * change: the steps run when an event is read (script/call/upcast.c).
+ * Event types -- what a script declares about each event type: the newest
+ * revision, the oldest one that `upcast` reaches, the types that a step may
+ * split it into, and the payload's fields.
  *
- * A type that is not declared is read as it is stored, whatever its revision.
+ * Stored events never change; the steps run when an event is read
+ * (script/call/upcast.c). An undeclared type is read as stored, whatever its
+ * revision.
  */
 #ifndef HOST_MODEL_EVENT_TYPES_H
 #define HOST_MODEL_EVENT_TYPES_H

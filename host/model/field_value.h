@@ -1,7 +1,7 @@
 /*
- * Field value -- text as a value of a declared field, checked and normalised
- * the way it is stored. States keep such values as strings
- * (script/value/value.c), and `read --where` is given text.
+ * Field value -- converts text to the value of a declared field, validated and
+ * normalised for storage. States hold such values as strings
+ * (script/value/value.c), and `read --where` receives text.
  */
 #ifndef HOST_MODEL_FIELD_VALUE_H
 #define HOST_MODEL_FIELD_VALUE_H

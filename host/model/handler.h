@@ -1,9 +1,9 @@
 /*
- * Handler -- how the models call the user's code. The interface lives here so
- * that models do not know Lua; script/call/handler_call.c implements it.
+ * Handler -- the interface through which the models call user code. It keeps
+ * the models independent of Lua; script/call/handler_call.c implements it.
  *
- * States of keyed projections live on the other side, each in a numbered slot
- * of the batch; the model only says what to do with a slot.
+ * States live in the script layer, each in a numbered slot of the batch. The
+ * model only says what to do with a slot.
  */
 #ifndef HOST_MODEL_HANDLER_H
 #define HOST_MODEL_HANDLER_H
@@ -19,9 +19,9 @@
 #include "topic/message.h"
 
 struct append_event; /* topic/append.h */
-struct effects;    /* model/effect/effects.h: what the running call may cause */
-struct saga_steps; /* model/saga/saga_steps.h: an orchestrated saga's */
-struct handler_sql; /* model/sql/handler_sql.h: SQL for the running call */
+struct effects;      /* model/effect/effects.h */
+struct saga_steps;   /* model/saga/saga_steps.h */
+struct handler_sql;  /* model/sql/handler_sql.h */
 
 /** The context of one handler call. Valid only during the call. */
 struct handler_call {
