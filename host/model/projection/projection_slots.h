@@ -1,7 +1,7 @@
 /*
- * Projection slots -- the keys of a projection's batch, one slot each, and what
- * the database has of them when the batch begins. What becomes of a slot is
- * model/projection/projection.c's.
+ * Projection slots -- one slot for each key of a projection's batch, with the
+ * row that was stored when the batch began. model/projection/projection.c
+ * updates the slots.
  */
 #ifndef HOST_MODEL_PROJECTION_PROJECTION_SLOTS_H
 #define HOST_MODEL_PROJECTION_PROJECTION_SLOTS_H

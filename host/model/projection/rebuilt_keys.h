@@ -1,8 +1,8 @@
 /*
- * Made anew -- which read models a replay has written, as far as one process
- * knows: each with the message_id of its newest write. A stored row that has
- * it belongs to the replay, whatever became of the batch that wrote it; of
- * others their epoch is asked for (model/projection/projection.c).
+ * Rebuilt keys -- the read models that this process has written during a
+ * replay, each with the message_id of its latest write. A stored row with that
+ * id belongs to the replay, even if the outcome of its commit was lost. Other
+ * rows need an epoch lookup (model/projection/projection_slots.c).
  */
 #ifndef HOST_MODEL_PROJECTION_REBUILT_KEYS_H
 #define HOST_MODEL_PROJECTION_REBUILT_KEYS_H

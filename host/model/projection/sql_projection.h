@@ -1,8 +1,7 @@
 /*
- * SQL projection -- handlers without a state, as an applier: they queue
- * statements through ctx, which go out together at the end of the batch. A
- * projection that keeps its own tables is no more than that; a listener's
- * handlers (model/effect/listener.h) may also cause effects.
+ * SQL projection -- the applier for handlers without a state. They queue
+ * statements through ctx, which are sent together at the end of the batch.
+ * Listeners (model/effect/listener.h) build on it and add effects.
  */
 #ifndef HOST_MODEL_PROJECTION_SQL_PROJECTION_H
 #define HOST_MODEL_PROJECTION_SQL_PROJECTION_H
