@@ -1,11 +1,11 @@
 /*
- * Aggregate -- runs commands: loads an aggregate from its latest snapshot and
- * the events after it, lets the declared command decide, and appends what it
- * decided, all in the caller's transaction (design 5, Aggregates).
+ * Aggregate -- runs commands in the caller's transaction. It loads an aggregate
+ * from its latest snapshot and later events, calls the declared command, and
+ * appends the resulting events.
  *
  * This module never begins, commits or rolls back. `moontide command` gives a
- * command a transaction of its own (app/command_run.c); what runs in one, such
- * as a listener or a saga, calls aggregate_dispatch in it.
+ * command its own transaction (app/command_run.c). Listeners and sagas call
+ * aggregate_dispatch in theirs.
  */
 #ifndef HOST_MODEL_AGGREGATE_AGGREGATE_H
 #define HOST_MODEL_AGGREGATE_AGGREGATE_H

@@ -1,6 +1,6 @@
 /*
- * Aggregate, its parts -- one dispatch as the files of
- * model/aggregate/aggregate.c see it. Nothing outside of them includes it.
+ * Aggregate parts -- the state of a dispatch, private to the files that
+ * implement model/aggregate/aggregate.h.
  */
 #ifndef HOST_MODEL_AGGREGATE_AGGREGATE_PARTS_H
 #define HOST_MODEL_AGGREGATE_AGGREGATE_PARTS_H
