@@ -1,8 +1,8 @@
 /*
- * Listener -- an applier for handlers that cause effects: what they do in SQL
- * is done as by an SQL projection (model/projection/sql_projection.h), what
- * they emit and publish is written at the end of the batch, and all of it
- * commits with the checkpoint.
+ * Listener -- the applier for handlers that cause effects. Their SQL runs as in
+ * an SQL projection (model/projection/sql_projection.h). Their events and
+ * messages are written at the end of the batch. Everything commits with the
+ * checkpoint.
  */
 #ifndef HOST_MODEL_EFFECT_LISTENER_H
 #define HOST_MODEL_EFFECT_LISTENER_H
