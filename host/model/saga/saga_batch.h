@@ -1,14 +1,12 @@
 /*
- * Saga batch -- the sagas of one transaction: loaded together, each worked on
- * in memory by one unit of work after the other, and saved once, with all that
- * the work has caused.
+ * Saga batch -- the sagas of one transaction. They are loaded together, changed
+ * in memory by successive units of work, and saved once with their effects. A
+ * unit of work is an event or a due deadline (model/saga/saga.c). A failed unit
+ * leaves no state, deadlines, events or SQL.
  *
- * What a unit of work is, is its caller's: an event (model/saga/saga.c), a
- * deadline that is due. A unit that fails leaves nothing behind: not its state,
- * its deadlines, its events or its SQL. Nobody but model/saga*.c includes this.
- *
- * Per transaction: begin, add for each saga id, load; run for each unit in
- * order; finish; and after commit or rollback, end.
+ * Call order per transaction: begin, add for each saga id, load, run for each
+ * unit, finish, and end after the commit or rollback. This header is private to
+ * model/saga.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_BATCH_H
 #define HOST_MODEL_SAGA_SAGA_BATCH_H

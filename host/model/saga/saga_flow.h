@@ -1,9 +1,8 @@
 /*
- * Saga flow -- carries out what the state machine of steps decides
- * (model/saga/saga_steps.h): within a unit of work it tells the machine what
- * has happened, has the script make the messages, stages them, and sets the one
- * deadline that a saga with steps has for them. Part of
- * model/saga/saga_batch.h.
+ * Saga flow -- carries out the decisions of the step state machine
+ * (model/saga/saga_steps.h). In a unit of work, it passes the input to the
+ * machine, has the script build the messages, stages them, and sets the saga's
+ * one step deadline. Part of model/saga/saga_batch.h.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_FLOW_H
 #define HOST_MODEL_SAGA_SAGA_FLOW_H

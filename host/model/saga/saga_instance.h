@@ -1,11 +1,10 @@
 /*
- * Saga instance -- the rows of SAGA_INSTANCES: the state of one saga each, read
- * and written in bulk. Which saga is at work, and what may happen to it, is
- * told by model/saga/saga_batch.h; this file knows rows only.
+ * Saga instance -- bulk reads and writes of SAGA_INSTANCES, which has one row
+ * per saga. model/saga/saga_batch.h holds the logic.
  *
- * The id is the instance: one that was deleted and begun anew under the same
- * saga id has another. The version is random at first and checked by every
- * write, so none hits a row that is not as it was read.
+ * The row's id identifies the instance, so a saga that is deleted and started
+ * again gets a new one. The version starts at a random value and every write
+ * checks it, so no write affects a row that has changed since it was read.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_INSTANCE_H
 #define HOST_MODEL_SAGA_SAGA_INSTANCE_H

@@ -1,6 +1,6 @@
 /*
- * Saga step store -- the rows of SAGA_STEPS, read and written in bulk. What a
- * row says and what follows from it is model/saga/saga_steps.h's business.
+ * Saga step store -- bulk reads and writes of SAGA_STEPS.
+ * model/saga/saga_steps.h interprets the rows.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_STORE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_STORE_H

@@ -154,9 +154,11 @@ void saga_steps_reply(struct saga_steps *steps,
                       const struct saga_steps_reply *reply,
                       struct saga_steps_turn *turn);
 
-/** Takes the decision of a local aggregate on the turn's last command;
- * `rejection` is TEXT_NONE if it was accepted. Returns true if `turn` is now
- * the next turn, and false if the command awaits a retry. */
+/**
+ * Handles a local aggregate's decision on the turn's last command. `rejection`
+ * is TEXT_NONE if it was accepted. Returns true if `turn` is now the next turn,
+ * and false if the command awaits a retry.
+ */
 bool saga_steps_decided(struct saga_steps *steps, struct text rejection,
                         struct saga_steps_turn *turn);
 
