@@ -1,7 +1,7 @@
 /*
- * Guarded -- functions that stand in for those of Lua's library which would
- * hang, fill the machine, or give something else at every run. The patterns
- * are in script/vm/pattern.h; script/vm/sandbox.c puts all of them in place.
+ * Guarded -- replacements for Lua library functions that could hang, exhaust
+ * memory or vary between runs. The pattern functions are in
+ * script/vm/pattern.h. script/vm/sandbox.c installs them all.
  */
 #ifndef HOST_SCRIPT_VM_GUARDED_H
 #define HOST_SCRIPT_VM_GUARDED_H

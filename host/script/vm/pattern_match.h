@@ -1,7 +1,7 @@
 /*
- * Pattern match -- the matcher behind script/vm/pattern.c: is there a match of
- * this pattern at this place, and what did its captures hold? Knows nothing of
- * arguments and results; raises for a malformed pattern and when time is over.
+ * Pattern match -- the matcher behind script/vm/pattern.c. It tests a pattern
+ * at one position and records the captures, without handling Lua arguments or
+ * results. It raises an error for a malformed pattern and after the deadline.
  */
 #ifndef HOST_SCRIPT_VM_PATTERN_MATCH_H
 #define HOST_SCRIPT_VM_PATTERN_MATCH_H
