@@ -1,7 +1,7 @@
 /*
- * Fingerprint compute -- the fingerprint (consumer/store/fingerprint.h) of what
- * a script declares. The same text gives the same fingerprint in every process,
- * whatever the folder, the comments and the order of files.
+ * Fingerprint compute -- computes a declaration's fingerprint
+ * (consumer/store/fingerprint.h). The same code gives the same fingerprint in
+ * every process, regardless of its folder, comments and file order.
  */
 #ifndef HOST_SCRIPT_DECLARE_FINGERPRINT_COMPUTE_H
 #define HOST_SCRIPT_DECLARE_FINGERPRINT_COMPUTE_H
