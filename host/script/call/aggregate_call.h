@@ -1,7 +1,6 @@
 /*
- * Aggregate call -- the calls of an aggregate's functions: `apply` folds an
- * event into the state, a command decides. Part of script/call/handler_call.c's
- * interface.
+ * Aggregate call -- calls an aggregate's functions: `apply`, which folds an
+ * event into the state, and its commands. Part of script/call/handler_call.c.
  */
 #ifndef HOST_SCRIPT_CALL_AGGREGATE_CALL_H
 #define HOST_SCRIPT_CALL_AGGREGATE_CALL_H

@@ -9,10 +9,12 @@
 #include "topic/append.h"
 
 /**
- * Gives an event without a revision the newest one of its type, and checks the
- * payload of one that is of the newest by the declared fields; a type that is
- * not declared passes. INVALID: "payload.items[3].price: expected ..., got
- * ...". See also script/call/event_renamed.h. Not while a handler runs.
+ * Gives an event without a revision the newest one of its type. If it has the
+ * newest revision, checks its payload against the declared fields. An
+ * undeclared type is accepted. See also script/call/event_renamed.h.
+ *
+ * INVALID: "payload.items[3].price: expected ..., got ...". Must not be called
+ * while a handler runs.
  */
 enum status event_check(struct script_state *state,
                         const struct declare_set *set,

@@ -1,6 +1,7 @@
 /*
- * Handler keys -- the call of a declaration's key function: what it may give,
- * each key once and in order. Part of script/call/handler_call.c's interface.
+ * Handler keys -- calls a declaration's key function, validates its results,
+ * and emits each distinct key once, in order. Part of
+ * script/call/handler_call.c.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_KEYS_H
 #define HOST_SCRIPT_CALL_HANDLER_KEYS_H

@@ -1,7 +1,7 @@
 /*
- * Handler run -- one protected call of user code on behalf of a model: sets
- * up what event and ctx show, calls, and turns what went wrong into a failure
- * that names a script's line. script/call/handler_call.c says what is called.
+ * Handler run -- one protected call of user code for a model. It sets up
+ * `event` and `ctx`, makes the call, and converts an error into a failure that
+ * names a script's line. script/call/handler_call.c chooses the function.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_RUN_H
 #define HOST_SCRIPT_CALL_HANDLER_RUN_H

@@ -1,7 +1,6 @@
 /*
- * Saga step call -- what the steps of an orchestrated saga add to the calls of
- * its functions (script/call/saga_call.h): the message that a step sends, and
- * saga.history.
+ * Saga step call -- the additions to script/call/saga_call.h for orchestrated
+ * sagas: the message that a step sends, and saga.history.
  */
 #ifndef HOST_SCRIPT_CALL_SAGA_STEP_CALL_H
 #define HOST_SCRIPT_CALL_SAGA_STEP_CALL_H
