@@ -76,9 +76,9 @@ void script_bundle(const struct script *script, struct buffer *out);
 const char *const *script_warnings(const struct script *script);
 
 /**
- * What the event types ask of events that are about to be appended, each as by
- * script/call/event_check.h: fills revisions and checks payloads. INVALID; *bad
- * is the index of the event.
+ * Fills in the revisions and checks the payloads of events that are about to be
+ * appended; see script/call/event_check.h. On INVALID, *bad is the index of the
+ * event.
  */
 enum status script_check_events(struct script *script,
                                 struct append_event *events, size_t count,
