@@ -15,11 +15,13 @@ typedef void (*operator_print_fn)(struct cli *cli, const struct op_call *call);
  * fill, and ends with NULL. It may be NULL. */
 enum status operator_run(struct cli *cli, const char *const *positional,
                          operator_print_fn print, struct diag *diag) MUST_CHECK;
-/** Only builds and checks the call. op_end is owed in any case. */
+/** Only builds and checks the call. Call op_end even after a failure. */
 enum status operator_begin(struct cli *cli, const char *const *positional,
                            struct op_call *call, struct diag *diag) MUST_CHECK;
 
-/** Whether the action word is `word`. The first of verb->words is the default.
+/**
+ * Whether the action word is `word`. The first of the subcommand's `words` is
+ * the default.
  */
 bool operator_is(const struct cli *cli, const char *word);
 

@@ -1,6 +1,6 @@
 /*
- * Status print -- a report of ops/status/status.h for people: what is wrong in
- * sentences, then tables.
+ * Status print -- prints a report of ops/status/status.h as text: first the
+ * problems in sentences, then the tables.
  */
 #ifndef HOST_CLI_STATUS_PRINT_H
 #define HOST_CLI_STATUS_PRINT_H
