@@ -36,8 +36,10 @@ int core_module_answer(lua_State *L, enum status status, struct buffer *out,
  * Reads the event on top of the stack. The result borrows the table's strings.
  */
 void core_module_event(lua_State *L, struct append_event *event);
-/** How the application in the folder at 1 with the scripts folder at 2 is
- * loaded for a pure check, with the table of settings at 5. */
+/**
+ * Script options for a pure check, from the stack: the application folder at
+ * index 1, the scripts folder at 2 and the table of settings at 5.
+ */
 struct script_options core_module_options(lua_State *L,
                                           const struct clock *clock,
                                           const struct log *log);

@@ -1,5 +1,6 @@
 /*
- * Core reproduce -- the host methods that restore and apply an exported letter.
+ * Core reproduce -- the host methods that restore and apply an exported dead
+ * letter.
  */
 #ifndef HOST_KIT_CORE_REPRODUCE_H
 #define HOST_KIT_CORE_REPRODUCE_H
