@@ -26,8 +26,10 @@ struct foreign_table {
     bool shows_parked;        /* its status column can release a parked row */
 };
 
-/** Reads the table's columns, outside a transaction. CONFIG: the table or a
- * required column is missing. foreign_table_close is owed in any case. */
+/**
+ * Reads the table's columns, outside a transaction. CONFIG: the table or a
+ * required column is missing. Call foreign_table_close even after a failure.
+ */
 enum status foreign_table_open(const struct outbox *outbox,
                                const struct foreign_outbox *declared,
                                struct foreign_table *table,

@@ -8,9 +8,10 @@
 #include "consumer/operate/operate.h"
 #include "outbox/outbox_list.h"
 
-/** Makes the parked ones pending again, due now and as if they had never been
- * tried, in transactions of OPERATION_ROWS rows
- * (consumer/operate/operation_walk.h). `status` of the filter does not count.
+/**
+ * Makes the parked messages pending and due now, with their attempts reset. It
+ * uses transactions of OPERATION_ROWS rows (consumer/operate/operation_walk.h),
+ * and ignores the filter's `status`.
  */
 enum status outbox_retry(const struct operate_env *env,
                          const struct outbox_filter *filter, int64_t *changed,
