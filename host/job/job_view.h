@@ -11,8 +11,8 @@
 /** All fields are optional. */
 struct job_filter {
     const char *id, *event, *listener, *type, *key;
-    const char *status; /* NULL: any, but done only with `id` or `event` */
-    size_t limit;       /* stop after so many per listener and stored status */
+    const char *status;      /* NULL: any, but done only with `id` or `event` */
+    size_t limit;            /* maximum per listener and stored status */
     int64_t skip_retried_at; /* keeps a retry from meeting its own jobs again */
 };
 
