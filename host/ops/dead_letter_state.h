@@ -1,8 +1,8 @@
 /*
- * Letter state -- selects the rows and streams that a failed message needs.
- *
- * Running the handler on the live database could have effects. The selection
- * therefore uses the names in its script and the values in its message.
+ * Dead letter state -- selects the rows and streams that a failed message
+ * needs. Running the handler on the live database could have effects. The
+ * selection therefore uses the names in its script and the values in its
+ * message.
  */
 #ifndef HOST_OPS_DEAD_LETTER_STATE_H
 #define HOST_OPS_DEAD_LETTER_STATE_H

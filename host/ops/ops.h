@@ -104,7 +104,7 @@ const struct op *op_at(size_t index);
 const struct op *op_find(const char *name);
 const struct op_param *op_param_find(const struct op *op, const char *name);
 
-/** op_end is owed. */
+/** The caller must call op_end. */
 void op_begin(struct op_call *call, const struct op *op);
 /** Copies one argument; a flag is "true" or "false". USAGE for an unknown name
  * or an invalid value. */

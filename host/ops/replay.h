@@ -37,8 +37,10 @@ struct replay {
     int64_t replayed, held, later;
 };
 
-/** Begins a read transaction, in which the caller can read the matching tables,
- * and reads the progress. db_rollback is owed in any case. */
+/**
+ * Begins a read transaction, in which the caller can read the matching tables,
+ * and reads the progress. Call db_rollback even after a failure.
+ */
 enum status replay_begin(struct replay *replay, struct diag *diag) MUST_CHECK;
 
 /** May replace that transaction by a newer one. STOPPED on a signal. */

@@ -18,7 +18,7 @@ struct row_pair {
 typedef enum status (*row_pair_fn)(void *arg, const struct row_pair *pair,
                                    struct diag *diag);
 
-/** db_close is owed in any case. */
+/** Call db_close even after a failure. */
 enum status row_pairs_open(struct db **pairs, struct diag *diag) MUST_CHECK;
 
 enum status row_pairs_add(struct db *pairs, size_t table, enum row_side side,

@@ -11,8 +11,10 @@
 
 struct scratch_projection;
 
-/** scratch_projection_close is owed in any case. REFUSED: the projection cannot
- * be isolated from the live tables. */
+/**
+ * Call scratch_projection_close even after a failure. REFUSED: the projection
+ * cannot be isolated from the live tables.
+ */
 enum status scratch_projection_open(struct application *app,
                                     const struct declaration *declaration,
                                     struct scratch_projection **scratch,
