@@ -12,8 +12,9 @@ struct admin_listener {
     struct buffer file; /* of a Unix socket that this process created */
 };
 
-/** `address` is HOST:PORT or unix:PATH. CONFIG if it is invalid, or if it is
- * not local and no token is set. admin_listener_close is owed even on failure.
+/**
+ * `address` is HOST:PORT or unix:PATH. CONFIG if it is invalid, or if it is not
+ * local and no token is set. Call admin_listener_close even after a failure.
  */
 enum status admin_listener_open(const struct settings *settings,
                                 const char *address,

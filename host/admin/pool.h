@@ -10,8 +10,10 @@
 
 struct admin_pool;
 
-/** Signals the eventfd `done_fd` when requests are answered. admin_pool_close
- * is owed even on failure. */
+/**
+ * Signals the eventfd `done_fd` when requests are answered. Call
+ * admin_pool_close even after a failure.
+ */
 enum status admin_pool_open(const struct admin_options *options, int done_fd,
                             struct admin_pool **pool,
                             struct diag *diag) MUST_CHECK;

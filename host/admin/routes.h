@@ -35,7 +35,7 @@ struct admin_routes {
     size_t count;
 };
 
-/** arena_free is owed. */
+/** The caller must call arena_free. */
 void admin_routes_build(struct admin_routes *routes);
 
 /** Sets request->route, or answers with 404 or 405. */
