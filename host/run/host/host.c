@@ -6,11 +6,11 @@
 #include "consumer/run/checkpoint_cache.h"
 #include "run/host/host_parts.h"
 
-/* The first wait after a conflict or a lost connection, however far apart the
- * looks for new events are: nobody tells when the trouble is over. */
+/* The first wait after a conflict or a lost connection. It is independent of
+ * the polling interval, because no notification announces the recovery. */
 #define RECOVER_FIRST_US (CLOCK_SECOND / 200)
 
-/* So long a stop that has no limit waits for what others hold. */
+/* How long a stop without a stop_timeout waits for locks. */
 #define CLOSE_TIMEOUT_US (5 * CLOCK_SECOND)
 
 /* --- open and close ------------------------------------------------------- */
@@ -91,7 +91,7 @@ static enum status leave(struct host *host, struct diag *diag)
     return status == STATUS_OK ? left : status;
 }
 
-/* Half of the time for a stop: the other one is for what was in hand. */
+/* Half of stop_timeout. The other half is for the current batch. */
 static int64_t close_timeout(const struct host *host)
 {
     int64_t limit = host->app->settings->stop_timeout_us;
@@ -99,7 +99,8 @@ static int64_t close_timeout(const struct host *host)
     return limit > 0 ? limit / 2 : CLOSE_TIMEOUT_US;
 }
 
-/* What became of the last commit is not known before it is read back. */
+/* After a lost connection, the checkpoints are read again to learn the result
+ * of the last commit. */
 static enum status leave_again(struct host *host, bool *lost, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -116,9 +117,9 @@ static enum status leave_again(struct host *host, bool *lost, struct diag *diag)
     return status;
 }
 
-/* What another program holds for a moment, or a connection that is lost just
- * then, is no reason to leave leases behind, which others would have to wait
- * for. A server that is away is. */
+/* Retries after a brief lock or a lost connection, because other hosts would
+ * otherwise wait for the leases to expire. Gives up if the server is
+ * unreachable. */
 enum status host_close(struct host *host, struct diag *diag)
 {
     int64_t until = clock_monotonic() + close_timeout(host);
@@ -136,8 +137,7 @@ enum status host_close(struct host *host, struct diag *diag)
     return status;
 }
 
-/* --- one round
- * -------------------------------------------------------------------- */
+/* --- one round ------------------------------------------------------------ */
 
 /* Reads what operators and other hosts have changed. `status` is the round's so
  * far; the parts that need no database run in any case. */
@@ -235,8 +235,7 @@ enum status host_step(struct host *host, struct host_progress *progress,
     return status;
 }
 
-/* --- testing kit
- * ------------------------------------------------------------------------ */
+/* --- testing kit ---------------------------------------------------------- */
 
 void host_lose_next_answer(struct host *host)
 {

@@ -12,7 +12,7 @@
 #include "outcall/caller.h"
 #include "run/host/host_parts.h"
 
-/* One that is fenced again and again says so at most this often. */
+/* Minimum interval between a consumer's log lines about being fenced. */
 #define FENCED_LOG_US (10 * CLOCK_SECOND)
 
 void host_free_consumer(struct host *host, struct host_consumer *hosted)
@@ -35,8 +35,8 @@ void host_free_consumers(struct host *host)
     host->nconsumers = 0;
 }
 
-/* A checkpoint behind the topic's end would pass over what comes there: the
- * topic was restored from an older copy, or the row was changed by hand. */
+/* A checkpoint after the topic's end would skip future messages. It means that
+ * the topic was restored from an older copy, or that the row was edited. */
 static enum status check_checkpoint(const struct host *host,
                                     const struct host_consumer *hosted,
                                     struct diag *diag)
@@ -44,7 +44,7 @@ static enum status check_checkpoint(const struct host *host,
     const struct consumer *c = &hosted->declared.consumer;
     const struct high_water_mark *mark = &hosted->topic->watch.mark;
 
-    /* a mark above the end is told by whoever moves the mark */
+    /* The process that advances the mark reports this case. */
     if (mark->mark > mark->end)
         return STATUS_OK;
     for (int p = 0; p < c->checkpoints.stored.partitions; p++)
@@ -82,7 +82,8 @@ static enum status check_checkpoints(struct host *host, struct diag *diag)
     return status;
 }
 
-/* It applies meanwhile: what it tells no topic then is filled in later. */
+/* The consumer may run before its topic is on. Those read models are added to
+ * the topic later. */
 static enum status switch_own(struct host *host, struct host_consumer *hosted,
                               struct diag *diag)
 {
@@ -114,7 +115,8 @@ static enum status move_saga(struct application *app, struct consumer *c,
     return checkpoint_cache_reload(c, diag);
 }
 
-/* A table that on_change lets be made anew comes first: nothing else can. */
+/* A table that on_change recreates is handled first, because every later step
+ * needs it. */
 static enum status start_hosted(struct host *host, struct host_consumer *hosted,
                                 struct diag *diag)
 {
@@ -160,8 +162,8 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
     return status;
 }
 
-/* Whoever is read comes first, so that its batches are known when its topic is
- * switched on. Nobody reads in a circle. */
+/* Starts a projection before the readers of its topic, so that it is registered
+ * when they switch the topic on. Declarations cannot form a cycle. */
 static enum status start_in_order(struct host *host,
                                   struct host_consumer *hosted,
                                   struct diag *diag)
@@ -190,8 +192,8 @@ enum status host_open_consumers(struct host *host, struct diag *diag)
     return status == STATUS_OK ? check_checkpoints(host, diag) : status;
 }
 
-/* One that came with a reload. Nobody has looked at the checkpoints of a new
- * consumer yet, when the others' were. */
+/* Also checks the checkpoints of a consumer that a reload added. host_open has
+ * checked the others. */
 enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag)
 {
@@ -217,7 +219,7 @@ void host_start_consumers(struct host *host)
         if (status != STATUS_OK && !backoff_helps(status))
             host_stall(host, hosted);
         if (host_round_ends(status))
-            return; /* the next round goes on with it */
+            return; /* the next round continues */
     }
 }
 
@@ -254,7 +256,7 @@ enum status host_reload_all(struct host *host, struct diag *diag)
     return status;
 }
 
-/* The commit is done, its answer thrown away: find out as after a real loss. */
+/* Testing kit: treats the finished commit as if its reply had been lost. */
 static enum status drop_answer(struct host *host, struct diag *diag)
 {
     enum status status;
@@ -316,7 +318,7 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
         if (!host_shadow_may_explain(hosted))
             log_fenced(host, hosted, diag);
         host_lease_poll_soon(host);
-        *worked = true; /* there is more to look at from where it stands */
+        *worked = true; /* continue from the reloaded checkpoints */
         return checkpoint_cache_reload(consumer, diag);
     }
     return status;

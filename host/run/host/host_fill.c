@@ -4,14 +4,14 @@
 #include "topic/read_model_off.h"
 #include "topic/read_model_switch.h"
 
-/* How long a switch that met another one, or a batch, is tried again. */
+/* How long switching a topic on is retried after conflicts. */
 #define SWITCH_FOR_US (2 * CLOCK_SECOND)
 
-/* How long the rest after a batch of what is left may be. */
+/* Maximum pause between two batches of deletions. */
 #define REST_MOST_US (CLOCK_SECOND / 20)
 
-/* What is left of a topic that was switched off goes before it is on again: a
- * batch of it with each round, and then a rest as long as that took. */
+/* A topic that was switched off must be empty before it is switched on again.
+ * Deletes one batch, then schedules a pause of the same duration. */
 static enum status empty_some(struct host *host, const char *projection,
                               bool *left, struct diag *diag)
 {
@@ -29,8 +29,8 @@ static enum status empty_some(struct host *host, const char *projection,
     return status;
 }
 
-/* In turns with whoever else switches it: who holds a lock may hold it for
- * ever. *left is set when there are messages to be deleted before. */
+/* Retries for a limited time, because another process may never release its
+ * lock. Sets *left if old messages must be deleted first. */
 static enum status switch_until(struct host *host, const char *projection,
                                 bool *switched, bool *left, struct diag *diag)
 {
@@ -174,8 +174,7 @@ void host_fill_forget(struct host *host)
     host->fill.known = false;
 }
 
-/* Only of a projection that is declared here it is known where its read models
- * are. */
+/* Only a projection that this host declares has a known table to fill from. */
 static void take_unfilled(void *arg, struct text projection)
 {
     struct host *host = arg;
@@ -208,7 +207,7 @@ static enum status find_unfilled(struct host *host, struct diag *diag)
     return status;
 }
 
-/* What does not pass by itself is told, and tried again with the next look. */
+/* Logs a lasting error once. The next refresh retries. */
 static enum status give_up(struct host *host, const char *projection,
                            const struct diag *diag)
 {

@@ -1,6 +1,6 @@
 /*
  * Host inbox -- schedules inbox readers and the expiry of message ids between
- * the batches of consumers. Part of the host; nobody else includes this.
+ * the batches of consumers. Private to run/host.
  */
 #ifndef HOST_RUN_HOST_HOST_INBOX_H
 #define HOST_RUN_HOST_HOST_INBOX_H

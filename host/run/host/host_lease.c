@@ -66,7 +66,8 @@ enum status host_lease_close(struct host *host, struct diag *diag)
                                  host->env.instance, diag);
 }
 
-/* Whoever gets a partition need not read empty stretches again. */
+/* Saves progress before a handover, so that the new owner need not read
+ * irrelevant messages again. */
 static enum status save_changing(struct host *host, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -114,7 +115,7 @@ enum status host_lease_step(struct host *host, struct diag *diag)
     struct coordinator *coordinator = &host->lease.coordinator;
     enum status status;
 
-    /* a supervisor whose connection is not there yet cannot beat for it */
+    /* The supervisor sends heartbeats only once it is connected. */
     coordinator->beats = !host->options.supervised ||
                          !attempt_slot_is_kept_alive(host->options.slot);
     note_busy_routes(host);
@@ -140,11 +141,11 @@ int64_t host_lease_left(const struct host *host)
     return coordinator_left(&host->lease.coordinator);
 }
 
-/* --- what others hold ----------------------------------------------------- */
+/* --- other instances ------------------------------------------------------ */
 
-/* Whether a partition that others have read up to `position` holds nothing more
- * that the consumer wants. Of one with a key function every message counts,
- * until whoever holds it has saved how far it came. */
+/* Sets *rest if another instance's partition has relevant messages after
+ * `position`. With a key function every message is relevant until its owner has
+ * saved its progress. */
 static enum status has_rest(const struct consumer *c, int64_t mark,
                             int64_t partition, int64_t position, bool *rest,
                             struct diag *diag)
@@ -203,7 +204,7 @@ enum status host_lease_others_done(struct host *host, bool *done,
         struct host_consumer *hosted = &host->consumers[i];
         struct consumer *c = &hosted->declared.consumer;
 
-        /* what it cannot apply itself is told, and not waited for */
+        /* A consumer that is stalled here is reported, not waited for. */
         if (!hosted->started || hosted->stalled ||
             c->row.state != CONSUMER_RUNNING || leases_hold_all(&c->leases))
             continue;

@@ -82,9 +82,9 @@ void host_log_blocked_now(struct host *host)
     }
 }
 
-/* While somebody still has a page below the known mark, a newer one is worth a
- * round trip only now and then. A mark that only other programs wait for moves
- * with the refresh, because each separate query stalls the batch pipeline. */
+/* While a consumer has a backlog below the known mark, a newer mark is rarely
+ * worth a round trip. A mark that only other programs wait for moves with the
+ * refresh, because each separate query stalls the batch pipeline. */
 static bool mark_can_wait(const struct host *host,
                           const struct host_topic *topic)
 {
@@ -126,7 +126,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         status = host_wait_commit(host, NULL, diag);
         if (status != STATUS_OK)
             return status;
-        if (host->options.supervised) /* who moves it is the supervisor */
+        if (host->options.supervised) /* the supervisor advances it */
             status = high_water_mark_read(host->app->db, host->app->catalog,
                                           topic->watch.topic,
                                           &topic->watch.mark, diag);

@@ -1,7 +1,6 @@
 /*
  * Host outbox -- schedules relays between the batches of consumers, and
- * connects routes to their senders. Part of the host; nobody else includes
- * this.
+ * connects routes to their senders. Private to run/host.
  */
 #ifndef HOST_RUN_HOST_HOST_OUTBOX_H
 #define HOST_RUN_HOST_HOST_OUTBOX_H

@@ -1,8 +1,6 @@
 /*
- * Host parts -- what the files behind run/host/host.h share: the host as a
- * struct, the marks it moves (host_mark.c), what it looks at between batches
- * (host_watch.c), its runs, for good and to idle (host_run.c), and what it says
- * at the end of a run to idle (host_report.c). Nobody else includes this.
+ * Host parts -- the state and functions that the files of run/host share.
+ * Private to this folder.
  */
 #ifndef HOST_RUN_HOST_HOST_PARTS_H
 #define HOST_RUN_HOST_HOST_PARTS_H
@@ -27,49 +25,48 @@
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 
-/* A topic, or some that share a mark, that consumers read and that a host keeps
- * the mark of. */
+/* A topic whose mark this host tracks. Several topics may share one mark. */
 struct host_topic {
-    struct mark_watch watch; /* its topic is the name below */
+    struct mark_watch watch; /* watch.topic points to `name` */
     char *name;
-    int64_t marked_at; /* monotonic: when the mark was looked at last */
+    int64_t marked_at; /* monotonic time of the last poll */
 };
 
-/* One declared consumer and the model that applies for it. */
+/* A declared consumer, for one source, and its state in this host. */
 struct host_consumer {
     struct declared_consumer declared;
     struct shadow_watch *watch; /* of a keyed projection */
     struct host_topic *topic;   /* its source */
     size_t lease;               /* index in host_lease.consumers */
-    bool started;               /* its consumer is registered and read */
-    bool unswitched;            /* its own topic is to be switched on still */
-    bool added;                 /* by a reload: the version before had it not */
+    bool started;               /* registered, with its checkpoints loaded */
+    bool unswitched;            /* its own topic is not switched on yet */
+    bool added;                 /* new in the latest reload */
     struct diag error;          /* of its last step */
-    bool stalled;               /* and that does not pass by itself */
+    bool stalled;               /* by `error`, which a quick retry cannot fix */
     bool stall_logged;
-    bool failed_in_rebuild; /* since its last progress */
-    struct backoff
-        stall_backoff;        /* how long it stands still before it is tried */
-    int64_t stalled_until;    /* monotonic */
-    bool reload;              /* its row was changed by somebody */
-    int64_t fenced;           /* times, since it was told */
-    int64_t fenced_logged_at; /* monotonic; 0: never */
+    bool failed_in_rebuild;       /* since its last progress */
+    struct backoff stall_backoff; /* the wait before each retry */
+    int64_t stalled_until;        /* monotonic */
+    bool reload;                  /* its checkpoint cache is outdated */
+    int64_t fenced;               /* occurrences since the last log line */
+    int64_t fenced_logged_at;     /* monotonic; 0: never */
 };
 
-/* Topics of read models that lack what was there before (host_fill.c). */
+/* Read model topics that still lack the rows from before they were switched on
+ * (host_fill.c). */
 struct host_fill {
-    const struct declaration **lists; /* of the scripts in use */
+    const struct declaration **lists; /* the projections to fill */
     size_t count;
-    bool known;   /* else it is asked for */
-    bool logged;  /* that one cannot be filled */
-    bool empties; /* in this round, one that was switched off before */
+    bool known;   /* false: `lists` must be read again */
+    bool logged;  /* an error was logged */
+    bool empties; /* this round met a topic that must be emptied */
     bool left_logged;
-    int64_t rests_until; /* monotonic: from the last batch of that */
+    int64_t rests_until; /* monotonic end of the pause between deletions */
 };
 
 struct host {
     struct application *app;
-    struct wal_growth_watch wal_growth; /* not when it is supervised */
+    struct wal_growth_watch wal_growth; /* only without a supervisor */
     struct host_options options;
     struct consumer_env env;
     struct page_cache pages;
@@ -83,47 +80,47 @@ struct host {
     int wakeup; /* an eventfd; -1 until a background thread needs it */
     struct host_consumer *consumers;
     size_t nconsumers;
-    struct host_topic **topics; /* the event store first; they stay */
+    struct host_topic **topics; /* the event store first; never removed */
     size_t ntopics;
     struct host_fill fill;
-    int64_t poll_at;   /* monotonic: the marks can wait until then */
-    struct pace pace;  /* of the looks when there is nothing to do */
-    int64_t marked_at; /* monotonic: when they were looked at last */
-    bool worked;       /* the newest round applied something */
-    bool marks_wait;   /* ... so this one left a mark for the next to look at */
+    int64_t poll_at;   /* monotonic time of the next poll of the marks */
+    struct pace pace;  /* the polling interval when idle */
+    int64_t marked_at; /* monotonic time of the last poll of the marks */
+    bool worked;       /* the last round applied something */
+    bool marks_wait;   /* this round postponed the poll of a mark */
     struct retainer retainer;
     struct saga_retainer saga_retainer;
     struct compactor compactor;
-    struct wake *wake;      /* while it runs and nobody else waits for it */
+    struct wake *wake;      /* during host_run, unless options.wait is set */
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
     bool lose_answer;
     bool error_logged;
-    int64_t conflicted_at;       /* monotonic: first of a row; 0: none */
-    struct host_progress before; /* of workers that were freed */
+    int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */
+    struct host_progress before; /* counters of freed consumers */
 };
 
-/** What does not pass by itself stops its consumer only: it is told once, and
- * others may have what it holds until it goes on. */
+/** Stalls one consumer after a lasting error. Logs it once, and lets other
+ * instances take its partitions until it is retried. */
 void host_stall(struct host *host, struct host_consumer *hosted);
-/** What to do after a worker's step that ended with `status`, and `trouble`
- * filled: one that passes is the round's, and given back with whose it is; with
- * any other the worker stands still, and the round goes on. */
+/** Handles the status of a consumer's step; hosted->error has the details. A
+ * transient error is returned with the consumer's name. Any other error stalls
+ * the consumer, and OK is returned. */
 enum status host_handle_error(struct host *host, struct host_consumer *hosted,
                               enum status status, struct diag *diag) MUST_CHECK;
-/** Lets those go on that have stood still for long enough, where what they
- * need to begin is there again. */
+/** Retries the stalled consumers whose wait is over. */
 enum status host_end_stalls(struct host *host, struct diag *diag) MUST_CHECK;
 
-/** One worker for each source of each declaration. The first source of
- * declaration i has index i. The caller owns them. */
+/** Creates one consumer for each source of each declaration. The first source
+ * of declaration i has index i. The caller owns the array. */
 struct host_consumer *host_make_consumers(struct host *host,
                                           const struct script *script,
                                           size_t *count);
-/** Links the workers of each consumer and sets their `lease`. Returns the
- * number of consumers. Call it whenever the workers have changed or moved. */
+/** Links the sources of each declaration and sets their `lease`. Returns the
+ * number of declarations. Call it whenever host->consumers has changed or
+ * moved. */
 size_t host_link_sources(struct host *host);
-/** Whether the other sources of its consumer let the worker take a step. Sets
+/** Whether the declaration's other sources let this one take a step. Sets
  * *again if the next round will resolve the wait. */
 bool host_sources_allow(struct host *host, struct host_consumer *hosted,
                         bool *again);
@@ -143,28 +140,28 @@ enum status host_open_consumers(struct host *host,
  * Sets *worked if another round should follow. Errors go to hosted->error. */
 enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
                                bool *worked) MUST_CHECK;
-/** Registers the consumer of one that did not start yet. */
+/** Starts a consumer after the host has opened. */
 enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag) MUST_CHECK;
-/** Registers the consumers that did not start yet. What goes wrong is the
- * trouble of its worker, and tried again with the next rounds. */
+/** Starts all consumers that have not started. Later rounds retry those that
+ * fail. */
 void host_start_consumers(struct host *host);
-/** Ends them; what they have counted stays with the host. */
+/** Frees the consumers, and adds their counters to the host's. */
 void host_free_consumers(struct host *host);
 void host_free_consumer(struct host *host, struct host_consumer *hosted);
-/** Reads again where each consumer stands: memory runs ahead of what a lost
- * connection has left. */
+/** Reloads every checkpoint cache, which may be ahead of the database after a
+ * lost connection. */
 enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;
 /** Saves the checkpoints that are held in memory. */
 enum status host_save(struct host *host, struct diag *diag) MUST_CHECK;
 
-/** The bell lets background threads end the host's wait. Open it before they
+/** The wakeup lets background threads end the host's wait. Open it before they
  * start; opening it again does nothing. */
 enum status host_wakeup_open(struct host *host, struct diag *diag) MUST_CHECK;
 void host_wakeup_close(struct host *host);
 /** For any thread; takes the struct host. */
 void host_wakeup_send(void *host);
-/** Whether it has rung since the last call. */
+/** Whether a wakeup was sent since the last call. */
 bool host_wakeup_take(struct host *host);
 
 /** Waits at most `us`. True if a notification or a wakeup ended the wait. */
@@ -182,89 +179,86 @@ bool host_wait(struct host *host, int64_t us);
 enum status host_wait_commit(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;
 
-/** Waits so long, whatever is told meanwhile; a signal ends it early. */
+/** Waits for `us`, ignoring notifications. A signal ends the wait early. */
 void host_pause(struct host *host, int64_t us);
 
-/** When there is something to do that nobody tells, in microseconds; `us` at
- * most. */
+/** Microseconds until the next timed work, at most `us`. */
 int64_t host_next_due(struct host *host, int64_t us);
 
 void host_topics_init(struct host *host);
 void host_topics_free(struct host *host);
-/** The topic of that name, or the one that shares its mark; made when it is
- * first asked for, and there until the host ends. */
+/** Finds or creates the entry that tracks the source's mark. It lives as long
+ * as the host. */
 struct host_topic *host_topic_of(struct host *host, const char *source);
 
-/** Switches on the topic of read models that a declaration reads, if it does.
- * *ready is false when that was switched off before and holds messages still,
- * of which a batch is deleted then, or when the consumer is to begin where it
- * ends and it is still filled: another round goes on.
+/**
+ * Switches on the read model topic that a declaration reads, if any. *ready is
+ * false if a later round must call this again: the topic still has old messages
+ * (one batch is deleted), or it is being filled and the consumer starts at its
+ * end.
  */
 enum status host_switch_source(struct host *host,
                                const struct declaration *declaration,
                                bool *ready, struct diag *diag) MUST_CHECK;
-/** The same once the declaration's consumer is subscribed: one that was
- * switched off at that moment is on again, and from here on nobody switches it
- * off. */
+/** Call it after the consumer has subscribed. Switches the topic on again if it
+ * was switched off meanwhile. The subscription then keeps it on. */
 enum status host_keep_source(struct host *host,
                              const struct declaration *declaration, bool *ready,
                              struct diag *diag) MUST_CHECK;
-/** Switches its own topic on, if it says so; *ready as above. */
+/** Switches on the declaration's own topic, if it declares one. *ready as
+ * above. */
 enum status host_switch_own(struct host *host,
                             const struct declaration *declaration, bool *ready,
                             struct diag *diag) MUST_CHECK;
-/** Whether this round met a topic that holds messages from before it was
- * switched off. With `rest` it waits until the next batch of them may be
- * deleted, for a few hundredths of a second at most. */
+/** Whether this round met a topic that must be emptied. With `rest`, also waits
+ * until the next batch may be deleted, for 50 ms at most. */
 bool host_fill_empties(struct host *host, bool rest);
-/** Fills one batch of read models in that were there before their topic was
- * switched on. */
+/** Adds one batch of existing read models to a topic that was switched on
+ * later. */
 enum status host_fill_topics(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;
-/** Looks anew what is to be filled: others may have switched topics on, or
- * other scripts are in use. */
+/** Makes the next round read again which topics need filling. */
 void host_fill_forget(struct host *host);
 
-/** Moves the marks, unless that can wait, and tells who keeps them back. */
+/** Polls the marks that are due, and logs transactions that block them. */
 enum status host_advance_marks(struct host *host, struct diag *diag) MUST_CHECK;
-/** Whether a mark lies behind its topic's end, as seen last. */
+/** Whether a mark was behind its topic's end at the last poll. */
 bool host_marks_are_behind(const struct host *host);
 /** Whether another host is to move a mark that is behind its topic's end. */
 bool host_marks_are_left(const struct host *host);
-/** Tells it at once, where it was not told yet. */
+/** Logs every blocked mark that has not been logged yet. */
 void host_log_blocked_now(struct host *host);
 
-/** Deletes a batch of what the capture topic need not keep, and of completed
- * sagas, when that is due; unless a supervisor does that. */
+/** Deletes one batch of expired captured events and completed sagas, if due.
+ * Does nothing under a supervisor. */
 enum status host_retain(struct host *host, bool busy,
                         struct diag *diag) MUST_CHECK;
-/** Whether there was more than that. */
+/** Whether more batches are left to delete. */
 bool host_retains_more(const struct host *host);
 
-/** Compacts a batch of a read model's topic, when that is due; unless a
- * supervisor does that. */
+/** Compacts one batch of a read model topic, if due. Does nothing under a
+ * supervisor. */
 enum status host_compact(struct host *host, struct diag *diag) MUST_CHECK;
 
-/** The same for all that is not young, at once. */
+/** Compacts all messages that are old enough. */
 enum status host_compact_all(struct host *host,
                              const volatile sig_atomic_t *stop,
                              struct diag *diag) MUST_CHECK;
 
-/** Whether it is time to look again what operators have changed; says so once
- * each time. */
+/** Returns true once per refresh interval. */
 bool host_refresh_is_due(struct host *host);
 
-/** One statement for all consumers: those that somebody changed are marked for
- * a reload. */
+/** Reads all consumer rows in one statement, and marks the changed consumers
+ * for a reload. */
 enum status host_refresh_states(struct host *host,
                                 struct diag *diag) MUST_CHECK;
 
-/** Tells trouble of the whole host once, to whom the options name or else in
- * the log; NULL: it is over, which is told once, too. */
+/** Reports a database outage once, to options.error or the log. NULL reports
+ * its end. */
 void host_log_error(struct host *host, const struct diag *why);
 
-/** How a run to idle ended for the consumers: FAILED when some are halted, BUSY
- * when messages wait for another attempt. */
+/** The result of a run until idle: FAILED if consumers are halted, and BUSY if
+ * messages wait for a retry. */
 enum status host_report(const struct host *host, struct diag *diag) MUST_CHECK;
 
 #endif

@@ -7,7 +7,8 @@ static enum status report_halted(const struct host *host, struct diag *diag)
 {
     struct buffer list = BUFFER_EMPTY;
     const struct consumer *first = NULL;
-    size_t halted = 0, stays = 0; /* a start does not mend these */
+    size_t halted = 0,
+           stays = 0; /* `stays`: halts that a restart does not end */
 
     for (size_t i = 0; i < host->nconsumers; i++) {
         const struct consumer *c = &host->consumers[i].declared.consumer;
@@ -37,8 +38,7 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     return halted > 0 ? STATUS_FAILED : STATUS_OK;
 }
 
-/* In any partition: what another host has in hand, or has left behind when it
- * died, is not done either. */
+/* Considers all partitions, including those of other or dead instances. */
 static enum status next_retry(const struct consumer *c, int64_t *next_at,
                               struct diag *diag)
 {
@@ -58,7 +58,7 @@ static enum status next_retry(const struct consumer *c, int64_t *next_at,
     return status;
 }
 
-/* What waits for its next attempt comes by itself. */
+/* BUSY if messages wait for a retry that is not due yet. */
 static enum status report_waiting(const struct host *host, struct diag *diag)
 {
     const struct consumer *first = NULL;
@@ -76,7 +76,7 @@ static enum status report_waiting(const struct host *host, struct diag *diag)
         status = next_retry(c, &next_at, diag);
         if (status != STATUS_OK)
             return status;
-        /* an attempt that was counted before it was made has no time */
+        /* An attempt that was counted in advance has no stored retry time. */
         if (next_at == INT64_MAX && retry_turn_is_awaited(c))
             next_at = c->retries.next_at;
         if (next_at == INT64_MAX)

@@ -3,23 +3,23 @@
 #include "run/host/host_parts.h"
 #include "topic/notify.h"
 
-/* How often in a row a run to idle meets a lost connection or a conflict
- * before it gives up. */
+/* A run until idle gives up after this many consecutive conflicts or lost
+ * connections. */
 #define RUN_TRIES 20
 
-/* How long a wait may be without a look at whether to stop. */
+/* Maximum wait between checks of the stop flag. */
 #define STOP_POLL_US (CLOCK_SECOND / 4)
 
-/* How often a run to idle looks whether others are done, too. */
+/* How often a run until idle polls the progress of other instances. */
 #define OTHERS_PAUSE_US (CLOCK_SECOND / 50)
 
-/* So long conflicts are nothing to tell of. */
+/* Conflicts are logged as errors only after they have lasted this long. */
 #define CONFLICTS_QUIET_US (2 * CLOCK_SECOND)
 
-/* --- going on after trouble ----------------------------------------------- */
+/* --- recovering from errors ----------------------------------------------- */
 
-/* A signal that comes just before a wait does not end it, so it is none for
- * long. */
+/* Waits in short intervals, because a signal that arrives just before a wait
+ * does not end it. */
 static bool wait_idle(struct host *host, int64_t us,
                       const volatile sig_atomic_t *stop)
 {
@@ -40,8 +40,8 @@ static bool wait_idle(struct host *host, int64_t us,
     return false;
 }
 
-/* Two hosts may lock each other out now and then, and each runs again. When
- * that does not end, somebody holds the database. */
+/* Occasional conflicts between hosts are normal. Lasting ones mean that another
+ * program holds a lock. */
 static bool is_error(struct host *host, enum status status)
 {
     int64_t now = clock_monotonic();
@@ -62,7 +62,7 @@ static void end_error(struct host *host)
     host_log_error(host, NULL);
 }
 
-/* Waits and makes the connection good again. It is told once, not each time. */
+/* Reports the error once, backs off, and reconnects if necessary. */
 static enum status recover(struct host *host, enum status status,
                            struct diag *diag)
 {
@@ -85,7 +85,7 @@ static enum status recover(struct host *host, enum status status,
     return STATUS_OK;
 }
 
-/* --- run to idle ---------------------------------------------------------- */
+/* --- running until idle --------------------------------------------------- */
 
 void host_retry_stalled(struct host *host)
 {
@@ -106,8 +106,8 @@ static void log_waiting(struct host *host)
     host->lease.waits_logged = true;
 }
 
-/* What others have in hand belongs to what is there, and so does what an
- * instance has left behind that has not lapsed yet. */
+/* The run also waits for the partitions of other instances, including dead ones
+ * whose leases have not expired. */
 static enum status wait_for_others(struct host *host, bool *done,
                                    struct diag *diag)
 {
@@ -132,7 +132,7 @@ static enum status wind_up(struct host *host, const volatile sig_atomic_t *stop,
         status = wait_for_others(host, done, diag);
     if (status != STATUS_OK || !*done)
         return status;
-    /* what was read up to here need not be kept for it */
+    /* Retention can now delete the messages that this run has read. */
     host->retainer.polled = host->saga_retainer.polled = false;
     host->retainer.once = true;
     do {
@@ -172,8 +172,8 @@ enum status host_run_until_idle(struct host *host,
         }
     }
     if (*stop)
-        return STATUS_OK; /* what it read is saved when it is closed */
-    /* Nobody waits here until the mark moves. */
+        return STATUS_OK; /* host_close saves the progress */
+    /* The run ends without waiting for a blocked mark, so say why. */
     host_log_blocked_now(host);
     status = host_stalled(host, diag);
     return status == STATUS_OK ? host_report(host, diag) : status;
@@ -202,7 +202,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
     return status;
 }
 
-/* --- run for good --------------------------------------------------------- */
+/* --- running until stopped ------------------------------------------------ */
 
 static void poll_now(struct host *host)
 {
@@ -238,7 +238,7 @@ static enum status run_on(struct host *host, const volatile sig_atomic_t *stop,
             return status;
         if (!progress.idle) {
             poll_now(host);
-            (void)host_wait(host, 0); /* takes what is told */
+            (void)host_wait(host, 0); /* reads pending notifications */
             continue;
         }
         if (host->marked_at >= began)

@@ -20,7 +20,7 @@
 struct shadow_watch {
     const struct declaration *declared;
     struct shadow stored;
-    bool known;     /* the workers agree with `stored` */
+    bool known;     /* the consumers agree with `stored` */
     bool overtaken; /* it switched since these scripts were loaded */
     bool waits;     /* the live version waits for the shadow */
     int64_t poll_at, retry_at;
@@ -133,7 +133,7 @@ static bool is_current(const struct host_consumer *hosted)
            (!is_shadow(hosted) || strcmp(row->id, seen->id) == 0);
 }
 
-/* A switch raises the epoch, which fences every batch. The worker continues
+/* A switch raises the epoch, which fences every batch. The consumer continues
  * only after a poll has shown what the new epoch means. */
 bool host_shadow_allows(const struct host_consumer *hosted)
 {
@@ -159,7 +159,7 @@ bool host_shadow_may_explain(struct host_consumer *hosted)
     return !w->known;
 }
 
-/* --- choosing the workers ------------------------------------------------- */
+/* --- choosing the consumers ----------------------------------------------- */
 
 static const struct declaration *declared_in(const struct script *script,
                                              const struct shadow_watch *w)

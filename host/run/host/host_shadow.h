@@ -1,6 +1,6 @@
 /*
  * Host shadow -- a host's part in side-by-side rebuilds. It chooses the version
- * of each keyed projection that this host runs, adds workers for shadows, and
+ * of each keyed projection that this host runs, adds consumers for shadows, and
  * takes the steps of app/shadow_step.h.
  */
 #ifndef HOST_RUN_HOST_HOST_SHADOW_H
@@ -15,27 +15,28 @@ struct host;
 struct script;
 struct host_consumer;
 
-/** Call it after creating the workers of new scripts. Takes ownership of the
+/** Call it after creating the consumers of new scripts. Takes ownership of the
  * `replaced` scripts (or NULL), which may continue to update a live table. */
 void host_shadow_open(struct host *host, struct script *replaced);
-/** Call it after freeing the workers. */
+/** Call it after freeing the consumers. */
 void host_shadow_free(struct host *host);
 
 /** Takes a hash of the ids and epochs of all consumers; a change causes a poll.
  */
 void host_shadow_notice(struct host *host, uint64_t consumers);
-/** Whether the worker may start or apply now. */
+/** Whether the consumer may start or apply now. */
 bool host_shadow_allows(const struct host_consumer *hosted);
-/** Whether a switch can replace the worker's consumer at any moment. Its start
- * must then leave the consumer's row unchanged. */
+/** Whether a switch can replace the consumer at any moment. Its start must then
+ * leave its row unchanged. */
 bool host_shadow_may_switch(const struct host_consumer *hosted);
-/** Whether a switch or cancel may have caused the worker's failure, which then
- * needs no report. A poll follows; a failure that repeats after it is real. */
+/** Whether a switch or cancel may have caused the consumer's failure, which
+ * then needs no report. A poll follows; a failure that repeats after it is
+ * real. */
 bool host_shadow_may_explain(struct host_consumer *hosted);
-/** Adds, removes and moves workers to match the stored rebuilds. */
+/** Adds, removes and moves consumers to match the stored rebuilds. */
 enum status host_shadow_arrange(struct host *host,
                                 struct diag *diag) MUST_CHECK;
-/** May add, remove and move workers. *worked says whether the round had work,
+/** May add, remove and move consumers. *worked says whether the round had work,
  * and is set if another round should follow. */
 enum status host_shadow_step(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;

@@ -1,4 +1,6 @@
-/* The workers of a consumer, one per source: see consumer/core/sources.h. */
+/*
+ * The consumers of a declaration, one per source: see consumer/core/sources.h.
+ */
 #include "base/memory.h"
 #include "consumer/core/sources.h"
 #include "run/host/host_parts.h"

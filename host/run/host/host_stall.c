@@ -3,8 +3,8 @@
 #include "run/host/host_parts.h"
 #include "run/host/host_shadow.h"
 
-/* One that was tried again for nothing takes its partitions from others each
- * time, so it is not tried as often as that could be noticed. */
+/* Each retry of a stalled consumer takes its partitions back from other hosts,
+ * so retries back off. */
 #define STALL_MIN_US (CLOCK_SECOND / 4)
 #define STALL_MAX_US (4 * CLOCK_SECOND)
 
@@ -51,7 +51,8 @@ enum status host_handle_error(struct host *host, struct host_consumer *hosted,
     return STATUS_OK;
 }
 
-/* What cannot even begin takes nothing from those that can. */
+/* Checks the consumer before it asks for partitions again, so that a failing
+ * retry does not disturb other hosts. */
 static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
     enum status status;

@@ -18,7 +18,7 @@ bool host_wait(struct host *host, int64_t us)
         woken = host->options.wait(host->options.wait_arg, us);
     else if (host->wake != NULL)
         woken = wake_wait(host->wake, host->wakeup, us);
-    else if (us > 0) /* a signal ends it early, as it should */
+    else if (us > 0) /* a signal ends it early */
         (void)ppoll(&wakeup, 1, &time, NULL);
     return host_wakeup_take(host) || woken;
 }

@@ -5,11 +5,10 @@
 #include "consumer/store/deadline.h"
 #include "run/host/host_parts.h"
 
-/* Whether somebody paused, resumed or rebuilt a consumer is looked at so
- * often. */
+/* Polling interval for pauses, resumes and rebuilds. */
 #define REFRESH_US (CLOCK_SECOND / 2)
 
-/* A retry that is due but was not made waits for something else. */
+/* An overdue retry is waiting for something else, so do not spin on it. */
 static int64_t retry_due(const struct consumer *c)
 {
     int64_t left = c->retries.next_at - consumer_clock(c->env);
@@ -56,12 +55,12 @@ bool host_refresh_is_due(struct host *host)
 
 struct states_seen {
     struct host *host;
-    bool *changed; /* by worker */
+    bool *changed; /* by consumer */
     bool *found;
     uint64_t hash; /* of all ids and epochs */
 };
 
-/* What one worker knows of its consumer's row, against the row. */
+/* Compares a stored row with each consumer's cached copy. */
 static void state_seen(void *arg, const struct consumer_row *row)
 {
     struct states_seen *seen = arg;
@@ -83,7 +82,7 @@ static void state_seen(void *arg, const struct consumer_row *row)
 struct firsts_seen {
     struct host *host;
     struct text *types;
-    size_t *consumers; /* by place in `types` */
+    size_t *consumers; /* indexed like `types` */
     size_t count;
 };
 
@@ -96,7 +95,8 @@ static void first_seen(void *arg, size_t type, int64_t due_at)
         due_at);
 }
 
-/* What this host has set it knows; operators fire and retry, too. */
+/* Finds the deadlines that operators have fired or retried. The host already
+ * knows those that it has set. */
 static enum status see_deadlines(struct host *host, struct arena *arena,
                                  struct diag *diag)
 {
@@ -122,9 +122,8 @@ static enum status see_deadlines(struct host *host, struct arena *arena,
                            first_seen, &seen, diag);
 }
 
-/* One statement for all consumers; only those that somebody changed, or that
- * stand still, are read. With this the database's clock stays known, however
- * it or this machine's steps. */
+/* Also reads the database's clock, which corrects for a jump of either
+ * clock. */
 enum status host_refresh_states(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;

@@ -14,13 +14,12 @@ void reload_report_free(struct reload_report *report)
     buffer_free(&report->changes);
 }
 
-/* --- what the database says
- * --------------------------------------------------------------------- */
+/* --- checks --------------------------------------------------------------- */
 
 /* Consumers that would be halted. */
 struct halting {
     const struct declaration *first;
-    struct fingerprint_change change; /* of that */
+    struct fingerprint_change change; /* of the first */
     size_t count;
 };
 
@@ -88,7 +87,7 @@ static enum status refuse_halting(const struct halting *halting,
     return STATUS_REFUSED;
 }
 
-/* Sagas that would stand still. */
+/* Refuses scripts that would stall a saga. */
 static enum status check_sagas(struct application *app,
                                const struct script *script, struct diag *diag)
 {
@@ -110,7 +109,7 @@ static enum status check_sagas(struct application *app,
     return status;
 }
 
-/* Whether a host could switch to the script, as far as the database knows. */
+/* Checks the scripts against the stored declarations and sagas. */
 static enum status reload_check(struct application *app,
                                 const struct script *script, struct diag *diag)
 {
@@ -122,9 +121,7 @@ static enum status reload_check(struct application *app,
     return status == STATUS_OK ? check_sagas(app, script, diag) : status;
 }
 
-/* --- the switch
- * ----------------------------------------------------------------------------
- */
+/* --- the switch ----------------------------------------------------------- */
 
 static const struct host_consumer *
 consumer_of(const struct host *host, const struct declaration *declaration)
@@ -147,8 +144,8 @@ static bool same_declaration(const struct declaration *a,
     return fingerprint_equal(&a->fingerprint, &b->fingerprint);
 }
 
-/* What the former one has learned of its messages is true of the new one, too:
- * its first page must not be long because nothing is known. */
+/* Keeps the learned batch size, so that the first page after a reload is not
+ * too long. */
 static void follow(struct host_consumer *hosted,
                    const struct host_consumer *former)
 {
@@ -211,17 +208,17 @@ enum status host_switch(struct host *host, struct script *script,
     }
     if (status != STATUS_OK)
         return status;
-    /* what goes wrong from here on is no repeat of what went wrong before */
+    /* Errors of the new scripts must not be suppressed as repeats. */
     log_report(&app->log, true);
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
     host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
-    db_withdraw(app->db); /* it was asked for in the old one's words */
+    db_withdraw(app->db); /* prefetched with the old filters */
     traits_expire(app->db);
     take_over(host, script, terms->accept);
     if (host_shadow_arrange(host, diag) == STATUS_OK)
         host_start_consumers(host);
-    return STATUS_OK; /* the next step knows what they may apply */
+    return STATUS_OK; /* the next round assigns their leases */
 }
 
 static void fill_report(const struct script *from, const struct script *to,

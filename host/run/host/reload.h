@@ -1,10 +1,9 @@
 /*
- * Reload -- other scripts for a host that runs: they are loaded into a state
- * of their own and checked as a whole, and only if all of it is good does the
- * host switch to them, between two batches. Nothing of the old state is used
- * by a batch after that, and nothing of the new one before.
+ * Reload -- switches a running host to other scripts. They are loaded into a
+ * separate Lua state and checked as a whole. The switch happens between two
+ * batches, so no batch uses both versions.
  *
- * Whoever calls this stands between two steps of the host.
+ * Call these functions only between rounds.
  */
 #ifndef HOST_RUN_HOST_RELOAD_H
 #define HOST_RUN_HOST_RELOAD_H
@@ -14,7 +13,7 @@
 
 /** Freed with reload_report_free. */
 struct reload_report {
-    bool changed; /* false: what lies there is what runs */
+    bool changed; /* false: the files equal the running scripts */
     char version[DIGEST_LEN + 1];
     char former[DIGEST_LEN + 1];
     struct buffer changes; /* see script_version_changes */
@@ -23,12 +22,13 @@ struct reload_report {
 void reload_report_free(struct reload_report *report);
 
 /**
- * Loads and checks what lies in the scripts folder, and switches to it.
- * CONFIG (a script or its tables, with file and line), REFUSED (a consumer
- * would be halted, with its place in the script and what to do; `accept` says
- * that such a one goes on with the read models that it has): everything goes on
- * as it was. So it does when the database does not answer: the host's way to go
- * on after that, then again.
+ * Loads and checks the scripts folder, and switches to it. After any error the
+ * old scripts keep running.
+ *
+ * CONFIG: a script or its tables are invalid. REFUSED: a consumer would be
+ * halted. With `accept`, such a consumer continues with its existing read
+ * models instead. After a database error, recover as after a round and call it
+ * again.
  */
 enum status host_reload(struct host *host, bool accept,
                         struct reload_report *report,
@@ -37,15 +37,12 @@ enum status host_reload(struct host *host, bool accept,
 /** How a host switches. */
 struct reload_terms {
     bool accept;  /* see host_reload */
-    bool checked; /* another host of the same kind did it well */
+    bool checked; /* another worker has already passed the checks */
 };
 
-/**
- * The second half of it: looks whether a consumer would be halted, makes the
- * tables that `script` needs and switches. The script belongs to the host when
- * it returns OK, and to the caller else. Consumers that trouble keeps from
- * starting now stand still until they can.
- */
+/** The second half of host_reload: checks the declarations, creates the tables
+ * and switches. The host owns `script` only if this returns OK. Consumers that
+ * cannot start are stalled and retried. */
 enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms,
                         struct diag *diag) MUST_CHECK;

@@ -5,8 +5,8 @@
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
 
-/* Hosts that start at the same time keep each other waiting for a moment, which
- * is nothing to tell of. */
+/* Hosts that start together wait for each other briefly. Only longer waits are
+ * logged. */
 #define QUIET_US (2 * CLOCK_SECOND)
 
 static void pause_for(const struct start *start, int64_t us)
@@ -19,7 +19,7 @@ static void pause_for(const struct start *start, int64_t us)
     if (start->wait != NULL)
         (void)start->wait(start->wait_arg, us);
     else
-        nanosleep(&time, NULL); /* a signal ends it early, as it should */
+        nanosleep(&time, NULL); /* a signal ends it early */
 }
 
 static void begin(struct start *start)
@@ -30,8 +30,8 @@ static void begin(struct start *start)
     start->backoff = backoff_make(FIRST_PAUSE, PAUSE_CAP);
 }
 
-/* A database that was never there is told at once: most likely its URL is
- * wrong. One that was there comes back. */
+/* A database that was never reached fails at once, because its URL is probably
+ * wrong. One that was reached before is retried. */
 static bool is_passing(struct start *start, enum status status)
 {
     start->lost |= status == STATUS_LOST;
@@ -40,8 +40,8 @@ static bool is_passing(struct start *start, enum status status)
            (start->lost && status == STATUS_UNAVAILABLE);
 }
 
-/* After a try that has failed: OK when there is to be another one, else how it
- * ends. */
+/* Waits after a failed attempt. Returns OK to try again, or the final
+ * status. */
 static enum status wait_for_others(struct start *start,
                                    const struct application *app,
                                    enum status status, struct diag *diag)
@@ -89,7 +89,7 @@ enum status start_application(struct start *start,
     return status;
 }
 
-/* What a try before this one has lost has to be opened anew. */
+/* Reconnects if the previous attempt lost the connection. */
 static enum status connect_again(struct application *app, enum status before,
                                  struct diag *diag)
 {
