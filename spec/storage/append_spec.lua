@@ -16,7 +16,7 @@ dialect.each(function(database)
   end)
 
   describe("the expected sequence number", function()
-    it("none: takes the first event of a stream", function()
+    it("none: accepts the first event of a stream", function()
       assert.equal(1, app:append({ { expected = "none" } }).appended)
       assert.equal(0, app:events()[1].sequence)
     end)
@@ -29,7 +29,7 @@ dialect.each(function(database)
       assert.equal(2, app:count())
     end)
 
-    it("a number: takes the next event of the stream", function()
+    it("a number: accepts the next event of the stream", function()
       app:append { {}, {}, {} }
       app:append { { expected = 2 } }
       assert.equal(3, app:events()[4].sequence)
@@ -49,19 +49,19 @@ dialect.each(function(database)
       assert.equal(0, app:count())
     end)
 
-    it("any: takes what is there", function()
+    it("any: accepts any stream", function()
       app:append { { expected = "any" }, {}, { expected = "any" } }
       assert.equal(2, app:events()[3].sequence)
     end)
 
-    it("counts the events of the same batch that stand before", function()
+    it("counts earlier events of the same batch", function()
       app:append { { expected = "none" }, { expected = 0 }, { expected = 1 } }
       local err = app:refuses({ { aggregate_id = "B" }, { aggregate_id = "B", expected = "none" } }, 3)
       assert.matches("standard input:2:", err, 1, true)
       assert.equal(3, app:count())
     end)
 
-    it("is judged per aggregate type and id", function()
+    it("is checked per aggregate type and id", function()
       app:append { { aggregate_type = "a", aggregate_id = "1" } }
       app:append {
         { aggregate_type = "b", aggregate_id = "1", expected = "none" },
@@ -98,7 +98,7 @@ dialect.each(function(database)
       assert.equal(1, app:count())
     end)
 
-    it("is found again whatever was expected of the stream", function()
+    it("is recognized as a repeat regardless of the expected sequence number", function()
       local event = { id = ID, expected = "none" }
       app:append { event }
       assert.equal(1, app:append({ event }).repeated)
@@ -135,7 +135,7 @@ dialect.each(function(database)
       assert.matches("a different payload", app:refuses({ { id = ID, payload = '{"n": 1}' } }, 3), 1, true)
     end)
 
-    it("lets the other events of a batch in that is repeated in part", function()
+    it("lets a partly repeated batch store its other events", function()
       app:append { { id = ID, payload = "1" } }
       local result = app:append { { id = ID, payload = "1" }, { id = OTHER_ID, payload = "2" }, { payload = "3" } }
       assert.same({ appended = 2, repeated = 1, first_position = 2, last_position = 3 }, result)
@@ -267,7 +267,7 @@ dialect.each(function(database)
   end)
 
   describe("partitions", function()
-    -- 12 is no power of two: a signed hash would show.
+    -- 12 is not a power of two, so a signed hash would give other results.
     for key, partition in pairs { ["café-42"] = 6, ["order-1"] = 1, ["Ünïcode"] = 3, ["日本-7"] = 5 } do
       it(("%s is in partition %d of 12"):format(key, partition), function()
         app:append { { aggregate_id = key } }
@@ -286,7 +286,7 @@ dialect.each(function(database)
       assert.same({ 1, 2, 3 }, app:positions())
     end)
 
-    it("are never given twice, even after the last rows were deleted", function()
+    it("are never reused, even after the last rows were deleted", function()
       app:append { {}, {}, {} }
       app.db:execute "DELETE FROM EVENT_STORE WHERE global_position >= 2"
       assert.equal(4, app:append({ {} }).first_position)

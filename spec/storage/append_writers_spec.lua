@@ -25,7 +25,7 @@ local function members(event)
   return list
 end
 
--- Writers: how a call ended: the number of repeated events, or nil and why.
+-- Each writer returns the number of repeated events, or nil and the error.
 local function by_the_host(app, stream, call)
   local lines = {}
   for i, event in ipairs(call.events) do
@@ -67,7 +67,7 @@ function CALLS.mysql(stream, call)
     quoted(tostring(call.expected or "any")), quoted("[" .. table.concat(items, ",") .. "]"))
 end
 
--- Databases where a routine keeps the mode of the session that made it.
+-- Databases where a routine keeps the SQL mode of the session that created it.
 local MODES = { mysql = true }
 
 local function by_its_routine(app, stream, call)

@@ -1,5 +1,5 @@
--- The capture topic: events that belong to no stream, with positions of their
--- own; what `moontide emit` takes, and what it keeps.
+-- The capture topic: events that belong to no stream and have their own positions. Tests what `moontide emit` accepts
+-- and stores.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local moontide = require "moontide"
@@ -123,7 +123,7 @@ dialect.each(function(database)
       assert.equal(2, app:count "EVENT_CAPTURE_RECORDS")
     end)
 
-    it("are kept whole batches at a time", function()
+    it("are committed in whole batches", function()
       local err = app:fails(1, "emit", "--batch", "2", { stdin = lines { {}, {}, {}, "{}" } })
       assert.matches("up to line 2, with 2 emitted and 0 already stored: continue from line 3", err)
       assert.same({ 1, 2 }, app:positions("--topic", "event-capture"))
@@ -148,7 +148,7 @@ dialect.each(function(database)
       assert.equal(2, app:count "EVENT_CAPTURE_RECORDS")
     end)
 
-    it("needs type and payload, and takes nothing of a stream", function()
+    it("needs type and payload, and accepts no stream fields", function()
       assert.matches('field "type" is missing', wrong '{"payload":1}')
       assert.matches('field "payload" is missing', wrong '{"type":"t"}')
       assert.matches("belongs to an event of a stream", wrong '{"type":"t","payload":1,"aggregate_id":"a"}')

@@ -1,5 +1,5 @@
--- Topics of read models are compacted: what a newer message of its key
--- supersedes goes, and nothing else; tombstones go by age, and only behind all.
+-- Compaction of read model topics deletes only messages that a newer one of their key supersedes. Tombstones are
+-- deleted by age, once all consumers have passed them.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -40,8 +40,7 @@ dialect.each(function(database)
     end
   end
 
-  -- Messages by position: a key, "-key" for its tombstone. They are an hour old
-  -- unless something else is said.
+  -- Inserts messages by position: a key, or "-key" for its tombstone. They are an hour old by default.
   local function write(messages, fields)
     fields = fields or {}
     local topic, rows, last = fields.topic or TOPIC, {}, 0
@@ -76,7 +75,7 @@ dialect.each(function(database)
     return row and tonumber(row.p)
   end
 
-  -- A consumer of the topic as its rows say it.
+  -- Inserts the rows of a consumer of the topic.
   local function subscribe(id, positions)
     app.db:execute(([[INSERT INTO CONSUMERS (id, consumer_type, consumer_name, state_since)
       VALUES ('%s', 'listener', 'c%s', '%s')]]):format(id, id, time_ago(0)))
@@ -91,7 +90,7 @@ dialect.each(function(database)
   end
 
   describe("compaction", function()
-    it("keeps the latest message of each key, and says how far it has come", function()
+    it("keeps the latest message of each key, and records its progress", function()
       start()
       write { "a", "b", "a", "-b", "c", "a" }
       assert.is_nil(through())
@@ -100,7 +99,7 @@ dialect.each(function(database)
       assert.equal(6, through())
     end)
 
-    it("goes on where it was, over what came meanwhile and what that supersedes", function()
+    it("continues where it stopped, with new messages and those that they supersede", function()
       start()
       write { "a", "b", "a" }
       compact()
@@ -118,7 +117,7 @@ dialect.each(function(database)
       assert.equal(3, through())
     end)
 
-    it("takes each topic by itself", function()
+    it("handles each topic separately", function()
       start()
       write { "a", "a", "b" }
       write({ [5] = "a", [6] = "b", [7] = "b" }, { topic = "others" })
@@ -128,7 +127,7 @@ dialect.each(function(database)
       assert.equal(7, through "read-model:others")
     end)
 
-    it("takes keys as they are, case and trailing spaces included", function()
+    it("compares keys exactly, including case and trailing spaces", function()
       start()
       write { "a", "A", "a ", "ä", "a" }
       compact()
@@ -156,7 +155,7 @@ dialect.each(function(database)
         WHERE topic_name LIKE 'read-model%']])
     end)
 
-    it("leaves what is younger than the schedule to a host that stays", function()
+    it("in a running host keeps messages younger than the schedule", function()
       start 'compaction = { schedule = "10m" }'
       write({ "a", "a", "b" }, { age = 500 })
       compact()
@@ -195,14 +194,14 @@ dialect.each(function(database)
   end)
 
   describe("a tombstone", function()
-    it("stays for good unless an age is set", function()
+    it("is kept forever unless an age is set", function()
       start()
       write { "a", "-a" }
       compact()
       assert.same({ 2 }, kept())
     end)
 
-    it("that is older than that goes, once the topic is compacted so far", function()
+    it("that is older than that is deleted, once compaction has reached it", function()
       start 'tombstones = { max_age = "30m" }'
       write({ "a", "-a", "b", "-b" }, { mark = 3 })
       compact()
@@ -212,7 +211,7 @@ dialect.each(function(database)
       assert.same({}, kept())
     end)
 
-    it("that is younger stays, and so do those behind it until it goes", function()
+    it("that is younger stays, and so do later ones until it is deleted", function()
       start 'tombstones = { max_age = "2h" }'
       write { "a", "-a", "-b" }
       compact()
@@ -222,7 +221,7 @@ dialect.each(function(database)
       assert.same({}, kept())
     end)
 
-    it("waits for every consumer that is subscribed, gone or not", function()
+    it("waits for every subscribed consumer, running or not", function()
       start 'tombstones = { max_age = "30m" }'
       write { "a", "-a", "b", "-b", "c", "-c" }
       subscribe(FIRST, { "6", "2" })
@@ -247,7 +246,7 @@ dialect.each(function(database)
   end)
 
   describe("the status", function()
-    it("says how far each topic is compacted, and who holds tombstones", function()
+    it("shows how far each topic is compacted, and which consumer holds tombstones back", function()
       start 'tombstones = { max_age = "30m" }'
       assert.same({}, app:json("status").compaction)
       write { "a", "b", "-a" }
@@ -263,7 +262,7 @@ dialect.each(function(database)
     end)
   end)
 
-  -- The tables were never analyzed, and then they were.
+  -- Checked before and after the tables are analyzed.
   describe("the statements of compaction", function()
     local function statement(name, values)
       local text = statement_text(database.sql_dialect, name)
@@ -281,7 +280,7 @@ dialect.each(function(database)
       mysql = { "|[norR][_%u]*|ALL|", "|[norR][_%u]*|[^\n]*filesort" } }
     local POSITIONS = { sqlite = "'[17,400,5000]'", postgres = "'{17,400,5000}'", mysql = "'[17,400,5000]'" }
 
-    it("walk indexes, and sort nothing", function()
+    it("use indexes, and sort nothing", function()
       start()
       local messages = {}
       for i = 1, 40000 do messages[i] = "key-" .. i % 9000 end

@@ -1,5 +1,5 @@
--- What a crash of the server, or a move to another one, does to positions and
--- marks. The servers here are private to each spec.
+-- The effect of a server crash, or of a move to another server, on positions and marks. Each spec has its own
+-- servers.
 local application = require "spec.support.application"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
@@ -42,7 +42,7 @@ dialect.servers(function(database)
     app:close()
   end)
 
-  -- What committed reads show: nobody may ever see less.
+  -- The state that committed reads show, which must never go back.
   local function look()
     return {
       mark = tonumber(app.db:value "SELECT max(high_water_mark) FROM HIGH_WATER_MARK_STORE"),
@@ -52,7 +52,7 @@ dialect.servers(function(database)
     }
   end
 
-  it("a crash of the server under load takes nothing back, and gives no position twice", function()
+  it("a crash of the server under load loses no commit, and assigns no position twice", function()
     app:append(many(20))
     app:ok("run", "--until-idle")
     local at = {}

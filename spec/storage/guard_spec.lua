@@ -1,4 +1,4 @@
--- What keeps a host from a database that would lose or merge events.
+-- Checks that keep a host away from a database that would lose or merge events.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -25,7 +25,7 @@ local MERGING = {
   mysql = {
     utf8mb4_general_ci = { "ALTER TABLE EVENT_STORE MODIFY aggregate_id VARCHAR(255)"
       .. " CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci NOT NULL" },
-    utf8mb4_bin = { "ALTER TABLE EVENT_STORE MODIFY aggregate_id VARCHAR(255)" -- takes no notice of blanks at the end
+    utf8mb4_bin = { "ALTER TABLE EVENT_STORE MODIFY aggregate_id VARCHAR(255)" -- ignores trailing spaces
       .. " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL" },
   },
 }
@@ -68,7 +68,7 @@ dialect.each(function(database)
       assert.equal(1, #app:events("--type", "thing.Happened"))
     end)
 
-    it("are not merged by a column of another collation: it stops every verb", function()
+    it("are not merged by a column of another collation: it stops every subcommand", function()
       for collation, statements in pairs(MERGING[database.name]) do
         local other = application.new { database = database, config = "partitions = 12" }
         finally(function() other:close() end)
@@ -93,7 +93,7 @@ dialect.each(function(database)
         app:append { {} }
       end
 
-      it("is set back by the host that owns the schema, which says so, and all is applied", function()
+      it("is reset and logged by the host that owns the schema, and everything is applied", function()
         widen()
         app:append { {} }
         local run = app:expect(0, "run", "--until-idle")
@@ -104,7 +104,7 @@ dialect.each(function(database)
            WHERE schemaname = current_schema() AND sequencename = 'event_store_global_position']])
       end)
 
-      it("holds the mark where the schema is somebody else's, and log and status name the fix", function()
+      it("holds the mark if another user owns the schema, and log and status name the fix", function()
         app:append { {} }
         app:ok("run", "--until-idle")
         widen()
@@ -121,7 +121,7 @@ dialect.each(function(database)
         assert.equal(3, app:json("read", "things")[1].state.n)
       end)
 
-      it("is feared as long as a session of that time is connected, which is named", function()
+      it("holds the mark while a session from before the repair is connected, and names it", function()
         local session = app.db:hold [[SET application_name = 'old writer'; SELECT 1;]]
         widen()
         local run = app:expect(0, "run", "--until-idle")
@@ -138,7 +138,7 @@ dialect.each(function(database)
   end
 
   describe("an older copy of the events", function()
-    it("below a checkpoint stops what would append or apply, and names both positions", function()
+    it("below a checkpoint stops appends and processing, and names both positions", function()
       app:append { {}, {}, {}, {}, {} }
       app:ok("run", "--until-idle")
       app.db:execute "DELETE FROM EVENT_STORE WHERE global_position > 2"
@@ -150,7 +150,7 @@ dialect.each(function(database)
         assert.matches("restore both from one copy", err, 1, true)
       end
       assert.equal(2, app:count())
-      app.db:execute "DELETE FROM CONSUMER_CHECKPOINTS" -- started anew
+      app.db:execute "DELETE FROM CONSUMER_CHECKPOINTS" -- restarted
       app:append { {} }
     end)
   end)

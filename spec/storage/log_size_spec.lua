@@ -1,5 +1,4 @@
--- The log that SQLite keeps beside a database: it is cut to its limit again and
--- again, and who keeps it from that is named.
+-- SQLite's write-ahead log is repeatedly truncated to its limit, and a program that prevents this is reported.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -8,7 +7,7 @@ local MIB = 1024 * 1024
 local LIMIT = 64 * MIB
 local LONG = 30 -- seconds
 
--- Leaves each query where it is after its first row, and fails in between.
+-- Abandons each query after its first row, and fails in between.
 local HANDLER = [[
 local moontide = require "moontide"
 return moontide.sql_projection "ledger" {
@@ -52,7 +51,7 @@ dialect.only("sqlite", function(database)
       end, LONG, function() return host:err() end)
     end
 
-    it("stays within its limit beside handlers that do not read what they asked for to its end", function()
+    it("stays within its limit with handlers that do not read their results to the end", function()
       host = app:start("run")
       for i = 1, 20 do
         app:append { {}, {} }
@@ -63,7 +62,8 @@ dialect.only("sqlite", function(database)
     end)
 
     for name, workers in pairs { ["with a supervisor"] = 1, ["in one process"] = 0 } do
-      it("that another program's transaction keeps long is told, and is cut when that one ends, " .. name, function()
+      it("that another program's transaction keeps large is reported, and truncated "
+        .. "when that ends, " .. name, function()
         host = app:start("run", "--workers", workers)
         app:append { {} }
         all_applied(1)

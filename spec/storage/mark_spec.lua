@@ -1,5 +1,4 @@
--- Who holds the high-water mark back, who does not, and that nothing is
--- applied out of turn meanwhile.
+-- Which transactions hold the high-water mark back, and that nothing is applied out of order meanwhile.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -38,7 +37,7 @@ dialect.each(function(database)
   end)
 
   describe("the high-water mark", function()
-    it("is not held by a long reader: what comes is applied as ever", function()
+    it("is not held by a long reader: new events are applied as usual", function()
       app:append(many(10))
       app.db:hold_snapshot()
       local host = app:start "run"
@@ -53,7 +52,7 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("writers that fight over one stream", function()
+  describe("writers that compete for one stream", function()
     it("give it sequence numbers in the order of its positions, without gaps", function()
       app:append { {} }
       local started = {}
@@ -75,7 +74,7 @@ dialect.each(function(database)
   end)
 end)
 
--- Where positions come from a sequence, a transaction may own one for long.
+-- With a sequence, a transaction may hold a position for a long time.
 dialect.only("postgres", function(database)
   local app, holder
 
@@ -148,7 +147,7 @@ dialect.only("postgres", function(database)
     assert.equal(202, mark())
   end)
 
-  it("a consumer that catches up stops below an append that is open, and takes it in its turn", function()
+  it("a consumer that catches up stops below an open append, and applies it in order", function()
     local handler = app:read "handlers/ledger.lua"
     app:write("handlers/ledger.lua", (handler:gsub('"ledger" {', '"another" {')))
     app:append(many(499), "--batch", "100")
@@ -239,7 +238,7 @@ dialect.only("postgres", function(database)
     return table.concat(lines, "\n")
   end
 
-  it("no event appears behind a host that keeps reading, whatever eight writers do", function()
+  it("no event appears below the position of a reading host, whatever eight writers do", function()
     local seed = os.time()
     math.randomseed(seed)
     app.db:hold "BEGIN; SELECT pg_current_xact_id();"
@@ -268,7 +267,7 @@ dialect.only("postgres", function(database)
   end)
 end)
 
--- Where positions come from a counter, an open append keeps it to itself.
+-- With a counter, an open append keeps the counter locked.
 dialect.only("mysql", function(database)
   local app
 

@@ -1,5 +1,4 @@
--- What `moontide schema print` gives is taken apart here as Flyway and
--- Liquibase take it apart, and run statement by statement.
+-- Splits the output of `moontide schema print` as Flyway and Liquibase do, and runs it statement by statement.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -41,7 +40,7 @@ local function changesets(ddl)
   return sets
 end
 
--- The statements of one, without comments between them.
+-- The statements of one changeset, without the comments between them.
 local function statements(set)
   local list, current = {}, {}
   local delimiter = set.attributes.endDelimiter or ";"
@@ -76,7 +75,7 @@ dialect.each(function(database)
   end)
 
   describe("a migration tool", function()
-    it("finds a changeset for each script, each of its own name", function()
+    it("finds a uniquely named changeset for each script", function()
       app:configure(OWN)
       local seen, first = {}, nil
       for _, set in ipairs(changesets(app:ok("schema", "print"))) do
@@ -90,7 +89,7 @@ dialect.each(function(database)
       assert.truthy(seen["event-store-order_events"])
     end)
 
-    it("finds statements of which each is one command", function()
+    it("finds exactly one command in each statement", function()
       for _, set in ipairs(changesets(app:ok("schema", "print"))) do
         for _, statement in ipairs(statements(set)) do
           local kind = false
@@ -100,7 +99,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("makes the tables that the host makes, and the host needs no more", function()
+    it("creates the same tables as the host, and the host needs no more", function()
       for _, config in ipairs { "", OWN } do
         local other = application.new { database = database, handlers = { ["things.lua"] = HANDLER }, config = config }
         finally(function() other:close() end)

@@ -37,7 +37,7 @@ dialect.each(function(database)
       assert.equal(1, app:count "EVENT_STORE")
     end)
 
-    it("draws positions from the one counter, so all is read in one order", function()
+    it("draws positions from the shared counter, so all events have one order", function()
       local events = {}
       for i = 1, 60 do
         local make = ({ account, card, function(fields) return fields end })[i % 3 + 1]
@@ -53,7 +53,7 @@ dialect.each(function(database)
       assert.same({ 31, 32, 33 }, app:positions("--after", "30", "--limit", "3"))
     end)
 
-    it("is read in position order when the ids say another one", function()
+    it("is read in position order even if the ids are in another order", function()
       local events = {}
       for i = 1, 30 do
         local make = i % 2 == 0 and account or card
@@ -78,7 +78,7 @@ dialect.each(function(database)
       assert.matches("expected sequence number 1", app:refuses({ account { expected = 1 } }, 3), 1, true)
     end)
 
-    it("has ids that no other table takes a second time", function()
+    it("has ids that cannot be reused in another table", function()
       app:append { account { id = ID } }
       assert.equal(1, app:append({ account { id = ID } }).repeated)
       assert.matches("a different aggregate_type", app:refuses({ { id = ID } }, 3), 1, true)
@@ -99,7 +99,7 @@ dialect.each(function(database)
       assert.same({ 1, 2, 3, 4 }, app:json("read", "log", "all")[1].state.seen)
     end)
 
-    it("never gets a position again that any table has had", function()
+    it("never reuses a position of any table", function()
       app:append { account {}, account {}, {} }
       app.db:execute "DELETE FROM account_events"
       app.db:execute "DELETE FROM EVENT_STORE"

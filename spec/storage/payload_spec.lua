@@ -1,7 +1,7 @@
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
--- The name says what a store might do to such a document.
+-- Each name describes how a database might alter the document.
 local DOCUMENTS = {
   ["odd spacing"] = '{ "a" :1 ,\t"b":[ 1,2 ,3 ] ,"c" : { } }',
   ["the order of its members"] = '{"z":1,"a":2,"m":3}',
@@ -75,14 +75,14 @@ dialect.each(function(database)
     end)
 
     for _, size in ipairs { 0, 1, 7, 8, 9, 255, 256, 65535, 65536, 1048576 } do
-      it(("of %d letters comes back whole"):format(size), function()
+      it(("of %d characters comes back whole"):format(size), function()
         local payload = '"' .. ("x"):rep(size) .. '"'
         app:append { { payload = payload } }
         assert.is_true(payload == app:payloads()[1])
       end)
     end
 
-    it("as long as limits.payload goes in, and one byte more does not", function()
+    it("of exactly limits.payload is accepted, and one byte more is not", function()
       app:configure 'limits = { payload = "64KiB" }'
       app:append { { payload = '"' .. ("x"):rep(65534) .. '"' } }
       local err = app:refuses({ { payload = '"' .. ("x"):rep(65535) .. '"' } }, 1)
@@ -91,7 +91,7 @@ dialect.each(function(database)
       assert.equal(1, app:count())
     end)
 
-    it("is judged by the bytes of its characters", function()
+    it("is measured in bytes, not characters", function()
       app:configure "limits = { payload = 10 }"
       app:append { { payload = '"éééé"' } }
       assert.matches("payload has 12 bytes", app:refuses({ { payload = '"ééééé"' } }, 1), 1, true)
@@ -106,7 +106,7 @@ dialect.each(function(database)
       assert.equal(to_hex(metadata), app.db:value(("SELECT %s FROM EVENT_STORE"):format(app.db:hex "metadata")))
     end)
 
-    it("that is not there is null, and an empty object stays one", function()
+    it("that is absent is null, and an empty object stays one", function()
       app:append { {}, { metadata = "{}" } }
       local out = app:ok("events", "--json")
       assert.matches('"metadata":null', out:match "^[^\n]*", 1, true)

@@ -1,7 +1,6 @@
--- How much of its tables the database reads for a statement that hosts run all
--- the time: what it gives, or what belongs to one consumer or window, and never
--- a whole table or the whole rest of a topic. The tables are large, and nobody
--- has analyzed them but a host; then somebody has.
+-- How many rows the database reads for each frequent statement. It may read its result, or the rows of one consumer
+-- or window, but never a whole table or the rest of a topic. The tables are large, and are checked before and after a
+-- full ANALYZE.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local statement_text = require "spec.support.statement_text"
@@ -10,16 +9,15 @@ local ROWS, CONSUMERS, PARTITIONS = 40000, 300, 64
 local WITH_BACKLOG = 4 -- consumers that share the undelivered messages
 local END = "\n ORDER BY global_position\n LIMIT ?3" -- topic/event_page.c
 
--- Rows that are read, by what the database counts.
+-- The number of rows read, by the database's own counters.
 local READ = {}
 
--- It counts the steps of its machine: some 8 to pass over a row, more to give it.
+-- SQLite counts VM steps: about 8 to skip a row, and more to return it.
 function READ.sqlite(db, sql)
   return tonumber(db:value(".stats on\n" .. sql .. ";"):match "Virtual Machine Steps:%s+(%d+)") / 8
 end
 
--- Rows and index entries that are walked over; conditions that are put to an
--- entry are counted apart.
+-- Rows and index entries scanned. Conditions evaluated on an index entry are counted separately.
 function READ.mysql(db, sql)
   -- MySQL does not count the entries that a pushed-down condition rejects.
   if db.oracle then sql = "SET optimizer_switch = 'index_condition_pushdown=off';" .. sql end
@@ -29,7 +27,7 @@ function READ.mysql(db, sql)
     + count "read_prev" + count "read_rnd_next"
 end
 
--- What each scan gives, and what it throws away.
+-- The rows that each scan returns and discards.
 local function rows_of_plan(plan)
   local read, loops = 0, 1
   for line in plan:gmatch "[^\n]+" do
@@ -41,7 +39,7 @@ local function rows_of_plan(plan)
   return read
 end
 
--- The server plans for the values a few times, and may go on without them.
+-- The server makes custom plans a few times, and may then switch to a generic one.
 function READ.postgres(db, sql, values)
   local explain = ("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) EXECUTE p(%s);"):format(table.concat(values, ", "))
   local said = db:value(("PREPARE p AS %s;\n%s"):format(sql, (explain .. "\nSELECT '---';\n"):rep(7)))
@@ -102,7 +100,7 @@ dialect.each(function(database)
         VALUES ('totals', %s, %s)]]):format(time(0), time(1)))
     end
 
-    -- Of the backlog one message of a hundred has failed, and the others wait.
+    -- One in a hundred backlog messages has failed, and the others wait.
     local function fill_consumers()
       fill("CONSUMERS", "id, consumer_type, consumer_name, state_since", CONSUMERS, function(i)
         return ("%s, 'listener', 'c%d', %s"):format(uuid(i), i, time(0))
@@ -130,7 +128,7 @@ dialect.each(function(database)
         end)
     end
 
-    -- A host would not start beside messages that no counter has given out.
+    -- A host would refuse to start with positions above the counter.
     local function set_counters()
       app.db:set_counter(ROWS)
       if postgres then
@@ -156,11 +154,11 @@ dialect.each(function(database)
       end)), values)
     end
 
-    -- Statement, values, the most rows that it may read, what ends it.
+    -- Columns: statement, values, maximum rows read, and the statement's suffix.
     local function statements()
       local some, held, none = list("order.T1", "order.T2"), list(1, 2, 7), "NULL"
       local changed, topic, mine, source = list "read-model.Changed", "'totals'", uuid(1), "'event-store'"
-      local after, upto, window = "20000", "40000", 21000 -- as topic/event_page.c looks through what is filtered
+      local after, upto, window = "20000", "40000", 21000 -- the window that topic/event_page.c scans with a filter
       local backlog = ROWS / WITH_BACKLOG
       return {
         { "event_page", { "30000", upto, "500", none, none, none }, 1500, END },
@@ -200,7 +198,7 @@ dialect.each(function(database)
       fill_consumers()
       fill_deadlines()
       set_counters()
-      app:ok("run", "--until-idle") -- has the server look at its tables, where that is needed
+      app:ok("run", "--until-idle") -- analyzes the tables where needed
       for _, when in ipairs { "as a host has left it", "analyzed" } do
         if when == "analyzed" then analyze() end
         for _, s in ipairs(statements()) do

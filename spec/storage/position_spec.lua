@@ -49,7 +49,7 @@ dialect.each(function(database)
   end)
 
   describe("events of types that nobody handles", function()
-    it("are passed in bulk, and the one behind them is applied", function()
+    it("are passed in bulk, and the event after them is applied", function()
       local lines = {}
       for i = 1, FOREIGN do
         lines[i] = ('{"aggregate_type":"o","aggregate_id":"K-%d","type":"other.Thing","payload":{}}'):format(i % 997)
@@ -95,7 +95,7 @@ dialect.each(function(database)
       assert.matches("high-water mark 5", err, 1, true)
     end)
 
-    it("above the end of its topic stops appends: no position below it is given", function()
+    it("above the end of its topic stops appends: no position below it is assigned", function()
       restore_older_copy()
       assert.matches("high-water mark 5", app:refuses({ {} }, 3), 1, true)
       assert.equal(2, app:count())
@@ -112,7 +112,7 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       local events = {}
       for i = 1, 3000 do events[i] = { aggregate_id = "K-" .. i % 50 } end
-      -- who stands for a while on a busy machine is not dead
+      -- a long lease, so that a pause on a busy machine is not taken for death
       app:configure [[partitions = 12, batch = 20,
         lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }]]
       app:append(events, "--batch", "500")

@@ -1,5 +1,5 @@
--- What an administrator presets for all sessions of a server, for other programs,
--- changes nothing about a host. The servers here are private to each spec.
+-- Server-wide defaults that an administrator sets for other programs must not affect a host. Each spec has its own
+-- servers.
 local application = require "spec.support.application"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
@@ -9,8 +9,7 @@ local process = require "spec.support.process"
 local LONG = 60 -- seconds: a start of a server may be slow
 local CONFIG = 'partitions = 12, limits = { time = "60s" }, grants = { "os" }, poll = { max_interval = "10ms" }'
 
--- Silent inside of the transaction, behind a write, for longer than the server
--- waits for other programs.
+-- Idles in the transaction after a write, for longer than the server's default timeout.
 local SLOW = [[
 local moontide = require "moontide"
 return moontide.sql_projection "slow" { tables = "slow.sql", on_error = "dead_letter", on = {
@@ -60,14 +59,15 @@ dialect.only("mysql", function(database)
     app:close()
   end)
 
-  it("a server that cuts and refuses what is large gets its way with others only", function()
+  it("a server's limits on large results and statements apply only to other clients", function()
     server:execute [[
       SET GLOBAL sql_select_limit = 2; SET GLOBAL sql_safe_updates = 1; SET GLOBAL group_concat_max_len = 4;
       SET GLOBAL max_join_size = 4; SET GLOBAL sql_big_selects = 0]]
     server:execute(("SET GLOBAL %s = 2"):format(database.oracle and "cte_max_recursion_depth"
       or "max_recursive_iterations"))
     work(app)
-    server:execute "SET GLOBAL max_join_size = DEFAULT; SET GLOBAL sql_select_limit = DEFAULT" -- for our own look
+    -- for the spec's own query
+    server:execute "SET GLOBAL max_join_size = DEFAULT; SET GLOBAL sql_select_limit = DEFAULT"
     assert.same({}, ledger.faults(app))
   end)
 
@@ -94,7 +94,7 @@ dialect.only("postgres", function()
     server:value(("ALTER ROLE moontide SET %s"):format(text))
   end
 
-  it("a role with settings for other programs gives the same, and lets a slow handler end", function()
+  it("a role with settings for other programs gives the same results, and lets a slow handler end", function()
     for _, text in ipairs { "array_nulls = off", "TimeZone = 'Asia/Kolkata'", "DateStyle = 'German'",
       "bytea_output = escape", "standard_conforming_strings = off", "transform_null_equals = on",
       "default_transaction_isolation = serializable", "statement_timeout = '1s'",
@@ -106,7 +106,7 @@ dialect.only("postgres", function()
     outlasts(app)
   end)
 
-  it("a role that may not sort much fails the message that does, and no other waits", function()
+  it("a role with a sort limit fails only the message that exceeds it", function()
     preset "temp_file_limit = '1MB'"
     preset "work_mem = '64kB'"
     app:append { { aggregate_id = "A", type = "thing.Large" }, { aggregate_id = "B" }, { aggregate_id = "C" } }

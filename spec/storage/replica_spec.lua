@@ -1,5 +1,5 @@
--- No replica is used for marks or checkpoints: what it shows is of another
--- moment, and in another order. The servers here are private to each spec.
+-- A replica is never used for marks or checkpoints, because its data is stale and may arrive in another order. Each
+-- spec has its own servers.
 local application = require "spec.support.application"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
@@ -33,8 +33,7 @@ local function applied(app, count, host)
   end)
 end
 
--- The worker and the supervisor have a connection each, and may meet the trouble
--- both, or one of them alone.
+-- The worker and the supervisor each have a connection, so one or both may hit the error.
 local function told_once(host)
   local log = host:err()
   local all = select(2, log:gsub("trying again", ""))
@@ -51,7 +50,7 @@ end
 local function use(app, name, url)
   app.db = dialect.at(name, app, url)
   app:configure(CONFIG)
-  ledger.add(app) -- its table in the words of the database
+  ledger.add(app) -- the table's name as the database spells it
 end
 
 dialect.only("postgres", function()
@@ -76,7 +75,7 @@ dialect.only("postgres", function()
     return ("postgresql://moontide@%s,%s/postgres%s"):format(standby.host, primary.host, settings or "")
   end
 
-  it("a standby is refused by every verb, and nothing is computed from it", function()
+  it("a standby is refused by every subcommand, and nothing is computed from it", function()
     all_refused(app, standby.url, "is a replica")
     all_refused(app, standby.url .. "?target_session_attrs=any", "is in recovery (a replica)")
     all_refused(app, both "?target_session_attrs=any", "is in recovery (a replica)")
@@ -84,13 +83,13 @@ dialect.only("postgres", function()
     assert.equal("0", primary:value "SELECT max(high_water_mark) FROM high_water_mark_store")
   end)
 
-  it("of several hosts the primary is found, wherever it stands", function()
+  it("the primary is found at any position in a list of hosts", function()
     app:ok("run", "--until-idle", "--database", both())
     assert.same({}, ledger.faults(app))
     assert.equal(3, app:json("--database", both(), "status").topics[1].mark)
   end)
 
-  it("a host follows from a primary that is gone to the standby that takes its place", function()
+  it("a host fails over from a lost primary to the promoted standby", function()
     local host = app:start("run", "--workers", "1", "--database", both())
     applied(app, 3, host)
     standby:await(primary)
@@ -123,7 +122,7 @@ dialect.only("mysql", function()
     app:close()
   end)
 
-  it("a read-only server is refused by every verb, also to an administrator, who could write there", function()
+  it("a read-only server is refused by every subcommand, even for an administrator who could write", function()
     server:execute "SET GLOBAL read_only = 1"
     all_refused(app, server.url, "is read-only")
     all_refused(app, server.admin_url, "is read-only")
@@ -133,11 +132,11 @@ dialect.only("mysql", function()
     assert.same({}, ledger.faults(app))
   end)
 
-  it("a host waits while its server takes no writes, says so once, and goes on", function()
+  it("a host waits while its server accepts no writes, logs it once, and continues", function()
     local host = app:start("run", "--workers", "1")
     applied(app, 3, host)
     server:execute "SET GLOBAL read_only = 1"
-    -- as replication writes there
+    -- write as replication would
     server:execute [[
       USE moontide;
       BEGIN;

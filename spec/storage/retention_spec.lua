@@ -1,5 +1,4 @@
--- How long captured events are kept: by age, by number, and never past a
--- consumer that is subscribed, unless that is forced.
+-- Retention of captured events: by age and by number, and never past a subscribed consumer unless forced.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -47,7 +46,7 @@ dialect.each(function(database)
     return tonumber(app.db:value "SELECT topic_start FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-capture'")
   end
 
-  -- A consumer of the capture topic as its rows say it: one checkpoint each.
+  -- Inserts the rows of a consumer of the capture topic, with one checkpoint each.
   local function subscribe(id, positions)
     local since = database.name == "sqlite" and "2024-02-29T00:00:00.000000Z" or "2024-02-29 00:00:00"
     app.db:execute(([[INSERT INTO CONSUMERS (id, consumer_type, consumer_name, state_since)
@@ -61,7 +60,7 @@ dialect.each(function(database)
   local FIRST, SECOND = "0190f3a2-0000-7000-8000-000000000001", "0190f3a2-0000-7000-8000-000000000002"
 
   describe("captured events", function()
-    it("are kept for good unless something else is said", function()
+    it("are kept forever by default", function()
       start ""
       emit(5, days_ago(1000))
       run()
@@ -79,7 +78,7 @@ dialect.each(function(database)
       assert.equal(3356, topic_start())
     end)
 
-    it("are numbered on when all of them are deleted", function()
+    it("continue their numbering when all of them are deleted", function()
       start 'capture = { max_age = "1s" }'
       emit(20, days_ago(1))
       run()
@@ -134,7 +133,7 @@ dialect.each(function(database)
       assert.equal(90, topic_start())
     end)
 
-    it("are deleted by force past a consumer that has passed over them without a word, for it saves that", function()
+    it("are deleted by force past a consumer with unsaved progress, which saves it and is not halted", function()
       start [[capture = { max_rows = 10, force = true }, poll = { max_interval = "20ms" }]]
       app:write("handlers/others.lua", [[return require("moontide").projection "others" { source = "event-capture",
         on = { ["thing.Other"] = function(state) state.n = 1 end } }]])
@@ -145,7 +144,7 @@ dialect.each(function(database)
       local function wait(what, fn)
         process.wait_until(fn, 60, function() return what .. "\n" .. host:err() end)
       end
-      -- the next look is seconds away: the consumer has read by then what comes now
+      -- the next poll is seconds away, so the consumer reads these events first
       wait("the first look", function() return kept()[2] == 9 end)
       emit(100)
       wait("they are deleted", function() return kept()[2] == 109 end)
@@ -186,7 +185,7 @@ dialect.each(function(database)
         assert.same({ 10, 21 }, kept())
       end)
 
-      it("which is halted, and is told what ends that, not that a start does", function()
+      it("which is halted, and the advice names the remedy rather than a restart", function()
         consumer "late"
         for _ = 1, 2 do
           local err = app:fails(1, "run", "--until-idle")
@@ -206,7 +205,7 @@ dialect.each(function(database)
         assert.matches("incomplete up to position 20", now[4], 1, true)
       end)
 
-      it("which goes on where it says so, and stays marked", function()
+      it("which continues if its declaration allows it, and stays marked", function()
         consumer("late", 'on_missing_history = "continue",')
         run()
         assert.equal(10, count "late")
@@ -224,9 +223,9 @@ dialect.each(function(database)
           :format(start_at))
       end
       emit(30)
-      run() -- nobody reads them yet
+      run() -- no consumer reads them yet
       assert.same({ 10, 21 }, kept())
-      declare "now" -- what is gone was not for it
+      declare "now" -- it did not need the deleted events
       run()
       assert.equal("RUNNING", app:json("status", "seen").consumers[1].state)
       app:ok("pause", "seen")

@@ -1,5 +1,5 @@
--- The rights of a host's user: those that the manual lists are enough, and one
--- that is lacking is told at the start, before the host is anything to others.
+-- The privileges of a host's user: those in the manual are enough, and a missing one is reported at startup, before
+-- the host joins others.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -29,7 +29,7 @@ return {
     deadlines = { later = function() end } },
 }]]
 
--- The table of the manual: { table, right } each, beside SELECT on all.
+-- The manual's table as { table, right } pairs, apart from SELECT on all tables.
 local function documented()
   local text = assert(process.read_file(folder.source "docs/schema.md"))
   local list, seen = {}, {}
@@ -91,7 +91,7 @@ dialect.servers(function(database)
 
     after_each(function() app:close() end)
 
-    it("can do all with the rights that the manual lists", function()
+    it("can do everything with the rights that the manual lists", function()
       app:append { {}, {}, { aggregate_id = "A-2" }, { aggregate_id = "A-2", payload = '{"last":true}' } }
       app:ok("run", "--until-idle", "--database", url)
       assert.equal(2, app:json("read", "sums", "A-1")[1].state.n)
@@ -106,7 +106,7 @@ dialect.servers(function(database)
       assert.equal(0, host:wait(30).code, host:err())
     end)
 
-    it("can read with the rights of a reader that the manual lists, and is told the GRANT of a lacking one", function()
+    it("can read with the manual's reader rights, and is shown the GRANT for a missing one", function()
       app:append { {} }
       app:ok("run", "--until-idle")
       local who = postgres and role or ("%s@'%%'"):format(role)
@@ -129,7 +129,7 @@ dialect.servers(function(database)
       end
     end)
 
-    it("is refused without any one of them, told the right and the table, and has begun nothing", function()
+    it("is refused before any work if one is missing, with the right and the table named", function()
       app:append { {} }
       local versions = app:count "SCRIPT_VERSIONS"
       for _, wanted in ipairs {

@@ -8,7 +8,7 @@ return moontide.projection "things" {
   on = { ["thing.Happened"] = function(state) state.n = (state.n or 0) + 1 end },
 }]]
 
--- Every verb that opens the database.
+-- Every subcommand that opens the database.
 local VERBS = {
   { "append", "events.ndjson" },
   { "events" },
@@ -47,7 +47,7 @@ dialect.each(function(database)
       assert.matches("nothing to do", app:json("schema", "upgrade").changes[1], 1, true)
     end)
 
-    it("creates again the one table that is missing and keeps all rows", function()
+    it("recreates the one missing table and keeps all rows", function()
       app:append { {}, {} }
       app.db:execute "DROP TABLE SAGA_STEPS"
       local changes = table.concat(app:json("schema", "upgrade").changes, "\n")
@@ -66,7 +66,7 @@ dialect.each(function(database)
       assert.same(app.db:shape(), other:shape())
     end)
 
-    it("runs with schema.create = false, too: it was asked for", function()
+    it("runs even with schema.create = false, because it is explicit", function()
       app:configure "partitions = 12, schema = { create = false }"
       app:ok("schema", "upgrade")
       app:append { {} }
@@ -85,7 +85,7 @@ dialect.each(function(database)
       assert.is_nil(raw:find("CREATE TABLE IF NOT EXISTS %u"))
     end)
 
-    it("is what schema does without a word", function()
+    it("is the default action of schema", function()
       assert.equal(app:ok("schema", "print"), app:ok "schema")
     end)
 
@@ -165,7 +165,7 @@ dialect.each(function(database)
   end)
 
   describe("the number of partitions", function()
-    it("is fixed when the schema is created; another one stops every verb", function()
+    it("is fixed when the schema is created; another one stops every subcommand", function()
       app:append { {} }
       app:configure "partitions = 16"
       every_verb_fails(3, "created with 12 partitions", "the configuration says 16", "set partitions = 12")
@@ -177,7 +177,7 @@ dialect.each(function(database)
   end)
 
   describe("a schema", function()
-    it("newer than the program stops every verb and is not touched", function()
+    it("newer than the program stops every subcommand and is not touched", function()
       app:append { {} }
       app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 99"
       every_verb_fails(3, "version 99", "newer moontide")
@@ -198,7 +198,7 @@ dialect.each(function(database)
       assert.equal(2, app:count())
     end)
 
-    it("older than the program is refused by verbs that only read", function()
+    it("older than the program is refused by read-only subcommands", function()
       app:append { {} }
       app.db:execute "UPDATE MOONTIDE_SCHEMA SET version = 0"
       assert.matches("moontide schema upgrade", app:fails(3, "events"), 1, true)
@@ -206,7 +206,7 @@ dialect.each(function(database)
       assert.equal("0", app.db:value "SELECT version FROM MOONTIDE_SCHEMA")
     end)
 
-    it("that is not there is made by append and run, and only by them", function()
+    it("that is missing is created by append and run, and only by them", function()
       for _, words in ipairs { { "events" }, { "status" }, { "read", "things" } } do
         local result = app:moontide(unpack(words))
         assert.equal(database.name == "sqlite" and 69 or 3, result.code, result.err)
@@ -216,14 +216,14 @@ dialect.each(function(database)
       assert.same({}, app:events())
     end)
 
-    it("that is not there in a database of others is refused by verbs that only read", function()
+    it("that is missing from a shared database is refused by read-only subcommands", function()
       app.db:execute(app.db:ddl "CREATE TABLE mine (x INTEGER)")
       assert.matches("has no Moontide tables", app:fails(3, "events"), 1, true)
       assert.matches("has no Moontide tables", app:fails(3, "status"), 1, true)
       assert.same({ "mine" }, { app.db:tables()[1]:lower(), app.db:tables()[2] })
     end)
 
-    it("is made once when several programs start at once", function()
+    it("is created once when several programs start at once", function()
       local started = {}
       for i = 1, 6 do started[i] = app:start("append", "events.ndjson") end
       for i = 1, 6 do
@@ -256,7 +256,7 @@ dialect.each(function(database)
       assert.same({}, app.db:tables())
     end)
 
-    it("the printed scripts are enough, and the seed rows come by themselves", function()
+    it("the printed scripts are enough, and the seed rows are added automatically", function()
       app.db:execute(app:ok("schema", "print"))
       app:configure(CONFIG)
       app:append { {} }
@@ -279,7 +279,7 @@ dialect.each(function(database)
   end)
 
   describe("a table of another shape", function()
-    it("stops every verb, with table and column", function()
+    it("stops every subcommand, naming table and column", function()
       app:append { {} }
       app.db:execute "ALTER TABLE CONSUMERS RENAME COLUMN state TO phase"
       every_verb_fails(3, "table CONSUMERS has no column state")
@@ -313,7 +313,7 @@ dialect.each(function(database)
       assert.equal(3, app:count())
     end)
 
-    it("a counter that is gone is not begun anew below stored positions", function()
+    it("a missing counter is not recreated below stored positions", function()
       app:append { {}, {}, {} }
       app.db:drop_counter()
       app:refuses({ {} }, 3)

@@ -1,4 +1,4 @@
--- Where tables lie on PostgreSQL: the current schema, which has to be there.
+-- On PostgreSQL, the tables are in the current schema, which must exist.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -27,12 +27,12 @@ dialect.only("postgres", function(database)
       return said
     end
 
-    it("of schemas that are not there says so, and what to do", function()
+    it("of missing schemas is reported with advice", function()
       local said = refused((app.db.url:gsub("search_path%%3D[%w_]+", "search_path%%3Dnowhere%%2Cneither")))
       assert.matches("is nowhere,neither, and none of these schemas is available to", said, 1, true)
     end)
 
-    it("takes the first schema that is there", function()
+    it("uses the first schema that exists", function()
       app:ok("append", { stdin = application.event() })
       local url = app.db.url:gsub("search_path%%3D", "search_path%%3Dnowhere%%2C")
       assert.equal(1, #app:events("--database", url))

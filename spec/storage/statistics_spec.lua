@@ -1,5 +1,4 @@
--- A start on tables that the server has not looked at yet, as after a large
--- import: the pages are read in the order of the index all the same.
+-- A start on tables that were never analyzed, as after a large import: pages must still be read in index order.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 
@@ -28,7 +27,7 @@ dialect.only("postgres", function(database)
       return tonumber(app.db:value "SELECT reltuples FROM pg_class WHERE oid = 'event_store'::regclass")
     end
 
-    it("has the server look at it once, and again when it has grown much", function()
+    it("analyzes it once, and again when it has grown a lot", function()
       append(20)
       app:ok("run", "--until-idle")
       assert.equal(-1, known())
