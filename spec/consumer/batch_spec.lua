@@ -1,4 +1,4 @@
--- Batches: as many messages as asked for at most, fewer when they are slow.
+-- Batches: at most the configured size, and smaller when messages are slow.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -48,7 +48,7 @@ dialect.each(function(database)
       assert.same({ 7, 20 }, { list[1], sum })
     end)
 
-    it("reaches over messages that nobody wants", function()
+    it("extends over messages without a handler", function()
       start({ batch = 3 }, FAST)
       for _ = 1, 3 do
         append(1, "spec.Fast")
@@ -81,7 +81,7 @@ dialect.each(function(database)
       assert.is_true(largest <= 400)
     end)
 
-    it("ends within a second when its handlers run into their limit, at its first attempt and at a retry", function()
+    it("ends within a second when handlers hit their time limit, on the first attempt and on a retry", function()
       start({ limits = { time = "300ms" } }, [[
         return moontide.projection "notes" {
           retry = { attempts = 3, delay = "1m", jitter = 0 },
@@ -110,7 +110,7 @@ dialect.each(function(database)
       assert.same({ 2, 2, 2, 2, 2, 2, 2 }, attempts())
     end)
 
-    it("ends behind a message that took long, and what could not be told behind it is met again", function()
+    it("ends after a slow message, and later messages with unknown keys are read again", function()
       start({ limits = { time = "2s" } }, [[
         return moontide.projection "notes" {
           retry = { attempts = 1 }, on_error = "dead_letter",
@@ -137,7 +137,7 @@ dialect.each(function(database)
       assert.equal("b d", models[1].id .. " " .. models[2].id)
     end)
 
-    it("ends where its payloads are large, whatever `batch` says", function()
+    it("ends early when its payloads are large, regardless of `batch`", function()
       start({ batch = 1000, limits = { payload = "4MiB" } }, FAST)
       append(30, "spec.Fast", { text = ("x"):rep(2 * 1024 * 1024) })
       rig:run()
@@ -145,7 +145,7 @@ dialect.each(function(database)
       for _, size in ipairs(sizes()) do assert.is_true(size <= 6, size .. " messages of 2 MiB in one batch") end
     end)
 
-    it("lets a message through that is larger than a batch should be", function()
+    it("accepts one message that exceeds the byte limit", function()
       start({ batch = 10, limits = { payload = "16MiB" } }, FAST)
       append(2, "spec.Fast", { text = ("x"):rep(12 * 1024 * 1024) })
       rig:run()

@@ -42,7 +42,7 @@ dialect.each(function(database)
       assert.equal("2 4", at "B")
     end)
 
-    it("passes over events without a key", function()
+    it("skips events without a key", function()
       start()
       emit { "", "A", "" }
       rig:run()
@@ -53,7 +53,7 @@ dialect.each(function(database)
       assert.same({}, rig.host:undelivered())
     end)
 
-    it("may give them a key of its own", function()
+    it("can assign a key to such events", function()
       start "key = function(event) return event.key or 'none' end,"
       emit { "", "A", "" }
       rig:run()
@@ -61,7 +61,7 @@ dialect.each(function(database)
       assert.equal("2", at "A")
     end)
 
-    it("keeps a failing one with its copy, and the key's later ones behind it", function()
+    it("keeps a copy of a failing event, and makes its key's later events wait", function()
       start("retry = { attempts = 1 }, on_error = 'dead_letter_key',")
       rig.host:emit("spec.Put", { fails = true }, { key = "A", metadata = { correlation_id = "C" } })
       emit { "A", "B" }

@@ -1,5 +1,5 @@
--- Pages that are counted as a whole after a host has died: the message that
--- ended it is found among many, and no other one is charged for it.
+-- Recovery by whole pages after a host has died: the message that killed it is found among many, and no other message
+-- loses an attempt.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -15,11 +15,10 @@ local CONFIG = [[partitions = 12, workers = %d, grants = { "os" }, on_error = "d
 local KEY_FUNCTION = "key = function(event) return event.key end,"
 
 dialect.each(function(database)
-  describe("a page that is counted as a whole", function()
+  describe("a page whose attempt is recorded as a whole", function()
     local app
 
-    -- `count` messages of `keys` keys; whatever handles them dies with
-    -- SPEC_DIES, and in `handler`.
+    -- `count` messages over `keys` keys. Their handler dies if SPEC_DIES is set, and as `handler` says.
     local function start(options)
       app = application.new { database = database, config = CONFIG:format(0, options.attempts), handlers = {
         ["notes.lua"] = HEAD .. kit.LEDGER .. ([[
@@ -40,15 +39,14 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- A host that dies of whatever it meets first.
+    -- A host that dies on its first message.
     local function die()
       process.wait_until(function()
         return app:moontide("run", "--until-idle", { env = { SPEC_DIES = "1" } }).code == 9
       end, 30, "a death")
     end
 
-    -- Starts the host until one comes to its end; gives how many did not, and
-    -- what the last one has said.
+    -- Restarts the host until a run completes. Returns the number of deaths and the last run's output.
     local function run()
       local died, last = 0, os.time() + 120
       while os.time() < last do
@@ -56,15 +54,14 @@ dialect.each(function(database)
         if result.code == 0 then return died, result.err end
         if result.code == 9 then
           died = died + 1
-        else -- the next attempt is not due, or is one that still holds a lease
+        else -- the next attempt is not due, or a dead host still holds a lease
           assert.equal(75, result.code, result.err)
         end
       end
       error "no host came to its end"
     end
 
-    -- Every message but so many exactly once, by its first attempt, and per key
-    -- in order.
+    -- Checks that all messages but the given number were applied once, on the first attempt and in key order.
     local function applied(count)
       assert.equal(("%d|%d|1"):format(count, count), app.db:value
         "SELECT count(*), count(DISTINCT position), max(attempt) FROM ledger")
@@ -77,16 +74,16 @@ dialect.each(function(database)
         FROM CONSUMER_UNDELIVERED_MESSAGES]]
     end
 
-    it("gives away the one of its 500 that ends every host, which costs the others nothing", function()
+    it("isolates the one message of 500 that kills every host, at no cost to the others", function()
       start { count = 500, keys = 50, attempts = 2, handler = "if event.payload.i == 300 then os.exit(9) end" }
-      -- of none, of the page, and of the two attempts
+      -- one unrecorded death, one for the page, and two attempts
       assert.equal(4, run())
       assert.equal("300|2|DEAD_LETTER", app.db:value
         "SELECT message_position, failure_count, status FROM CONSUMER_UNDELIVERED_MESSAGES")
       applied(499)
     end)
 
-    it("gives away its first message as well, and one that a key function dies of", function()
+    it("also isolates its first message, and one that kills the key function", function()
       start { count = 20, keys = 4, attempts = 1, key = [[key = function(event)
         if event.payload.i == 1 then os.exit(9) end
         return event.key
@@ -97,8 +94,8 @@ dialect.each(function(database)
       applied(19)
     end)
 
-    -- Such a message stands by itself, under its id.
-    it("gives away one without a key that ends every host", function()
+    -- Such a message is its own key, identified by its id.
+    it("isolates a message without a key that kills every host", function()
       app = application.new { database = database, config = CONFIG:format(0, 2), handlers = {
         ["relay.lua"] = HEAD .. [[
           return moontide.listener "relay" { start = "beginning", source = "event-capture", on = {
@@ -123,13 +120,13 @@ dialect.each(function(database)
     end)
 
     for name, key in pairs { ["the message's own key"] = "", ["a key function"] = KEY_FUNCTION } do
-      it("charges nobody for two deaths of other causes, with " .. name, function()
+      it("blames no message for two unrelated deaths, with " .. name, function()
         start { count = 20, keys = 4, attempts = 1, key = key }
         die()
         assert.equal("0|0|0", undelivered())
         die()
-        -- a row in each partition, so that all who share them know of it: the
-        -- keys lie in four, and a key function may lead to any
+        -- One row per partition, so that every owner sees it. The keys are in four partitions, but a key function may
+        -- map to any.
         local number = key == "" and 4 or 12
         assert.equal(("%d|%d|0"):format(number, number), undelivered())
         local died, said = run()
@@ -139,11 +136,11 @@ dialect.each(function(database)
         applied(20)
       end)
 
-      it("is nothing to one that need not be careful, with " .. name, function()
+      it("is ignored by a host that is not recovering, with " .. name, function()
         start { count = 20, keys = 4, attempts = 1, key = key }
         die()
         die()
-        -- as the supervisor of a worker that has died lets go of its leases
+        -- release the leases, as a dead worker's supervisor does
         app.db:execute "UPDATE PARTITION_OWNERSHIP SET instance_id = NULL"
         local died, said = run()
         assert.equal(0, died)
@@ -153,9 +150,9 @@ dialect.each(function(database)
       end)
     end
 
-    -- An older program takes the count for a message that failed: it passes it,
-    -- and the row is what is left of the message.
-    it("is a message like any other that failed where its partition has gone on", function()
+    -- An older version treats the record as a failed message. It moves past it, and only the row remains of the
+    -- message.
+    it("is an ordinary failed message once its checkpoint has passed it", function()
       start { count = 20, keys = 1, attempts = 1 }
       die()
       die()
@@ -166,11 +163,11 @@ dialect.each(function(database)
       applied(20)
     end)
 
-    -- Of the first message whose keys are told by a function there is a row in
-    -- each partition, as the page was counted in all of them.
+    -- With a key function, the page's first message has a row in every partition, because the attempt was recorded in
+    -- all of them.
     for _, case in ipairs { { 1, "", 1 }, { 7, "", 1 }, { 1, KEY_FUNCTION, 12 }, { 7, KEY_FUNCTION, 1 } } do
       local number, key, rows = unpack(case)
-      it(("leaves message %d to the supervisor whose worker has died of it, with %s"):format(number,
+      it(("leaves message %d to the supervisor whose worker it killed, with %s"):format(number,
         key == "" and "the message's own key" or "a key function"), function()
         start { count = 20, keys = 4, attempts = 1, key = key,
           handler = ("if event.payload.i == %d then os.exit(9) end"):format(number) }

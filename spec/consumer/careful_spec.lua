@@ -1,5 +1,5 @@
--- A message that takes whole hosts down: nobody is left to count the attempt,
--- so whoever takes over counts it before making it.
+-- A message that kills whole hosts: no process is left to record the attempt, so the next owner records it in
+-- advance.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -9,7 +9,7 @@ local proxy = require "spec.support.proxy"
 local HEAD = [[local moontide = require "moontide"
 ]]
 
--- Whatever runs a handler of these is the host itself.
+-- These handlers run in the host process itself.
 local CONFIG = [[partitions = 12, workers = 0, grants = { "os" }, on_error = "dead_letter",
   retry = { attempts = %d, delay = "1ms", jitter = 0 },
   lease = { duration = "500ms", heartbeat = "100ms", rebalance = "100ms" }]]
@@ -37,7 +37,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- Starts the host until one comes to its end; gives how many did not.
+    -- Restarts the host until a run completes. Returns the number of deaths.
     local function run()
       local died = 0
       process.wait_until(function()
@@ -45,7 +45,7 @@ dialect.each(function(database)
         if result.code == 0 then return true end
         if result.code == 9 then
           died = died + 1
-        else -- the next attempt is not due, or is one that still holds a lease
+        else -- the next attempt is not due, or a dead host still holds a lease
           assert.equal(75, result.code, result.err)
         end
       end, 120, "a host that comes to its end")
@@ -56,7 +56,7 @@ dialect.each(function(database)
       return app.db:value [[SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'DEAD_LETTER']]
     end
 
-    -- Every position but these exactly once, and per key in order.
+    -- Checks that all other positions were applied once, in key order.
     local function applied_all_but(left_out)
       assert.equal(tostring(20 - left_out), app.db:value "SELECT count(DISTINCT position) FROM ledger")
       assert.equal(tostring(20 - left_out), app.db:value "SELECT count(*) FROM ledger")
@@ -64,10 +64,9 @@ dialect.each(function(database)
         ON a.key = b.key AND a.n < b.n AND a.position > b.position]])
     end
 
-    it("is a dead letter after its budget, and no other message is", function()
+    it("becomes a dead letter after its last attempt, and no other message does", function()
       start(3, "if event.payload.i == 7 then os.exit(9) end")
-      -- the first death is of a host that had nothing to be careful of, the
-      -- second tells that it was the messages, and no more
+      -- The first host was not recovering, and the second death only shows that some message is the cause.
       assert.equal(5, run())
       assert.equal("1", letters())
       assert.equal("7|3|crash: the host that made this attempt ended without a word", app.db:value
@@ -75,7 +74,7 @@ dialect.each(function(database)
       applied_all_but(1)
     end)
 
-    it("costs its neighbours and itself nothing once the host stands it", function()
+    it("costs no attempts, for itself or its neighbours, once the host survives it", function()
       start(3, [[if event.payload.i == 7 and ctx.attempt == 1 and not os.getenv "SPEC_STANDS" then os.exit(9) end]])
       assert.equal(9, app:moontide("run", "--until-idle").code)
       app:ok("run", "--until-idle", { env = { SPEC_STANDS = "1" } })
@@ -84,7 +83,7 @@ dialect.each(function(database)
       assert.equal("1", app.db:value "SELECT max(attempt) FROM ledger")
     end)
 
-    it("is tried again with the number of its attempt once it is known", function()
+    it("is retried with its attempt number once it is identified", function()
       start(5, "if event.payload.i == 7 and ctx.attempt < 3 then os.exit(9) end")
       assert.equal(4, run())
       assert.equal("0", app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
@@ -92,7 +91,7 @@ dialect.each(function(database)
       applied_all_but(0)
     end)
 
-    it("counts as well when its key function does it", function()
+    it("is also counted when its key function kills the host", function()
       start(2, "", [[key = function(event)
         if event.payload.i == 7 then os.exit(9) end
         return event.key
@@ -103,7 +102,7 @@ dialect.each(function(database)
       applied_all_but(1)
     end)
 
-    it("is one message in all partitions when its key is not known, and none of them counts for itself", function()
+    it("counts as one message in all partitions when its key is unknown", function()
       start(6, "", [[key = function(event)
         if event.payload.i == 7 then error "nobody knows" end
         return event.key
@@ -133,13 +132,13 @@ dialect.each(function(database)
       applied_all_but(1)
     end)
 
-    it("is one message again when two hosts have counted it apart", function()
+    it("is merged into one message after two hosts counted it separately", function()
       start(6, "", [[key = function(event)
         if event.payload.i == 7 then error "nobody knows" end
         return event.key
       end,]])
       app:expect(75, "run", "--until-idle", { env = { MOONTIDE_RETRY_DELAY = "1h" } })
-      -- what another host held has failed more often, and is due
+      -- the other host's rows have more failures, and are due
       app.db:execute [[UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 3, next_retry_at = recorded_at
         WHERE partition_no >= 6]]
       app:expect(75, "run", "--until-idle", { env = { MOONTIDE_RETRY_DELAY = "1h" } })
@@ -160,7 +159,7 @@ dialect.each(function(database)
       process.wait_until(function()
         return app:moontide("run", "--until-idle", { env = { SPEC_DIES = "1" } }).code == 9
       end, 30, "the death in the second attempt")
-      -- whoever takes over makes it again, and is stopped then
+      -- the next owner repeats the attempt and is then stopped
       local row
       process.wait_until(function()
         app:expect(75, "run", "--until-idle")
@@ -175,7 +174,7 @@ dialect.each(function(database)
       applied_all_but(0)
     end)
 
-    it("counts as well when only its retry does it", function()
+    it("is also counted when only its retry kills the host", function()
       start(3, [[if event.payload.i == 7 then
         if ctx.attempt == 1 then error "not now" end
         os.exit(9)
@@ -188,7 +187,7 @@ dialect.each(function(database)
 end)
 
 dialect.servers(function(database)
-  describe("partitions that were taken over from the dead", function()
+  describe("partitions taken over from dead hosts", function()
     local app, host, proxied
 
     after_each(function() app:close() end)
@@ -204,10 +203,9 @@ dialect.servers(function(database)
         function() return host:err() end)
     end
 
-    -- A host that has taken over what dead ones held, 20 messages behind, and
-    -- has applied these.
+    -- A host that has taken over dead hosts' partitions and applied their backlog of 20 messages.
     local function take_over(deaths)
-      -- a lease that is not lost to a busy machine
+      -- a lease long enough for a busy machine
       app = application.new { database = database, config = CONFIG:format(3):gsub("500ms", "4s"), handlers = {
         ["notes.lua"] = HEAD .. kit.LEDGER .. [[
           return moontide.sql_projection "notes" { tables = "sql/ledger.sql", on = {
@@ -228,8 +226,7 @@ dialect.servers(function(database)
       applied(20)
     end
 
-    -- How many transactions have written into the ledger, and how many commits
-    -- there were for undelivered messages alone.
+    -- The number of transactions that wrote the ledger, and of commits that wrote only undelivered messages.
     local function transactions()
       local applying, counting = 0, 0
       for _, one in ipairs(proxied:transactions()) do
@@ -252,14 +249,14 @@ dialect.servers(function(database)
       assert.equal("0", app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
     end
 
-    it("are read in pages, each with one commit more, and it says so once", function()
+    it("are read in pages with one extra commit each, which is logged once", function()
       take_over(1)
       local applying, counting = transactions()
       assert.equal(1, applying)
       assert.equal(1, counting)
       assert.matches("took 12 partitions from a crashed instance: each batch up to position 20 is "
         .. "recorded", host:err(), 1, true)
-      -- until the dead one's page is passed
+      -- until the dead host's page is passed
       app:append(events(40), "--batch", "100")
       applied(60)
       assert.equal(counting, select(2, transactions()))
@@ -267,15 +264,15 @@ dialect.servers(function(database)
       stop()
     end)
 
-    it("are read one message at a time where two have died, which costs one commit each, and says so once", function()
+    it("are read one message per commit after two deaths, which is logged once", function()
       take_over(2)
       local applying, counting = transactions()
       assert.equal(20, applying)
-      -- the count of a step's first message needs a commit of its own
+      -- recording a step's first attempt needs its own commit
       assert.is_true(counting <= 5, counting .. " transactions that only count")
       assert.matches("took 12 partitions from a crashed instance after two consecutive crashes: applying one message "
         .. "at a time up to position 20,", host:err(), 1, true)
-      -- until the dead one's page is passed
+      -- until the dead host's page is passed
       app:append(events(40), "--batch", "100")
       applied(60)
       local after, counts = transactions()

@@ -1,4 +1,4 @@
--- Checkpoints: what is done stays done, and nothing is passed over.
+-- Checkpoints: applied messages stay applied, and none is skipped.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -78,7 +78,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("starts at the first event also when the topic is full already", function()
+    it("starts at the first event even if the topic already has events", function()
       start()
       rig:append_all(events(30))
       rig:query "DELETE FROM CONSUMER_CHECKPOINTS"
@@ -103,11 +103,11 @@ dialect.each(function(database)
       assert.is_true(rig:value "SELECT count(*) AS value FROM moves" > 0)
     end)
 
-    it("is fenced when it was moved by somebody else, and nothing is applied twice or passed over", function()
+    it("is fenced when another process moves it, and nothing is applied twice or skipped", function()
       start()
       rig:append_all(events(5))
       rig:run()
-      -- another process has applied 6 to 8, as far as anyone can tell
+      -- pretend that another process has applied 6 to 8
       rig:append_all(events(6))
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = 8"
       rig:run()
@@ -116,7 +116,7 @@ dialect.each(function(database)
       assert.same("1 2 3 4 5 9 10 11", table.concat(positions, " "))
     end)
 
-    it("goes on where each partition stands when they stand apart", function()
+    it("continues from each partition's own position when they differ", function()
       start()
       rig:append_all(events(21))
       rig:run()
@@ -138,7 +138,7 @@ dialect.each(function(database)
       assert.same({ 21, 21 }, { rig:checkpoints "notes" })
     end)
 
-    it("passes over what nobody handles without a transaction of its own, and is saved at the end", function()
+    it("passes unhandled events without a transaction, and is saved at the end", function()
       start { batch = 10 }
       rig:append_all(events(200, "spec.Ignored"))
       rig:run()
@@ -149,7 +149,7 @@ dialect.each(function(database)
         SELECT count(position), min(position), max(position) FROM CONSUMER_CHECKPOINTS]])
     end)
 
-    it("is saved at most once a minute over empty stretches", function()
+    it("is saved at most once a minute while no events match", function()
       start()
       rig:append_all(events(3, "spec.Ignored"))
       rig:run()
@@ -166,7 +166,7 @@ dialect.each(function(database)
       assert.same({ 9, 9 }, { rig:checkpoints "notes" })
     end)
 
-    it("is saved within that minute although nothing follows the empty stretch", function()
+    it("is saved within that minute even if no matching event follows", function()
       start()
       rig:append_all(events(3, "spec.Ignored"))
       rig:run()
@@ -176,7 +176,7 @@ dialect.each(function(database)
       assert.same({ 3, 3 }, { rig:checkpoints "notes" })
     end)
 
-    it("takes the empty stretch before a message along", function()
+    it("advances over unhandled events together with the next message", function()
       start()
       rig:append_all(events(50, "spec.Ignored"))
       rig:run()
@@ -186,7 +186,7 @@ dialect.each(function(database)
       assert.same({ "A:51" }, rig:ledger())
     end)
 
-    it("takes nothing along that another aggregate type's events are", function()
+    it("passes the events of other aggregate types without applying them", function()
       start()
       rig:script(HANDLERS:gsub("on = {", 'aggregates = { "spec.other" }, on = {', 1))
       rig:accept()
@@ -258,7 +258,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("stops at the next batch, alone, and goes on from there", function()
+    it("stops at the next batch without affecting others, and resumes from there", function()
       rig = kit.new { database = database, files = FILES, batch = 5, handlers = kit.LEDGER .. [[
         local list = {}
         for _, name in ipairs { "one", "two" } do
@@ -266,7 +266,7 @@ dialect.each(function(database)
             ["spec.Put"] = function(event, ctx) ledger(name, event, ctx) end } }
         end
         return list]] }
-      -- the row changes while the consumer is at work: with the batch that has message 12
+      -- the row changes during the batch that has message 12
       rig:trigger { name = "pause", at = "AFTER INSERT", on = "ledger",
         only = "NEW.position = 12 AND NEW.consumer = 'one'",
         body = "UPDATE CONSUMERS SET state = 'PAUSED' WHERE consumer_name = 'one'" }

@@ -1,5 +1,4 @@
--- Consumers of a topic that is compacted while they are behind: they come to
--- the latest of each key, and have missed nothing.
+-- Consumers of a topic that is compacted while they lag: they still receive each key's latest message.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -34,7 +33,7 @@ dialect.each(function(database)
       app:close()
     end)
 
-    -- Each in a batch of its own, so that each is a message.
+    -- One batch each, so that each becomes a message.
     local function add(list)
       for _, item in ipairs(list) do
         app:append { { aggregate_id = item[1], type = item[2] and "spec.Add" or "spec.Drop",
@@ -56,7 +55,7 @@ dialect.each(function(database)
       return found
     end
 
-    it("that was paused goes on with the latest of each key, and is not halted", function()
+    it("that was paused continues with the latest of each key, and is not halted", function()
       start(true)
       add { { "a", 1 }, { "b", 1 } }
       app:ok("pause", "seen")
@@ -93,7 +92,7 @@ dialect.each(function(database)
       assert.same({ a = "=1x1", b = "=2" }, logs())
     end)
 
-    it("can be computed from what is there, and that says nothing against it", function()
+    it("can be materialized from the remaining messages, and is then not compared", function()
       start(true, "partitions = 12")
       add { { "a", 1 }, { "a", 1 } }
       local function materialize()

@@ -1,5 +1,5 @@
--- Messages of which an attempt was counted before their partition had come to
--- them: that of a worker that died. Their rows lie beyond the checkpoint.
+-- Messages whose attempt was recorded before the checkpoint reached them, because a worker died. Their rows are
+-- beyond the checkpoint.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -25,11 +25,10 @@ local STREAM = {
 }
 
 dialect.each(function(database)
-  describe("a message whose attempt was counted before its page came to it", function()
+  describe("a message whose attempt was recorded before its page was read", function()
     local rig
 
-    -- Everything is as if a worker had died in the first page: what it did is
-    -- gone, and only the row of the message that it died of is there.
+    -- Simulates a worker that died in the first page: its work is gone, and only the fatal message's row exists.
     local function counted(policy, settings)
       local options = { database = database, files = FILES, handlers = handlers(POISON, policy) }
       for key, value in pairs(settings or {}) do options[key] = value end
@@ -49,7 +48,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("is neither applied nor recorded again by the page, and holds its key from there on", function()
+    it("is neither applied nor recorded again by the page, and blocks its key from then on", function()
       counted()
       mend()
       rig:run()
@@ -59,7 +58,7 @@ dialect.each(function(database)
       assert.equal(6, (rig:checkpoints "notes"))
     end)
 
-    it("is tried again when it is due, with what waits behind it", function()
+    it("is retried when due, with the messages that wait for it", function()
       counted()
       mend()
       rig:run()
@@ -73,8 +72,8 @@ dialect.each(function(database)
       assert.equal("B:7", rig:ledger()[7])
     end)
 
-    -- As compaction deletes what a later message of the key supersedes.
-    it("holds its key as well when its topic has it no more, lest it be applied after what is newer", function()
+    -- Compaction deletes a message that a later one of its key supersedes.
+    it("blocks its key even if the topic no longer has it, so that order is kept", function()
       counted()
       rig:query "DELETE FROM EVENT_STORE WHERE global_position = 4"
       mend()
@@ -87,7 +86,7 @@ dialect.each(function(database)
       assert.same({}, rig:waiting())
     end)
 
-    it("holds it also when its topic has nothing behind it yet", function()
+    it("blocks its key even if the topic has no later message yet", function()
       counted()
       rig:query "DELETE FROM EVENT_STORE WHERE global_position > 3"
       mend()
@@ -127,7 +126,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "C:3", "A:5", "B:2", "B:4", "B:6" }, rig:ledger())
     end)
 
-    it("is not run any more when that spent its budget: on_error gets the recorded failure", function()
+    it("is not run again if that was its last attempt: on_error gets the recorded failure", function()
       local policy = [[on_error = function(event, failure)
           return failure.attempts == 3 and failure.class == "error" and failure.reason:find "no 1" and
             event.payload.bad and "dead_letter" or "halt"
@@ -148,7 +147,7 @@ dialect.each(function(database)
       dead_letter = { "4 B DEAD_LETTER" },
       skip = {},
     } do
-      it(("with a spent budget ends as on_error = %q says"):format(word), function()
+      it(("without attempts left is handled as on_error = %q says"):format(word), function()
         local policy = ("on_error = %q,"):format(word)
         counted(policy)
         rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 3, next_retry_at = NULL"
@@ -160,7 +159,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("stays unapplied when an operator deletes it before the page has come to it", function()
+    it("stays unapplied when an operator deletes it before its page is read", function()
       counted()
       mend()
       rig.app:ok("dead-letters", "delete", "4")
@@ -171,7 +170,7 @@ dialect.each(function(database)
       assert.same({}, rig:query "SELECT message_position FROM CONSUMER_SKIPPED_MESSAGES WHERE message_position < 6")
     end)
 
-    it("is deleted while the host stands right before it", function()
+    it("is deleted while the host is just before it", function()
       counted()
       mend()
       rig:query "UPDATE CONSUMERS SET state = 'PAUSED'"
@@ -182,13 +181,13 @@ dialect.each(function(database)
       assert.same({ "A:1", "B:2", "C:3", "A:5", "B:6" }, rig:ledger())
     end)
 
-    it("is known as well when it was recorded behind the back of a host that had nothing undelivered", function()
+    it("is also found when another process recorded it while the host had nothing undelivered", function()
       counted()
       rig:query "CREATE TABLE kept AS SELECT * FROM CONSUMER_UNDELIVERED_MESSAGES"
       mend()
       rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET next_retry_at = NULL"
       rig:run()
-      for _ = 1, 3 do -- quiet pages
+      for _ = 1, 3 do -- pipelined pages
         rig:append("A", "spec.Put", {})
         rig:run()
       end
@@ -201,7 +200,7 @@ dialect.each(function(database)
       assert.equal("A:10", rig:ledger()[#rig:ledger()])
     end)
 
-    it("goes with a rebuild, and is applied like any other", function()
+    it("loses its row in a rebuild, and is applied like any other", function()
       counted()
       mend()
       rig:query "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES"
@@ -210,7 +209,7 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("a message whose key function took its worker along", function()
+  describe("a message whose key function killed its worker", function()
     local rig
     local KEY = [[key = function(event)
         if event.payload.bad and not event.payload.mended then %s end
@@ -248,7 +247,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("is recorded without a call for the partitions of its page that did not know of it", function()
+    it("is recorded without a call in the page's partitions that had no row for it", function()
       counted()
       rig:query "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES WHERE partition_no > 2"
       mend(KEY:format [[error "called"]])
@@ -259,7 +258,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("is applied by its retry, before what comes behind it in its partition", function()
+    it("is applied by its retry, before later messages of its partition", function()
       counted()
       mend(KEY:format "")
       rig:run()
@@ -276,7 +275,7 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("a read model's key with a message that was counted before its page", function()
+  describe("a read model's key with a message recorded before its page", function()
     local rig
     local SUMS = [[
       return moontide.projection "sums" {

@@ -1,5 +1,5 @@
--- What a changed declaration does to its consumer, and what a restart without
--- a change does not. Every start is a process of its own.
+-- The effect of a changed declaration on its consumer, and of a restart without a change. Every start is a separate
+-- process.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -68,7 +68,7 @@ dialect.each(function(database)
       end
     end
 
-    -- What the database holds of the declaration.
+    -- The declaration's stored fingerprint.
     local function stored(name)
       return app.db:value(("SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = '%s'"):format(
         name or "models"))
@@ -89,7 +89,7 @@ dialect.each(function(database)
       end
     end
 
-    it("is taken at the first start, of every projection, in silence", function()
+    it("is stored silently at the first start, for every projection", function()
       append "one"
       local result = app:moontide("run", "--until-idle")
       assert.equal(0, result.code)
@@ -100,7 +100,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("is taken in silence where a consumer has none yet, and nothing else changes", function()
+    it("is stored silently for a consumer that has none yet, and nothing else changes", function()
       append "one"
       run()
       app.db:execute "UPDATE CONSUMERS SET declaration_fingerprint = NULL"
@@ -111,7 +111,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", status().state)
     end)
 
-    it("is never said to be changed by twenty starts, nor by comments, layout and where it lies", function()
+    it("is not reported as changed after twenty starts, or for comments, layout or location", function()
       append "one"
       run()
       local before = { stored "models", stored "others", stored "days" }
@@ -191,7 +191,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", status().state)
     end)
 
-    it("whose code alone changes applies from then on, and status tells that history is older", function()
+    it("whose code alone changes applies from then on, and status reports that history is older", function()
       append "one"
       run()
       local before = stored()
@@ -232,7 +232,7 @@ dialect.each(function(database)
       assert.equal("two", read "A")
     end)
 
-    it("that changes back in code leaves the first one stored, so that nothing is said any more", function()
+    it("whose code is reverted matches the stored one again, so nothing is reported", function()
       run()
       local before = stored()
       declare { from = "state.n = 1", to = "state.n = 2" }
@@ -243,7 +243,7 @@ dialect.each(function(database)
       assert.same({}, status().changed)
     end)
 
-    it("that changed does not run on when an operator lets it, unless it is taken over", function()
+    it("that changed cannot be resumed unless it is accepted", function()
       append "one"
       run()
       declare(PARTS[2])
@@ -262,7 +262,7 @@ dialect.each(function(database)
       assert.equal(0, host:wait(20).code)
     end)
 
-    it("that changed is taken over by resume --accept only, and then counts as the one that derived", function()
+    it("that changed is accepted only by resume --accept, and then becomes the stored one", function()
       append "one"
       run()
       declare(PARTS[2], PARTS[3])
@@ -276,7 +276,7 @@ dialect.each(function(database)
       assert.is_true(result.declaration_accepted)
       assert.same({ "RUNNING", fingerprint "models" }, { status().state, stored() })
       run()
-      assert.equal("one", read "A") -- what was derived stays
+      assert.equal("one", read "A") -- the read models stay
       assert.equal("two", read "a")
       local consumer, report = status()
       assert.same({}, consumer.changed)
@@ -287,7 +287,7 @@ dialect.each(function(database)
       assert.same({ "key", "shape", "code" }, status().changed)
     end)
 
-    it("cannot be taken over while nobody knows what it is", function()
+    it("cannot be accepted while the current one is unknown", function()
       run()
       declare(PARTS[1])
       app:fails(1, "run", "--until-idle")
@@ -299,7 +299,7 @@ dialect.each(function(database)
       assert.same({ "HALTED", before }, { status().state, stored() })
     end)
 
-    it("leaves a paused consumer paused, and one without history halted for that", function()
+    it("leaves a paused consumer paused, and keeps a halt for missing history", function()
       append "one"
       run()
       app.db:execute "UPDATE CONSUMERS SET state = 'PAUSED' WHERE consumer_name = 'models'"
@@ -311,7 +311,7 @@ dialect.each(function(database)
       assert.equal("MISSING_HISTORY", status("others").halt_reason)
     end)
 
-    it("that changed is told before a message that failed", function()
+    it("that changed is reported before a failed message", function()
       app:write("handlers/lib/names.lua", "return { of = function() error 'no name' end }")
       append "one"
       app:fails(1, "run", "--until-idle")
@@ -326,7 +326,7 @@ dialect.each(function(database)
       assert.equal("one", read "A")
     end)
 
-    -- Rebuilt with what is declared now; `before` is what was stored.
+    -- Checks a rebuild with the current declaration; `before` is the old fingerprint.
     local function rebuilt(before, epoch)
       local consumer, report = status()
       assert.same({ "RUNNING", epoch, {} }, { consumer.state, consumer.epoch, consumer.changed })
@@ -354,14 +354,14 @@ dialect.each(function(database)
       rebuilt(before, 2)
       assert.equal("one", read "A")
       before = stored()
-      app:ok("rebuild", "models") -- one that changes nothing keeps it, too
+      app:ok("rebuild", "models") -- a rebuild without a change keeps it too
       run()
       assert.equal(before, stored())
     end)
 
-    it("is told by the older host that a newer one has halted what it applies", function()
+    it("makes the older host report that a newer one has halted its consumer", function()
       append "one"
-      local older = app:start("run", "--workers", "0") -- which takes no other scripts
+      local older = app:start("run", "--workers", "0") -- which does not reload scripts
       process.wait_until(function() return status().position == 1 end, 20, "the first message")
       declare(PARTS[2])
       app:fails(1, "run", "--until-idle")
@@ -425,10 +425,10 @@ dialect.each(function(database)
         assert.matches('"days": on_change = "rebuild" needs reset', app:fails(78, "check"), 1, true)
       end)
 
-      it("leaves the consumer to the newer host, and the older one stands still", function()
+      it("leaves the consumer to the newer host, and stalls it on the older one", function()
         declare(ON_CHANGE)
         append "one"
-        local older = app:start("run", "--workers", "0") -- which takes no other scripts
+        local older = app:start("run", "--workers", "0") -- which does not reload scripts
         process.wait_until(function() return status().position == 1 end, 20, "the first message")
         local before = stored()
         declare(ON_CHANGE, PARTS[2])
@@ -456,7 +456,7 @@ dialect.each(function(database)
         return app.db:value(("SELECT max(g) FROM %s"):format(name or "models"))
       end
 
-      it("stops the start, and a rebuild makes the table anew", function()
+      it("stops the start, and a rebuild recreates the table", function()
         append "one"
         run()
         local before = stored()
@@ -475,7 +475,7 @@ dialect.each(function(database)
         assert.equal(1, status().epoch)
       end)
 
-      it("is made anew by a start with on_change, once", function()
+      it("is recreated once by a start with on_change", function()
         declare(ON_CHANGE)
         append "one"
         run()
@@ -488,7 +488,7 @@ dialect.each(function(database)
         assert.equal("2", columns())
         run()
         rebuilt(before, 1)
-        -- a column that another program took away is not a change of the declaration
+        -- a column that another program dropped is not a change of the declaration
         app.db:execute "ALTER TABLE models RENAME COLUMN g TO h"
         app:fails(78, "run", "--until-idle")
         app:ok("rebuild", "models")
@@ -511,7 +511,7 @@ dialect.each(function(database)
         assert.equal("1", columns(database.name == "postgres" and '"order"' or '"Order"'))
       end)
 
-      it("goes on with a rebuild that died without the table", function()
+      it("continues a rebuild that died while the table was missing", function()
         append "one"
         run()
         app.db:execute [[UPDATE CONSUMERS SET state = 'HALTED', halt_reason = 'DECLARATION_CHANGED'
@@ -527,7 +527,7 @@ dialect.each(function(database)
         assert.equal("1", columns())
       end)
 
-      it("is never one that is no query table, or while schema.create is off", function()
+      it("is not rebuilt if that is not a query table, or while schema.create is off", function()
         append "one"
         run()
         declare { from = '"models" {', to = '"models" { table = "days",' }
@@ -541,7 +541,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("that a rebuild has replaced is no longer what an older host applies", function()
+    it("that a rebuild has replaced is no longer applied by an older host", function()
       append "one"
       local older = app:start("run", "--workers", "0")
       process.wait_until(function() return status().position == 1 end, 20, "the first message")
@@ -557,7 +557,7 @@ dialect.each(function(database)
       assert.equal(0, older:wait(20).code)
     end)
 
-    it("stays as it was, and so does all else, when the reset of its rebuild fails", function()
+    it("stays unchanged, like everything else, when the reset of its rebuild fails", function()
       local function with_reset(body)
         declare({ from = 'tables = "sql/days.sql",',
           to = ('tables = "sql/days.sql", revision = 2, reset = function(ctx) %s end,'):format(body) })
@@ -581,7 +581,7 @@ dialect.each(function(database)
       assert.not_equal(before, stored "days")
     end)
 
-    it("is halted when what is stored is no fingerprint", function()
+    it("is halted when the stored value is not a fingerprint", function()
       run()
       app.db:execute "UPDATE CONSUMERS SET declaration_fingerprint = 'of another program'"
       app:fails(1, "run", "--until-idle")

@@ -12,7 +12,7 @@ local KEYS = { "a", "b", "c", "é", "F", "f" }
 local DELAY, FACTOR = 10, 2 -- seconds
 local EVER = 1000 -- attempts that fail
 
--- A message that is to fail says in its payload how often.
+-- A failing message's payload says how often it fails.
 local HANDLERS = [[
 return moontide.projection "list" {
   retry = { attempts = %d, delay = "%ds", factor = %d, jitter = 0 }, on_error = "%s",
@@ -22,7 +22,7 @@ return moontide.projection "list" {
     if ctx.attempt <= event.payload.fails then error "to fail" end
   end } }]]
 
--- A generator of its own, so that a seed means the same everywhere.
+-- A private generator, so that a seed gives the same numbers everywhere.
 local function generator(seed)
   local value = seed % 2147483647
   return function(upto)
@@ -43,7 +43,7 @@ local function model(attempts, on_error)
   }, Model)
 end
 
--- The row that holds a key: none, or its first one that is not dead alone.
+-- The row that blocks a key: its first one that is not a plain DEAD_LETTER, if any.
 function Model:head(key)
   for _, row in ipairs(self.rows) do
     if row.key == key and row.status ~= "DEAD_LETTER" then return row end
@@ -104,7 +104,7 @@ function Model:read_events(upto)
       end
     end
     if self.skipped[position] then -- luacheck: ignore 542
-      -- passed over
+      -- skipped
     elseif holder then
       self:add { position = position, key = event.key, count = 0,
         status = holder == "DEAD_LETTER_KEY" and holder or "WAITING" }
@@ -116,7 +116,7 @@ function Model:read_events(upto)
   end
 end
 
--- Whatever is due, key by key: what is tried does not depend on other keys.
+-- Retries everything due, key by key, because keys are independent.
 function Model:retry_due()
   local again = true
   while again do
@@ -158,7 +158,7 @@ function Model:rebuild()
   self.replay = upto > 0 and upto or nil
 end
 
--- The operator's retry and delete are about messages that failed themselves.
+-- The operator's retry and delete apply only to messages that failed themselves.
 function Model:retry(key)
   for _, row in ipairs(self.rows) do
     if row.failed and (key == nil or row.key == key) then row.status, row.count, row.at = "FAILED", 0, 0 end
@@ -191,7 +191,7 @@ dialect.each(function(database)
         got[i] = ("%d %s %s %d"):format(row.position, row.key, row.status, row.failures)
       end
       assert.same(wanted, got, what)
-      if world.replay then return end -- what is old stands until the replay is over
+      if world.replay then return end -- old read models remain until the replay ends
       local states = {}
       for key, state in pairs(rig.host:read "list") do
         states[key] = {}
@@ -240,7 +240,8 @@ dialect.each(function(database)
       end,
       function() rig:restart() return "restart" end,
       function(random)
-        rig:reopen { batch = random(9), clock_offset = world.now } -- a new host has no memory of advance
+        -- a new host does not know that the clock was advanced
+        rig:reopen { batch = random(9), clock_offset = world.now }
         return "reopen"
       end,
       function() rig:redeliver() world:run() return "redeliver" end,
@@ -250,7 +251,7 @@ dialect.each(function(database)
     local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
     for round = 1, ROUNDS do
       local seed = base + round - 1
-      it(("leaves the rows and states of the rules (seed %d)"):format(seed), function()
+      it(("leaves the rows and states that the rules predict (seed %d)"):format(seed), function()
         local random = generator(seed)
         for _ = 1, 5 do random(2) end
         local attempts = random(3)

@@ -1,16 +1,15 @@
--- What a handler raises may be any text or value. It is recorded as text that
--- every database, JSON and terminal takes, and the host goes on.
+-- A handler may raise any text or value. It is recorded as text that every database, JSON and terminal accepts, and
+-- the host continues.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
--- The line of handlers/spec.lua that all of them are raised in.
+-- The line of handlers/spec.lua that raises all of them.
 local LINE = 2 + 4 + 5
 local WHERE = ("handlers/spec.lua:%d: "):format(LINE)
 local LONG = 1024 * 1024
 
--- name · Lua of the value that is raised · the recorded text behind the class
--- and the place, or a pattern of it
+-- Columns: name, Lua for the raised value, and the recorded text (or its pattern) after the class and location.
 local CASES = {
   { "quotes", [==[ [[it's "so" `and` \so \\ %s ?1 $1 ${x} :y -- /* ; ' OR '1'='1]] ]==],
     [[it's "so" `and` \so \\ %s ?1 $1 ${x} :y -- /* ; ' OR '1'='1]] },
@@ -105,7 +104,7 @@ local function check(case, reason)
 end
 
 dialect.each(function(database)
-  describe("what a handler raises", function()
+  describe("a value that a handler raises", function()
     local rig
 
     local function start(options)
@@ -150,7 +149,7 @@ dialect.each(function(database)
         assert.equal(#CASES, #rig:ledger "notes")
         rig.host:advance "11m"
       end
-      -- it still applies what comes, and tries the dead ones again when it is told to
+      -- it still applies new messages, and retries the dead letters on request
       rig:append("good", "spec.Put", {})
       rig:script(handlers():gsub("error%(value%)\n", "return ledger('notes', event, ctx)\n"))
       rig:reopen()
@@ -180,7 +179,7 @@ dialect.each(function(database)
       end
     end)
 
-    it("may be for good: moontide.permanent takes text, and refuses what is none", function()
+    it("can be permanent: moontide.permanent accepts only text", function()
       start { retry = { attempts = 5 } }
       append(true)
       rig:run()

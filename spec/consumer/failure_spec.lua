@@ -1,4 +1,4 @@
--- Messages that cannot be applied: what is recorded, and what goes on.
+-- Messages that cannot be applied: their records, and the work that continues.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -130,7 +130,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "B:2", "C:3" }, rig:ledger "others")
     end)
 
-    it("is tried first by the next start, then what waits behind it, in order, then what is new", function()
+    it("is retried first at the next start, then its waiting messages in order, then new ones", function()
       start 'error "no"'
       rig:append_all(STREAM)
       rig:run()
@@ -144,7 +144,7 @@ dialect.each(function(database)
       assert.is_nil(rig:consumer("notes").halt_reason)
     end)
 
-    it("drains what waits behind it however small the batches are", function()
+    it("releases all its waiting messages, however small the batches are", function()
       start 'error "no"'
       local list = { { "B", "spec.Put", { bad = true } } }
       for i = 2, 30 do list[i] = { i % 5 == 0 and "A" or "B", "spec.Put", {} } end
@@ -187,7 +187,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "C:3", "A:5" }, rig:ledger "notes")
     end)
 
-    it("of several in one page halts for each of them, and each holds its own key", function()
+    it("among several in one page is recorded as halting, and blocks only its own key", function()
       start 'error(ctx.key)'
       rig:append_all {
         { "A", "spec.Put", { bad = true } }, { "B", "spec.Put", { bad = true } }, { "A", "spec.Put", {} },
@@ -198,7 +198,7 @@ dialect.each(function(database)
       assert.same({ "1 A HALTED", "2 B HALTED", "3 A WAITING", "5 B WAITING" }, rig:waiting "notes")
     end)
 
-    it("of a page with one good retry and one bad one keeps what was good", function()
+    it("does not undo a successful retry in the same batch", function()
       start 'error(ctx.key)'
       rig:append_all {
         { "A", "spec.Put", { bad = true } }, { "B", "spec.Put", { bad = true } }, { "A", "spec.Put", {} },
@@ -219,10 +219,10 @@ dialect.each(function(database)
       assert.matches("attempt 1", rig:undelivered()[1].reason, 1, true)
       rig:reopen()
       rig:run()
-      assert.matches("attempt 1", rig:undelivered()[1].reason, 1, true) -- the budget is fresh
+      assert.matches("attempt 1", rig:undelivered()[1].reason, 1, true) -- the attempts were reset
     end)
 
-    it("holds keys one by one when a message has several", function()
+    it("blocks each key separately when a message has several", function()
       rig = kit.new { database = database, files = FILES, handlers = kit.LEDGER .. [[
         return moontide.sql_projection "notes" { tables = "sql/ledger.sql",
           key = function(event) return unpack(event.payload.keys) end,
@@ -239,7 +239,7 @@ dialect.each(function(database)
       assert.same({ "1 B HALTED", "2 B WAITING" }, rig:waiting())
     end)
 
-    -- what: what is raised or done · the class and text of the reason
+    -- Columns: what the handler raises or does, and the reason's class and text.
     for _, case in ipairs {
       { "error('text')", "^error: handlers/spec.lua:%d+: text$" },
       { "error('bare', 0)", "^error: .*bare" },
@@ -268,7 +268,7 @@ dialect.each(function(database)
       { "ctx:execute('COMMIT')", "^%l+: handlers/spec.lua:%d+: " },
     } do
       it("is recorded when the handler does " .. case[1], function()
-        -- only what never ends is to meet it, on a busy machine, too
+        -- only an endless handler should hit the limit, even on a busy machine
         local ends = not (case[1]:find "while true" or case[2]:find "^%^timeout")
         start(case[1], { limits = { time = ends and "1m" or "150ms", memory = "24MiB" } })
         rig:append_all(STREAM)
@@ -350,8 +350,8 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    -- what is wrong · the SQL of the payload · how its copy has it · whether
-    -- the database takes it: written around the host, which would refuse them
+    -- Columns: the fault, the payload's SQL, its form in the copy, and whether the database accepts it. They are
+    -- inserted directly, because the host would refuse them.
     for _, case in ipairs {
       { "is nested too deeply", ("'%s%s'"):format(("["):rep(3000), ("]"):rep(3000)), ("["):rep(3000), true },
       { "is cut off", [['{"n":1,']], [["payload":"{\"n\":1,"]], database.keeps_broken_json },
@@ -386,7 +386,7 @@ dialect.each(function(database)
         assert.same({ "A:1", "C:3" }, rig:ledger "looks")
         assert.same({ "2 B HALTED", "4 B WAITING" }, rig:waiting "looks")
         assert.matches("^decode: .*payload", rig:undelivered("looks")[1].reason)
-        -- the next start reads it back from its copy, and meets the same
+        -- the next start reads it from its copy and fails in the same way
         rig:reopen()
         rig:run()
         assert.same({ "2 B HALTED", "4 B WAITING" }, rig:waiting "looks")
@@ -437,7 +437,7 @@ dialect.each(function(database)
       assert.matches("^decode: .*copy is damaged", rig:undelivered()[1].reason)
     end)
 
-    it("is none of those whose read models are gone: the consumer stands still until they are there", function()
+    it("is not blamed for a missing read model table: the consumer stalls until it exists", function()
       rig = kit.new { database = database, handlers = [[
         return moontide.projection "sums" { on_error = "skip",
           on = { ["spec.Put"] = function(state) state.n = (state.n or 0) + 1 end } }]] }

@@ -1,6 +1,5 @@
--- Once a batch has found nothing in its way, the next one is sent without a look
--- before, and its commit is not waited for. Whatever happens meanwhile is met
--- all the same.
+-- Pipelined commits. After a batch without obstacles, the next one is sent without reading the checkpoints, and its
+-- commit is not awaited. Concurrent changes must still be detected.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -14,7 +13,7 @@ local HANDLERS = kit.LEDGER .. [[
     end } }]]
 
 dialect.each(function(database)
-  describe("a consumer that has found nothing in its way", function()
+  describe("a consumer that pipelines its commits", function()
     local rig
 
     -- Ten messages are applied; position 11 comes next.
@@ -43,14 +42,14 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("meets checkpoints that another process has moved", function()
+    it("detects checkpoints that another process has moved", function()
       start()
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = 12"
       more(11, 20)
       assert.same({ 13, 14, 15, 16, 17, 18, 19, 20 }, applied())
     end)
 
-    it("meets one checkpoint that another process has moved", function()
+    it("detects one checkpoint that another process has moved", function()
       start()
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = 20 WHERE partition_no = 0"
       more(11, 20)
@@ -70,7 +69,7 @@ dialect.each(function(database)
       assert.equal(10, rig:value "SELECT max(position) AS value FROM CONSUMER_CHECKPOINTS")
     end)
 
-    it("passes over a message that is skipped since", function()
+    it("skips a message that was marked as skipped meanwhile", function()
       start()
       rig:query([[INSERT INTO CONSUMER_SKIPPED_MESSAGES (id, consumer_id, source_name, partition_no,
           message_position, resolved_key, every_key)
@@ -100,14 +99,14 @@ dialect.each(function(database)
       assert.equal(15, rig:undelivered()[1].position)
     end)
 
-    it("goes on after a failure as before", function()
+    it("continues as before after a failure", function()
       start 'if event.payload.i % 5 == 0 and event.payload.i > 10 then error "no" end'
       more(11, 40)
       assert.equal(24, #applied())
       assert.equal(6, #rig:undelivered())
     end)
 
-    it("records what comes behind a dead letter of its key, once each", function()
+    it("records each message that follows a dead letter of its key once", function()
       start('if event.payload.i == 12 then error "no" end', "dead_letter_key")
       more(11, 40)
       local expected, waiting, recorded = {}, {}, {}
@@ -117,7 +116,7 @@ dialect.each(function(database)
       assert.same(waiting, recorded)
     end)
 
-    it("meets that somebody has settled what was undelivered", function()
+    it("detects that another process has settled the undelivered messages", function()
       start 'if event.payload.i == 15 then error "no" end'
       more(11, 20)
       rig:query "DELETE FROM CONSUMER_UNDELIVERED_MESSAGES"
@@ -127,14 +126,14 @@ dialect.each(function(database)
     end)
   end)
 
-  if database.name ~= "postgres" then return end -- where a pipeline can be had
+  if database.name ~= "postgres" then return end -- the only driver with a pipeline
 
   describe("a batch that is written", function()
     local app
 
     after_each(function() app:close() end)
 
-    it("has its page asked for once, also when two projections take turns", function()
+    it("queries its page once, even when two projections take turns", function()
       app = application.new { database = database, config = "partitions = 12, batch = 5", handlers = {
         ["notes.lua"] = 'local moontide = require "moontide"\n' .. HANDLERS:format("", ""),
         ["counts.lua"] = [[return require "moontide".projection "counts" { on = {
@@ -155,8 +154,8 @@ dialect.each(function(database)
       assert.is_true(pages <= batches + 2, ("%d pages for %d batches"):format(pages, batches))
     end)
 
-    -- Sixty messages in batches of five: how many transactions are sent in one
-    -- turn with the query for the next page in front, and contain `what`.
+    -- Applies sixty messages in batches of five. Counts the transactions that contain `what` and are sent together
+    -- with the next page's query.
     local function sent_together(handlers, what)
       app = application.new { database = database, config = "partitions = 12, batch = 5", handlers = {
         ["spec.lua"] = 'local moontide = require "moontide"\n' .. handlers } }
@@ -176,12 +175,12 @@ dialect.each(function(database)
       return together
     end
 
-    it("has the next page asked for in front of it", function()
+    it("is sent after the query for the next page", function()
       local together = sent_together(HANDLERS:format("", ""), "")
       assert.is_true(together >= 8, ("%d of 12 batches"):format(together))
     end)
 
-    it("goes without a look also where messages wait behind a dead letter", function()
+    it("is pipelined even when messages wait behind a dead letter", function()
       local together = sent_together(HANDLERS:format(
         'on_error = "dead_letter_key", retry = { attempts = 1 },',
         'if event.key == "key-1" then error "no" end'),

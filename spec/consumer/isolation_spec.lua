@@ -1,4 +1,4 @@
--- What one consumer's trouble may do to others, and a script to the host.
+-- One consumer's errors must not affect others, and a script must not affect the host's tables.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -11,7 +11,7 @@ dialect.each(function(database)
       rig = nil
     end)
 
-    it("whose page meets a lasting conflict does not stop the consumers after it", function()
+    it("whose page keeps conflicting does not stop the consumers after it", function()
       rig = kit.new { database = database, handlers = ([[
         local function count(state) state.n = (state.n or 0) + 1 end
         return {
@@ -52,7 +52,7 @@ dialect.each(function(database)
       assert.matches("on a host table", rig:undelivered()[1].reason, 1, true)
     end)
 
-    it("is refused when its checkpoint lies behind the end of its topic", function()
+    it("is refused when its checkpoint is past the end of its topic", function()
       rig = kit.new { database = database, handlers = [[
         return moontide.projection "p" { on = { ["spec.Put"] = function(state) state.n = 1 end } }]] }
       rig:append("A", "spec.Put")

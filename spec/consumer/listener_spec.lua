@@ -38,7 +38,7 @@ dialect.each(function(database)
       assert.same({ "1:1 A", "1:2 A", "2:1 B", "3:1 A" }, emitted())
     end)
 
-    it("does so once, also when an answer is lost or the host starts anew", function()
+    it("does so once, even when an answer is lost or the host restarts", function()
       start(RELAY:format "")
       rig:append("A", "spec.Put", {})
       rig:redeliver()
@@ -57,7 +57,7 @@ dialect.each(function(database)
       assert.equal("B", rig.host:dead_letters({ consumer = "relay" })[1].key)
     end)
 
-    it("carries on where the message came from: correlation and causation", function()
+    it("passes on the message's correlation and causation", function()
       start [[
         return moontide.listener "relay" { start = "beginning",
           on = { ["spec.Put"] = function(event, ctx)
@@ -77,7 +77,7 @@ dialect.each(function(database)
       }, metadata)
     end)
 
-    it("hands the chain on through what it emits, what is listened to, commands and their events", function()
+    it("passes the chain on through emitted events, listeners, commands and their events", function()
       start [[
         local function relay(name, source, event_type, fn)
           return moontide.listener(name) { start = "beginning", source = source, on = { [event_type] = fn } }
@@ -105,7 +105,7 @@ dialect.each(function(database)
       assert.same(filled.metadata, told.payload)
     end)
 
-    it("that starts now gets nothing of what was there, and all that comes", function()
+    it("that starts now gets no earlier messages, and all later ones", function()
       start [[return moontide.projection "other" { on = { ["spec.Put"] = function() end } }]]
       rig:append("A", "spec.Put", {})
       rig:append("A", "spec.Put", {})
@@ -129,7 +129,7 @@ dialect.each(function(database)
       assert.same({ "1:1 A" }, emitted())
     end)
 
-    it("reads the capture topic, also what has no key, each by itself", function()
+    it("reads the capture topic, treating each message without a key as independent", function()
       start(RELAY:format 'source = "event-capture", retry = { attempts = 1 }, on_error = "dead_letter_key",')
       rig.host:emit("spec.Put", { fails = true })
       rig.host:emit("spec.Put", {})
@@ -137,10 +137,10 @@ dialect.each(function(database)
       rig:run()
       local list = {}
       for i, event in ipairs(rig.host:emitted "spec.Seen") do list[i] = event.payload.at end
-      assert.same({ 2, 3 }, list) -- what stands by itself holds nobody up
+      assert.same({ 2, 3 }, list) -- a message without a key blocks no other
     end)
 
-    it("sees what it wrote in SQL commit with what it emitted, or neither", function()
+    it("commits its SQL writes and its emitted events atomically", function()
       start([[
         return moontide.listener "relay" { start = "beginning", retry = { attempts = 1 }, on_error = "skip",
           on = { ["spec.Put"] = function(event, ctx)
@@ -188,7 +188,7 @@ dialect.each(function(database)
       assert.same({ 1, 4, 7, 1, 4, 7 }, filled)
     end)
 
-    it("gives each delivery an id that stays over retries and is nobody else's", function()
+    it("gives each delivery a unique id that is stable over retries", function()
       start([[
         local function note(event, ctx)
           ctx:emit("spec.Seen", { id = ctx.delivery_id, attempt = ctx.attempt })
@@ -258,7 +258,7 @@ dialect.each(function(database)
       assert.matches("keeps no read models", rig.host:undelivered("relay")[1].reason)
     end)
 
-    it("is refused what an event may not be, at the line of the script", function()
+    it("cannot emit an invalid event, and the error names the script's line", function()
       start([[
         return moontide.listener "relay" { start = "beginning", retry = { attempts = 1 }, on_error = "dead_letter",
           on = { ["spec.Put"] = function(event, ctx)
@@ -306,7 +306,7 @@ dialect.each(function(database)
       assert.equal(6, #rig.host:emitted())
     end)
 
-    it("emits no event that is not as its type's fields say, and is told the path", function()
+    it("cannot emit an event that violates its type's fields, and the error names the path", function()
       start([[
         return { moontide.event_type "spec.Seen" { revision = 1, upcast = { [0] = function() end },
             fields = { items = t.list(t.record { price = t.decimal(6, 2) }) } },
@@ -353,7 +353,7 @@ dialect.each(function(database)
       assert.matches("with a different", rows[1].reason)
     end)
 
-    it("gives commands to aggregates in its own transaction, and is told when one is rejected", function()
+    it("sends commands to aggregates in its own transaction, and learns of a rejection", function()
       start([[
         local total = { ["purse.Filled"] = function(purse, event) purse.sum = purse.sum + event.payload.by end }
         return {
@@ -394,7 +394,7 @@ dialect.each(function(database)
       assert.matches("broken", rig.host:undelivered("relay")[2].reason)
     end)
 
-    it("fails as the command failed that it gave, and waits where that would wait", function()
+    it("fails or waits in the same way as a command that it sent", function()
       start([[return {
         moontide.event_type "purse.Filled" { revision = 1 },
         moontide.aggregate "spec.purse" {
@@ -450,7 +450,7 @@ dialect.each(function(database)
       assert.is_true(shown.declared)
     end)
 
-    it("causes nothing by what a projection does", function()
+    it("differs from a projection, which may cause no effects", function()
       start [[
         return moontide.projection "p" { retry = { attempts = 1 }, on_error = "dead_letter",
           on = { ["spec.Put"] = function(state, event, ctx) ctx:emit("spec.Seen", {}) end } }]]

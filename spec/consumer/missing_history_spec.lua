@@ -1,4 +1,4 @@
--- A consumer that has not read what its topic no longer holds.
+-- A consumer whose unread messages were deleted from its topic.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -19,7 +19,7 @@ dialect.each(function(database)
       rig:append_all { { "A", "spec.Put", {} }, { "A", "spec.Put", {} }, { "A", "spec.Put", {} } }
     end
 
-    -- As retention would: rows gone, and the topic's start behind them.
+    -- As retention would: delete the rows and move the topic's start past them.
     local function forget(upto)
       rig:query("DELETE FROM EVENT_STORE WHERE global_position <= ?", upto)
       rig:query("UPDATE HIGH_WATER_MARK_STORE SET topic_start = ? WHERE topic_name = 'event-store'", upto)
@@ -37,7 +37,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("halts the consumer, which has then read nothing behind it", function()
+    it("halts the consumer before it reads any later message", function()
       start()
       forget(1)
       rig:run()
@@ -46,7 +46,7 @@ dialect.each(function(database)
       assert.matches("unread messages up to position 1 ", rig:log())
       rig:restart()
       rig:run()
-      assert.equal("HALTED MISSING_HISTORY", rig:state "seen") -- a start mends nothing
+      assert.equal("HALTED MISSING_HISTORY", rig:state "seen") -- a restart does not fix it
       assert.error_matches(function() rig.host:resume "seen" end, "%-%-accept")
       rig.host:resume("seen", { accept = true })
       rig:run()
@@ -55,7 +55,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "seen")
     end)
 
-    it("is no matter for one that has read it", function()
+    it("does not affect a consumer that has read it", function()
       start()
       rig:run()
       forget(3)
@@ -65,7 +65,7 @@ dialect.each(function(database)
       assert.same({}, gaps())
     end)
 
-    it("holds positions above the topic's start that nobody ever had", function()
+    it("does not include unused positions above the topic's start", function()
       start()
       rig:query "DELETE FROM EVENT_STORE WHERE global_position = 2"
       rig:run()
@@ -73,7 +73,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "seen")
     end)
 
-    it("is passed by a consumer that is declared so, and stays marked", function()
+    it("is skipped by a consumer that allows it, which stays marked as incomplete", function()
       start 'on_missing_history = "continue",'
       forget(2)
       rig:run()
@@ -86,7 +86,7 @@ dialect.each(function(database)
       assert.same({ low = 2, high = 2 }, gaps())
     end)
 
-    it("is met again by a rebuild, which deletes nothing then", function()
+    it("is detected again by a rebuild, which then deletes nothing", function()
       start 'on_missing_history = "continue",'
       rig:append("B", "spec.Put", {})
       rig:run()
@@ -94,7 +94,7 @@ dialect.each(function(database)
       forget(3)
       rig.host:rebuild "seen"
       rig:run()
-      assert.equal("1 2 3", at "A") -- it cannot be made again
+      assert.equal("1 2 3", at "A") -- it cannot be recreated
       assert.equal("4", at "B")
       assert.same({ low = 3, high = 3 }, gaps())
     end)

@@ -1,5 +1,5 @@
--- The operator's verbs: what each does to a consumer's rows and to what is
--- applied afterwards. Their use beside running hosts is spec/cli/operator_spec.
+-- Operator actions: their effect on a consumer's rows and on later processing. spec/cli/operator_spec tests them next
+-- to running hosts.
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"
@@ -22,7 +22,7 @@ end
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 
--- The table of transitions in the manual: by state and verb.
+-- The manual's table of transitions, by state and action.
 local function manual()
   local text = assert(process.read_file(folder.source "docs/consumers.md"))
   local head, rows = text:match "\n| state |([^\n]*)|\n|[- |]+|\n(.-)\n\n"
@@ -52,7 +52,7 @@ local VERBS = {
 }
 
 describe("the manual's table of transitions", function()
-  it("has every state and every verb", function()
+  it("has every state and every action", function()
     local transitions, verbs = manual()
     local states, known = {}, {}
     for i, row in ipairs(transitions) do states[i] = row.state end
@@ -67,7 +67,7 @@ describe("the manual's table of transitions", function()
 end)
 
 dialect.each(function(database)
-  describe("an operator's verb", function()
+  describe("an operator's action", function()
     local rig
 
     local function start(settings, poison)
@@ -123,7 +123,7 @@ dialect.each(function(database)
       return rig:query "SELECT * FROM CONSUMERS ORDER BY consumer_name"
     end
 
-    -- Runs a verb on `notes` and compares with what the manual says.
+    -- Runs an action on `notes` and compares the result with the manual.
     local function check(state, verb, wanted)
       local what = ("%s when %s"):format(verb, state)
       set_state("notes", state)
@@ -181,7 +181,7 @@ dialect.each(function(database)
     end)
 
     describe("pause", function()
-      it("lets nothing be applied, and resume lets all of it, once", function()
+      it("stops all processing, and after resume every message is applied once", function()
         start()
         rig:append("A", "spec.Put", {})
         rig:run()
@@ -207,7 +207,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("pause lets nothing be retried either, and resume lets it when its time has come", function()
+    it("pause also stops retries, and after resume they run when due", function()
       start({ retry = { attempts = 3, delay = "10s", jitter = 0 } }, 'if ctx.attempt == 1 then error "once" end')
       rig:append_all(STREAM)
       rig:run()
@@ -221,7 +221,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "C:3", "A:5", "B:2", "B:4", "B:6" }, rig:ledger "notes")
     end)
 
-    it("on dead letters leaves the checkpoints alone, however often it is done", function()
+    it("on dead letters leaves the checkpoints alone, however often it is repeated", function()
       start({ on_error = "dead_letter" })
       local list = {}
       for i = 1, 60 do list[i] = { "k" .. i % 9, "spec.Put", { bad = i % 3 == 0 or nil } } end
@@ -244,7 +244,7 @@ dialect.each(function(database)
     end)
 
     describe("resume", function()
-      it("gives what halted the consumer a fresh budget, due at once, and it comes before what waits", function()
+      it("resets the attempts of the halting message and retries it now, before waiting ones", function()
         start_halted(nil, 'if ctx.attempt > 0 and not event.metadata then error "no" end')
         rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = 5 WHERE message_position = 2"
         local result = rig.host:resume "notes"
@@ -269,7 +269,7 @@ dialect.each(function(database)
         assert.same({ "2 B HALTED", "4 B WAITING", "6 B WAITING" }, rig:waiting "notes")
       end)
 
-      it("--past deletes the message, records one skip for its key, and its key goes on", function()
+      it("--past deletes the message, records one skip for its key, and its key continues", function()
         start_halted()
         local result = rig.host:resume("notes", { past = true })
         assert.same({ 1, 1 }, { result.undelivered_removed, result.skips })
@@ -283,7 +283,7 @@ dialect.each(function(database)
         assert.equal("B:7", rig:ledger "notes"[6])
       end)
 
-      it("--past passes every message that halted the consumer", function()
+      it("--past skips every message that halted the consumer", function()
         start()
         rig:append_all { { "A", "spec.Put", { bad = true } }, { "B", "spec.Put", { bad = true } },
           { "A", "spec.Put", {} }, { "B", "spec.Put", {} } }
@@ -294,7 +294,7 @@ dialect.each(function(database)
         assert.same({ "A:3", "B:4" }, rig:ledger "notes")
       end)
 
-      it("--accept goes on behind missing history and marks every row of that read", function()
+      it("--accept continues after missing history and marks every checkpoint of that source", function()
         start()
         rig:append_all(STREAM)
         rig.host:pause "notes"
@@ -383,7 +383,7 @@ dialect.each(function(database)
         assert.same({ x = "3 ", y = "3 " }, seen())
       end)
 
-      it("resume --past skips one whose keys cannot be told for every key, in all partitions", function()
+      it("resume --past skips a message with unknown keys for every key, in all partitions", function()
         start_keyed { { "1", "spec.Move", { blind = true } }, { "2", "spec.Move", { from = "x", to = "y" } } }
         local letters = rig.host:dead_letters()
         assert.equal(1, #letters)
@@ -395,7 +395,7 @@ dialect.each(function(database)
         assert.same({}, rig:waiting())
         rig:run()
         assert.same({ x = "2 ", y = "2 " }, seen())
-        -- whoever meets it again, and can tell its keys by then, passes over it
+        -- a later read skips it, even if its keys are known by then
         rig:query "UPDATE CONSUMER_CHECKPOINTS SET position = NULL"
         rig:query "DELETE FROM keyed"
         rig:query [[INSERT INTO CONSUMER_SKIPPED_MESSAGES (id, consumer_id, source_name, partition_no, message_position,
@@ -410,7 +410,7 @@ dialect.each(function(database)
         assert.same({ x = "2 ", y = "2 " }, seen())
       end)
 
-      it("retry and delete take one whose keys cannot be told as one message, by any of its rows", function()
+      it("retry and delete treat a message with unknown keys as one, given any of its rows", function()
         start_keyed { { "1", "spec.Move", { blind = true } } }
         local ids = rig:query "SELECT id FROM CONSUMER_UNDELIVERED_MESSAGES ORDER BY partition_no DESC"
         assert.equal(1, rig.host:retry { id = ids[1].id }.retried)
@@ -445,7 +445,7 @@ dialect.each(function(database)
         return list
       end
 
-      it("finds what failed itself, by any filter, and what waits only when it is named", function()
+      it("finds failed messages by any filter, and waiting ones only when they are named", function()
         start_all()
         assert.same(ALL, rig:waiting())
         assert.same({ 1, 2, 3, 4 }, found())
@@ -495,7 +495,7 @@ dialect.each(function(database)
           letter.position, letter.key, letter.status, letter.failures, letter.unresolved })
       end)
 
-      it("shows what no longer has a copy, or one that cannot be read", function()
+      it("shows a message whose copy is missing or unreadable", function()
         start_all()
         rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET message_copy = NULL WHERE message_position = 1"
         rig:query "UPDATE CONSUMER_UNDELIVERED_MESSAGES SET message_copy = 'broken' WHERE message_position = 2"
@@ -507,7 +507,7 @@ dialect.each(function(database)
         assert.same({ 3, 4 }, found { type = "spec.Put" })
       end)
 
-      it("retry rewrites only what failed itself, and a repeat changes nothing", function()
+      it("retry changes only messages that failed themselves, and a repeat changes nothing", function()
         start_all()
         local result = rig.host:retry { all = true }
         assert.same({ 4, 0, 0 }, { result.retried, result.due, result.waiting })
@@ -524,7 +524,7 @@ dialect.each(function(database)
         assert.equal("HALTED APPLY_ERROR", rig:state "notes")
       end)
 
-      it("retry of what only waits changes nothing and says so", function()
+      it("retry of a waiting message changes nothing and says so", function()
         start_all()
         local result = rig.host:retry { position = 5 }
         assert.same({ 0, 1 }, { result.retried, result.waiting })
@@ -543,7 +543,7 @@ dialect.each(function(database)
         assert.equal("HALTED APPLY_ERROR", rig:state "notes")
       end)
 
-      it("delete of what waits removes that alone", function()
+      it("delete of a waiting message removes only that message", function()
         start_all()
         rig.host:delete { position = 5 }
         assert.same({ "5 B" }, skips())
@@ -556,7 +556,7 @@ dialect.each(function(database)
         assert.is_nil(last["B:5"])
       end)
 
-      it("want to be told which messages are meant", function()
+      it("requires a selection of messages", function()
         start_all()
         for _, verb in ipairs { "retry", "delete" } do
           assert.has_error(function() rig.host[verb](rig.host, {}) end,
@@ -610,14 +610,14 @@ dialect.each(function(database)
           "projection 'notes' has no checkpoints on topic 'event-stor'; it reads 'event-store'")
       end)
 
-      it("of what no script declares needs neither pause nor force", function()
+      it("of an undeclared consumer needs neither pause nor force", function()
         start()
         rig:query "UPDATE CONSUMERS SET consumer_name = 'old' WHERE consumer_name = 'notes'"
         assert.is_true(rig.host:unsubscribe("old").gone)
       end)
     end)
 
-    describe("of a name that was another type's before", function()
+    describe("of a name that another consumer type used before", function()
       -- the projection's rows stay when a listener is declared in its place
       local function replace()
         rig = kit.new { database = database, handlers = [[
@@ -635,7 +635,7 @@ dialect.each(function(database)
         return list
       end
 
-      it("means what is declared", function()
+      it("selects the declared consumer", function()
         replace()
         assert.equal("listener", rig.host:pause("p").type)
         rig:append("A", "spec.Put", {})
@@ -647,7 +647,7 @@ dialect.each(function(database)
         assert.equal(1, rig:value "SELECT count(*) AS value FROM EVENT_CAPTURE_RECORDS")
       end)
 
-      it("unsubscribes what was left, then what is declared", function()
+      it("unsubscribes the leftover consumer first, then the declared one", function()
         replace()
         assert.is_true(rig.host:unsubscribe("p").gone)
         assert.same({ "listener RUNNING" }, states())

@@ -1,5 +1,4 @@
--- What becomes of a message that failed: retries, their budget and their
--- times, the words of on_error, and what waits behind.
+-- The handling of a failed message: attempts and their times, the values of on_error, and waiting messages.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -71,7 +70,7 @@ dialect.each(function(database)
       assert.equal(2, rig:undelivered()[1].failures)
     end)
 
-    it("tries a message at its time also by a clock that is long behind", function()
+    it("retries a message on time even if the clock is far behind", function()
       rig = kit.new { database = database, files = FILES, handlers = handlers(RETRY), clock_offset = "-36500d" }
       rig:append_all(STREAM)
       rig:run()
@@ -93,7 +92,7 @@ dialect.each(function(database)
       assert.equal(3, rig:undelivered()[1].failures)
     end)
 
-    it("counts on from any number of failures that somebody wrote by hand", function()
+    it("continues from any failure count that was written by hand", function()
       for _, count in ipairs { "2147483647", "-7" } do
         start(RETRY)
         rig:query("UPDATE CONSUMER_UNDELIVERED_MESSAGES SET failure_count = " .. count .. " WHERE status = 'FAILED'")
@@ -124,7 +123,7 @@ dialect.each(function(database)
       assert.equal(2, rig:undelivered()[1].failures)
     end)
 
-    it("applies the message and what waits behind it in order once a retry succeeds", function()
+    it("applies the message and its waiting messages in order once a retry succeeds", function()
       start(RETRY, "if ctx.attempt < 2 then error('no') end")
       rig:append("B", "spec.Put", {})
       rig:append("C", "spec.Put", {})
@@ -152,16 +151,16 @@ dialect.each(function(database)
       assert.is_nil(row.at)
       rig:restart()
       rig:run()
-      assert.equal(1, rig:undelivered()[1].failures) -- a fresh budget
+      assert.equal(1, rig:undelivered()[1].failures) -- the attempts were reset
       assert.same({ "2 B FAILED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
     end)
 
-    it("spends the budget at once for moontide.permanent", function()
+    it("makes no further attempt after moontide.permanent", function()
       start(RETRY, "error(moontide.permanent 'never')")
       assert.same({ "2 B HALTED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
     end)
 
-    it("lets a DEAD_LETTER lie alone and its key go on", function()
+    it("lets the key of a DEAD_LETTER continue", function()
       start(ONCE .. ', on_error = "dead_letter"')
       assert.same({ "2 B DEAD_LETTER" }, rig:waiting())
       assert.same({ "A:1", "C:3", "B:4", "A:5", "B:6" }, rig:ledger())
@@ -169,10 +168,10 @@ dialect.each(function(database)
       rig.host:advance "1d"
       rig:restart()
       rig:run()
-      assert.same({ "2 B DEAD_LETTER" }, rig:waiting()) -- nobody tries it by himself
+      assert.same({ "2 B DEAD_LETTER" }, rig:waiting()) -- it is not retried automatically
     end)
 
-    it("records the later messages of a DEAD_LETTER_KEY key dead behind it, uncounted and without a reason", function()
+    it("records a DEAD_LETTER_KEY's later messages as dead, without a count or a reason", function()
       start(ONCE .. ', on_error = "dead_letter_key"')
       rig:append("B", "spec.Put", {})
       rig:append("C", "spec.Put", {})
@@ -189,7 +188,7 @@ dialect.each(function(database)
       assert.equal("9 B DEAD_LETTER_KEY", rig:waiting()[5])
     end)
 
-    it("takes what waits behind a message along when that becomes its key's dead letter", function()
+    it("makes waiting messages dead too when their key gets a dead letter", function()
       start('retry = { attempts = 2, delay = "10m", jitter = 0 }, on_error = "dead_letter_key"')
       assert.same({ "2 B FAILED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
       rig.host:advance "11m"
@@ -197,7 +196,7 @@ dialect.each(function(database)
       assert.same({ "2 B DEAD_LETTER_KEY", "4 B DEAD_LETTER_KEY", "6 B DEAD_LETTER_KEY" }, rig:waiting())
     end)
 
-    it("frees what waits behind a message that becomes a dead letter alone after its retries", function()
+    it("releases waiting messages when a retried message becomes a plain dead letter", function()
       start('retry = { attempts = 2, delay = "10m", jitter = 0 }, on_error = "dead_letter"')
       rig.host:advance "11m"
       rig:run()
@@ -205,7 +204,7 @@ dialect.each(function(database)
       assert.same({ "A:1", "C:3", "A:5", "B:4", "B:6" }, rig:ledger())
     end)
 
-    it("skips a message for good, and records it while it can be met", function()
+    it("skips a message permanently, and keeps the record while it could be read again", function()
       start(ONCE .. ', on_error = "skip"')
       assert.same({}, rig:waiting())
       assert.same({ "2 B" }, skipped())
@@ -218,7 +217,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "notes")
     end)
 
-    it("skips after the retries, too, and frees what waits", function()
+    it("also skips after the retries, and releases waiting messages", function()
       start('retry = { attempts = 2, delay = "10m", jitter = 0 }, on_error = "skip"')
       rig.host:advance "11m"
       rig:run()
@@ -277,7 +276,7 @@ dialect.each(function(database)
       assert.same(expected, rig:ledger())
     end)
 
-    it("retries under another handler after a mend, from the copy", function()
+    it("retries from the copy with a fixed handler", function()
       start(RETRY)
       mend()
       rig.host:advance "11m"
@@ -287,7 +286,7 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("a message whose keys cannot be told", function()
+  describe("a message whose keys are unknown", function()
     local rig
 
     local function keyed(policy, body)
@@ -314,7 +313,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("holds its partitions while it is retried, and runs on once it can be told", function()
+    it("blocks its partitions while it is retried, and continues once its keys are known", function()
       start(RETRY)
       assert.same({ x = "1" }, seen())
       assert.equal("RUNNING", rig:state "keyed")
@@ -330,13 +329,13 @@ dialect.each(function(database)
       assert.same({ x = "1 3", y = "2 4" }, seen())
     end)
 
-    it("holds nothing once it is a DEAD_LETTER", function()
+    it("blocks nothing once it is a DEAD_LETTER", function()
       start(ONCE .. ', on_error = "dead_letter"')
       assert.same({ x = "1 3", y = "4" }, seen())
       assert.equal(kit.partitions, #rig:undelivered())
     end)
 
-    it("holds its partitions as the dead letter of a key that nobody knows", function()
+    it("blocks its partitions as the dead letter of an unknown key", function()
       start(ONCE .. ', on_error = "dead_letter_key"')
       rig:restart()
       rig:run()
@@ -352,7 +351,7 @@ dialect.each(function(database)
   end)
 end)
 
--- SQLite has one writer, so that no message alone can be in another one's way.
+-- SQLite has one writer, so a single message cannot conflict.
 dialect.servers(function(database)
   describe("a message that conflicts with another transaction each time", function()
     local rig
@@ -366,7 +365,7 @@ dialect.servers(function(database)
       rig:append_all(STREAM)
       local met = 0
       while not pcall(rig.run, rig) do met = met + 1 end
-      assert.equal(3 + 9, met) -- the page three times, then the message alone, until it is no conflict any more
+      assert.equal(3 + 9, met) -- the page three times, then the message alone until it counts as failed
       assert.same({ "2 B FAILED", "4 B WAITING", "6 B WAITING" }, rig:waiting())
       local row = rig:undelivered()[1]
       assert.equal(1, row.failures)

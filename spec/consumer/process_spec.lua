@@ -1,5 +1,5 @@
--- `moontide run` as a process: what it says and leaves when messages fail, when
--- it is stopped, when the database is locked, and when two run by mistake.
+-- `moontide run` as a process: its output and state when messages fail, when it is stopped, when the database is
+-- locked, and when two run by mistake.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -26,7 +26,7 @@ dialect.each(function(database)
       app = application.new { database = database, config = "partitions = 12, " .. (config or ""),
         handlers = { ["notes.lua"] = NOTES:format(handler or "") } }
       app:write("sql/ledger.sql", app.db:ddl(kit.LEDGER_SQL))
-      app:ok("run", "--until-idle") -- makes the tables that the specs look at
+      app:ok("run", "--until-idle") -- creates the tables that the specs read
     end
 
     after_each(function() app:close() end)
@@ -55,7 +55,7 @@ dialect.each(function(database)
         ON a.key = b.key AND a.n < b.n AND a.position > b.position]])
     end
 
-    it("--until-idle ends with 1 when a message failed, and says which consumer, why and what to do", function()
+    it("--until-idle exits with 1 when a message failed, and names the consumer, cause and remedy", function()
       start 'if event.payload.i == 2 then error "cannot price this" end'
       append(3)
       local result = app:expect(1, "run", "--until-idle")
@@ -65,7 +65,7 @@ dialect.each(function(database)
       assert.matches("position=2", result.err, 1, true)
       assert.matches("retries it", result.err, 1, true)
       assert.equal("2", value "SELECT count(*) FROM ledger")
-      -- and again, for it tries again
+      -- and again, because a new run retries
       app:expect(1, "run", "--until-idle")
       assert.equal("2", value "SELECT count(*) FROM ledger")
       app:write("handlers/notes.lua", NOTES:format "")
@@ -73,16 +73,16 @@ dialect.each(function(database)
       complete(3)
     end)
 
-    it("--until-idle saves what it read, also over an empty stretch", function()
+    it("--until-idle saves its progress, also past unhandled events", function()
       start()
       app:append { { type = "spec.Ignored" }, { type = "spec.Ignored" } }
       app:ok("run", "--until-idle")
       assert.equal("12|2|2", value "SELECT count(position), min(position), max(position) FROM CONSUMER_CHECKPOINTS")
     end)
 
-    -- One look for what is due takes about as long as a page here, and has one
-    -- part in ten of the time: taking turns they would be as many as the pages.
-    it("gathers retries that come due one by one while there are pages", function()
+    -- A poll for due retries takes about as long as a page here, and may use a tenth of the time. Without that limit
+    -- there would be one poll per page.
+    it("batches retries that become due one by one while there are pages", function()
       local PAGES = 80
       start('if event.payload.i % 5 == 0 and ctx.attempt == 1 then error "not yet" end',
         'batch = 5, retry = { attempts = 3, delay = "1ms", max_delay = "1ms" }')
@@ -102,7 +102,7 @@ dialect.each(function(database)
       assert.is_true(looks >= 1 and looks <= PAGES / 2, ("%d looks beside %d pages"):format(looks, PAGES))
     end)
 
-    it("goes on with other consumers when one is halted", function()
+    it("continues with other consumers when one is halted", function()
       start 'error "always"'
       app:write("handlers/others.lua", HEAD .. [[
         return moontide.projection "others" { on = {
@@ -118,10 +118,10 @@ dialect.each(function(database)
       assert.equal(0, host:wait().code)
     end)
 
-    it("ends with 0 on SIGTERM after the batch in hand, with empty stretches saved", function()
+    it("exits with 0 on SIGTERM after the current batch, and saves progress past unhandled events", function()
       start()
       append(5)
-      -- in one process the mark is moved, and read up to, in one round
+      -- in one process, a single round moves the mark and reads up to it
       local host = app:start("run", "--workers", "0")
       process.wait_until(function() return value "SELECT count(*) FROM ledger" == "5" end, 20, said(host))
       app:append { { type = "spec.Ignored" } }
@@ -134,11 +134,11 @@ dialect.each(function(database)
       complete(5)
     end)
 
-    it("finishes the batch in hand on SIGTERM and starts no other", function()
+    it("finishes the current batch on SIGTERM and starts no other", function()
       -- slow batches: each message takes some time by SQL
       start(SLOW, "batch = 10")
       append(500)
-      -- several have batches of their own, and their partitions stand apart
+      -- each worker has its own batches, so their checkpoints differ
       local host = app:start("run", "--workers", "1")
       process.wait_until(function() return tonumber(value "SELECT count(*) FROM ledger") >= 10 end, 30, said(host))
       host:signal "TERM"
@@ -152,7 +152,7 @@ dialect.each(function(database)
       complete(500)
     end)
 
-    it("applies nothing while another program holds its checkpoints longer than it waits, and then goes on", function()
+    it("applies nothing while another program locks its checkpoints past the timeout, then continues", function()
       start(nil, "batch = 4")
       append(5)
       local host = app:start("run")
@@ -161,7 +161,7 @@ dialect.each(function(database)
       append(5)
       local lock = app.db:hold(app.db.lock_checkpoints)
       host:signal_all "CONT"
-      -- it has waited in vain when it says so
+      -- the log line shows that the wait has timed out
       process.wait_until(function() return host:err():lower():find("lock", 1, true) end, 30, said(host))
       assert.equal("5|5", value "SELECT (SELECT count(*) FROM ledger), max(position) FROM CONSUMER_CHECKPOINTS")
       assert.is_true(host:alive())
@@ -176,7 +176,7 @@ dialect.each(function(database)
     end)
 
     it("shares the partitions with another one, and neither applies anything twice", function()
-      -- who stands for a while on a busy machine is not dead
+      -- a long lease, so that a pause on a busy machine is not taken for death
       start(nil, 'batch = 5, lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }')
       local first, second = app:start("run", "--workers", "1"), app:start("run", "--workers", "1")
       local function count() return tonumber(value "SELECT count(*) FROM ledger") end
@@ -197,15 +197,15 @@ dialect.each(function(database)
       assert.equal(0, second:wait().code)
       complete(700)
       assert.is_nil(evidence():find("level=warn", 1, true), evidence())
-      -- whoever stops in order leaves nothing behind
+      -- a clean stop leaves no rows behind
       assert.equal("0|0|0", value [[SELECT (SELECT count(*) FROM PARTITION_INSTANCES),
         (SELECT count(*) FROM PARTITION_MEMBERS), (SELECT count(instance_id) FROM PARTITION_OWNERSHIP)]])
     end)
 
-    it("needs no more memory for many large payloads than for a few, whatever `batch` says", function()
+    it("needs no more memory for many large payloads than for a few, regardless of `batch`", function()
       start(nil, 'batch = 1000, limits = { payload = "4MiB" }')
       local payload = '{"text":"' .. ("x"):rep(2 * 1024 * 1024) .. '"}'
-      -- the peak, in KiB, of a host that finds so many messages waiting
+      -- the peak memory in KiB of a host that starts with this backlog
       local function peak(count, last)
         for _ = 1, count / 5 do
           local list = {}

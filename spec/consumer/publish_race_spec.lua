@@ -1,5 +1,5 @@
--- A message with an id of its own that two writers stage at once: whoever comes
--- second has nothing to add, or other content.
+-- Two writers stage a message with the same explicit id at once. The second adds nothing, or fails if its content
+-- differs.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -32,7 +32,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- The other's row stands uncommitted until the host waits for it.
+    -- The other writer's row stays uncommitted until the host waits for it.
     local function race(payload)
       app:append { { aggregate_id = "x", type = "thing.Told", payload = '{"n":1}' } }
       local begin = database.name == "sqlite" and "BEGIN IMMEDIATE" or "BEGIN"
@@ -53,12 +53,12 @@ dialect.each(function(database)
       assert.equal(payload, app.db:value "SELECT payload FROM OUTBOX")
     end
 
-    it("is the same one when its content is the same", function()
+    it("is stored once when its content is the same", function()
       race '{"n":1}'
       assert.equal("0", tostring(app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES"))
     end)
 
-    it("fails its event when its content is another one", function()
+    it("fails its event when its content differs", function()
       race '{"n":2}'
       assert.matches("is in the outbox with a different payload", app.db:value [[SELECT failure_reason
         FROM CONSUMER_UNDELIVERED_MESSAGES]], 1, true)

@@ -1,5 +1,4 @@
--- ctx:publish: messages for declared publishers, staged in the outbox in the
--- transaction of what caused them.
+-- ctx:publish: messages for declared publishers, staged in the outbox in the handler's transaction.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -52,7 +51,7 @@ dialect.each(function(database)
         staged())
     end)
 
-    it("does so once, also when an answer is lost or the host starts anew", function()
+    it("does so once, even when an answer is lost or the host restarts", function()
       start(MAILER:format "")
       rig:append("A", "spec.Put", {})
       rig:redeliver()
@@ -70,7 +69,7 @@ dialect.each(function(database)
       assert.same({ "mail mail.Send 1:1", "mail mail.Send 3:1" }, staged())
     end)
 
-    it("fills what the message says of where it comes from", function()
+    it("fills in the fields that describe the message's origin", function()
       start(MAILER:format "")
       local options = { tenant_id = ID, execution_id = OTHER, ordering_key = "K", id = OTHER }
       local first = rig:append("A", "spec.Put", {}).id
@@ -98,7 +97,7 @@ dialect.each(function(database)
       assert.is_nil(rig.host:published()[1].ordering_key)
     end)
 
-    it("orders by its saga what the handler of a deadline publishes, unless that says a key", function()
+    it("orders a deadline handler's messages by their saga, unless they have a key", function()
       start("return { " .. PUBLISHER .. [[, moontide.saga "order" { id = moontide.by "order", starts = { "spec.Put" },
         on = { ["spec.Put"] = function(saga, event, ctx)
           ctx:publish("mail", "mail.Placed")
@@ -129,7 +128,7 @@ dialect.each(function(database)
       assert.same({}, rig.host:undelivered())
     end)
 
-    it("fails the message that gives an id other content, and says what to do", function()
+    it("fails the event that reuses an id for other content, and says what to do", function()
       start(MAILER:format(ONCE))
       rig:append_all { { "A", "spec.Put", { text = { a = 1 }, options = { id = ID } } },
         { "B", "spec.Put", { text = { a = 2 }, options = { id = ID } } }, { "C", "spec.Put", {} } }

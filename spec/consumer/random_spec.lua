@@ -11,8 +11,8 @@ local ROUNDS = tonumber(os.getenv "MOONTIDE_SPEC_ROUNDS") or 5
 local STEPS = 14
 local KEYS = { "a", "b", "c", "d", "é", "F", "f" }
 
--- Three ways of the same: a state per key, rows per key, and rows per key of a
--- key function that gives several. What is poisoned is in the text.
+-- Three equivalent projections: a state per key, rows per key, and rows for a key function with several keys. The
+-- script's text lists the poisoned messages.
 local HANDLERS = kit.LEDGER .. [[
 local bad, unknown = %s, %s
 local function check(event)
@@ -46,7 +46,7 @@ return {
 }
 ]]
 
--- A generator of its own, so that a seed means the same everywhere.
+-- A private generator, so that a seed gives the same numbers everywhere.
 local function generator(seed)
   local value = seed % 2147483647
   if value == 0 then value = 1 end
@@ -104,9 +104,8 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    -- What the undelivered rows of a consumer say: positions per key, the
-    -- position whose keys are unknown, and the partitions in which they are.
-    -- A consumer may halt when it has tried it in some of them.
+    -- Summarizes a consumer's undelivered rows: positions per key, the position with unknown keys, and its
+    -- partitions. A consumer may halt after trying it in only some of them.
     local function held_by_key(name)
       local keys, unresolved = {}, nil
       local partitions = {}
@@ -124,8 +123,8 @@ dialect.each(function(database)
       return keys, unresolved, partitions
     end
 
-    -- Everything up to the checkpoint is applied or held, never both, and what
-    -- is held holds all that follows in its key.
+    -- Every message up to the checkpoint is either applied or undelivered. An undelivered one blocks all later ones
+    -- of its key.
     local function done_by_key(world, name)
       local low, high = rig:checkpoints(name)
       assert.equal(low, high)
@@ -196,7 +195,7 @@ dialect.each(function(database)
       local rows = rig:undelivered(name)
       if #rows == 0 then
         assert.equal("RUNNING", rig:state(name))
-        -- what it has no handler for may lie between the checkpoint and the end
+        -- unhandled events may lie between the checkpoint and the end
         local low = rig:checkpoints(name)
         for position = (low or 0) + 1, #world.events do
           assert.same({ "routed", "spec.Removed" }, { name, world.events[position].type })
@@ -242,7 +241,7 @@ dialect.each(function(database)
       rig:append_all(list)
     end
 
-    -- Another script: other messages are poisoned, among them such that come.
+    -- A new script that poisons other messages, including future ones.
     local function rescript(world, random)
       world.bad, world.unknown = {}, {}
       local function choose(set, chance)
@@ -279,7 +278,7 @@ dialect.each(function(database)
           rig:run()
           check(world)
         end
-        -- whatever was wrong is mended in the end
+        -- finally, fix all handlers
         append(world, random)
         rescript(world, random)
         rig:run()
@@ -293,7 +292,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("of many rounds has met failures (seed is fixed)", function()
+    it("of many rounds includes failures (seed is fixed)", function()
       -- the rounds above prove nothing if no message ever failed
       local random = generator(7)
       local world = { events = {}, bad = {}, unknown = {}, halts = 0 }

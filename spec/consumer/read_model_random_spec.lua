@@ -1,6 +1,5 @@
--- A chain of projections that read each other's read models, under whatever
--- operators, failures and compaction do between: each ends with what the one
--- before it has, and the newest message of a key says it.
+-- A chain of projections that read each other's read models, with random operator actions, failures and compaction.
+-- Each must end equal to its source, and each key's newest message must match.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -41,7 +40,7 @@ local CHAIN = [[
     link("second", "read-model:first"),
     link("third", "read-model:second") }]]
 
--- A generator of its own: its numbers are the same on every machine.
+-- A private generator, so that its numbers are the same on every machine.
 local function generator(seed)
   local state = seed % 2147483647
   return function(n)
@@ -82,11 +81,11 @@ dialect.each(function(database)
       rig:append_all(list)
     end
 
-    -- What the program does at its end, compaction among it.
+    -- The program's work at the end of a run, including compaction.
     local function run_outside()
       rig.host:close()
       rig.host = nil
-      local done = rig.app:moontide("run", "--until-idle") -- 75: some wait to be tried again
+      local done = rig.app:moontide("run", "--until-idle") -- 75: some messages await a retry
       assert.is_true(done.code == 0 or done.code == 75, done.err)
       rig:open()
     end
@@ -96,7 +95,7 @@ dialect.each(function(database)
       function(_, random) rig.host:pause(NAMES[random(3)]) end,
       function(_, random) rig.host:resume(NAMES[random(3)]) end,
       function(_, random) rig.host:rebuild(NAMES[random(3)]) end,
-      function(_, random) -- refused where a message of the key fails, or while all of them are
+      function(_, random) -- refused if a message of the key fails, or during a full rebuild
         pcall(rig.host.rebuild, rig.host, NAMES[random(3)], { key = KEYS[random(#KEYS)] })
       end,
       function() rig:redeliver() end,
@@ -111,7 +110,7 @@ dialect.each(function(database)
 
     local function settle()
       for _, name in ipairs(NAMES) do rig.host:resume(name) end
-      for _ = 1, 100 do -- of a key one message after the other waits for its second attempt
+      for _ = 1, 100 do -- each message of a key waits in turn for its second attempt
         rig:run()
         if rig:value [[SELECT count(*) AS value FROM CONSUMER_UNDELIVERED_MESSAGES
             WHERE status <> 'DEAD_LETTER']] == 0 then return end
@@ -147,7 +146,7 @@ dialect.each(function(database)
     local base = tonumber(os.getenv "MOONTIDE_SPEC_SEED") or os.time()
     for round = 1, ROUNDS do
       local seed = base + round - 1
-      it(("ends with what the first has (seed %d)"):format(seed), function()
+      it(("ends equal to the first projection (seed %d)"):format(seed), function()
         local random = generator(seed)
         for _ = 1, 5 do random(2) end
         local world = { state = {} }

@@ -1,5 +1,4 @@
--- Topics of read models: what a projection appends to its own, and consumers
--- whose source it is.
+-- Read model topics: the messages that a projection appends, and the consumers that read them.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -11,7 +10,7 @@ local TOTALS = [[
       ["spec.Fail"] = function() error "refused" end,
       ["spec.Drop"] = function(state) state.n = -1; return moontide.delete end } }]]
 
--- What it meets of one read model, in order: "=3" for a state, "x3" for a tombstone.
+-- Records one read model's messages in order: "=3" for a state, "x3" for a tombstone.
 local READER = [[
   local seen = moontide.projection "seen" { source = "read-model:totals", %s
     on = {
@@ -104,12 +103,12 @@ dialect.each(function(database)
     end)
 
     for _, every in ipairs { false, true } do
-      it("never passes over a delete within a batch" .. (every and ", each state given" or ""), function()
+      it("never omits a delete within a batch" .. (every and ", each state given" or ""), function()
         start(pair(every and 'changes = "every",' or ""))
         add("A", 7)
         add("D", 1)
         rig:run()
-        rig:reopen() -- or its next batch may be a smaller one, where the last took long
+        rig:reopen() -- otherwise a slow batch could shrink the next one
         rig:append_all { { "A", "spec.Add", { by = 1 } }, { "A", "spec.Drop", {} }, { "A", "spec.Add", { by = 2 } },
           { "B", "spec.Add", { by = 3 } }, { "B", "spec.Drop", {} },
           { "C", "spec.Drop", {} }, { "D", "spec.Drop", {} } }
@@ -122,7 +121,7 @@ dialect.each(function(database)
         assert.same({ n = 2 }, rig.host:read("totals", "A"))
       end)
 
-      it("tells nothing of a message that fails, and all of its neighbours" .. (every and ", each state given" or ""),
+      it("omits a failed message, and includes all of its neighbours" .. (every and ", each state given" or ""),
         function()
           start(pair((every and 'changes = "every",' or "") .. 'on_error = "dead_letter", retry = { attempts = 1 },'))
           rig:append_all { { "A", "spec.Add", { by = 1 } }, { "A", "spec.Fail", {} }, { "A", "spec.Drop", {} },
@@ -133,7 +132,7 @@ dialect.each(function(database)
         end)
     end
 
-    it("is filled with what is there, each read model once or newer", function()
+    it("is filled with each existing read model once, or with a newer state", function()
       start(TOTALS:format "" .. " return totals")
       local events = {}
       for i = 1, 1203 do events[i] = { "K" .. i, "spec.Add", { by = i } } end
@@ -155,7 +154,7 @@ dialect.each(function(database)
       assert.equal(1203, rig:value "SELECT count(*) AS value FROM seen")
     end)
 
-    it("gives a listener that starts now what changes from then on", function()
+    it("gives a listener that starts now only later changes", function()
       start(TOTALS:format "" .. " return totals")
       add("A", 1)
       rig:run()
@@ -172,7 +171,7 @@ dialect.each(function(database)
       assert.equal(3, emitted[1].payload.n)
     end)
 
-    it("goes on through a chain of three, each counted, up to limits.cascade", function()
+    it("passes through a chain of three, counting the depth up to limits.cascade", function()
       local chain = [[ local function link(name, source)
           return moontide.projection(name) { source = source, retry = { attempts = 5, delay = "1h" }, on = {
             ["read-model.Changed"] = function(state, event) state.n = event.payload.n + 1 end,
@@ -203,7 +202,7 @@ dialect.each(function(database)
       assert.matches("limits.cascade allows 2", held[1].failure_reason or held[1].reason, 1, true)
     end)
 
-    it("has a tombstone of what a rebuild does not make anew", function()
+    it("has a tombstone for each read model that a rebuild does not recreate", function()
       start(pair())
       add("A", 1)
       add("B", 2)
@@ -217,7 +216,7 @@ dialect.each(function(database)
       assert.equal("=2 =2", log "B")
     end)
 
-    it("is read anew by a rebuild of its reader", function()
+    it("is read again by a rebuild of its reader", function()
       start(pair())
       add("A", 1)
       rig:run()
@@ -228,7 +227,7 @@ dialect.each(function(database)
       assert.equal("=1 =3", log "A")
     end)
 
-    it("tells of the delete and the new state of one read model that is rebuilt", function()
+    it("has the delete and the new state of a single rebuilt read model", function()
       start(pair())
       add("A", 1)
       add("A", 2)
@@ -253,7 +252,7 @@ dialect.each(function(database)
       assert.equal("A=1/1 A=2/1", records())
     end)
 
-    it("keeps what failed in its reader with its depth, which a retry has", function()
+    it("keeps the depth of a message that failed in its reader, for the retry", function()
       start(TOTALS:format "" .. [[
         local one = moontide.projection "one" { source = "read-model:totals", on_error = "dead_letter",
           retry = { attempts = 2, delay = "1m" }, on = {
@@ -294,9 +293,9 @@ dialect.each(function(database)
       assert.same({ n = 2, last = 2 }, emitted[1].payload)
     end)
 
-    it("is heeded by the very next batch when another host has switched it on", function()
+    it("is written by the very next batch after another host switches it on", function()
       start(TOTALS:format "" .. " return totals")
-      for i = 1, 5 do add("A", i) rig:run() end -- by now a batch is sent without a look before
+      for i = 1, 5 do add("A", i) rig:run() end -- by now batches are pipelined
       rig:query([[INSERT INTO READ_MODEL_TOPICS (topic, switched_on_at, filled_at)
         SELECT 'totals', state_since, state_since FROM CONSUMERS]])
       if rig.app.db.name ~= "postgres" then
@@ -307,7 +306,7 @@ dialect.each(function(database)
       assert.equal("A=16/1", records())
     end)
 
-    it("takes a sequence or counter that was made anew past what is stored", function()
+    it("moves a recreated sequence or counter past the stored positions", function()
       start(pair())
       add("A", 1)
       rig:run()
@@ -325,7 +324,7 @@ dialect.each(function(database)
   end)
 end)
 
-describe("what reads a topic of read models", function()
+describe("a reader of a read model topic", function()
   local application = require "spec.support.application"
 
   local function refused(handlers)
@@ -360,7 +359,7 @@ describe("what reads a topic of read models", function()
         link("three", "read-model:two") }]]), 1, true)
   end)
 
-  it("is no event type of the script's own", function()
+  it("cannot be one of the script's own event types", function()
     assert.matches('names that begin with "read-model." are reserved for read model messages',
       refused 'return moontide.event_type "read-model.Changed" { revision = 1 }', 1, true)
   end)

@@ -1,5 +1,5 @@
--- A rebuild of one read model that must not count a message twice, mix two
--- declarations, or lose what cannot be made again.
+-- A rebuild of one read model must not count a message twice, mix two declarations, or lose data that cannot be
+-- recreated.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -25,7 +25,7 @@ dialect.each(function(database)
 
     local function totals() return rig:totals "sums" end
 
-    -- What is refused leaves everything as it is.
+    -- A refusal changes nothing.
     local function refused(key, why)
       local before = totals()
       assert.error_matches(function() rig.host:rebuild("sums", { key = key }) end, why)
@@ -40,7 +40,7 @@ dialect.each(function(database)
     local HELD = { A = 1 }
 
     for policy, before in pairs { dead_letter = { A = 101, B = 1000 }, dead_letter_key = HELD, halt = HELD } do
-      it("leaves a message whose keys could not be told to its retry, with on_error = " .. policy, function()
+      it("leaves a message with unknown keys to its retry, with on_error = " .. policy, function()
         start(KEY:format(policy, 'if event.payload.bad then error "no" end'))
         rig:append_all { { "A", "spec.Put", { n = 1 } }, { "A", "spec.Put", { n = 10, bad = true } },
           { "A", "spec.Put", { n = 100 } }, { "B", "spec.Put", { n = 1000 } } }
@@ -115,7 +115,7 @@ dialect.each(function(database)
       assert.same({ A = 10, B = 2 }, totals())
     end)
 
-    it("lets a message that halted the consumer go, and a resume let it run on", function()
+    it("removes a message that halted the consumer, so that it can be resumed", function()
       start "retry = { attempts = 1 },"
       rig:append_all { { "A", "spec.Put", {} }, { "A", "spec.Put", { n = 2 } }, { "B", "spec.Put", { n = 4 } } }
       rig:run()

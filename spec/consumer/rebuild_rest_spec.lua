@@ -1,5 +1,4 @@
--- What a rebuild leaves: of history that is gone, and of a topic that its
--- consumer reads no more.
+-- Rebuilds with missing history, and with a topic that the consumer no longer reads.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -32,8 +31,7 @@ dialect.each(function(database)
     after_each(function() rig:close() end)
 
     describe("over history that is gone", function()
-      -- The key function fails once, in the replay, so that the replay stands
-      -- still in the middle with a host that goes on by itself.
+      -- The key function fails once during the replay, so the replay stalls midway while the host keeps running.
       local PAUSES = [[retry = { attempts = 3, delay = "10s", jitter = 0 },
         key = function(event)
           if event.payload.pauses then
@@ -43,7 +41,7 @@ dialect.each(function(database)
           return event.key
         end,]]
 
-      it("deletes nothing when another host has met the gap while this one was past it", function()
+      it("deletes nothing when another host found the gap after this one had passed it", function()
         rig = kit.start(database, "local calls = 0\n" .. sums(PAUSES))
         rig:append_all { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } },
           { "C", "spec.Put", { n = 3, pauses = true } }, { "D", "spec.Put", { n = 4 } } }
@@ -61,7 +59,7 @@ dialect.each(function(database)
         assert.same({ A = 1, B = 2, C = 3, D = 4 }, totals())
       end)
 
-      it("begins anew what fails in the replay, whenever it is tried again, and counts nothing twice", function()
+      it("restarts a read model that fails in the replay, whenever it is retried, and counts nothing twice", function()
         local events = { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } }, { "B", "spec.Put", { n = 4 } },
           { "C", "spec.Put", { n = 8 } }, { "C", "spec.Put", { n = 16 } } }
         start('on_error = "dead_letter",', "", events)
@@ -74,14 +72,14 @@ dialect.each(function(database)
         rig:run()
         assert.is_true(ended())
         assert.same({ "2 B FAILED", "3 B WAITING", "4 C FAILED", "5 C WAITING" }, rig:waiting())
-        assert.same({ A = 1 }, totals()) -- which nothing can make again
+        assert.same({ A = 1 }, totals()) -- which cannot be recreated
         rig.host:advance "11s"
         rig:run()
         assert.same({}, rig:waiting())
         assert.same({ A = 1, B = 6, C = 24 }, totals())
       end)
 
-      it("keeps what the replay has made behind a dead letter, and lets that follow", function()
+      it("keeps what the replay built after a dead letter, and applies the dead letter on top", function()
         local events = { { "B", "spec.Put", { n = 2 } }, { "B", "spec.Put", { n = 4 } } }
         start('on_error = "dead_letter", retry = { attempts = 1 },', "", events)
         rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
@@ -98,7 +96,7 @@ dialect.each(function(database)
       end)
     end)
 
-    it("of a consumer that reads another topic now forgets what it could not apply of the former one", function()
+    it("of a consumer whose source changed drops the undelivered messages of the former one", function()
       start('retry = { attempts = 1 }, on_error = function(event) return event.payload.how end,',
         'if event.payload.how then error "no" end', { { "A", "spec.Put", { n = 1 } },
           { "B", "spec.Put", { n = 2, how = "dead_letter_key" } }, { "B", "spec.Put", { n = 3 } },
@@ -119,7 +117,7 @@ dialect.each(function(database)
       rig:run()
       assert.equal(0, left())
       assert.same({ A = 5 }, totals())
-      assert.same({ 1, 4 }, { rig:checkpoints "sums" }) -- the former topic's stay until it is unsubscribed from it
+      assert.same({ 1, 4 }, { rig:checkpoints "sums" }) -- the former topic's rows stay until it is unsubscribed
       rig.app:ok("unsubscribe", "sums", "--source", "event-store", "--force")
       rig:run()
       assert.equal(kit.partitions, rig:value "SELECT count(*) AS value FROM CONSUMER_CHECKPOINTS")
@@ -129,7 +127,7 @@ dialect.each(function(database)
       assert.same({ A = 10 }, totals())
     end)
 
-    it("counts for the checkpoints of a topic that came after it, too", function()
+    it("also gives its epoch to the checkpoints of a topic that is added later", function()
       start("", "", { { "A", "spec.Put", { n = 1 } } })
       rig.host:rebuild "sums"
       rig:run()
@@ -144,7 +142,7 @@ dialect.each(function(database)
         rig:query "SELECT epoch, count(*) AS many FROM CONSUMER_CHECKPOINTS GROUP BY epoch")
     end)
 
-    it("of a consumer that is paused in the middle of one says that it waits, and begins again where that is said",
+    it("of a consumer paused during a rebuild reports that it waits, and restarts on request",
       function()
         start("", "", { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } } })
         rig.host:rebuild "sums"
@@ -165,24 +163,24 @@ dialect.each(function(database)
     describe("of a consumer that has not begun to read its topic", function()
       local TWO = { { "A", "spec.Put", { n = 1 } }, { "B", "spec.Put", { n = 2 } } }
 
-      it("replaces what it left when it was unsubscribed", function()
+      it("replaces the read models left from before it was unsubscribed", function()
         start("", "", TWO)
         rig.host:unsubscribe("sums", { force = true })
         rig:restart()
         assert.equal(2, rig.host:rebuild("sums").replay_through)
-        assert.same({ A = 1, B = 2 }, totals()) -- until the replay comes to them
+        assert.same({ A = 1, B = 2 }, totals()) -- until the replay reaches them
         rig:append("B", "spec.Put", { n = 4 })
         rig:run()
         assert.same({ A = 1, B = 6 }, totals())
         assert.is_true(ended())
       end)
 
-      it("empties what was derived from another topic at once where this one is empty", function()
+      it("deletes the read models of another topic at once if this one is empty", function()
         local events = {}
         for i = 1, 2100 do events[i] = { "K" .. i, "spec.Put", { n = 1 } } end
         start("", "", events)
         rig:query("INSERT INTO sums (read_model_id, message_id, state) VALUES (?, ?, ?)",
-          "X", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}') -- past the projection
+          "X", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}') -- written directly, not by the projection
         rig:script(sums 'source = "event-capture",')
         rig:reopen()
         assert.is_nil(rig.host:rebuild("sums").replay_through)
@@ -193,7 +191,7 @@ dialect.each(function(database)
         assert.same({ K1 = 5, X = 7 }, totals())
       end)
 
-      it("replaces what was derived from another topic by the read models that it reads now", function()
+      it("replaces the read models of another topic with those of its current source", function()
         local others = [[
           local others = moontide.projection "others" { topic = true,
             on = { ["spec.Put"] = function(state, event) state.n = (state.n or 0) + 10 * event.payload.n end } }

@@ -1,5 +1,5 @@
--- Rebuild in place: what counts as absent, what goes at the end, what a crash
--- or a failure in the middle leaves.
+-- Rebuild in place: which read models count as absent, which are deleted at the end, and the state after a crash or
+-- failure midway.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -52,7 +52,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("derives everything anew with the handlers of today, once, and says that it replays", function()
+    it("replays everything once with the current handlers, and reports the replay", function()
       start(sums(ADD))
       assert.same({ A = 4, B = 2, D = 5 }, totals())
       rig:script(sums(TWICE))
@@ -71,7 +71,7 @@ dialect.each(function(database)
       assert.equal("RUNNING", rig:state "sums")
     end)
 
-    it("goes on live behind its end", function()
+    it("continues with live events after its end", function()
       start(sums(ADD))
       rig.host:rebuild "sums"
       rig:append("A", "spec.Put", { n = 10 })
@@ -82,7 +82,7 @@ dialect.each(function(database)
       assert.equal(0, epochs().E) -- created outside the rebuild
     end)
 
-    it("deletes at its end what it did not make anew, and nothing that was written past the projection", function()
+    it("finally deletes the read models that it did not recreate, except those written directly", function()
       start(sums(ADD))
       rig:query("INSERT INTO sums (read_model_id, message_id, state, total) VALUES (?, ?, ?, ?)",
         "X", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}', 7)
@@ -94,13 +94,13 @@ dialect.each(function(database)
       assert.same({ A = 1, D = 1 }, epochs())
     end)
 
-    it("leaves readers what was there until the replay has come to it", function()
+    it("keeps each old read model readable until the replay reaches it", function()
       start(sums(ADD), { batch = 1 })
       rig.host:rebuild "sums"
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("forgets undelivered and skipped messages, and meets them again", function()
+    it("forgets undelivered and skipped messages, and applies them again", function()
       start(sums("if event.payload.n == 2 then error 'no' end " .. ADD, 'on_error = "dead_letter",'))
       assert.same({ "2 B DEAD_LETTER" }, rig:waiting())
       rig:script(sums(ADD))
@@ -122,7 +122,7 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("asked for again changes nothing while it replays, and begins again when that is said", function()
+    it("that is requested again changes nothing while it replays, unless a restart is requested", function()
       start(sums(ADD))
       rig.host:rebuild "sums"
       assert.is_false(rig.host:rebuild("sums").changed)
@@ -135,7 +135,7 @@ dialect.each(function(database)
       assert.same({ A = 2, B = 2, D = 2 }, epochs())
     end)
 
-    it("goes on after a restart at any batch", function()
+    it("continues after a restart at any batch", function()
       start(sums(ADD), { batch = 1 })
       rig.host:rebuild "sums"
       for _ = 1, 4 do
@@ -147,7 +147,7 @@ dialect.each(function(database)
       assert.same({ "1r", "3r" }, { unpack(rig.host:read("sums", "A").seen) })
     end)
 
-    it("is reset by the next host when whoever asked died before that", function()
+    it("is reset by the next host if the requester died before the reset", function()
       start(sums(ADD))
       rig:query "UPDATE CONSUMERS SET state = 'REBUILDING'"
       rig:run()
@@ -157,7 +157,7 @@ dialect.each(function(database)
       assert.same({ A = 1, B = 1, D = 1 }, epochs())
     end)
 
-    it("can be taken back until its progress is reset, and not after", function()
+    it("can be cancelled until its checkpoints are reset, but not after", function()
       start(sums(ADD))
       rig:query "UPDATE CONSUMERS SET state = 'REBUILDING'"
       assert.is_true(rig.host:rebuild("sums", { cancel = true }).changed)
@@ -169,7 +169,7 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("can be paused in the middle and goes on from there", function()
+    it("can be paused midway and continues from there", function()
       start(sums(ADD), { batch = 2 })
       rig.host:rebuild "sums"
       rig.host:pause "sums"
@@ -180,7 +180,7 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("does not delete what history that is gone has made", function()
+    it("does not delete read models that were built from missing history", function()
       start(sums(ADD))
       rig:query "UPDATE CONSUMER_CHECKPOINTS SET incomplete_through = 1"
       rig:query "DELETE FROM EVENT_STORE WHERE aggregate_id = 'B'"
@@ -191,7 +191,7 @@ dialect.each(function(database)
       assert.equal(1, rig:value "SELECT min(incomplete_through) AS value FROM CONSUMER_CHECKPOINTS")
     end)
 
-    it("waits for a message that is tried again, and makes its read model when it is applied", function()
+    it("waits for a message that is retried, and builds its read model when it is applied", function()
       local fails = sums("if event.payload.n == 2 and ctx.attempt < 2 then error 'no' end " .. ADD,
         'retry = { attempts = 3, delay = "10s", jitter = 0 },')
       start(fails)
@@ -214,20 +214,20 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("counts above what a consumer of its name has left that was unsubscribed", function()
+    it("uses a higher epoch than an unsubscribed consumer of the same name", function()
       start(sums(ADD))
       rig.host:rebuild "sums"
       rig:run()
       rig.host:unsubscribe("sums", { force = true })
       rig:restart()
-      rig:run() -- everything once more, onto what is there
+      rig:run() -- everything is applied again, on top of the existing rows
       assert.same({ A = 8, B = 4, D = 10 }, totals())
       assert.equal(2, rig.host:rebuild("sums").epoch)
       rig:run()
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("deletes more than one batch of what is left", function()
+    it("deletes more than one batch of stale read models", function()
       rig = kit.new { database = database, handlers = sums(ADD) }
       local list = {}
       for i = 1, 2300 do list[i] = { "K" .. i, "spec.Put", { n = 1 } } end
@@ -243,7 +243,7 @@ dialect.each(function(database)
     end)
 
     describe("of one key", function()
-      it("makes that read model anew at once and leaves the others", function()
+      it("recreates that read model at once and leaves the others", function()
         start(sums(ADD))
         rig:query "UPDATE sums SET total = 99, state = '{\"total\":99,\"seen\":[]}' WHERE read_model_id IN ('A', 'B')"
         local result = rig.host:rebuild("sums", { key = "A" })
@@ -254,7 +254,7 @@ dialect.each(function(database)
         assert.equal(5, totals().A)
       end)
 
-      it("takes its undelivered messages along", function()
+      it("also applies its undelivered messages", function()
         start(sums("if event.payload.n == 2 then error 'no' end " .. ADD, 'on_error = "dead_letter_key",'))
         rig:append("B", "spec.Put", { n = 7 })
         rig:run()
@@ -268,7 +268,7 @@ dialect.each(function(database)
         assert.equal(10, totals().B)
       end)
 
-      it("removes the read model when its messages make none", function()
+      it("removes the read model when its messages produce none", function()
         start(sums(ADD))
         rig:query("INSERT INTO sums (read_model_id, message_id, state, total) VALUES (?, ?, ?, ?)",
           "C", "0190b3c0-0000-7000-8000-00000000000b", '{"total":7}', 7)
@@ -311,7 +311,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("empties its tables by reset and fills them anew", function()
+    it("empties its tables with reset and fills them again", function()
       start 'reset = function(ctx) ctx:execute "DELETE FROM ledger" end,'
       rig.host:rebuild "notes"
       assert.same({}, rig:ledger())
@@ -343,7 +343,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("that is taken back gives the message that had halted the consumer a fresh budget", function()
+    it("that is cancelled resets the attempts of the message that had halted the consumer", function()
       start("reset = function() error 'not now' end, retry = { attempts = 1 },",
         "if event.payload.bad then error 'no' end")
       rig:append("A", "spec.Put", { bad = true })

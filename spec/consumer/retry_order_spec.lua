@@ -1,12 +1,11 @@
--- What an operator has tried again although later messages of its key failed,
--- too: it comes before them, whatever they wait for, and they go on holding
--- what lies behind them.
+-- An operator retries a message although later messages of its key have failed too. It runs before them, whatever
+-- they wait for, and they keep blocking the messages after them.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
 local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 
--- A message fails as its payload says, and becomes what it says there.
+-- A message's payload says how it fails and which status it gets.
 local function handlers(body)
   return kit.LEDGER .. ([[
     return moontide.sql_projection "notes" { tables = "sql/ledger.sql",
@@ -23,7 +22,7 @@ local FAILS = [[
   if event.payload.how then error(moontide.permanent "no") end]]
 
 dialect.each(function(database)
-  describe("a dead letter that is tried again, of a key that a later message holds,", function()
+  describe("a retried dead letter whose key is blocked by a later message", function()
     local rig
 
     local function start(list, batch)
@@ -40,7 +39,7 @@ dialect.each(function(database)
 
     after_each(function() rig:close() end)
 
-    it("is applied although that one is the key's dead letter, which holds the key on", function()
+    it("is applied although the later one is a dead letter, which keeps blocking the key", function()
       start { { "B", "dead_letter" }, { "B" }, { "B", "dead_letter_key" }, { "B" } }
       mend()
       assert.equal(1, rig.host:retry({ position = 1 }).retried)
@@ -56,7 +55,7 @@ dialect.each(function(database)
       assert.same({ "B:2", "B:1", "C:6", "B:3", "B:4", "B:5" }, rig:ledger())
     end)
 
-    it("does not wait for the next attempt of that one, nor makes it sooner", function()
+    it("neither waits for the later one's next attempt nor advances it", function()
       start { { "B", "dead_letter" }, { "B", "retry" }, { "B" } }
       mend()
       rig.host:advance "40s"
@@ -71,7 +70,7 @@ dialect.each(function(database)
       assert.same({ "B:1", "B:2", "B:3", "B:4" }, rig:ledger())
     end)
 
-    it("comes first of those that are tried again with it, and holds them when it fails", function()
+    it("runs first among those retried with it, and blocks them when it fails", function()
       start { { "B", "dead_letter" }, { "B", "dead_letter" }, { "B", "retry" }, { "B" } }
       mend 'if event.position == 2 then error "once more" end'
       rig.host:retry { status = "DEAD_LETTER" }
@@ -101,8 +100,8 @@ dialect.each(function(database)
     end)
   end)
 
-  describe("a message without keys that is tried again before another one", function()
-    it("is applied, and the later one holds its partitions on", function()
+  describe("a message with unknown keys that is retried before another one", function()
+    it("is applied, and the later one keeps blocking its partitions", function()
       local function keyed(body)
         return ([[
           return moontide.projection "keyed" { on_error = function(event) return event.payload.how end,

@@ -1,5 +1,4 @@
--- Very many messages that failed together: they are not all tried again at one
--- moment, and the log does not tell of each.
+-- Many messages that failed together are not all retried at the same moment, and are not logged individually.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -29,7 +28,7 @@ dialect.each(function(database)
       rig, app = nil, nil
     end)
 
-    it("are told in a few lines", function()
+    it("are logged in a few lines", function()
       app = application.new { database = database, config = "partitions = 12, workers = 1",
         handlers = { ["notes.lua"] = HEAD .. HANDLERS } }
       app:write("sql/ledger.sql", app.db:ddl(kit.LEDGER_SQL))
@@ -48,7 +47,7 @@ dialect.each(function(database)
       assert.matches("repeats=3%d%d", host:err())
     end)
 
-    it("are tried again over all of the time that the jitter gives, each once, and none is lost", function()
+    it("are retried once each, spread over the whole jitter range, and none is lost", function()
       rig = kit.new { database = database, files = { ["sql/ledger.sql"] = kit.LEDGER_SQL }, handlers = HANDLERS }
       local events = {}
       for i = 1, KEYS do events[i] = { "K-" .. i, "spec.Put", {} } end
@@ -67,7 +66,7 @@ dialect.each(function(database)
         rig:run()
         counts[i], before = applied() - before, applied()
       end
-      for i = 2, STEPS - 1 do -- no part of it is without, or has much more than the others
+      for i = 2, STEPS - 1 do -- no part of the range is empty or much fuller than the others
         assert.is_true(counts[i] > EACH / 4 and counts[i] < EACH * 2, table.concat(counts, " "))
       end
       rig.host:advance "10m"

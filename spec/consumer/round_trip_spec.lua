@@ -1,6 +1,5 @@
--- What a batch costs where the server is far away: round trips, as a proxy in
--- front of the server sees them. A round trip is whatever the host sends before
--- it waits for an answer again.
+-- The round trips of a batch, counted by a proxy in front of the server. A round trip is everything that the host
+-- sends before it next waits for an answer.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local proxy = require "spec.support.proxy"
@@ -27,7 +26,7 @@ local PUBLISHES = [[
 
 local UPSERT = 'ctx:upsert("sums", { key = ctx.key }, { total = moontide.add(event.payload.i) })'
 
--- All its messages lie dead at once, each without a key.
+-- All its messages have unknown keys and become dead letters at once.
 local KEYLESS = [[
   return moontide.projection "keyless" { on_error = "dead_letter", retry = { attempts = 1 },
     key = function() error "no" end,
@@ -36,7 +35,7 @@ local KEYLESS = [[
 local TABLE = 'CREATE TABLE IF NOT EXISTS sums ("key" TEXT NOT NULL PRIMARY KEY, total INTEGER NOT NULL);'
 
 dialect.each(function(database)
-  if database.name ~= "postgres" then return end -- where a pipeline can be had
+  if database.name ~= "postgres" then return end -- the only driver with a pipeline
 
   describe("a batch", function()
     local app, proxied
@@ -73,8 +72,7 @@ dialect.each(function(database)
       return found
     end
 
-    -- A look at the mark is no part of a batch: a caught-up host has it anyway,
-    -- a busy one 50 times a second at most.
+    -- Polls of the mark are not counted: an idle host makes them anyway, and a busy one at most 50 times a second.
     local function is_look(turn)
       return #turn == 1 and turn[1]:find "^SELECT m.high_water_mark" ~= nil
     end
@@ -100,9 +98,8 @@ dialect.each(function(database)
       return list
     end
 
-    -- No batch takes more than three and `each` for a statement that matches. On
-    -- a busy machine what is sent at once may pass the proxy in two parts, and
-    -- counts as two: that happens to one batch in many, and never to most.
+    -- A batch may take three round trips, plus `each` per matching statement. On a busy machine, one send may reach
+    -- the proxy in two parts and count twice, but only in a minority of batches.
     local function judge(pattern, each)
       local asked, parted, all = 0, 0, batches(pattern)
       for _, batch in ipairs(all) do
@@ -148,12 +145,12 @@ dialect.each(function(database)
       assert.is_true(judge("^UPDATE sums SET total = total", 1) > JUDGED * BATCH / 2)
     end)
 
-    it("takes one more for what is queued in front of a query", function()
+    it("takes one more for statements queued before a query", function()
       start(QUEUED:format('ctx:query("SELECT total FROM sums WHERE total = ?", event.payload.i) ' .. UPSERT))
       assert.is_true(judge("^SELECT total FROM sums", 2) > JUDGED * BATCH / 2)
     end)
 
-    it("of retries asks once what is recorded of messages without a key", function()
+    it("of retries reads the rows of messages with unknown keys only once", function()
       fill(KEYLESS, 1)
       app:ok("run", "--until-idle")
       assert.equal(EVENTS, app:json("dead-letters", "retry", "--all").retried)

@@ -1,5 +1,4 @@
--- What reaches the handlers and the tables in a batch, whatever the values are,
--- whoever else writes, and wherever an error comes.
+-- The data that reaches handlers and tables in a batch, with any values, concurrent writers and errors.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -7,7 +6,7 @@ local process = require "spec.support.process"
 
 local SIZES = { 255, 0, 65536, 7, 1048576, 1, 256, 65535, 8, 3145728, 9 }
 
--- Compares what it is given, and what the table has, with what it has to be.
+-- Compares its input and the table's content with the expected values.
 local READER = kit.LEDGER .. [[
 return moontide.sql_projection "reads" { tables = "sql/ledger.sql", on = {
   ["spec.Put"] = function(event, ctx)
@@ -53,7 +52,7 @@ dialect.each(function(database)
       assert.same(wanted, rig:ledger())
     end)
 
-    it("fails the message whose query fails behind its first row, and keeps nothing of it", function()
+    it("fails the message whose query fails after its first row, and keeps none of its writes", function()
       rig = kit.new { database = database, files = { ["sql/ledger.sql"] = kit.LEDGER_SQL }, handlers = kit.LEDGER .. [[
         return moontide.sql_projection "notes" { tables = "sql/ledger.sql", on = {
           ["spec.Put"] = function(event, ctx)
@@ -131,7 +130,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    it("takes the message's writes with it; a new one with the same settings makes them once", function()
+    it("discards the message's writes; a new one with the same settings repeats them once", function()
       app = application.new { database = database, config = "partitions = 4", handlers = { ["notes.lua"] = ([[
         local moontide = require "moontide"
         local function note(event, ctx, what)

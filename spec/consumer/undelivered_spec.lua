@@ -1,5 +1,4 @@
--- Rows of undelivered and skipped messages: whose they are, and how long a skip
--- is kept.
+-- Rows of undelivered and skipped messages: which key they belong to, and how long a skip is kept.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
 
@@ -9,8 +8,8 @@ local FILES = { ["sql/ledger.sql"] = kit.LEDGER_SQL }
 local ALIKE = { "a", "A", "a ", "á", "ａ", "a\\", 'a"', "a😀", "a😁", "ss", "ß" }
 
 dialect.each(function(database)
-  describe("what waits behind a message", function()
-    it("is of the very same key, not of one that looks like it", function()
+  describe("a message that waits for another", function()
+    it("has exactly the same key, not a similar one", function()
       local rig = kit.new { database = database, files = FILES, handlers = kit.LEDGER .. [[
         return moontide.sql_projection "notes" { tables = "sql/ledger.sql", on_error = "dead_letter_key",
           retry = { attempts = 3, delay = "1000s", max_delay = "1000s", factor = 1, jitter = 0 },
@@ -72,7 +71,7 @@ dialect.each(function(database)
       rig:run()
     end
 
-    it("is kept as long as the message lies undelivered for another one, and goes then", function()
+    it("is kept while the message is undelivered for another key, and then deleted", function()
       rig = kit.new { database = database, handlers = keyed 'if event.payload.bad then error "bad" end' }
       finally(function() rig:close() end)
       rig:append("-", "spec.Move", { from = "x", to = "y", bad = true })

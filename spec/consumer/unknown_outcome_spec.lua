@@ -1,6 +1,5 @@
--- A connection that is lost around a COMMIT leaves the host without an answer:
--- the transaction may have been done or not. Whatever it was, at whichever of
--- the product's commits, everything ends as if nothing had happened.
+-- If the connection is lost around a COMMIT, the host cannot know whether the transaction committed. In both cases,
+-- and at every commit in the product, the final state must equal that of an undisturbed run.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -31,8 +30,7 @@ local TABLES = kit.LEDGER_SQL .. [[
 CREATE TABLE IF NOT EXISTS sums ("key" TEXT NOT NULL PRIMARY KEY, total INTEGER NOT NULL);
 ]]
 
--- What stays the same however often a transaction was tried: a sequence leaves
--- gaps, and ids are made by the host.
+-- The state that does not depend on retries. Sequences leave gaps and the host generates ids, so those are excluded.
 local RESULTS = {
   [[SELECT aggregate_id AS a, sequence_no AS n, event_type AS t, payload AS p FROM EVENT_STORE
      ORDER BY global_position]],
@@ -72,9 +70,8 @@ local FAULT = [[
   if event.payload.i == 5 then ctx:execute("INSERT INTO sums (total) VALUES (NULL)") end
   if event.payload.i == 4 then error "cannot price this" end]]
 
--- All that commits: tables, appends in several batches, registration, pages of
--- which messages fail, what an operator does about it, a retry, checkpoints over
--- nothing to apply, and a consumer that is taken away.
+-- Every kind of commit: creating tables, appends in several batches, registration, pages with failing messages,
+-- operator actions, a retry, checkpoints past unhandled events, and an unsubscribe.
 local function steps(app)
   return {
     { 0, "schema", "upgrade" },
@@ -93,12 +90,11 @@ local function steps(app)
   }
 end
 
--- Verbs after which a second try may find that there is nothing left to do.
+-- Subcommands whose second try may find nothing left to do.
 local OPERATES = { pause = true, resume = true, ["dead-letters"] = true, rebuild = true, unsubscribe = true }
 
--- A program that could not start, or was cut off at its end, says so with 69 and
--- is started again, as whoever watches over it would. An append must find out
--- by itself: a second one would store more events.
+-- A program that could not start, or was cut off at its end, exits with 69 and is restarted, as a service manager
+-- would. An append must determine the outcome itself, because a second one would store more events.
 local function run_step(app, url, step)
   local words = { unpack(step, 2) }
   local options = type(words[#words]) == "table" and table.remove(words) or nil
@@ -119,7 +115,7 @@ local function run_step(app, url, step)
 end
 
 dialect.each(function(database)
-  if database.name == "sqlite" then return end -- its file is on this side of any wire
+  if database.name == "sqlite" then return end -- SQLite has no connection to lose
 
   describe("a lost answer", function()
     local app
@@ -135,7 +131,7 @@ dialect.each(function(database)
       close()
       app = application.new { database = database, config = CONFIG }
       app:write("sql/ledger.sql", app.db:ddl(TABLES))
-      -- while somebody is in flight the mark takes each of its steps
+      -- with another transaction open, the mark goes through all of its steps
       if database.name == "postgres" then app.db:hold "BEGIN; SELECT pg_current_xact_id();" end
     end
 
@@ -145,14 +141,14 @@ dialect.each(function(database)
       return all
     end
 
-    -- Runs all steps through a proxy; gives it.
+    -- Runs all steps through a proxy, and returns the proxy.
     local function run_all(list, options)
       local proxied = proxy.start(app, options)
       for _, step in ipairs(list) do run_step(app, proxied.url, step) end
       return proxied
     end
 
-    -- What commits wrote, in the order of the first of each kind.
+    -- The kinds of commit, in order of first occurrence.
     local function sites(proxied)
       local list, seen = {}, {}
       for _, event in ipairs(proxied:trace()) do
@@ -168,7 +164,7 @@ dialect.each(function(database)
       return (site:lower():gsub("if not exists ", "")):find(statement) ~= nil
     end
 
-    -- Every place of the code that commits, by what only it does.
+    -- Every place in the code that commits, identified by a statement that only it runs.
     local PLACES = {
       ["the tables of a projection"] = 'create table .counts.',
       ["an append"] = 'insert into "event_store"',
@@ -189,8 +185,7 @@ dialect.each(function(database)
       ["a consumer that is taken away"] = "delete[^;]*consumer_checkpoints",
     }
 
-    -- Runs all steps with one cut; what a commit writes together depends on the
-    -- moment here and there, so it may not be met.
+    -- Runs all steps with one cut. The grouping of writes into commits depends on timing, so the cut may not happen.
     local function cut_at(site, cut, calm)
       fresh()
       local told = ("%s the commit of: %s"):format(cut, site)
@@ -200,13 +195,13 @@ dialect.each(function(database)
       return outcome:has_cut()
     end
 
-    it("of any COMMIT, done or not, leaves what would be there without it #slow", function()
+    it("to any COMMIT, committed or not, gives the same final state #slow", function()
       fresh()
       local list, met = sites(run_all(steps(app), {})), {}
       local calm = results()
       assert.equal(9 + 1, #calm[1])
       for place, statement in pairs(PLACES) do
-        -- behind the answer something is still on its way where tables are made
+        -- when tables are created, more data follows the answer
         for _, cut in ipairs { "before", "after", statement:find "create table" and "behind" or nil } do
           local done = false
           for _, site in ipairs(list) do
@@ -221,9 +216,9 @@ dialect.each(function(database)
       end
     end)
 
-    if database.name ~= "mysql" then return end -- elsewhere tables are made in one transaction
+    if database.name ~= "mysql" then return end -- other databases create tables in one transaction
 
-    it("of a statement that commits by itself leaves tables that the next start completes", function()
+    it("to a statement that commits implicitly leaves tables that the next start completes", function()
       local MAKES = "^(CREATE|ALTER|INSERT)"
       fresh()
       local proxied, count = proxy.start(app, {}), 0
