@@ -1,5 +1,4 @@
--- A host that is killed while it catches up with much: at whatever moment, no
--- checkpoint has passed what is not done.
+-- A host that is killed during a long catch-up: no checkpoint may ever pass an unprocessed message.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -14,8 +13,7 @@ local HANDLER = ledger.HANDLER:gsub("event.position%)\n", [[%0
 ]])
 assert(HANDLER:find("20000", 1, true))
 
--- What lies at or below the lowest checkpoint and was neither applied nor kept
--- to be tried again.
+-- The events up to the lowest checkpoint that were neither applied nor recorded for a retry.
 local PASSED = [[
   SELECT count(*) FROM EVENT_STORE e
    WHERE e.global_position <= (SELECT min(coalesce(position, 0)) FROM CONSUMER_CHECKPOINTS)
@@ -30,7 +28,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    it("has never passed an event that is not done, and ends with each applied once", function()
+    it("never passes an unprocessed event, and finally applies each one once", function()
       app = application.new { database = database, config = ("partitions = 12, workers = %d, batch = 50, "):format(
         database.name == "sqlite" and 1 or 2) .. "retry = { attempts = 1000, delay = '10ms', factor = 1, jitter = 0 }" }
       ledger.add(app)
@@ -46,11 +44,11 @@ dialect.each(function(database)
       more()
 
       local kills = 0
-      while kills < KILLS do -- one that comes when all is done is none
+      while kills < KILLS do -- a kill after all work is done does not count
         local host = app:start "run"
         process.wait_until(function() return ledger.count(app) > before end, 60, function() return host:err() end)
         process.pause(math.random(300))
-        -- at times one of its workers first, and the others go on for a moment
+        -- sometimes kill one worker first, so that the others run for a moment
         if kills % 2 == 1 then
           process.signal(host:workers()[1], "KILL")
           process.pause(math.random(200))

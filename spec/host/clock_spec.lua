@@ -1,5 +1,4 @@
--- Hosts whose own clock is wrong: what is due, tried again, or too old to be
--- kept is judged by the database's clock, which is the same for all of them.
+-- Hosts with a wrong clock: due times, retries and expiry follow the database's clock, which all hosts share.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
@@ -68,7 +67,7 @@ dialect.servers(function(database)
       end
 
       for where, seconds in pairs { ahead = YEARS, behind = -YEARS } do
-        it("fires what is due, and nothing else, when it is years " .. where, function()
+        it("fires only due deadlines, when it is years " .. where, function()
           put("spec.Placed", "soon", "1s")
           put("spec.Placed", "later", "1h")
           local host = app:start("run", ahead(seconds))
@@ -77,7 +76,7 @@ dialect.servers(function(database)
           host:stop()
         end)
 
-        it("records failures for others to try again, when it is years " .. where, function()
+        it("records failures for other hosts to retry, when it is years " .. where, function()
           put("spec.Tried", "A")
           local wrong = app:start("run", ahead(seconds))
           comes_true(wrong, function() return number "SELECT count(*) FROM ledger" == 1 end)
@@ -89,7 +88,7 @@ dialect.servers(function(database)
           right:stop()
         end)
 
-        it("has messages sent in the order of their staging, and not later, when it is years " .. where, function()
+        it("sends messages in staging order and without delay, when it is years " .. where, function()
           local function tell(what, options)
             put("spec.Told", what)
             app:ok("run", "--until-idle", options)

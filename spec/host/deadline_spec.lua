@@ -1,5 +1,5 @@
--- Deadlines of a running host: in time without asking all the time, by who holds
--- the saga's partition, and once, whatever becomes of who was about to fire.
+-- Deadlines in a running host fire on time without constant polling. The owner of the saga's partition fires each one
+-- once, even if a previous owner died while firing.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -32,10 +32,10 @@ local CONFIG = [[workers = %d, partitions = 12, grants = { "os", "io" },
   retry = { attempts = %d, delay = "1ms", jitter = 0 },
   lease = { duration = "%s", heartbeat = "200ms", rebalance = "200ms" }%s]]
 
--- A host that looks by itself never while the spec lasts.
+-- A host whose poll interval is longer than the spec.
 local NEVER = ', poll = { min_interval = "1h", max_interval = "1h" }'
 
--- Attempts where hosts are killed, or stand for longer than their lease.
+-- Enough attempts for hosts that are killed or pause past their lease.
 local PATIENT = 1000
 
 dialect.each(function(database)
@@ -72,7 +72,7 @@ dialect.each(function(database)
       assert.equal(0, left())
     end
 
-    it("fire at their time, whenever their host looks for messages", function()
+    it("fire on time, regardless of the poll interval", function()
       start { more = NEVER }
       place(3, '"3s"')
       app:ok("run", "--until-idle")
@@ -94,7 +94,7 @@ dialect.each(function(database)
       fired(3, function() return host:err() end)
     end)
 
-    it("fire once when the one of two hosts that was about to is killed", function()
+    it("fire once when the host that was about to fire them is killed", function()
       start { attempts = PATIENT }
       place(60, '"1s"')
       app:ok("run", "--until-idle")
@@ -107,7 +107,7 @@ dialect.each(function(database)
       fired(180, evidence)
     end)
 
-    it("fire before their saga is completed or never, while hosts die of it", function()
+    it("fire before their saga is completed or never, even when they kill hosts", function()
       start { lease = "1s", attempts = PATIENT }
       local SAGAS = 120
       local hosts = { app:start "run", app:start "run" }
@@ -133,9 +133,9 @@ dialect.each(function(database)
       assert.equal(0, number [[SELECT count(*) FROM SAGA_INSTANCES WHERE state_json LIKE '%"fired":2%']])
     end)
 
-    it("fire once when their holder sleeps past its lease with them in hand, and another dies of them", function()
+    it("fire once when their owner sleeps past its lease while firing, and they kill another host", function()
       local DUE, HALF = 500, 250
-      -- each host marks that it has the first one and one in the middle in hand
+      -- each host records that it has begun the first deadline and one in the middle
       start { lease = "1s", attempts = PATIENT, handler = ([[
         if deadline.payload == 1 or deadline.payload == %d then
           local file = io.open(os.getenv "SPEC_MARK" .. deadline.payload, "w")
@@ -159,7 +159,7 @@ dialect.each(function(database)
       hosts[1]:signal "STOP"
       begin(2)
       begin(3)
-      -- as long as the session of the first holds its locks nobody can fire
+      -- no host can fire while the first one's session holds its locks
       process.pause(2000)
       hosts[1]:signal "CONT"
       local who
@@ -174,8 +174,8 @@ dialect.each(function(database)
       assert.equal(DUE, number [[SELECT count(*) FROM SAGA_INSTANCES WHERE state_json LIKE '%"fired":1%']])
     end)
 
-    describe("that end their host", function()
-      it("are dead letters after their budget, and no other is", function()
+    describe("that kill their host", function()
+      it("become dead letters after their last attempt, and no others do", function()
         start { lease = "600ms", handler = "if deadline.payload == 7 then os.exit(9) end" }
         place(20, "0")
         local died = 0
@@ -184,7 +184,7 @@ dialect.each(function(database)
           if result.code == 9 then died = died + 1 end
           return result.code == 0 and left() == 1
         end, 120, "a host that comes to its end")
-        -- the first death is of a host that had nothing to be careful of
+        -- the first host to die was not recovering
         assert.equal(4, died)
         assert.equal("O-7|DEAD_LETTER|3|crash: the host that made this attempt ended without a word",
           app.db:value "SELECT saga_id, status, attempts, failure_reason FROM SAGA_DEADLINES")
@@ -192,7 +192,7 @@ dialect.each(function(database)
         assert.equal(1, number "SELECT max(attempt) FROM ledger")
       end)
 
-      it("count an attempt of their worker's each, and cost the others none", function()
+      it("lose one attempt per dead worker, and the others lose none", function()
         start { workers = 1, attempts = 2, handler = "if deadline.payload == 7 then os.exit(9) end" }
         place(20, "0")
         local host = app:start "run"
@@ -208,7 +208,7 @@ dialect.each(function(database)
         assert.equal(0, host:wait(30).code)
       end)
 
-      it("may be retried by an operator once the handler is mended", function()
+      it("can be retried by an operator once the handler is fixed", function()
         start { attempts = 1, handler = 'if os.getenv "SPEC_FAILS" then error "not now" end' }
         place(3, "0")
         app:moontide("run", "--until-idle", { env = { SPEC_FAILS = "1" } })

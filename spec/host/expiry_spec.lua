@@ -1,5 +1,4 @@
--- Rows that are kept for a set age go by themselves when it is over, wherever a
--- host runs.
+-- Rows with a retention period are deleted automatically by any running host.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -16,7 +15,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    -- So many results that are older than commands.keep, and one that is not.
+    -- Inserts this many results older than commands.keep, and one newer result.
     local function results(count)
       local function insert(number, years)
         local time = ("%d-02-28%s00:00:00%s"):format(2024 + years, database.name == "sqlite" and "T" or " ",
@@ -32,7 +31,7 @@ dialect.each(function(database)
       return tonumber(app.db:value "SELECT count(*) FROM COMMAND_RESULTS")
     end
 
-    it("go by themselves when a host runs to its end", function()
+    it("are deleted by a host that runs until idle", function()
       app = application.new { database = database, handlers = HANDLERS, config = CONFIG }
       app:ok("run", "--until-idle")
       results(3)
@@ -40,7 +39,7 @@ dialect.each(function(database)
       assert.equal(1, left())
     end)
 
-    it("go while a host with workers runs", function()
+    it("are deleted while a host with workers runs", function()
       app = application.new { database = database, handlers = HANDLERS, config = CONFIG }
       app:ok("run", "--until-idle")
       results(2)

@@ -1,13 +1,11 @@
--- What becomes of a lease while its holder takes long, stands still, has a slow
--- way to the database, or is told to stop: who takes long keeps it, who stood
--- still changes nothing any more, and nobody applies under one that is gone.
+-- Leases whose holder is slow, is paused, has a slow connection or is stopped. A slow holder keeps its lease, a
+-- paused one cannot write afterwards, and nothing is applied under a lost lease.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
--- Writes each event down with the lease that it is applied under, as the
--- database has it at that moment, and says when an event is in hand.
+-- Records each event with the stored lease that it is applied under, and logs when it starts an event.
 local HANDLER = [[
 local moontide = require "moontide"
 return moontide.listener "notes" { start = "beginning",
@@ -81,8 +79,7 @@ dialect.servers(function(database)
       end, 60, evidence)
     end
 
-    -- Each event once with all it leads to, and no line under a generation that
-    -- was lower than one before it in its partition.
+    -- Checks that each event and its effects occur once, and that generations never decrease within a partition.
     local function exact(count)
       assert.equal(("%d|%d"):format(count, count), app.db:value "SELECT count(*), count(DISTINCT position) FROM notes")
       assert.equal(count, number "SELECT count(*) FROM EVENT_CAPTURE_RECORDS")
@@ -91,11 +88,11 @@ dialect.servers(function(database)
       assert.equal(0, number "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
     end
 
-    it("is another's after its holder stood still in a batch, which changes nothing when it goes on", function()
+    it("moves to another host when its holder pauses in a batch, which then commits nothing", function()
       set_up 'limits = { time = "1s" }'
       local first = start()
       local function in_hand() return select(2, first:err():gsub("in hand", "")) end
-      -- until one is stopped in the midst of it
+      -- until one is paused in the middle of a batch
       local slow = 0
       repeat
         if slow > 0 then first:signal_all "CONT" end
@@ -114,7 +111,7 @@ dialect.servers(function(database)
       assert.is_true(number "SELECT min(generation) FROM PARTITION_OWNERSHIP" > before)
       assert.matches("from a crashed instance", second:err(), 1, true)
       assert.is_true(first:signal_all "CONT")
-      -- it finds out, and takes part again
+      -- it notices the loss and joins again
       holds(2, evidence)
       app:append(events(50))
       applied(150 + slow, evidence)
@@ -124,7 +121,7 @@ dialect.servers(function(database)
       exact(150 + slow)
     end)
 
-    it("is kept by a worker whose handler takes longer than it lasts", function()
+    it("is kept by a worker whose handler runs longer than the lease", function()
       set_up 'limits = { time = "30s" }, lease = { duration = "4s", heartbeat = "200ms", rebalance = "200ms" }'
       local first, second = start(), start()
       local function evidence() return first:err() .. second:err() end
@@ -140,7 +137,7 @@ dialect.servers(function(database)
       exact(1)
     end)
 
-    it("is kept over a slow way to the database while other hosts come and go #slow", function()
+    it("is kept over a slow connection while other hosts come and go #slow", function()
       set_up 'lease = { duration = "6s", heartbeat = "300ms", rebalance = "300ms" }'
       local proxied = proxy.start(app, { delay = 20 })
       local slow = start("--database", proxied.url)
@@ -160,7 +157,7 @@ dialect.servers(function(database)
       exact(total)
     end)
 
-    it("is given back after what is in hand has ended, however hosts are rolled", function()
+    it("is released only after the current batch ends, however hosts are replaced", function()
       set_up 'limits = { time = "30s" }, stop_timeout = "3s", batch = 5'
       local hosts, seen = { start(), start() }, { 0, 0 }
       local function evidence() return hosts[1]:err() .. hosts[2]:err() end

@@ -1,20 +1,19 @@
--- A connection that is there and says nothing: the server behind it is gone, or
--- what stands between holds it open for nobody.
+-- A half-open connection: the server is gone, or a proxy keeps the connection open without forwarding.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
--- Until somebody looks: `limits.time` and five seconds; and 2 s for the look.
--- A process may stand for longer than that in a handler.
+-- The liveness check starts after `limits.time` plus five seconds and takes 2 s. A handler may block for longer than
+-- that.
 local CONFIG = [[partitions = 12, limits = { time = "100ms" },
   retry = { attempts = 1000, delay = "10ms", factor = 1, jitter = 0 },
   lease = { duration = "1s", heartbeat = "200ms", rebalance = "200ms" }, poll = { max_interval = "20ms" }]]
 
 -- MariaDB's client ends such a wait by itself, after 75 s.
 dialect.only("postgres", function(database)
-  describe("a connection that nothing comes over any more", function()
+  describe("a connection that has gone silent", function()
     local app, proxied
 
     before_each(function()
@@ -31,11 +30,11 @@ dialect.only("postgres", function(database)
       process.wait_until(function() return app:count "ledger" == count end, 30, function() return host:err() end)
     end
 
-    it("is given up by the host, whose work another one has done meanwhile, and made anew", function()
+    it("is dropped and reopened by the host, whose work another host has done meanwhile", function()
       local host = app:start("run", "--workers", "1", "--database", proxied.url)
       app:append { {}, {} }
       wait_for(2, host)
-      proxied.process:signal "STOP" -- its end of each connection still takes what comes
+      proxied.process:signal "STOP" -- its end of each connection still accepts data
       local other = app:start("run", "--workers", "1")
       app:append { { aggregate_id = "A-2" }, {}, { aggregate_id = "A-3" } }
       wait_for(5, other)

@@ -1,5 +1,5 @@
--- A message, or a deadline, whose statement ends the connection each time: as a
--- query that crashes the server does. It must not keep the others waiting.
+-- A message or deadline whose statement always drops the connection, like a query that crashes the server. It must
+-- not block the others.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -24,7 +24,7 @@ return {
     end } } }]]
 
 dialect.servers(function(database)
-  if database.loss then describe("what loses its connection each time", function()
+  if database.loss then describe("work that always loses its connection", function()
     local app, host
 
     before_each(function()
@@ -54,7 +54,7 @@ dialect.servers(function(database)
       assert.equal(0, host:wait(LONG).code, host:err())
     end
 
-    it("has failed after ten times alone, at its first attempt and at the next", function()
+    it("fails after ten solo runs, on its first attempt and on the next", function()
       start(1000000, { { type = "spec.Put", aggregate_id = "A" },
         { type = "spec.Put", aggregate_id = "B", payload = '{"lose":true}' },
         { type = "spec.Put", aggregate_id = "C" }, { type = "spec.Put", aggregate_id = "B" } })
@@ -69,7 +69,7 @@ dialect.servers(function(database)
       assert.matches("^conflict: 10 times in a row: the connection to the database was lost", letters[1].reason)
     end)
 
-    it("costs no attempt when it ends before that", function()
+    it("loses no attempt if the problem ends before that", function()
       start(8, { { type = "spec.Put", aggregate_id = "B", payload = '{"lose":true}' } })
       wait("SELECT count(*) FROM notes", "1")
       stop()
@@ -77,7 +77,7 @@ dialect.servers(function(database)
       assert.not_matches("could not apply", host:err(), 1, true)
     end)
 
-    it("is a dead deadline, and others fire", function()
+    it("becomes a dead deadline, and others fire", function()
       start(1000000, { { type = "spec.Timed", aggregate_id = "B", payload = '{"lose":true}' },
         { type = "spec.Timed", aggregate_id = "C", payload = '{}' } })
       wait("SELECT count(*) FROM SAGA_DEADLINES WHERE status = 'DEAD_LETTER'", "1")

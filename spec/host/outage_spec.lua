@@ -1,5 +1,4 @@
--- A host whose database is away: it says so in few lines, costs next to nothing,
--- and goes on by itself.
+-- A host whose database is unavailable logs a few lines, uses almost no CPU, and resumes by itself.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -7,12 +6,11 @@ local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
 local WATCHED = 5 -- seconds, and what a busy machine adds
--- Each process says it once; what is told again and again is told 50 times a
--- minute at most, by all of them.
+-- Each process logs it once. Repeated errors are limited to 50 lines a minute over all processes.
 local function most_lines(seconds) return 3 + 50 * seconds / 60 end
 
 dialect.each(function(database)
-  describe("a host whose database is away", function()
+  describe("a host whose database is unavailable", function()
     local app
     local file = database.name == "sqlite"
 
@@ -28,7 +26,7 @@ dialect.each(function(database)
       app:close()
     end)
 
-    -- { leave, come_back, words for the host }: the server, or the file's lock
+    -- { leave, come_back, expected log text }, for the server or for the file's lock
     local function outage()
       if file then
         local lock
@@ -54,12 +52,12 @@ dialect.each(function(database)
       end)
     end
 
-    it("says so in few lines, uses little of the processor, and goes on when it is back", function()
+    it("logs a few lines, uses little CPU, and resumes when it is back", function()
       app:append { {}, {} }
       local away = outage()
       local host = app:start(unpack(away.words))
       wait_for(2, host)
-      -- each worker is there and has said so in the database
+      -- each worker has registered in the database
       process.wait_until(function()
         return #host:workers() == away.workers
           and tonumber(app.db:value "SELECT count(*) FROM PARTITION_MEMBERS") == away.workers
@@ -88,7 +86,7 @@ dialect.each(function(database)
       assert.is_true(lines() - lines_before <= most_lines(watched), host:err())
       assert.is_true(cpu() - cpu_before < 0.05 * watched, ("%.2f s of the processor"):format(cpu() - cpu_before))
       assert.same(workers, host:workers())
-      -- what all workers meet is told once, by their supervisor
+      -- an error that all workers hit is logged once, by their supervisor
       local function count(text) return select(2, host:err():gsub(text, "")) end
       local by_workers = count "trying again" - count "heartbeats and the high%-water mark: [^\n]*trying again"
       if file then
@@ -110,7 +108,7 @@ dialect.each(function(database)
       assert.equal("105", app.db:value "SELECT count(DISTINCT position) FROM ledger")
     end)
 
-    it("ends within stop_timeout all the same", function()
+    it("still exits within stop_timeout", function()
       app:configure 'partitions = 12, poll = { max_interval = "20ms" }, stop_timeout = "3s"'
       app:append { {} }
       local away = outage()

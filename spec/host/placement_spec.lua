@@ -1,6 +1,5 @@
--- Who moves the mark and who applies are told apart by their leases alone:
--- whatever dies, in whatever order, nothing waits for something that only the
--- dead one knew. And hosts that start at once on an empty database.
+-- Only leases decide which host moves the mark and which applies messages. Whichever hosts die, in any order, nothing
+-- may depend on a dead host's memory. Also tests hosts that start together on an empty database.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -49,8 +48,7 @@ dialect.servers(function(database)
       return app.db:value "SELECT max(lease_owner) FROM HIGH_WATER_MARK_STORE WHERE topic_name = 'event-store'"
     end
 
-    -- The keeper has no scripts, so it can hold no partition; it was first, so
-    -- it is known by what it calls itself on the mark.
+    -- The keeper has no scripts, so it holds no partition. It starts first, so the mark's lease shows its id.
     before_each(function()
       app = application.new { database = database, config = CONFIG }
       ledger.add(app)
@@ -67,7 +65,7 @@ dialect.servers(function(database)
       appliers = { start(), start() }
       applies(2)
       assert.equal(2, number "SELECT count(*) FROM PARTITION_MEMBERS")
-      -- the mark is whose turn it was last; here it is to be the keeper's
+      -- the last host to move the mark owns it; make that the keeper
       process.wait_until(function()
         applies(2)
         return mark_holder() == keeper_id
@@ -80,7 +78,7 @@ dialect.servers(function(database)
       assert.is_true(mark_holder() ~= "" and mark_holder() ~= keeper_id, mark_holder())
     end
 
-    it("go on when one that applies dies, and then the one that moves the mark", function()
+    it("continue when an applying host dies, and then the one that moves the mark", function()
       appliers[1]:signal "KILL"
       table.remove(appliers, 1)
       applies(1)
@@ -90,7 +88,7 @@ dialect.servers(function(database)
       stop(appliers[1])
     end)
 
-    it("go on when the one that moves the mark dies, and then one that applies", function()
+    it("continue when the host that moves the mark dies, and then an applying one", function()
       keeper:signal "KILL"
       applies(2)
       another_moves_the_mark()
@@ -109,7 +107,7 @@ dialect.servers(function(database)
     end)
   end)
 
-  describe("hosts with another number of partitions each", function()
+  describe("hosts with different partition counts", function()
     before_each(function()
       app = application.new { database = database, config = CONFIG }
       ledger.add(app)
@@ -139,7 +137,7 @@ dialect.servers(function(database)
           assert.equal(3, result.code, result.err)
           assert.matches("created with %d+ partitions", result.err)
         end
-        -- and nothing of theirs is there
+        -- and the refused hosts left no rows
         assert.equal(1, number [[SELECT count(DISTINCT n) FROM
           (SELECT count(*) AS n FROM CONSUMER_CHECKPOINTS GROUP BY consumer_id) AS counted]])
         stop(running)

@@ -1,5 +1,4 @@
--- Topics of read models between processes: hosts that share the work, that are
--- killed, and that wait.
+-- Read model topics between processes: hosts that share the work, are killed, or wait.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -12,7 +11,7 @@ local totals = moontide.projection "totals" { %s
     ["spec.Drop"] = function() return moontide.delete end } }
 ]]
 
--- Keeps the newest state, and counts what is out of order or met twice.
+-- Keeps the newest state, and counts messages that are out of order or repeated.
 local READER = [[
 local seen = moontide.projection "seen" { source = "read-model:totals",
   initial = function() return { bad = 0, last = 0 } end,
@@ -48,7 +47,7 @@ dialect.each(function(database)
         config = "partitions = 12, log = { level = 'warn' }, " ..
           "retry = { attempts = 1000, delay = '10ms', max_delay = '50ms' }, " .. (config or "workers = 0") }
       appended, hosts = {}, {}
-      app:ok("run", "--until-idle") -- makes the tables that the specs look at
+      app:ok("run", "--until-idle") -- creates the tables that the specs read
       for i = 1, count or 0 do hosts[i] = app:start("run") end
     end
 
@@ -68,7 +67,7 @@ dialect.each(function(database)
       app:append(list, "--batch", "7")
     end
 
-    -- What a consumer has of each key, by key; `member` of its state.
+    -- Returns `member` of a consumer's state, by key.
     local function states(consumer, member)
       local found, read = {}, app:moontide("--json", "read", consumer)
       if read.code ~= 0 then return found end -- no host has loaded it yet
@@ -97,7 +96,7 @@ dialect.each(function(database)
           AND n.read_model_key = r.read_model_key AND n.topic_position > r.topic_position)]])
     end
 
-    it("are told in order while two hosts switch their topic on and go on applying", function()
+    it("are delivered in order while two running hosts switch their topic on", function()
       start(ONE, "workers = 1", 2) -- a supervisor watches the scripts
       append(200)
       app:write("handlers/totals.lua", ALL)
@@ -105,7 +104,7 @@ dialect.each(function(database)
       all_there()
     end)
 
-    it("are told in order, each state once, though hosts are killed", function()
+    it("are delivered in order, each state once, although hosts are killed", function()
       start(EVERY, "workers = 0, batch = 20, compaction = { schedule = 'none' }", 2)
       for round = 1, 6 do
         append(60)
@@ -121,7 +120,7 @@ dialect.each(function(database)
         app.db:value "SELECT count(*) FROM READ_MODEL_CAPTURE_RECORDS WHERE topic = 'totals'")
     end)
 
-    it("are filled in to the end though the host that does it is killed", function()
+    it("are filled in completely although the host that does it is killed", function()
       start(ONE)
       local list = {}
       for i = 1, 3000 do list[i] = { aggregate_id = "key-" .. i, type = "spec.Put", payload = "{}" } end
@@ -154,7 +153,7 @@ dialect.each(function(database)
       local refused = app:expect(64, "events", "--topic", "read-model:totals")
       assert.matches("the topic 'read-model:totals' is not on", refused.err, 1, true)
       app:write("handlers/totals.lua", ALL)
-      app:ok("pause", "totals") -- also then its topic is filled
+      app:ok("pause", "totals") -- its topic is filled in this case too
       app:ok("run", "--until-idle")
       app:append { { aggregate_id = "key-1", type = "spec.Drop" } }
       app:ok("resume", "totals")
@@ -181,7 +180,7 @@ dialect.each(function(database)
   for mode, workers in pairs(MODES) do
     describe("a chain of projections " .. mode, function()
       it("does not wait for a poll between its links", function()
-        local tells = database.name ~= "mysql" -- there a host looks by itself
+        local tells = database.name ~= "mysql" -- such a host polls by itself
         local app = application.new { database = database, handlers = { ["totals.lua"] = ALL } }
         finally(function() app:close() end)
         local direct = app.db.direct and ("notify_url = %q, "):format(app.db.direct) or ""

@@ -1,21 +1,20 @@
--- A host whose database is there and serves it no more: gone, without its
--- rights, or without room. It says so in few lines, costs next to nothing, loses
--- no message, and goes on by itself.
+-- A host whose database server is up but refuses it: the database is dropped, privileges are revoked, or the disk is
+-- full. The host logs a few lines, uses almost no CPU, loses no message, and resumes by itself.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
 
 local WATCHED = 8 -- seconds
--- Each thing that fails is told five times at first, and then every 30 seconds.
+-- Each error is logged five times at first, and then every 30 seconds.
 local LINES = 30
-local CPU = 0.2 -- of a core; starts of workers are in it
+local CPU = 0.2 -- fraction of a core, including worker starts
 
--- A worker that stands for longer than its lease on a busy machine is taken for
--- dead, and what it had in hand may have failed once.
+-- On a busy machine, a worker that pauses past its lease is presumed dead, so its current message may have failed
+-- once.
 local CONFIG = 'partitions = 12, retry = { attempts = 1000, delay = "10ms", factor = 1, jitter = 0 }, workers = '
 
--- As the servers say it.
+-- The servers' error messages.
 local FULL = {
   postgres = "RAISE EXCEPTION 'could not extend file \"base/5/16384\": No space left on device' "
     .. "USING ERRCODE = 'disk_full'",
@@ -41,7 +40,7 @@ dialect.each(function(database)
       end)
     end
 
-    -- What the supervisor and its workers have used, dead ones included.
+    -- The CPU time of the supervisor and its workers, including dead ones.
     local function cpu()
       local sum = process.cpu(host.pid, true)
       for _, pid in ipairs(host:workers()) do sum = sum + process.cpu(pid) end
@@ -53,7 +52,7 @@ dialect.each(function(database)
     end
 
     local function start(url)
-      -- a file that may not grow is no reason to end
+      -- a file size limit must not kill the process
       host = app:start("run", "--database", url or app.db.url, { before = "trap '' XFSZ" })
       applied(2)
     end
@@ -85,7 +84,7 @@ dialect.each(function(database)
     end
 
     if not file then
-      it("because all of it was dropped", function()
+      it("because the database was dropped", function()
         start()
         endures(function()
           if database.name == "postgres" then
@@ -126,13 +125,13 @@ dialect.each(function(database)
       end)
     end
 
-    it("because there is no room", function()
+    it("because there is no space left", function()
       start()
       local function limit(bytes)
         local pids = host:workers()
         pids[#pids + 1] = host.pid
         for _, pid in ipairs(pids) do
-          -- one that has ended since is no matter
+          -- ignore one that has ended meanwhile
           app:exec("prlimit", "--pid", pid, "--fsize=" .. bytes .. ":")
         end
       end

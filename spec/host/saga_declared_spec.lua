@@ -1,5 +1,5 @@
--- Hosts with different scripts, as when a new version is rolled out: a host that
--- gets the sagas of another one must know the steps that they are in.
+-- Hosts with different scripts, as in a rolling deployment: a host that takes over sagas must know their current
+-- steps.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -17,7 +17,7 @@ return { moontide.publisher "out" { to = "stdout:" },
     :format(table.concat(steps, "\n"))
 end
 
--- Nobody dies here, and who stands for a while on a busy machine is not dead.
+-- A long lease: no host dies here, and a pause on a busy machine must not look like death.
 local LEASE = 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
 
 dialect.each(function(database)
@@ -45,12 +45,12 @@ dialect.each(function(database)
       return number [[SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'trip']]
     end
 
-    it("stands still, and leaves their answers to one that does", function()
+    it("stalls, and leaves their replies to a host that knows it", function()
       app = application.new { database = database,
         config = 'partitions = 12, workers = 1, poll = { max_interval = "20ms" }, ' .. LEASE,
         handlers = { ["trip.lua"] = trip("one", "two") } }
       app:ok("run", "--until-idle")
-      older = app:start("run", "--workers", "0") -- which takes no saved scripts
+      older = app:start("run", "--workers", "0") -- which does not reload scripts
       wait(function() return hosts() == 1 end)
       app:write("handlers/trip.lua", trip "two")
       newer = app:start("run", "--workers", "0")

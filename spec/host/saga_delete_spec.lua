@@ -1,5 +1,5 @@
--- Sagas that an operator deletes while a host works on them: nothing of the
--- deleted one stays, comes back or reaches the next one of its id.
+-- An operator deletes a saga while a host works on it. Nothing of it may remain, reappear or affect the next saga
+-- with its id.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -23,7 +23,7 @@ dialect.each(function(database)
 
     after_each(function() app:close() end)
 
-    it("leaves nothing behind, and its id may begin anew", function()
+    it("leaves nothing behind, and its id can start a new saga", function()
       app = application.new { database = database, config = "workers = 0, partitions = 12",
         handlers = { ["trip.lua"] = SAGA } }
       app:ok("run", "--until-idle")

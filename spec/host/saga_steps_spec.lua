@@ -1,5 +1,5 @@
--- Orchestrated sagas on hosts that are killed: progress is in the database, so
--- what was sent, answered and undone is so once.
+-- Orchestrated sagas on hosts that are killed. Progress is in the database, so each command, reply and compensation
+-- takes effect once.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -22,7 +22,7 @@ return { moontide.publisher "receivers" { to = "stdout:" },
     steps = { %s } } }]]):format(table.concat(steps, "\n"))
 end
 
--- One host at a time, which waits for what the one before has left.
+-- One host at a time, each waiting for its predecessor's leases.
 local LONE = 'lease = { duration = "500ms", heartbeat = "100ms", rebalance = "100ms" }, '
 
 dialect.each(function(database)
@@ -47,7 +47,7 @@ dialect.each(function(database)
       app:append(events)
     end
 
-    -- What waits in the outbox, which is the receivers' then.
+    -- Takes the waiting outbox messages, as their receivers would.
     local function take()
       local taken = {}
       for _, row in ipairs(app:json("outbox", "list", "--status", "pending").messages) do
@@ -70,8 +70,7 @@ dialect.each(function(database)
       start "300ms"
       append { { "T-1", "trip.Booked" } }
       local effects, ids, silent = {}, {}, 0
-      -- Receivers do each id once; four has no seat, and two does not hear of
-      -- its first four compensations.
+      -- Receivers handle each id once. Step four has no seat, and step two misses its first four compensations.
       local function receive(message)
         local name, what = message.type:match "^(%a+)%.(%a+)$"
         if not ids[message.id] then
@@ -101,7 +100,7 @@ dialect.each(function(database)
       assert.same(undone, effects)
       app:ok("run", "--until-idle")
       assert.equal("1", app.db:value "SELECT count(*) FROM EVENT_CAPTURE_RECORDS WHERE event_type = 'trip.Cancelled'")
-      take() -- what a killed host has sent again, perhaps
+      take() -- a killed host may have sent it again
 
       append { { "T-1", "four.Done" } } -- it found a seat after all
       app:ok("run", "--until-idle")
@@ -118,7 +117,7 @@ dialect.each(function(database)
         "four 2 COMPENSATED" }, steps)
     end)
 
-    it("goes on with answers that came while no host ran", function()
+    it("continues with replies that came while no host ran", function()
       start "1h"
       local booked, answers, sent = {}, {}, {}
       for i = 1, 10 do

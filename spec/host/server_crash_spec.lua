@@ -1,6 +1,5 @@
--- The database's server crashes under two hosts and comes back. Who holds what
--- is told by rows and not by sessions, so nothing is held by two, and nothing
--- by nobody.
+-- The database server crashes under two hosts and restarts. Ownership is stored in rows, not sessions, so every
+-- partition keeps exactly one owner.
 local application = require "spec.support.application"
 local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"

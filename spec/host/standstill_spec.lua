@@ -1,5 +1,4 @@
--- A consumer that stands still in one host, because that has an older
--- declaration, is applied by another one, and all others are shared as before.
+-- A consumer that is stalled on a host with an older declaration moves to another host. Other consumers stay shared.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -13,11 +12,11 @@ return {
 }
 ]]
 
--- Nobody dies here, and who stands for a while on a busy machine is not dead.
+-- A long lease: no host dies here, and a pause on a busy machine must not look like death.
 local LEASE = 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
 
 dialect.each(function(database)
-  describe("a consumer that stands still in one host", function()
+  describe("a consumer that is stalled on one host", function()
     local app, older, newer
 
     before_each(function()
@@ -35,7 +34,7 @@ dialect.each(function(database)
 
     local function number(sql) return tonumber(app.db:value(sql)) end
 
-    -- By how many instances its partitions are held, when all are.
+    -- The number of instances that hold its partitions, once all are held.
     local function holders(consumer)
       local held, by = app.db:value(([[SELECT count(instance_id), count(DISTINCT instance_id)
         FROM PARTITION_OWNERSHIP WHERE consumer_name = '%s']]):format(consumer)):match "(%d+)|(%d+)"
@@ -48,8 +47,8 @@ dialect.each(function(database)
       app:append(list)
     end
 
-    it("gives its partitions away there, keeps the others, and tries again without taking any", function()
-      older = app:start("run", "--workers", "0") -- which takes no saved scripts
+    it("releases its partitions there, keeps other consumers', and retries without taking any", function()
+      older = app:start("run", "--workers", "0") -- which does not reload scripts
       process.wait_until(function() return holders "models" == 1 and holders "others" == 1 end, 30, said)
       append(30)
       process.wait_until(function() return number "SELECT count(*) FROM models" == 30 end, 30, said)
@@ -113,10 +112,10 @@ dialect.each(function(database)
       ["asks and executes"] = 'ctx:query("SELECT count(*) AS n FROM notes") '
         .. 'ctx:execute("INSERT INTO notes VALUES (?)", event.position)',
     } do
-      it("stands still, blames no message, and goes on with the table when it " .. what, function()
+      it("stalls, blames no message, and continues when the table " .. what, function()
         start(body)
         append()
-        -- one that starts when the table is gone makes it
+        -- a host that starts without the table creates it
         host = app:start("run", "--workers", "1")
         process.wait_until(function() return number "SELECT count(*) FROM notes" == 1 end, 30,
           function() return host:err() end)
@@ -136,7 +135,7 @@ dialect.each(function(database)
       end)
     end
 
-    it("has a message that asks for a table of nobody fail as by any other mistake", function()
+    it("fails a message that uses an undeclared table, like any other error", function()
       start 'ctx:execute "INSERT INTO nowhere VALUES (1)"'
       append()
       app:moontide("run", "--until-idle")

@@ -1,12 +1,11 @@
--- The start and the stop of a host while another program holds what they need,
--- or while their database goes and comes back.
+-- Starting and stopping a host while another program holds its locks, or while its database goes away and returns.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
 local proxy = require "spec.support.proxy"
 
--- The verb, and what of the log says that the start is over.
+-- The subcommand, and the log text that marks the end of startup.
 local WAYS = {
   ["in workers"] = { words = { "run" }, over = "running 1 consumers" },
   ["in one process"] = { words = { "run", "--workers", "0" }, over = "running 1 consumers" },
@@ -14,8 +13,7 @@ local WAYS = {
 }
 local WAITS = "startup will wait up to"
 
--- Whether somebody has leases, and for longer than a statement waits for a lock
--- under leases of one second.
+-- Whether some instance has held leases for longer than the lock timeout of one-second leases.
 local HELD = "SELECT count(*) FROM PARTITION_OWNERSHIP WHERE instance_id IS NOT NULL"
 local LONG = 3
 
@@ -27,7 +25,7 @@ local function through(app, proxied, way)
   return app:start(unpack(words))
 end
 
--- What a host writes when it starts for the first time.
+-- The writes of a host's first start.
 local function hold(app)
   return app.db:hold [[
     BEGIN;
@@ -36,7 +34,7 @@ local function hold(app)
 end
 
 dialect.each(function(database)
-  describe("a start that meets locks", function()
+  describe("a start that is blocked by locks", function()
     local app
 
     before_each(function()
@@ -55,7 +53,7 @@ dialect.each(function(database)
     end
 
     for how, way in pairs(WAYS) do
-      it("waits for them, says so once, and goes on when they are gone: " .. how, function()
+      it("waits for them, logs that once, and continues when they are gone: " .. how, function()
         local lock = hold(app)
         local host = app:start(unpack(way.words))
         hears(host, WAITS)
@@ -69,7 +67,7 @@ dialect.each(function(database)
         assert.equal(1, select(2, result.err:gsub(WAITS, "")), result.err)
       end)
 
-      it("ends in order at a signal meanwhile: " .. how, function()
+      it("exits cleanly on a signal meanwhile: " .. how, function()
         local lock = hold(app)
         local host = app:start(unpack(way.words))
         hears(host, WAITS)
@@ -85,7 +83,7 @@ dialect.each(function(database)
 end)
 
 dialect.each(function(database)
-  describe("a stop that meets locks", function()
+  describe("a stop that is blocked by locks", function()
     local app
 
     before_each(function()
@@ -97,7 +95,7 @@ dialect.each(function(database)
     after_each(function() app:close() end)
 
     for _, words in ipairs { { "run" }, { "run", "--workers", "0" } } do
-      it("waits for them, and gives the leases back: " .. table.concat(words, " "), function()
+      it("waits for them, and releases the leases: " .. table.concat(words, " "), function()
         local host = app:start(unpack(words))
         local function held() return app.db:value(HELD) ~= "0" end
         process.wait_until(held, 30, function() return "leases\n" .. host:err() end)
@@ -126,7 +124,7 @@ dialect.servers(function(database)
 
     after_each(function() app:close() end)
 
-    -- Once the host has applied what there is.
+    -- Waits until the host has applied everything.
     local function ends_well(host)
       process.wait_until(function() return ledger.count(app) == 1 or not host:alive() end, 60,
         function() return host:err() end)
@@ -199,10 +197,10 @@ dialect.servers(function(database)
   end)
 end)
 
--- A file is locked as a whole, and so for all that comes before, too.
+-- A file is locked as a whole, so the lock would block all earlier steps too.
 dialect.servers(function(database)
-  describe("a run to idle that meets locks when all is applied", function()
-    it("waits for them, and saves then how far it read", function()
+  describe("a run until idle that is blocked by locks after applying everything", function()
+    it("waits for them, and then saves its progress", function()
       local app = application.new { database = database, config = "partitions = 12" }
       finally(function() app:close() end)
       ledger.add(app)
@@ -231,13 +229,13 @@ end)
 -- Elsewhere each application has a database of its own.
 dialect.only("postgres", function(database)
   describe("a start that waits", function()
-    it("does not keep those of applications in other schemas waiting", function()
+    it("does not block applications in other schemas", function()
       local app = application.new { database = database }
       local other = application.new { database = database, config = 'lease = { duration = "20s" }' }
       finally(function() other:close() app:close() end)
       ledger.add(app)
       ledger.add(other)
-      -- another session makes a table of the other one just now
+      -- another session is creating a table of the other application
       local lock = other.db:hold "BEGIN; CREATE TABLE ledger (id UUID, position BIGINT);"
       local host = other:start("run", "--until-idle")
       process.wait_until(lock.blocks, 30, function() return "a start that waits\n" .. host:err() end)
@@ -250,7 +248,7 @@ dialect.only("postgres", function(database)
   end)
 end)
 
-describe("a start that meets a file that is locked as a whole", function()
+describe("a start whose database file is locked as a whole", function()
   it("waits for it", function()
     local app = application.new { database = dialect.sqlite(), config = 'limits = { time = "45s" }' }
     finally(function() app:close() end)

@@ -1,5 +1,5 @@
--- Hosts that start at one moment, of which some die at once: whoever is left
--- has all partitions, and nothing is there twice or stays behind.
+-- Hosts start together and some die at once. The survivors must own all partitions, with no duplicate or leftover
+-- rows.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
@@ -16,7 +16,7 @@ dialect.servers(function(database)
 
     local function number(sql) return tonumber(app.db:value(sql)) end
 
-    -- Each with a worker of its own; gives those that are left.
+    -- Starts the hosts with one worker each, and returns the survivors.
     local function start()
       local hosts = {}
       for i = 1, HOSTS do hosts[i] = app:start "run" end
@@ -66,7 +66,7 @@ dialect.servers(function(database)
         share_all(hosts)
         nothing_twice()
         apply(hosts, total)
-        -- the rows of the dead go when somebody looks
+        -- the next poll deletes the dead hosts' rows
         process.wait_until(function() return number "SELECT count(*) FROM PARTITION_MEMBERS" == #hosts end, 60,
           function() return logs(hosts) end)
         for _, host in ipairs(hosts) do

@@ -1,6 +1,5 @@
--- What is left of a topic of read models that was switched off: the host that
--- switches it on again deletes it first, beside its other work, and can be
--- stopped and killed meanwhile.
+-- The leftover messages of a read model topic that was switched off. The host that switches it on again deletes them
+-- first, alongside its other work, and may be stopped or killed meanwhile.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -24,7 +23,7 @@ local BOTH, ALONE = TOTALS:format "" .. READER, TOTALS:format "" .. "return tota
 local SAYS_ON = TOTALS:format "topic = true," .. "return totals"
 
 dialect.each(function(database)
-  describe("what is left of a topic that was switched off", function()
+  describe("the leftover messages of a topic that was switched off", function()
     local app
 
     after_each(function() app:close() end)
@@ -52,7 +51,7 @@ dialect.each(function(database)
       return function() return ("%d are left\n%s"):format(left(), host:err()) end
     end
 
-    -- As after `topics off` that was killed when it had begun.
+    -- Simulates a `topics off` that was killed just after it began.
     local function start()
       app = application.new { database = database, handlers = { ["spec.lua"] = BOTH },
         config = 'compaction = { schedule = "none" }' }
@@ -73,7 +72,7 @@ dialect.each(function(database)
       app.db:execute "UPDATE READ_MODEL_TOPICS SET switched_off_at = switched_on_at"
     end
 
-    it("goes beside other work, whatever ends the host meanwhile", function()
+    it("are deleted alongside other work, however the host is stopped meanwhile", function()
       start()
       add { "A", "B" }
       assert.matches(NOTE, app:ok "status")
@@ -89,7 +88,7 @@ dialect.each(function(database)
       local stopped = left()
       assert.is_true(is_off() and stopped > 0, "it was done before it was stopped")
 
-      host = app:start("run", "--workers", "1") -- goes on where the other has stopped
+      host = app:start("run", "--workers", "1") -- continues where the other host stopped
       process.wait_until(function() return left() < stopped end, LONG, evidence(host))
       host:signal_all "KILL"
       host:wait(LONG)
@@ -102,7 +101,7 @@ dialect.each(function(database)
       assert.equal(2, count "seen")
     end)
 
-    it("keeps a projection that says so from nothing but its topic", function()
+    it("do not delay the read models of a projection that declares its topic", function()
       start()
       add { "A", "B" }
       app:write("handlers/spec.lua", SAYS_ON)

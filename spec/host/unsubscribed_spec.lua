@@ -1,10 +1,9 @@
--- A host whose consumer is unsubscribed at the moment at which it gives some of
--- its partitions away. SQLite has one host.
+-- A host whose consumer is unsubscribed just as it hands over some partitions. SQLite has only one host.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
--- Nobody's lease lapses while a process stands.
+-- No lease may expire while a process is paused.
 local CONFIG = 'partitions = 12, lease = { duration = "60s", heartbeat = "200ms", rebalance = "200ms" }'
 
 local function counts(name, event_type)
@@ -19,10 +18,10 @@ dialect.servers(function(database)
 
     after_each(function() app:close() end)
 
-    it("stands still in its host, which goes on with the others", function()
+    it("stalls in its host, which continues with the others", function()
       app = application.new { database = database, config = CONFIG,
         handlers = { ["notes.lua"] = counts("notes", "spec.Put"), ["others.lua"] = counts("others", "spec.Other") } }
-      app:ok("run", "--until-idle") -- makes the tables that are looked at
+      app:ok("run", "--until-idle") -- creates the tables that the spec reads
       local host = app:start("run", "--workers", "0")
       local function await(condition, what)
         process.wait_until(condition, 60, function() return what .. "\n" .. host:err() end)
@@ -31,8 +30,7 @@ dialect.servers(function(database)
         app:append { { type = "spec.Other" } }
         await(function() return app.db:value "SELECT state FROM others" == ('{"n":%d}'):format(n) end, "event " .. n)
       end
-      -- once the second is applied, the first is a stretch that the other
-      -- consumer has read over and not saved
+      -- once the second event is applied, the other consumer has unsaved progress past the first
       append(1)
       append(2)
       host:signal "STOP"
@@ -42,7 +40,7 @@ dialect.servers(function(database)
         VALUES ('another', '2026-01-01 00:00:00', '2026-01-01 00:00:00', '2999-01-01 00:00:00')]]
       app.db:execute [[INSERT INTO PARTITION_MEMBERS (instance_id, consumer_type, consumer_name)
         VALUES ('another', 'projection', 'notes')]]
-      -- what unsubscribe does, between the host's look at the leases and its save
+      -- unsubscribe between the host's lease poll and its save
       local verb = app.db:hold [[BEGIN IMMEDIATE;
         DELETE FROM CONSUMER_CHECKPOINTS
          WHERE consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = 'notes');

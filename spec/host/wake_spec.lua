@@ -1,5 +1,4 @@
--- A host that has nothing to do is told that there is something, and finds it
--- by itself where it was not told.
+-- An idle host is notified of new work, and finds it by polling if there was no notification.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -8,7 +7,7 @@ local COUNT = [[local moontide = require "moontide"
 return moontide.projection "counts" { on = {
   ["spec.Put"] = function(state) state.n = (state.n or 0) + 1 end } }]]
 
--- A host that never looks by itself while the spec lasts.
+-- A host whose poll interval is longer than the spec.
 local NEVER = 'poll = { min_interval = "1h", max_interval = "1h" }'
 local SOON = 'poll = { min_interval = "5ms", max_interval = "50ms" }'
 
@@ -30,7 +29,7 @@ dialect.each(function(database)
       -- behind a pooler
       local direct = app.db.direct and ("notify_url = %q, "):format(app.db.direct) or ""
       app:configure("partitions = 3, " .. direct .. fields)
-      app:ok("run", "--until-idle") -- makes the tables that the specs look at
+      app:ok("run", "--until-idle") -- creates the tables that the specs read
       return app:start("run")
     end
 
@@ -54,13 +53,13 @@ dialect.each(function(database)
         function() return ("%q in the log:\n%s"):format(text, host:err()) end)
     end
 
-    -- How often the log says it.
+    -- Counts the matching log lines.
     local function count(host, text)
       local _, times = host:err():gsub(text, "")
       return times
     end
 
-    -- It runs, and hears by now what others append.
+    -- Starts a host and waits until it listens for appends.
     local function hears(host)
       append()
       all_applied(host)
@@ -78,7 +77,7 @@ dialect.each(function(database)
           assert.equal(0, count(host, "are unavailable"))
         end)
 
-        it("sees what operators change though it waits for long, " .. name, function()
+        it("sees operators' changes despite a long poll interval, " .. name, function()
           local host = start(mode .. ", " .. NEVER)
           hears(host)
           app:ok("pause", "counts")
@@ -103,22 +102,21 @@ dialect.each(function(database)
       end
 
       if database.name == "postgres" or database.name == "pooled" then
-        -- An open transaction of another program has drawn a position, and
-        -- does not tell when it ends.
+        -- Another program's open transaction has drawn a position, and sends no notification when it ends.
         local function silent()
           return app.db:hold [[BEGIN; SELECT position FROM (SELECT global_position AS position
             FROM moontide_append(NULL::event_store, 'spec.thing', 'S-' || pg_backend_pid(), 'any',
               ARRAY['spec.Put'], ARRAY['{}']::json[])) AS a;]]
         end
 
-        it("applies what others kept back when the last of them ends without a word, " .. name, function()
+        it("applies held-back events when the last open transaction ends without notifying, " .. name, function()
           local host = start(mode .. ", " .. NEVER)
           hears(host)
           local first = silent()
           append()
           local second = silent()
           append()
-          -- a part of what was told can be had now: the mark moves, not to the end
+          -- some notified events are readable now: the mark moves, but not to the end
           first.commit()
           process.wait_until(function() return tonumber(app.db:value(MARK)) > 1 end, LONG, function()
             return host:err()
@@ -130,7 +128,7 @@ dialect.each(function(database)
         end)
       end
 
-      it("finds within a poll interval what nobody tells of, " .. name, function()
+      it("finds events without a notification within a poll interval, " .. name, function()
         local host = start(mode .. ", notify = false, " .. SOON)
         hears(host)
         for _ = 1, 3 do
@@ -139,11 +137,11 @@ dialect.each(function(database)
         end
       end)
 
-      it("goes on soon after others locked it out, " .. name, function()
+      it("continues soon after others locked it out, " .. name, function()
         local host = start(mode .. ", log = { level = 'debug' }, lease = { duration = '2s', heartbeat = '500ms' }, "
           .. NEVER)
         hears(host)
-        -- nobody can append to a file meanwhile, and there it is the heartbeat that fails
+        -- with a locked file, no program can append, so the heartbeat is what fails
         local held = app.db:hold(database.lock_checkpoints)
         if database.name ~= "sqlite" then append() end
         said(host, "running it again")
@@ -152,7 +150,7 @@ dialect.each(function(database)
         all_applied(host)
       end)
 
-      it("stops at once though it waits for long, " .. name, function()
+      it("stops at once despite a long poll interval, " .. name, function()
         local host = start(mode .. ", notify = false, " .. NEVER)
         said(host, "running 1 consumer")
         host:signal "TERM"
@@ -202,7 +200,7 @@ dialect.only("postgres", function(database)
         WHERE datname = current_database() AND query = 'LISTEN "' || %s || '"']]):format(CHANNEL)))
     end
 
-    -- What a session that listens is told while it runs the statements.
+    -- Returns the notifications that a listening session receives while it runs the statements.
     local function told(sql)
       local channel = app.db:value("SELECT " .. CHANNEL)
       local url = app.db.direct or app.db.url
@@ -248,7 +246,7 @@ dialect.only("postgres", function(database)
       all_applied(host)
     end)
 
-    it("are one for a transaction that appends ten thousand times", function()
+    it("are sent once for a transaction that appends ten thousand times", function()
       make ""
       assert.equal(1, told [[SET moontide.notify = 'on';
         BEGIN; SELECT count(*) FROM generate_series(1, 10000) AS i, LATERAL moontide_append(NULL::event_store,
@@ -256,7 +254,7 @@ dialect.only("postgres", function(database)
       assert.equal(10000, app:count())
     end)
 
-    it("that are lost are made up for by a look, and told of once", function()
+    it("that are lost are replaced by a poll, and logged once", function()
       make 'poll = { min_interval = "5ms", max_interval = "200ms" }'
       local host = app:start("run")
       append()
@@ -266,7 +264,7 @@ dialect.only("postgres", function(database)
       assert.is_nil(host:err():find("are unavailable", 1, true))
     end)
 
-    it("come again over a new connection when theirs was ended, and nothing is missed meanwhile", function()
+    it("resume on a new connection after theirs was closed, and nothing is missed meanwhile", function()
       make(NEVER)
       local host = app:start("run")
       append()
@@ -282,7 +280,7 @@ dialect.only("postgres", function(database)
       all_applied(host)
     end)
 
-    it("that cannot be had leave polling once a second at least, told once", function()
+    it("that are unavailable fall back to polling at least once a second, logged once", function()
       make ""
       app:configure(('partitions = 3, notify_url = "postgresql://x@127.0.0.1:1/x", %s'):format(NEVER))
       local host = app:start("run")
@@ -294,9 +292,9 @@ dialect.only("postgres", function(database)
       assert.equal(1, (select(2, host:err():gsub("are unavailable", ""))))
     end)
 
-    it("are not sent any more when the server's queue of them is half full, and appends go on", function()
+    it("are no longer sent when the server's queue is half full, and appends continue", function()
       make 'poll = { max_interval = "200ms" }'
-      -- what the server says of its queue, in a schema that is looked at first
+      -- override the server's queue usage function, in a schema that is searched first
       local own = app.db.schema
       app.db:value("CREATE FUNCTION pg_notification_queue_usage() RETURNS float8 LANGUAGE sql AS 'SELECT 0.9::float8'")
       local shadowed = ("SET search_path = %s, pg_catalog; "):format(own)

@@ -1,6 +1,5 @@
--- Worker processes and their supervisor: whichever of them is killed or
--- stopped, each event is applied once, the other workers go on, and none is left
--- behind.
+-- Worker processes and their supervisor. Whichever is killed or stopped, each event is applied once, the other
+-- workers continue, and no process is left behind.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
@@ -140,8 +139,8 @@ dialect.each(function(database)
       complete(total)
     end)
 
-    it("that was stopped for a while does no harm when it goes on", function()
-      -- a handler that is stopped does not run too long
+    it("that was stopped for a while does no harm when it continues", function()
+      -- time spent stopped does not count against a handler's limit
       app:configure(PATIENT .. 'batch = 20, limits = { time = "60s" }')
       local host = start(several and 2 or 1)
       app:append(events(200, { payload = '{"loops":20000}' }))
@@ -158,7 +157,7 @@ dialect.each(function(database)
       complete(250)
     end)
 
-    it("ends in order at SIGTERM, and another one takes its place", function()
+    it("exits cleanly on SIGTERM, and another one takes its place", function()
       local host = start(1)
       local first = host:worker()
       process.signal(first, "TERM")
@@ -191,7 +190,7 @@ dialect.each(function(database)
       complete(10)
     end)
 
-    it("has nothing open that is its host's", function()
+    it("inherits no descriptors from its host", function()
       app:append(events(10))
       local host = start(several and 2 or 1, { before = "exec 9<ledger.sql", env = { NOTIFY_SOCKET = "@nobody" } })
       wait_for(10, host)
@@ -228,7 +227,7 @@ dialect.each(function(database)
   end)
 
   describe("a supervisor", function()
-    it("that is killed takes its workers along at once, and nothing is lost or applied twice", function()
+    it("that is killed ends its workers at once, and nothing is lost or applied twice", function()
       local workers = several and 3 or 1
       local total = 0
       for _ = 1, 2 do
@@ -247,7 +246,7 @@ dialect.each(function(database)
       complete(total)
     end)
 
-    it("ends with 1 and a sentence when a worker does not stop in time, and keeps nothing of its batch", function()
+    it("exits with 1 and a message when a worker does not stop in time, and discards its batch", function()
       -- compiled code cannot be interrupted
       app:configure 'partitions = 12, stop_timeout = "1s", jit = true, limits = { time = "60s" }'
       app:append { { type = "thing.Endless" } }
@@ -262,7 +261,7 @@ dialect.each(function(database)
       process.wait_until(gone { worker }, 1, "the end of the worker")
     end)
 
-    it("ends at once at a second signal, and its workers with it", function()
+    it("exits at once on a second signal, with its workers", function()
       app:configure 'partitions = 12, jit = true, limits = { time = "60s" }'
       app:append { { type = "thing.Endless" } }
       local host = start(several and 2 or 1)
@@ -279,7 +278,7 @@ dialect.each(function(database)
       process.wait_until(gone(workers), 5, "the end of the workers")
     end)
 
-    it("says what a worker found wrong once, and ends with its code", function()
+    it("reports a worker's error once, and exits with its code", function()
       app:write("handlers/broken.lua", "return { moontide = }\n")
       local result = app:moontide("run", "--workers", several and 3 or 1)
       assert.equal(78, result.code)
@@ -288,7 +287,7 @@ dialect.each(function(database)
       assert.matches("^moontide: [^\n]*\n$", result.err)
     end)
 
-    -- A script that ends each process which loads it, once there is a file.
+    -- A script that kills each process that loads it, once a marker file exists.
     local MORTAL = [[
       local file = io.open("broken")
       if file then
@@ -302,19 +301,19 @@ dialect.each(function(database)
 
     it("gives up when its first worker dies before it is ready", function()
       app:configure 'partitions = 12, grants = { "os", "io" }'
-      -- the look at the scripts comes first, and finds them good
+      -- the script check runs first and succeeds
       app:write("handlers/ledger.lua",
         'if io.open("looked") then os.exit(7) end\nio.open("looked", "w"):close()\n' .. HANDLER)
       local result = app:moontide("run", "--workers", "1")
       assert.equal(1, result.code)
       assert.matches("died 5 times before it was ready", result.err, 1, true)
       assert.matches("exited unexpectedly with status 7", result.err, 1, true)
-      -- the same trouble is told once, and then as the reason for the end
+      -- the error is logged once, and then as the reason for the exit
       local _, lines = result.err:gsub("\n", "")
       assert.is_true(lines <= 3, result.err)
     end)
 
-    it("starts a worker that cannot start more and more rarely, and says it once", function()
+    it("backs off from a worker that cannot start, and logs it once", function()
       app:configure 'partitions = 12, grants = { "os", "io" }'
       app:write("handlers/ledger.lua", MORTAL)
       app:append(events(1))
@@ -336,7 +335,7 @@ dialect.each(function(database)
       stop(host)
     end)
 
-    it("stays when a handler cannot be stopped: its worker is killed, and the message has failed", function()
+    it("survives a handler that cannot be stopped: its worker is killed, and the message fails", function()
       app:configure 'partitions = 12, jit = true, limits = { time = "1s" }, on_error = "dead_letter"'
       app:append { { aggregate_id = "K-1", type = "thing.Endless" } }
       app:append(events(5, { aggregate_id = "K-2" }))
@@ -354,7 +353,7 @@ dialect.each(function(database)
       complete(10)
     end)
 
-    it("gives what is halted no fresh budget when a worker is replaced", function()
+    it("does not reset the attempts of halted messages when a worker is replaced", function()
       app:configure(PATIENT .. 'retry = { attempts = 1 }')
       app:write("handlers/ledger.lua", (HANDLER:gsub("while true do n = n %+ 1 end", 'error "not today"')))
       app:append { { aggregate_id = "A-1", type = "thing.Endless" } }
@@ -381,7 +380,7 @@ dialect.each(function(database)
       stop(host)
     end)
 
-    it("replaces a worker that has closed the way to it", function()
+    it("replaces a worker that has closed its channel", function()
       app:configure [[partitions = 12, grants = { "ffi" }, limits = { time = "60s" }, on_error = "dead_letter",
         retry = { attempts = 2 }]]
       app:write("handlers/ledger.lua", (HANDLER:gsub("while true", [[
@@ -398,7 +397,7 @@ dialect.each(function(database)
       end, 60, function() return "another worker\n" .. host:err() end)
       app:append(events(20))
       wait_for(20, host)
-      -- its second attempt does it again, and not while the host stops
+      -- wait for its second attempt, so that it does not happen while the host stops
       process.wait_until(function()
         return app.db:value "SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES WHERE status = 'DEAD_LETTER'" == "1"
       end, 60, function() return "the dead letter\n" .. host:err() end)
@@ -427,7 +426,7 @@ dialect.each(function(database)
 end)
 
 describe("a database in one file", function()
-  it("is whole after workers were killed in the middle of their transactions", function()
+  it("is intact after workers were killed in the middle of their transactions", function()
     local app = application.new {
       database = dialect.sqlite(), config = PATIENT .. "batch = 5",
       handlers = { ["ledger.lua"] = HANDLER },
@@ -447,7 +446,7 @@ describe("a database in one file", function()
       process.wait_until(function() return applied() > total end, 30, said)
       local worker = host:worker()
       process.pause(2 * round)
-      process.signal(worker, "STOP") -- what it has done by now is not to be missed
+      process.signal(worker, "STOP") -- its work so far must not be missed
       if applied() < total + 60 then cut = cut + 1 end
       process.signal(worker, "KILL")
       process.wait_until(function()
