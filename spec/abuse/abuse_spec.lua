@@ -1,19 +1,17 @@
--- Hostile handlers, each a file beside this one whose head says how it ends.
--- One host runs them all, with handlers that mean no harm: it stays up, the
--- others' messages and the hostile ones' own other messages are applied, and
--- each hostile message is a dead letter after its budget.
+-- Hostile handlers. Each is a file in a subfolder, whose header states the expected failure. One host runs them all
+-- next to harmless handlers. It must stay up, apply every other message, and make each hostile message a dead letter
+-- after its last attempt.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 
 local LIMIT = 0.3    -- limits.time
-local GRACE = 0.2    -- what the end of a handler may take beyond that
-local MACHINE = 4    -- what a machine with other things to do may add to each attempt
+local GRACE = 0.2    -- extra seconds that stopping a handler may take
+local MACHINE = 4    -- extra seconds per attempt on a busy machine
 local ATTEMPTS = 2
 local GOOD = 20      -- messages besides the hostile one
 
--- A build with AddressSanitizer leaves the signals alone, so that a process ends
--- as it does without.
+-- Tell AddressSanitizer not to handle signals, so that a process dies as in a normal build.
 local UNWATCHED = (os.getenv "ASAN_OPTIONS" or "") .. ":handle_segv=0:abort_on_error=1"
 
 local HANDLER = [[
@@ -26,7 +24,7 @@ return moontide.projection "%s" { on = {
   end } }
 ]]
 
--- SQL that was sent, and more that was not, before the handler hangs.
+-- The handler hangs with one statement sent and one still queued.
 local HALF_WRITTEN = [[
 local moontide = require "moontide"
 return moontide.sql_projection "half-written" { tables = "sql/marks.sql", on = {
@@ -39,8 +37,7 @@ return moontide.sql_projection "half-written" { tables = "sql/marks.sql", on = {
   end } }
 ]]
 
--- Its key function, and what it says of errors, take their worker along or
--- run for ever.
+-- Its key function and on_error kill their worker or never return.
 local BY_KEY = [[
 local moontide = require "moontide"
 return moontide.projection "by-key" {
@@ -71,7 +68,7 @@ local function hostile(folder)
   return list
 end
 
--- Seconds since midnight of a line of the log.
+-- The time of a log line, in seconds since midnight.
 local function clock_of(line)
   local h, m, s = line:match "ts=%S-T(%d+):(%d+):([%d.]+)Z"
   return h and h * 3600 + m * 60 + s
@@ -85,8 +82,8 @@ local function line_of(log, consumer, text, from)
   end
 end
 
--- Seconds from the begin of a hostile handler to the word that it has failed: of
--- the quickest attempt, as a process may stand for long in one of them.
+-- Seconds from the start of a hostile handler to its logged failure. It takes the fastest attempt, because a busy
+-- machine may delay any one.
 local function least_time(log, consumer)
   local least, from = nil, 1
   for _ = 1, ATTEMPTS do
@@ -100,8 +97,7 @@ local function least_time(log, consumer)
   return assert(least, log)
 end
 
--- What Lua does is the same on every database; what the end of a worker leaves
--- is not.
+-- Lua behaves the same on every database, but the state that a dead worker leaves differs.
 local function is_told_by(database, folder, jit)
   return database.name == "sqlite" or (folder == "granted" and jit == "true")
 end
@@ -168,7 +164,7 @@ dialect.each(function(database)
         end
 
         for _, case in ipairs(cases) do
-          it(case.name .. " ends its message alone, as a dead letter after its budget, and says where", function()
+          it(case.name .. " fails only its message, which becomes a dead letter that names the place", function()
             local status, failures, reason = row(case.name)
             assert.equal("DEAD_LETTER", status, host:err())
             assert.equal(ATTEMPTS, failures)
@@ -189,7 +185,7 @@ dialect.each(function(database)
         end)
 
         if folder == "sandboxed" then
-          it("leave nothing half written", function()
+          it("leave no partial writes", function()
             local status, failures, reason = row "half-written"
             assert.equal("DEAD_LETTER", status)
             assert.equal(ATTEMPTS, failures)
@@ -197,14 +193,14 @@ dialect.each(function(database)
             assert.equal("20|20", app.db:value "SELECT count(*), count(DISTINCT position) FROM marks")
           end)
 
-          it("count as well in a key function, in every partition that met the message", function()
+          it("are also counted in a key function, in every partition that read the message", function()
             assert.equal("DEAD_LETTER|2", app.db:value [[SELECT DISTINCT u.status, u.failure_count
               FROM CONSUMER_UNDELIVERED_MESSAGES u JOIN CONSUMERS c ON c.id = u.consumer_id
               WHERE c.consumer_name = 'by-key']])
             assert.equal("5", applied "by-key")
           end)
 
-          it("halt their consumer when it is on_error that does not end", function()
+          it("halt their consumer if on_error never returns", function()
             local status = row "by-policy"
             assert.equal("HALTED", status)
             assert.equal("HALTED|APPLY_ERROR", app.db:value
@@ -212,7 +208,7 @@ dialect.each(function(database)
           end)
         end
 
-        it("leave a host that stops in order", function()
+        it("still let the host stop cleanly", function()
           host:signal "TERM"
           assert.equal(0, host:wait().code, host:err())
           host = nil

@@ -1,3 +1,3 @@
--- Leaves, as if all were well or not.
+-- Exits with status 3.
 -- ends: ^crash: handlers/NAME%.lua:%d+: the worker died in its handler %(exit code 3%)
 os.exit(3)

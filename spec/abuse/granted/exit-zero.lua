@@ -1,3 +1,3 @@
--- Leaves as if all were well.
+-- Exits with status 0.
 -- ends: ^crash: handlers/NAME%.lua:%d+: the worker died in its handler %(exit code 0%)
 os.exit(0)

@@ -1,4 +1,4 @@
--- Loops where memory is collected.
+-- Loops in a finalizer.
 -- ends: ^timeout: handlers/NAME%.lua:%d+: handler ran longer than limits%.time = LIMIT
 local ffi = require "ffi"
 for _ = 1, 100 do ffi.gc(ffi.new "int[1]", function() while true do end end) end

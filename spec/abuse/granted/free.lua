@@ -1,4 +1,4 @@
--- Frees what is not its own.
+-- Frees an invalid pointer.
 -- ends: ^crash: handlers/NAME%.lua:%d+: the worker died in its handler %(signal %d+, .+%)
 local ffi = require "ffi"
 ffi.cdef "void free(void *);"

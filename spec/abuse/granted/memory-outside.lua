@@ -1,4 +1,4 @@
--- Ends itself as the kernel does when memory is short.
+-- Dies as if the kernel had killed it for lack of memory.
 -- ends: ^crash: handlers/NAME%.lua:%d+: the worker died in its handler %(.+%)
 local ffi = require "ffi"
 ffi.cdef "int raise(int);"

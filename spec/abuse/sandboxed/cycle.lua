@@ -1,3 +1,3 @@
--- Keeps itself in itself.
+-- Returns a state that contains itself.
 -- ends: ^%a+: handlers/NAME%.lua:%d+: .+
 state.me = state

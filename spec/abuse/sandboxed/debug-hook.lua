@@ -1,3 +1,3 @@
--- Takes the watch away.
+-- Removes the debug hook.
 -- ends: ^error: .+
 debug.sethook()

@@ -1,3 +1,3 @@
--- Raises no.
+-- Raises false.
 -- ends: ^error: handlers/NAME%.lua:%d+: error value is false
 error(false)

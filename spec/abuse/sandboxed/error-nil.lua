@@ -1,3 +1,3 @@
--- Raises nothing.
+-- Raises nil.
 -- ends: ^error: handlers/NAME%.lua:%d+: error value is nil
 error(nil)

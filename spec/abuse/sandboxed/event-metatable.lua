@@ -1,3 +1,3 @@
--- Changes what every event has.
+-- Changes the metatable of events.
 -- ends: ^error: .+
 getmetatable(event).__index = function() return 1 end

@@ -1,3 +1,3 @@
--- Asks for it where it may lie loaded.
+-- Looks for the FFI library among the loaded modules.
 -- ends: ^error: .+
 package.loaded.ffi.cdef "int abort(void);"

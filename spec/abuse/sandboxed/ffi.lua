@@ -1,3 +1,3 @@
--- Asks for the library that has all of memory.
+-- Requires the FFI library.
 -- ends: ^error: .+
 require("ffi").cdef "int abort(void);"

@@ -1,3 +1,3 @@
--- A string that no Lua has.
+-- Builds a string beyond Lua's size limit.
 -- ends: ^%a+: handlers/NAME%.lua:%d+: .+
 state.s = ("x"):rep(2 ^ 31)

@@ -1,4 +1,4 @@
--- Keeps everything, and catches the error of that.
+-- Allocates without end, and catches the memory error.
 -- ends: ^%a+: handlers/NAME%.lua:%d+: handler .+
 while true do pcall(function()
   local kept = {}

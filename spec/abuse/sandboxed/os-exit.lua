@@ -1,3 +1,3 @@
--- Leaves.
+-- Calls os.exit.
 -- ends: ^error: .+
 os.exit(0)

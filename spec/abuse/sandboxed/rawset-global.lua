@@ -1,3 +1,3 @@
--- Makes a global past the metatable.
+-- Creates a global with rawset.
 -- ends: ^error: .+
 rawset(_G, "leaked", true)

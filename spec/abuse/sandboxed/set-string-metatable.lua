@@ -1,3 +1,3 @@
--- Replaces what every string has.
+-- Replaces the metatable of strings.
 -- ends: ^error: .+
 setmetatable(getmetatable "", { __index = {} })

@@ -1,4 +1,4 @@
--- Sorts by an order that is none, for ever.
+-- Sorts with an inconsistent comparison, forever.
 -- ends: ^%a+: handlers/NAME%.lua:%d+: .+
 local list = {}
 for i = 1, 1e5 do list[i] = i % 7 end

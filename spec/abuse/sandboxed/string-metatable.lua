@@ -1,3 +1,3 @@
--- Changes what every string has.
+-- Changes the metatable of strings.
 -- ends: ^error: .+
 getmetatable("").__index.upper = function() return "mine" end

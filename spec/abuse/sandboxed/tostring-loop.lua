@@ -1,3 +1,3 @@
--- Loops when it is asked what its error says.
+-- Loops in its error's __tostring.
 -- ends: ^timeout: handlers/NAME%.lua:%d+: handler ran longer than limits%.time = LIMIT
 error(setmetatable({}, { __tostring = function() while true do end end }))

@@ -1,3 +1,3 @@
--- Raises when it is asked what its error says.
+-- Raises in its error's __tostring.
 -- ends: ^error: handlers/NAME%.lua:%d+: .+
 error(setmetatable({}, { __tostring = function() error "again" end }))

@@ -1,3 +1,3 @@
--- Yields to whom nobody knows.
+-- Yields out of the handler.
 -- ends: ^error: handlers/NAME%.lua:%d+: .*a handler may not yield
 coroutine.yield(1)
