@@ -1,11 +1,10 @@
--- What an append takes, refuses and stores: the same for the host and for the
--- routines of the databases, by which programs in other languages append.
+-- Test vectors for what an append accepts, refuses and stores. They apply to the host and to the SQL routines that
+-- other programs call.
 --
--- A vector is a stream of its own and calls on it. An event has `payload` (JSON
--- text, 1 unless given), `type`, `metadata`, `id`, `revision`, `occurred_at`
--- (and `stored`: that time in UTC). `fault` is a part of every writer's
--- message, small or large letters. A call without a fault is done, and
--- `repeated` of its events were there already. `partition` is of 12.
+-- A vector is one stream and a list of calls on it. An event has `payload` (JSON text, default 1), `type`,
+-- `metadata`, `id`, `revision`, `occurred_at` and `stored` (that time in UTC). `fault` is a case-insensitive
+-- substring of every writer's error. A call without a fault succeeds, and `repeated` of its events were already
+-- stored. `partition` assumes 12 partitions.
 local vectors = {}
 
 local function id(number)
@@ -48,7 +47,7 @@ vector("an empty aggregate type", { aggregate_type = "", calls = one({}, "aggreg
 vector("an empty aggregate id", { aggregate_id = "", calls = one({}, "aggregate_id") })
 vector("an empty type", { calls = one({ type = "" }, "type") })
 
--- The expected place.
+-- The expected sequence number.
 vector("several events of one call", { calls = { { expected = "none", events = {
   { payload = "0" }, { payload = "1" }, { payload = "2" } } }, { expected = 2, events = { { payload = "3" } } } } })
 vector("no event expected in a stream that has one", { calls = { { events = { {} } },

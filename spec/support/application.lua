@@ -32,8 +32,7 @@ function application.new(options)
   return self
 end
 
---- write(name, text): as in any folder. Statements in a .sql file are written
--- for SQLite and put into the database's own words.
+--- write(name, text): as for any folder. A .sql file is written for SQLite and translated to the database's dialect.
 function Application:write(name, text)
   if self.db and self.db.translate and name:find "%.sql$" then text = self.db.translate(text) end
   return folder.class.write(self, name, text)
@@ -42,13 +41,13 @@ end
 --- configure(fields): writes moontide.conf.lua; the database stays.
 function Application:configure(fields)
   local database = self.db and ("database = %q,\n  %s"):format(self.db.url, self.db.configuration or "") or ""
-  -- most specs want to see at once what a failure ends in
+  -- Most specs want to see a failure's final outcome at once.
   local once = fields:find "retry" and "" or "retry = { attempts = 1 },\n  "
-  -- what a killed host has held is not waited for long
+  -- A killed host's leases should expire soon.
   local lease = fields:find "lease" and "" or ' lease = { duration = "1s", heartbeat = "200ms", rebalance = "200ms" },'
-  -- nor is what a host that has nothing to do comes to see
+  -- An idle host should notice changes soon.
   local poll = fields:find "poll" and "" or ' poll = { max_interval = "20ms" },'
-  -- and a batch in hand may take long on a busy machine
+  -- The current batch may take long on a busy machine.
   local stop = fields:find "stop_timeout" and "" or ' stop_timeout = "2m",'
   self:write("moontide.conf.lua", ("return {%s%s%s\n  %s%s%s\n}\n"):format(lease, poll, stop, database, once, fields))
 end
@@ -66,21 +65,21 @@ function Application:expect(code, ...)
   return result
 end
 
---- ok(...): runs the program, which must end with 0; gives its output.
+--- ok(...): runs the program, which must exit with 0, and returns its output.
 function Application:ok(...)
   local result = self:moontide(...)
   if result.code ~= 0 then error(show({ ... }, result), 2) end
   return result.out
 end
 
---- json(...): the same with --json; gives the document.
+--- json(...): the same with --json; returns the decoded document.
 function Application:json(...)
   local result = self:moontide("--json", ...)
   if result.code ~= 0 then error(show({ ... }, result), 2) end
   return json.decode(result.out)
 end
 
---- fails(code, ...): the program must end with this code; gives its errors.
+--- fails(code, ...): the program must exit with this code; returns its standard error.
 function Application:fails(code, ...)
   local result = self:moontide(...)
   if result.code ~= code then error(show({ ... }, result) .. ("\nand not with %d"):format(code), 2) end
@@ -94,8 +93,8 @@ function application.lines(text)
   return documents
 end
 
---- event(fields): the JSON text of an event to append; `payload` and
--- `metadata` are JSON text, whatever is not given is some event of stream A-1.
+--- event(fields): the JSON text of an event to append. `payload` and `metadata` are JSON text. Missing fields default
+--- to an event of stream A-1.
 function application.event(fields)
   fields = fields or {}
   local members = {}
@@ -119,7 +118,7 @@ function application.event(fields)
   return "{" .. table.concat(members, ",") .. "}"
 end
 
---- ndjson(list): lines of what `event` makes of each item; texts stay.
+--- ndjson(list): one line per item. Tables go through `event`, and strings are used as they are.
 function application.ndjson(list)
   local lines = {}
   for i, item in ipairs(list) do
@@ -128,15 +127,14 @@ function application.ndjson(list)
   return table.concat(lines, "\n") .. "\n"
 end
 
---- append(list[, ...]): appends events or lines, with more arguments if
--- wanted; gives the JSON answer.
+--- append(list[, ...]): appends events or lines, with optional extra arguments; returns the JSON result.
 function Application:append(list, ...)
   local words = { ... }
   words[#words + 1] = { stdin = application.ndjson(list) }
   return self:json("append", unpack(words))
 end
 
---- refuses(list, code[, ...]): append must end so; gives the error.
+--- refuses(list, code[, ...]): append must exit with this code; returns its standard error.
 function Application:refuses(list, code, ...)
   local words = { ... }
   words[#words + 1] = { stdin = type(list) == "string" and list or application.ndjson(list) }
@@ -148,8 +146,7 @@ function Application:events(...)
   return application.lines(self:ok("events", "--json", ...))
 end
 
---- payloads(...): the bytes of these events' payloads as `events --json`
--- prints them; their metadata must not be there.
+--- payloads(...): the events' payload bytes, as `events --json` prints them. The events must have no metadata.
 function Application:payloads(...)
   local payloads = {}
   for line in self:ok("events", "--json", ...):gmatch "[^\n]+" do
@@ -158,7 +155,7 @@ function Application:payloads(...)
   return payloads
 end
 
---- positions(...): of these events.
+--- positions(...): the positions of these events.
 function Application:positions(...)
   local positions = {}
   for i, event in ipairs(self:events(...)) do positions[i] = event.position end

@@ -1,6 +1,5 @@
--- Database servers of one spec, which may crash, stand by and be turned into
--- read-only ones without a harm to others. Their programs are those that
--- scripts/servers uses; their data lies beside the folder of the spec.
+-- Private database servers for one spec, which can crash, become standbys or turn read-only without affecting other
+-- specs. They use the same programs as scripts/servers, and keep their data next to the spec's folder.
 --
 --   local primary = cluster.postgres(app)
 --   local standby = primary:standby()
@@ -11,7 +10,7 @@ local source = require("spec.support.folder").source
 
 local cluster = {}
 
-local LIMIT = 900 -- seconds that a server lives at most, whatever becomes of the spec
+local LIMIT = 900 -- a server's maximum lifetime in seconds, even if the spec dies
 local START_LIMIT = 60
 
 local function command(text)
@@ -21,7 +20,7 @@ local function command(text)
   return line or ""
 end
 
--- Servers refuse to run as root: as the user then that their package made.
+-- Servers refuse to run as root, so use their package's user in that case.
 local function as(user)
   if command "id -u" ~= "0" then return {} end
   return { "setpriv", "--reuid", user, "--regid", user, "--init-groups", "--" }
@@ -62,7 +61,7 @@ end
 local Server = {}
 Server.__index = Server
 
---- start(): gives it when it answers.
+--- start(): starts the server and returns it once it answers.
 function Server:start()
   local words = { unpack(self.words) }
   words[#words + 1] = { timeout = LIMIT }
@@ -74,7 +73,7 @@ function Server:start()
   return self
 end
 
---- stop(signal): and waits until it is gone.
+--- stop(signal): sends the signal and waits until the server is gone.
 function Server:stop(signal)
   self.process:signal(signal)
   self.process:wait(START_LIMIT)
@@ -110,12 +109,12 @@ function cluster.postgres(folder, programs)
   return postgres_at(folder, path, programs):start()
 end
 
---- crash(): without a word to anybody; what was committed is there again.
+--- crash(): an immediate shutdown; committed data survives.
 function Postgres:crash()
   self:stop "QUIT"
 end
 
---- standby(): a running server that follows this one, and may be asked.
+--- standby(): a running, readable standby of this server.
 function Postgres:standby()
   local path = place(self.folder, "postgres", "standby")
   run(self.folder, join(as "postgres", { bin() .. "/pg_basebackup", "-D", path .. "/data", "-d", self.url, "-R",
@@ -123,13 +122,13 @@ function Postgres:standby()
   return postgres_at(self.folder, path):start()
 end
 
---- age(transaction): the stopped server goes on with this transaction id, a
--- multiple of 32768 (where a page of the commit log begins).
+--- age(transaction): sets the stopped server's next transaction id. It must be a multiple of 32768, where a page of
+--- the commit log begins.
 function Postgres:age(transaction)
   run(self.folder, join(as "postgres", { bin() .. "/pg_resetwal", "-x", transaction, self.path .. "/data" }))
 end
 
---- copy_to(other): as with a dump and a restore.
+--- copy_to(other): copies the data with a dump and a restore.
 function Postgres:copy_to(other)
   local dump = self.folder:exec("pg_dump", self.url, "--no-owner")
   if dump.code ~= 0 then error(dump.err, 2) end
@@ -144,7 +143,7 @@ function Postgres:value(sql)
   return (result.out:gsub("\n$", ""))
 end
 
---- await(other): until this standby has applied all that the other has written.
+--- await(other): waits until this standby has replayed everything that the other has written.
 function Postgres:await(other)
   local written = other:value "SELECT pg_current_wal_lsn()"
   process.wait_until(function()
@@ -207,7 +206,7 @@ function cluster.mariadb(folder, options)
   return self
 end
 
---- execute(sql): as the server's administrator.
+--- execute(sql): runs it as the server's administrator.
 function Mariadb:execute(sql)
   local words = { unpack(self.probe) }
   words[#words] = sql

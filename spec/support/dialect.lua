@@ -1,11 +1,10 @@
--- The databases that specs run on. A spec says what it needs once and runs on
--- each of them:
+-- The databases that specs run on. A spec is written once and runs on each of them:
 --
 --   dialect.each(function(database)
 --     it("...", function()
 --       local app = application.new { database = database }
 --
--- A database that cannot be started fails the run; none is left out in silence.
+-- A database that cannot be started fails the run; none is skipped silently.
 local mysql = require "spec.support.dialect_mysql"
 local own_words = require "spec.support.words"
 local postgres = require "spec.support.dialect_postgres"
@@ -18,10 +17,10 @@ for name, database in pairs(KNOWN) do
   database.sql_dialect = name -- its folder in sql/, and its name for --dialect
   for word, value in pairs(own_words[name]) do database[word] = value end
 end
-KNOWN.pooled = postgres.pooled -- with the words of PostgreSQL
+KNOWN.pooled = postgres.pooled -- inherits PostgreSQL's syntax helpers
 local DEFAULT = "sqlite"
 
---- list(): the databases of this run: MOONTIDE_DIALECTS, or all there are.
+--- list(): the databases of this run: those in MOONTIDE_DIALECTS, or SQLite.
 function dialect.list()
   local list = {}
   local wanted = os.getenv "MOONTIDE_DIALECTS"
@@ -36,7 +35,7 @@ function dialect.list()
 end
 
 local function run_on(fn, wanted)
-  local describe = getfenv(fn).describe -- busted gives its words to spec files only
+  local describe = getfenv(fn).describe -- busted defines its globals only in spec files
   for _, database in ipairs(dialect.list()) do
     if wanted(database.name) then
       describe("on " .. database.name, function() fn(setmetatable({}, database)) end)
@@ -49,22 +48,22 @@ function dialect.each(fn)
   run_on(fn, function() return true end)
 end
 
---- servers(fn): the same for rules that only locks of single rows can break.
+--- servers(fn): the same without SQLite, for rules about row locks.
 function dialect.servers(fn)
   run_on(fn, function(name) return name ~= "sqlite" end)
 end
 
---- only(name, fn): the same for rules that one kind of database has.
+--- only(name, fn): the same for one kind of database.
 function dialect.only(name, fn)
   run_on(fn, function(found) return found == name end)
 end
 
---- at(name, folder, url): a database that is there already.
+--- at(name, folder, url): an existing database.
 function dialect.at(name, folder, url)
   return KNOWN[name].at(folder, url)
 end
 
---- sqlite(): for rules that only a file can break.
+--- sqlite(): for rules about the database file.
 function dialect.sqlite()
   sqlite.check()
   return setmetatable({}, sqlite)

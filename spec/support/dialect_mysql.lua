@@ -1,6 +1,5 @@
--- MariaDB or MySQL -- a database of its own on the server that MARIADB_URL names; looked
--- into from outside with libmariadb and the program mariadb, in a session that
--- quotes and adds text as the host's does.
+-- MariaDB or MySQL -- a private database on the server that MARIADB_URL names. Specs inspect it with libmariadb and
+-- the mariadb client, in a session that quotes and concatenates as the host's does.
 local connection = require "spec.support.connection"
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
@@ -15,7 +14,7 @@ local function decoded(text)
   return (text:gsub("%%(%x%x)", function(hex) return string.char(tonumber(hex, 16)) end))
 end
 
--- The parts of the server's URL, as words of the program mariadb.
+-- The parts of the server's URL, as arguments for the mariadb client.
 local function server_of(url)
   local user_part, host = url:match "^%w+://([^/?]*)@([^@/?]*)"
   if user_part == nil then user_part, host = "", url:match "^%w+://([^/?]*)" end
@@ -35,8 +34,7 @@ local function server_of(url)
     host = name, port = port, socket = socket and decoded(socket) }
 end
 
---- translate(sql): column types of a spec's own tables, which are written for
--- SQLite; none of their texts is longer than a key.
+--- translate(sql): converts the SQLite column types of a spec's own tables. None of their texts is longer than a key.
 function Mysql.translate(sql)
   return (sql:gsub("INTEGER PRIMARY KEY AUTOINCREMENT", "BIGINT AUTO_INCREMENT PRIMARY KEY")
     :gsub("AS TEXT%)", "AS CHAR(255))"):gsub("%f[%w]TEXT%f[%W]", "VARCHAR(255)"):gsub("%f[%w]INTEGER%f[%W]", "BIGINT")
@@ -127,7 +125,7 @@ end
 
 Mysql.execute = Mysql.value
 
---- client(sql): in the server's own mode, as a person with the client does.
+--- client(sql): runs it with the client in the server's default SQL mode, as a user would.
 function Mysql:client(sql)
   self:run(self.database, sql, "--init-command=SET sql_mode = DEFAULT", "--comments")
 end
@@ -148,7 +146,7 @@ function Mysql:hold(sql)
         JOIN performance_schema.threads t ON t.thread_id = w.blocking_thread_id WHERE t.processlist_id = %s]]):format(
         held.said():match "session (%d+)")) ~= "0"
     end
-    process.pause(150) -- who asks more often than every 100 ms is told the same
+    process.pause(150) -- InnoDB refreshes this table only after 100 ms without a read
     return self:value(([[SELECT count(*) FROM information_schema.innodb_lock_waits w
       JOIN information_schema.innodb_trx t ON t.trx_id = w.blocking_trx_id WHERE t.trx_mysql_thread_id = %s]]):format(
       held.said():match "session (%d+)")) ~= "0"
@@ -208,7 +206,7 @@ function Mysql.hex(_, column)
   return ("hex(%s)"):format(column)
 end
 
---- lock_for_writers(): nobody can append or move a checkpoint meanwhile.
+--- lock_for_writers(): blocks appends until it is released.
 function Mysql:lock_for_writers()
   return self:hold "BEGIN; SELECT val FROM EVENT_STORE_GLOBAL_POSITION FOR UPDATE;"
 end

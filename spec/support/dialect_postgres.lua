@@ -1,5 +1,4 @@
--- PostgreSQL -- a schema of the spec on the server that POSTGRES_URL names;
--- looked into from outside with libpq and the program psql.
+-- PostgreSQL -- a private schema on the server that POSTGRES_URL names. Specs inspect it with libpq and psql.
 local connection = require "spec.support.connection"
 local json = require("moontide").json
 local other_session = require "spec.support.other_session"
@@ -64,8 +63,7 @@ function Postgres:create(folder, name)
   return made
 end
 
---- create_alone(folder): a database instead of a schema, for rules about who else
--- is in it.
+--- create_alone(folder): a whole database instead of a schema, for rules about other sessions in it.
 function Postgres:create_alone(folder)
   local made = self:create(folder)
   local server_url = server "POSTGRES_URL"

@@ -1,12 +1,11 @@
--- SQLite -- a file in the folder of the spec; looked into from outside with
--- the program sqlite3.
+-- SQLite -- a file in the spec's folder. Specs inspect it with the sqlite3 program.
 local json = require("moontide").json
 local other_session = require "spec.support.other_session"
 local process = require "spec.support.process"
 
 local Sqlite = {
   name = "sqlite",
-  gap_free = true, -- a position that was drawn and not kept is drawn again
+  gap_free = true, -- a rolled-back position is reused
 }
 Sqlite.__index = Sqlite
 
@@ -16,8 +15,7 @@ function Sqlite.check()
   end
 end
 
---- A fresh database of this folder (a spec.support.folder). Not made yet: the
--- program under test does that.
+--- A new database in this folder (a spec.support.folder). The program under test creates the file.
 function Sqlite:create(folder, name)
   local path = folder:file(name or "moontide.db")
   return setmetatable({ folder = folder, path = path, url = "sqlite:" .. path }, { __index = self })
@@ -41,8 +39,7 @@ end
 
 Sqlite.execute = Sqlite.value
 
---- command(sql): sends one statement as it is, as a driver does and as no
--- client that looks for the end of a statement.
+--- command(sql): sends one statement unchanged, as a driver does, without a client's splitting at semicolons.
 Sqlite.command = Sqlite.value
 Sqlite.client = Sqlite.value
 
@@ -52,34 +49,32 @@ function Sqlite:hold(sql)
   return other_session(self, "sqlite3 -batch -bail " .. process.quote(self.path), ".timeout 10000\n" .. sql, ".quit")
 end
 
---- hold_snapshot(): another session that reads for long.
+--- hold_snapshot(): another session with a long-running read.
 function Sqlite:hold_snapshot()
   return self:hold "BEGIN; SELECT count(*) FROM EVENT_STORE;"
 end
 
---- translate(sql): the types of a spec's own tables, which are those of SQLite
--- and UUID, in the words of this database.
+--- translate(sql): converts the types of a spec's own tables (SQLite's, plus UUID) to this dialect.
 function Sqlite.translate(sql)
   return (sql:gsub("%f[%w]UUID%f[%W]", "TEXT"))
 end
 
---- ddl(sql): SQL of a spec, written for SQLite, in the words of this database.
+--- ddl(sql): converts a spec's SQL, written for SQLite, to this dialect.
 function Sqlite.ddl(_, sql)
   return Sqlite.translate(sql)
 end
 
---- made(): whether anything is there.
+--- made(): whether the database exists.
 function Sqlite:made()
   return process.read_file(self.path) ~= nil
 end
 
---- wipe(): back to what create() gave.
+--- wipe(): returns to the state after create().
 function Sqlite:wipe()
   for _, ending in ipairs { "", "-wal", "-shm" } do os.remove(self.path .. ending) end
 end
 
---- set_counter(position), drop_counter(): that of the event store, as after a
--- restore or a mistake.
+--- set_counter(position), drop_counter(): change the event store's counter, as a restore or a mistake would.
 function Sqlite:set_counter(position)
   self:execute("UPDATE EVENT_STORE_GLOBAL_POSITION SET val = " .. position)
 end
@@ -88,7 +83,7 @@ function Sqlite:drop_counter()
   self:execute "DELETE FROM EVENT_STORE_GLOBAL_POSITION"
 end
 
---- shape(): all that the scripts made, comparable with another database's.
+--- shape(): the whole schema, in a form that can be compared with another database's.
 function Sqlite:shape()
   return self:query "SELECT name, sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY name"
 end
@@ -98,12 +93,12 @@ function Sqlite.hex(_, column)
   return ("hex(%s)"):format(column)
 end
 
---- moment(time): an RFC 3339 time in UTC as this database takes it.
+--- moment(time): converts an RFC 3339 time in UTC to this database's format.
 function Sqlite.moment(_, time)
   return time
 end
 
---- lock_for_writers(): as another program that writes for long.
+--- lock_for_writers(): simulates another program's long write.
 function Sqlite:lock_for_writers()
   return self:hold "BEGIN EXCLUSIVE;"
 end
@@ -118,7 +113,7 @@ function Sqlite:tables()
   return names
 end
 
---- intact(): raises unless the engine finds its file whole.
+--- intact(): raises unless the integrity check passes.
 function Sqlite:intact()
   local answer = self:value "PRAGMA integrity_check"
   if answer ~= "ok" then error(answer, 2) end

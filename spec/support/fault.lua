@@ -1,4 +1,4 @@
--- Faults of the machine: a user without rights, a disk without room.
+-- Faults of the machine: a user without permissions, and a full disk.
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
@@ -23,8 +23,7 @@ function fault.without_rights(app)
   end
 end
 
--- $DISK is a file system of its own where that is allowed. Elsewhere files
--- there are kept from growing, which a program sees in the same place.
+-- $DISK is a small file system if mounting is allowed. Otherwise a file size limit makes the same writes fail.
 local PRELUDE = [[
   set -u
   DISK=$PWD/disk; mkdir -p "$DISK"
@@ -46,8 +45,8 @@ local function can_mount(flags)
   return os.execute(("unshare %s sh -c 'mount -t tmpfs tmpfs /mnt' >/dev/null 2>&1"):format(flags)) == 0
 end
 
---- on_small_disk(app, script): runs a script of bash with $MOONTIDE, $DISK,
--- and the functions fill KIB and make_room. Gives { code, out, err }.
+--- on_small_disk(app, script): runs a bash script with $MOONTIDE, $DISK, and the functions `fill KIB` and
+--- `make_room`. Returns { code, out, err }.
 function fault.on_small_disk(app, script)
   local words = { "bash", "-c", PRELUDE .. script, "bash" }
   local unshare
@@ -65,7 +64,7 @@ function fault.on_small_disk(app, script)
   return app:exec(words[1], unpack(rest)), unshare ~= nil
 end
 
---- checksum(path): of a file, to see that it was not touched.
+--- checksum(path): a file's checksum, to verify that it was not changed.
 function fault.checksum(path)
   local pipe = assert(io.popen("sha256sum < " .. process.quote(path)))
   local sum = pipe:read "*l"

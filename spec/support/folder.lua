@@ -1,5 +1,4 @@
--- A temporary folder of one spec: files, programs run in it, all gone at the
--- end, started programs included.
+-- A temporary folder for one spec. Closing it removes its files and stops the programs started in it.
 local lfs = require "lfs"
 local process = require "spec.support.process"
 
@@ -27,7 +26,7 @@ function folder.source(name)
   return working_folder .. "/" .. name
 end
 
---- new(): a fresh folder. Files of the harness lie beside it, not in it.
+--- new(): a new folder. The harness keeps its own files next to it.
 function folder.new()
   local pipe = assert(io.popen "mktemp -d")
   local root = pipe:read "*l"
@@ -43,7 +42,7 @@ function Folder:file(name)
   return name:sub(1, 1) == "/" and name or self.path .. "/" .. name
 end
 
---- write(name, text): folders on the way are made.
+--- write(name, text): creates missing parent folders.
 function Folder:write(name, text)
   local path = self:file(name)
   if not lfs.attributes(path:match "^(.*)/") then
@@ -65,7 +64,7 @@ local function complete(self, command)
   return command
 end
 
--- Words, with a table of fields for process.run as the last one.
+-- The arguments are the command's words, optionally followed by a table of fields for process.run.
 local function command_of(first, ...)
   local words = { ... }
   local command = type(words[#words]) == "table" and words[#words] or nil
@@ -87,8 +86,7 @@ function Folder:moontide(...)
   return self:exec(folder.program, ...)
 end
 
---- launch(program, ...): any program in the background; it is ended with the
--- folder at the latest.
+--- launch(program, ...): starts any program in the background. It is stopped when the folder closes.
 function Folder:launch(program, ...)
   local started = process.start(complete(self, command_of(program, ...)))
   self.started[#self.started + 1] = started
@@ -108,7 +106,7 @@ function Folder:shell(text, cwd, variables)
   return process.run(complete(self, { "sh", "-c", text, cwd = cwd, env = env }))
 end
 
---- on_close(fn): called before the folder goes, the last one first.
+--- on_close(fn): fn runs before the folder is removed, in reverse order of registration.
 function Folder:on_close(fn)
   self.closers = self.closers or {}
   table.insert(self.closers, 1, fn)

@@ -1,5 +1,4 @@
--- A host of the testing kit with an application and a database of its own, for
--- specs of consumers and models.
+-- A host of the testing kit with its own application and database, for specs of consumers and models.
 --
 --   local rig = kit.new { database = database, handlers = "return ...", batch = 3 }
 --   rig:append("A-1", "spec.Added", { by = 1 })
@@ -7,7 +6,7 @@
 --   assert.same({ total = 1 }, rig.host:read("totals", "A-1"))
 --   rig:close()
 --
--- Whatever is no field of the rig itself is a configuration key.
+-- All other options are configuration keys.
 local ffi = require "ffi"
 local application = require "spec.support.application"
 local moontide = require "moontide"
@@ -23,7 +22,7 @@ ffi.cdef [[
 local STDERR = 2
 local WRITE_CREATE_APPEND = 0x441
 
-local PARTITIONS = 12 -- no power of two, so that a wrong hash shows
+local PARTITIONS = 12 -- not a power of two, so that a wrong hash shows
 local AGGREGATE = "spec.thing"
 
 local kit = { aggregate = AGGREGATE, partitions = PARTITIONS }
@@ -31,8 +30,7 @@ local kit = { aggregate = AGGREGATE, partitions = PARTITIONS }
 local Rig = {}
 Rig.__index = Rig
 
--- The host in this process logs to standard error; specs make it log a lot.
--- It goes to a file meanwhile, which log() gives.
+-- Runs fn with standard error redirected to a file, because the in-process host logs a lot. log() returns that file.
 local function aside(self, fn, ...)
   local kept = ffi.C.dup(STDERR)
   local file = ffi.C.open(self.app.root .. "/host.log", WRITE_CREATE_APPEND, ffi.cast("int", 384))
@@ -47,7 +45,7 @@ local function aside(self, fn, ...)
   return back(pcall(fn, ...))
 end
 
--- What every declaration of these specs starts with.
+-- The preamble of every script in these specs.
 local HEAD = [[
 local moontide = require "moontide"
 local t = moontide.types
@@ -79,7 +77,7 @@ function kit.start(database, handlers, options)
   return kit.new(all)
 end
 
---- script(text): writes handlers/spec.lua; the host takes it with reopen.
+--- script(text): writes handlers/spec.lua; the host loads it on reopen.
 function Rig:script(text)
   self.app:write("handlers/spec.lua", HEAD .. text)
 end
@@ -93,7 +91,7 @@ function Rig:open(changes)
   return self.host
 end
 
---- reopen([changes]): as a new start of the program, scripts read again.
+--- reopen([changes]): simulates a restart of the program, which reloads the scripts.
 function Rig:reopen(changes)
   if self.host then self.host:close() end
   self.host = nil
@@ -101,7 +99,7 @@ function Rig:reopen(changes)
 end
 
 function Rig:close()
-  if self.host then aside(self, self.host.close, self.host) end -- it says then how often each line came again
+  if self.host then aside(self, self.host.close, self.host) end -- closing logs the counts of suppressed lines
   self.app:close()
 end
 
@@ -122,8 +120,8 @@ function Rig:append_all(list)
   return self.host:append(AGGREGATE, "-", events)
 end
 
---- run(): applies what is there; failing messages are no error of the spec.
--- Gives what the host counts: messages passed and messages failed.
+--- run(): applies all pending messages; failing ones do not fail the spec. Returns the host's counts of processed and
+--- failed messages.
 function Rig:run()
   return aside(self, self.host.core.run, self.host.core)
 end
@@ -172,8 +170,7 @@ function Rig:drop_trigger(name)
   run_all(self, { self.app.db:drop_trigger(name) })
 end
 
---- intrude(wanted): another writer at the wrong moment; see
--- spec.support.words. Handlers run the query database.intrusion.
+--- intrude(wanted): simulates a concurrent writer; see spec.support.words. Handlers run the query database.intrusion.
 function Rig:intrude(wanted)
   self.intruded = wanted
   run_all(self, self.app.db:intruder(wanted))
@@ -183,8 +180,7 @@ function Rig:end_intrusion()
   run_all(self, self.app.db:remove_intruder(self.intruded))
 end
 
---- accept(): the next start takes every declaration as it is then, whatever
--- changed in it.
+--- accept(): makes the next start accept every declaration, even a changed one.
 function Rig:accept()
   self:query "UPDATE CONSUMERS SET declaration_fingerprint = NULL"
 end
@@ -212,7 +208,7 @@ function Rig:undelivered(consumer)
       FROM CONSUMER_UNDELIVERED_MESSAGES u JOIN CONSUMERS c ON c.id = u.consumer_id
      WHERE c.consumer_name = coalesce(?, c.consumer_name)
      ORDER BY u.message_position, u.partition_no, u.resolved_key]], consumer)
-  for _, row in ipairs(rows) do -- a boolean where the engine knows them
+  for _, row in ipairs(rows) do -- a boolean on databases that have the type
     if type(row.unresolved) == "boolean" then row.unresolved = row.unresolved and 1 or 0 end
   end
   return rows
@@ -266,8 +262,8 @@ function Rig:ledger(consumer)
   return list
 end
 
---- The ledger table, and a statement that a handler of an SQL projection runs
--- to write down that it was called. `n` counts the calls that were kept.
+--- The ledger table, and the statement with which an SQL projection's handler records its call. `n` numbers the
+--- committed calls.
 kit.LEDGER_SQL = [[
 CREATE TABLE IF NOT EXISTS ledger (
     n INTEGER PRIMARY KEY AUTOINCREMENT, consumer TEXT NOT NULL, "key" TEXT NOT NULL,

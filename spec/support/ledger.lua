@@ -15,14 +15,13 @@ return moontide.sql_projection "ledger" {
 
 ledger.TABLE = "CREATE TABLE IF NOT EXISTS ledger (id UUID NOT NULL, position INTEGER NOT NULL);"
 
---- add(app): to an application.
+--- add(app): adds the consumer to an application.
 function ledger.add(app)
   app:write("handlers/ledger.lua", ledger.HANDLER)
   app:write("ledger.sql", ledger.TABLE)
 end
 
---- faults(app): what is wrong: stored events of the type that are not in the
--- ledger exactly once, and lines without an event.
+--- faults(app): lists the stored events that are not in the ledger exactly once, and ledger rows without an event.
 function ledger.faults(app)
   local faults = app.db:query [[
     SELECT e.global_position AS position, count(l.id) AS times
@@ -35,7 +34,7 @@ function ledger.faults(app)
   return faults
 end
 
---- count(app): the lines; none while there is no table yet.
+--- count(app): the number of ledger rows; 0 if the table does not exist yet.
 function ledger.count(app)
   local good, found = pcall(app.db.value, app.db, "SELECT count(*) FROM ledger")
   return good and tonumber(found) or 0

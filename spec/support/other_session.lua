@@ -1,10 +1,9 @@
--- Another session of a database, in a program of its own, that keeps its locks.
+-- Another database session, in a separate program, that keeps its locks.
 local process = require "spec.support.process"
 
---- other_session(database, command, sql, quit): runs the statements in the
--- program that the command starts, and waits until they are done. The result
--- has release() and commit(), which end the transaction and the program, and
--- said(), what the program has written. `quit` is the program's word to end.
+--- other_session(database, command, sql, quit): starts the client `command`, runs the statements and waits for them.
+--- The result has release() and commit(), which end the transaction and the client, and said(), which returns the
+--- client's output. `quit` is the client's exit command.
 return function(database, command, sql, quit)
   database.holds = (database.holds or 0) + 1
   local output = ("%s/hold-%d"):format(database.folder.root, database.holds)
@@ -15,8 +14,7 @@ return function(database, command, sql, quit)
 
   function held.said() return process.read_file(output) or "" end
 
-  -- The end of its input is also in the hands of programs that were started
-  -- since, so it is told to quit.
+  -- Programs started later inherit the pipe, so closing it is not enough to end the client.
   local function finish(word)
     if pipe == nil then return end
     pipe:write(word, ";\n", quit, "\n")

@@ -1,6 +1,5 @@
--- Starts programs the way a person would, but without a shell in between that
--- could misread their arguments: every word is quoted, each run has a limit of
--- time, and the environment is the one that is asked for.
+-- Starts programs for specs. Every argument is quoted, each run has a time limit, and the environment contains only
+-- the requested variables.
 local ffi = require "ffi"
 
 ffi.cdef [[
@@ -15,14 +14,14 @@ local process = {}
 
 local SIGNALS = { HUP = 1, INT = 2, QUIT = 3, KILL = 9, USR1 = 10, USR2 = 12, TERM = 15, CONT = 18, STOP = 19 }
 local CLOCK_MONOTONIC = 1
-local PAUSE_MS = 5         -- between two looks at a condition, at first
+local PAUSE_MS = 5         -- initial interval between checks of a condition
 local LONGEST_PAUSE_MS = 100
 local TIMED_OUT = 124 -- exit code of timeout(1)
 local RUN_LIMIT = 120 -- seconds
-local BACKGROUND_LIMIT = 900 -- seconds: what is started in the background is ended by its spec
-local LEAST_WAIT = 120 -- seconds: a process may stand for long on a machine that does other things
+local BACKGROUND_LIMIT = 900 -- seconds; a spec should stop its background programs sooner
+local LEAST_WAIT = 120 -- seconds; a busy machine may delay a process for long
 
--- What every program needs from the machine; all else must be asked for.
+-- The variables that every program inherits. All others must be passed explicitly.
 local KEPT = { "PATH", "HOME", "TMPDIR", "ASAN_OPTIONS", "UBSAN_OPTIONS", "LSAN_OPTIONS" }
 
 --- quote(word): the word as the shell reads it back, unchanged.
@@ -53,13 +52,10 @@ function process.now()
   return tonumber(time.tv_sec) + tonumber(time.tv_nsec) / 1e9
 end
 
---- wait_until(condition, seconds, what): asks again and again until the
--- condition holds and gives its value. Past the deadline it raises, with
--- `what` was waited for: a text, or a function that gives one (the evidence).
--- The deadline ends specs that hang and says nothing of speed, so it is LEAST_WAIT
--- at least.
--- Most conditions start a program: the longer it takes, the less often they are
--- looked at, so that who waits leaves the machine to what is waited for.
+--- wait_until(condition, seconds, what): polls until the condition holds and returns its value. After the deadline it
+--- raises with `what`: a text, or a function that returns the evidence. The deadline only ends specs that hang, so it
+--- is at least LEAST_WAIT. Most conditions start a program, so the interval grows over time to leave the CPU to the
+--- awaited work.
 function process.wait_until(condition, seconds, what)
   local start = process.now()
   seconds = math.max(seconds, LEAST_WAIT)
@@ -75,13 +71,12 @@ function process.wait_until(condition, seconds, what)
   end
 end
 
---- pause(ms): lets a random time pass before something is killed. Where there
--- is an event to wait for, wait_until is what to use.
+--- pause(ms): sleeps, for example for a random time before a kill. To wait for an event, use wait_until.
 function process.pause(ms)
   ffi.C.poll(nil, 0, math.floor(ms))
 end
 
--- The exit code as a shell shows it, from what wait(2) gives.
+-- Converts a wait(2) status to the exit code that a shell shows.
 local function exit_code(status)
   if status % 256 == 0 then return status / 256 end
   return 128 + status % 128
@@ -107,7 +102,7 @@ local function words_of(command)
   return table.concat(words, " ")
 end
 
--- stdin: text, or { file = PATH }; nothing is an empty input.
+-- stdin: text, or { file = PATH }; the default is empty input.
 local function input_path(command, scratch)
   local stdin = command.stdin
   if stdin == nil then return "/dev/null" end
@@ -151,8 +146,8 @@ function process.signal(pid, name)
   return ffi.C.kill(pid, (assert(SIGNALS[name], "no such signal"))) == 0
 end
 
---- cpu(pid[, with_dead]): seconds of processor time that it has used, and those of
--- the children that it has seen end, too; 0 when it is gone.
+--- cpu(pid[, with_dead]): the process's CPU time in seconds, optionally with that of its reaped children. 0 if it is
+--- gone.
 function process.cpu(pid, with_dead)
   local fields, ticks = {}, 0
   local stat = process.read_file(("/proc/%d/stat"):format(pid)) or ""
@@ -196,7 +191,7 @@ function Started:signal(name)
   return process.signal(self.pid, name)
 end
 
--- The pids of the processes that it has started and that are still there, by age.
+-- The pids of its live child processes, oldest first.
 local function children(self)
   local pids = {}
   local list = process.read_file(("/proc/%d/task/%d/children"):format(self.pid, self.pid)) or ""
@@ -204,8 +199,7 @@ local function children(self)
   return pids
 end
 
---- workers(): its workers by age, without the processes that load scripts now and
--- then.
+--- workers(): its workers' pids, oldest first, without the script check processes.
 function Started:workers()
   local pids = {}
   for _, pid in ipairs(children(self)) do
@@ -215,7 +209,7 @@ function Started:workers()
   return pids
 end
 
---- worker(): the pid of its only one, once it is there.
+--- worker(): waits until it has exactly one worker, and returns that pid.
 function Started:worker()
   local pids
   process.wait_until(function()
@@ -225,20 +219,20 @@ function Started:worker()
   return pids[1]
 end
 
---- signal_all(name): all that it has started, too.
+--- signal_all(name): signals it and its children.
 function Started:signal_all(name)
   for _, pid in ipairs(children(self)) do process.signal(pid, name) end
   return self:signal(name)
 end
 
---- wait(seconds): until it ends; gives { code, out, err }.
+--- wait(seconds): waits until it exits, and returns { code, out, err }.
 function Started:wait(seconds)
   local code = process.wait_until(function() return process.read_file(self.scratch .. "code") end, seconds or 30,
     function() return ("the end of %s\n%s%s"):format(self.words, self:out(), self:err()) end)
   return { code = tonumber(code), out = self:out(), err = self:err() }
 end
 
---- stop(): ends it, however it is.
+--- stop(): kills it if it is still running.
 function Started:stop()
   if self:signal "KILL" then self:wait(10) end
 end

@@ -1,5 +1,4 @@
--- A folder of spec.support.folder whose programs give code, output and errors
--- as three results.
+-- A spec.support.folder whose programs return exit code, output and errors as three values.
 local folder = require "spec.support.folder"
 
 local program = {}
@@ -26,7 +25,7 @@ function Program:run(...)
   return result.code, result.out, result.err
 end
 
---- Goes into a folder below.
+--- Changes to a subfolder.
 function Program:enter(name)
   self.path = self:file(name)
 end

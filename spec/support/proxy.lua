@@ -1,6 +1,5 @@
--- A proxy between the program under test and the database's server, which cuts
--- connections where a spec wants it and writes down what passes
--- (scripts/lib/proxy.py).
+-- A proxy between the program under test and the database server (scripts/lib/proxy.py). It records the traffic and
+-- cuts connections where a spec asks.
 --
 --   local proxied = proxy.start(app, { cut = "after", nth = 2 })
 --   app:ok("run", "--until-idle", "--database", proxied.url)
@@ -38,9 +37,8 @@ function proxy.start(app, options)
   return self
 end
 
---- trace(): what has passed, in order: { connection, turn } when the client
--- asks after an answer, with `statement` for each that it runs and `ends` where
--- that is a COMMIT: what was written; and { cut }.
+--- trace(): the recorded events in order. { connection, turn } marks a client's request after an answer. Each
+--- statement has `statement`, a COMMIT also has `ends` with the writes, and a cut has `cut`.
 function Proxy:trace()
   local events = {}
   for line in (process.read_file(self.trace_file) or ""):gmatch "[^\n]+\n" do
@@ -49,7 +47,7 @@ function Proxy:trace()
   return events
 end
 
---- has_cut(): the cut that was asked for has happened.
+--- has_cut(): whether the requested cut has happened.
 function Proxy:has_cut()
   for _, event in ipairs(self:trace()) do
     if event.cut then return true end
@@ -57,9 +55,8 @@ function Proxy:has_cut()
   return false
 end
 
---- transactions(): of all connections, in order of their ends: { statements,
--- turns }. A turn is what the client sends after an answer: its statements in
--- this transaction. What runs outside of one is counted to the next.
+--- transactions(): { statements, turns } for each transaction of any connection, in order of completion. A turn lists
+--- the statements that the client sends after an answer. Statements outside a transaction count toward the next one.
 function Proxy:transactions()
   local list, open = {}, {}
   for _, event in ipairs(self:trace()) do
@@ -81,7 +78,7 @@ function Proxy:transactions()
   return list
 end
 
---- leave(): cuts all connections and takes none, until come_back().
+--- leave(): cuts all connections and refuses new ones until come_back().
 function Proxy:leave()
   self.process:signal "USR1"
 end

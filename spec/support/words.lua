@@ -1,13 +1,12 @@
--- What the databases say in different words, so that a spec says it once. The
--- tables of this module become methods of the databases of spec.support.dialect.
+-- Syntax that differs between the databases, so that a spec is written once. The tables of this module become methods
+-- of the databases of spec.support.dialect.
 local words = { sqlite = {}, postgres = {}, mysql = {} }
 local sqlite, postgres, mysql = words.sqlite, words.postgres, words.mysql
 
--- Triggers -- trigger { name, on = TABLE, at = "AFTER UPDATE", only = CONDITION,
--- body = STATEMENT } or, instead of the body, fails = TEXT, or conflicts = TEXT: as
--- if another transaction were in the way (servers only). The statements that
--- make it; NEW and OLD are the row in the condition and the body.
--- drop_trigger(name, TABLE) gives the statement that removes it.
+-- Triggers. trigger { name, on = TABLE, at = "AFTER UPDATE", only = CONDITION, body = STATEMENT } returns the
+-- statements that create one. The condition and body may use NEW and OLD. Instead of a body, `fails = TEXT` raises an
+-- error, and `conflicts = TEXT` simulates a conflict (servers only). drop_trigger(name, TABLE) returns the statement
+-- that removes it.
 
 function sqlite.trigger(_, wanted)
   local body = wanted.body or ("SELECT RAISE(ABORT, '%s')"):format(wanted.fails)
@@ -44,12 +43,10 @@ end
 
 mysql.drop_trigger = sqlite.drop_trigger
 
--- Other writers -- intruder { on = TABLE, key = KEY, body = STATEMENT }: runs
--- the statement for a projection between the moment at which its read models
--- are read and the moment at which another one than KEY is written, which comes
--- after KEY. Gives the statements that make it; the handler has to run the query
--- `intrusion`, which is when it happens where a query can write.
--- remove_intruder, with the same argument, gives the statements that end it.
+-- Concurrent writers. intruder { on = TABLE, key = KEY, body = STATEMENT } returns statements that make `body` run
+-- after a projection has read its read models and before it writes a later key than KEY. The handler must run the
+-- query `intrusion`, which triggers it on databases where a query can write. remove_intruder, with the same argument,
+-- returns the statements that undo it.
 
 sqlite.intrusion, postgres.intrusion = "SELECT 1 AS done", "SELECT 1 AS done"
 mysql.intrusion = "SELECT intruder() AS done"
@@ -67,8 +64,8 @@ function sqlite.remove_intruder()
   return { "DROP TRIGGER intruder_UPDATE", "DROP TRIGGER intruder_DELETE" }
 end
 
--- The table is a view meanwhile; who reads it in a transaction that may write
--- lets the intruder in, once, and sees what was there before.
+-- The table is replaced by a view. The first read of it in a write transaction runs the intruder, and still sees the
+-- old rows.
 function postgres.intruder(_, wanted)
   return {
     ("ALTER TABLE %s RENAME TO intruded"):format(wanted.on),
@@ -106,15 +103,14 @@ function mysql.remove_intruder()
   return { mysql_intruder "" }
 end
 
--- fresh_id: an expression for a message id that nothing has had.
+-- fresh_id: an expression for a new, unused message id.
 
 sqlite.fresh_id = "lower(hex(randomblob(4)) || '-' || hex(randomblob(2)) || '-7' || substr(hex(randomblob(2)), 2) "
   .. "|| '-8' || substr(hex(randomblob(2)), 2) || '-' || hex(randomblob(6)))"
 postgres.fresh_id = "gen_random_uuid()"
 mysql.fresh_id = "uuid()"
 
--- Work -- count_to(n): a query that takes longer the larger n is and gives n
--- as `m`; endless(): one that does not come to an end.
+-- Slow queries. count_to(n) takes longer for a larger n, and returns n as `m`. endless() never ends.
 
 local COUNT = "WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM c%s) SELECT max(x) AS m FROM c"
 
@@ -156,9 +152,8 @@ function mysql:endless()
   return "SELECT max(a.seq + b.seq) AS m FROM seq_1_to_1000000000 AS a, seq_1_to_1000000000 AS b"
 end
 
--- Types -- type_name(kind, precision, scale): the column type of a declared
--- field, as `columns` gives it. Kinds are the names in moontide.types, and key
--- and document.
+-- Types. type_name(kind, precision, scale): a declared field's column type, as `columns` reports it. The kinds are
+-- the names in moontide.types, plus key and document.
 
 local SQLITE_TYPES = {
   integer = "INTEGER", double = "REAL", decimal = "INTEGER", boolean = "INTEGER", bytes = "BLOB",
@@ -235,10 +230,8 @@ function mysql:indexes(name)
      GROUP BY index_name ORDER BY 1]]):format(name))
 end
 
--- Tables of others -- make_table(name, columns, indexes): the script for a
--- table that a spec makes itself. A column is { NAME, KIND[, MORE] }; the kind
--- `key_without_case` compares A and a as one. An index is { NAME, COLUMNS[,
--- unique = true] }.
+-- Users' tables. make_table(name, columns, indexes): the script for a table that a spec creates itself. A column is {
+-- NAME, KIND[, MORE] }; the kind `key_without_case` ignores case. An index is { NAME, COLUMNS[, unique = true] }.
 
 local function table_script(database, name, columns, indexes, options)
   local lines = {}
@@ -283,8 +276,8 @@ function mysql:make_table(name, columns, indexes)
   return table_script(self, name, columns, indexes, " DEFAULT" .. EXACT .. self.exact_collation)
 end
 
--- Values -- literal(kind, text[, scale]): the SQL for a value of a declared
--- field as it has to be stored. `text` is its usual form; bytes are digits.
+-- Values. literal(kind, text[, scale]): the SQL for a declared field's stored value. `text` is its usual form, and
+-- hexadecimal for bytes.
 
 local function quoted(text)
   return "'" .. text:gsub("'", "''") .. "'"
@@ -319,7 +312,7 @@ function mysql.literal(_, kind, text)
   return quoted(text)
 end
 
--- text_of_bytes(digits): these bytes as a text, whatever they are.
+-- text_of_bytes(digits): an expression for these bytes as text, even if they are invalid.
 
 function sqlite.text_of_bytes(_, digits)
   return ("CAST(x'%s' AS TEXT)"):format(digits)
@@ -333,7 +326,7 @@ function mysql.text_of_bytes(_, digits)
   return ("x'%s'"):format(digits)
 end
 
--- settings: a query of a script for what its session is set to, as `value`.
+-- settings: a query with which a script reads its session's settings, as `value`.
 
 sqlite.settings = "SELECT 'its pragmas are out of reach' AS value"
 
@@ -348,9 +341,8 @@ SELECT group_concat(variable_value ORDER BY variable_name SEPARATOR ' ') AS valu
  WHERE variable_name IN ('TX_ISOLATION', 'SQL_MODE', 'TIME_ZONE', 'CHARACTER_SET_CLIENT', 'COLLATION_CONNECTION',
    'INNODB_LOCK_WAIT_TIMEOUT', 'AUTOCOMMIT')]]
 
--- Lost connections -- the statements that make lose_connection(), and the query in which
--- a script loses its own connection: the first `times` times, or once. None
--- where there is none.
+-- Lost connections. make_loss returns the statements that create lose_connection(). `loss` is the query with which a
+-- script drops its own connection, the first `times` times (default once). SQLite has neither.
 
 postgres.loss = "SELECT lose_connection() AS done"
 mysql.loss = postgres.loss
@@ -379,7 +371,7 @@ function mysql:make_loss(times)
     END]]):format(times or 1)
 end
 
--- lock_checkpoints: begins a transaction that keeps all rows locked, for hold.
+-- lock_checkpoints: for hold(), begins a transaction that locks all checkpoints.
 
 sqlite.lock_checkpoints = "BEGIN IMMEDIATE;"
 postgres.lock_checkpoints = "BEGIN; SELECT 1 FROM CONSUMER_CHECKPOINTS FOR UPDATE;"
@@ -390,15 +382,15 @@ mysql.lock_checkpoints = postgres.lock_checkpoints
 sqlite.short_text = "TEXT CHECK (length(short) <= 20)"
 postgres.short_text, mysql.short_text = "VARCHAR(20)", "VARCHAR(20)"
 
--- Documented differences, as facts.
+-- Documented differences between the databases.
 
--- Rules judged at the commit only: DEFERRABLE.
+-- Constraints can be checked at commit: DEFERRABLE.
 sqlite.defers_rules, postgres.defers_rules, mysql.defers_rules = true, true, false
 
 -- A statement of a script, or a trigger, can end the whole transaction.
 sqlite.ends_transactions, postgres.ends_transactions, mysql.ends_transactions = true, false, false
 
--- What an event's payload can be, written around the host.
+-- Whether another program can store invalid JSON or text as a payload.
 sqlite.keeps_broken_json, postgres.keeps_broken_json, mysql.keeps_broken_json = true, false, true
 sqlite.keeps_broken_text, postgres.keeps_broken_text, mysql.keeps_broken_text = true, false, false
 
