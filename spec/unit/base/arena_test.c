@@ -90,7 +90,7 @@ static void what_grows_keeps_its_items_and_gives_empty_places(void **state)
     int64_t *items = NULL;
 
     (void)state;
-    /* what a block held before the reset must not show in a new place */
+    /* data from before the reset must not appear in a new item */
     memset(arena_alloc(&arena, 4000), 0xFF, 4000);
     arena_reset(&arena);
     for (size_t i = 0; i < 100; i++) {

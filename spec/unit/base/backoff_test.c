@@ -1,6 +1,6 @@
 /*
- * Waiting times between tries: they double up to the cap, and a reset begins
- * anew; none is zero, negative or beyond the cap, however many there are.
+ * Delays between retries double up to the cap and restart after a reset. None
+ * is ever zero, negative or above the cap.
  */
 #include "base/backoff.h"
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-/* A fixed sequence, so that a failure comes again. */
+/* A fixed sequence, so that a failure is reproducible. */
 static uint64_t next_random(uint64_t *seed)
 {
     *seed ^= *seed << 13;
@@ -64,7 +64,7 @@ static void a_time_out_of_range_is_written_as_the_nearest(void **state)
     assert_formats(INT64_MAX, "9999-12-31T23:59:59.999999Z");
 }
 
-/* Against the C library's calendar, for every day there is. */
+/* Compares every representable day with the C library's calendar. */
 static void every_day_agrees_with_gmtime(void **state)
 {
     (void)state;
@@ -83,7 +83,7 @@ static void every_day_agrees_with_gmtime(void **state)
     }
 }
 
-/* Both ways through the reader: the form of rows, and the general one. */
+/* Covers both parsers: the fast one for stored times, and the general one. */
 static void random_times_come_back(void **state)
 {
     uint64_t seed = 88172645463325252;
@@ -187,7 +187,7 @@ static void other_forms_of_time_are_refused(void **state)
     assert_refused("9999-12-31T23:59:59-00:01", "0000 to 9999");
 }
 
-/* A byte that does not belong there, at every place of the form of rows. */
+/* Tries an invalid byte at every position of the stored format. */
 static void one_wrong_byte_anywhere_is_refused(void **state)
 {
     static const char good[] = "2024-05-31T12:30:00.123456Z";

@@ -15,7 +15,7 @@
     } /* TEXT_LITERAL for static tables */
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-/* A copy without anything behind it, so that ASan sees a byte too many. */
+/* Uses an exact-size copy, so that ASan catches any overread. */
 static enum status check_exact(struct text t, size_t *offset, struct diag *diag)
 {
     char *copy = malloc(t.len > 0 ? t.len : 1);
@@ -177,7 +177,7 @@ static void no_truncation_of_a_document_is_accepted(void **state)
     }
 }
 
-/* The scan by words must find the byte wherever it stands in the word. */
+/* The word-wise scan must find the byte at any offset in a word. */
 static void a_bad_byte_is_found_at_every_place_of_a_string(void **state)
 {
     static const char wrong[] = {'\0', '\n', 0x1F, (char)0x80, (char)0xFF};
@@ -225,7 +225,7 @@ static void nesting_is_accepted_down_to_the_limit(void **state)
     }
 }
 
-/* Each level remembers what it is, in words of 64 levels. */
+/* The kind of each level is stored as a bit, 64 levels per word. */
 static void mixed_nesting_closes_with_its_own_brackets(void **state)
 {
     struct buffer text = BUFFER_EMPTY;

@@ -10,7 +10,7 @@
 
 #define START (100 * CLOCK_SECOND)
 
-/* A line of that kind: written, or kept with this text. */
+/* Offers a line of this kind. It passes, or is kept with this text. */
 static bool say(struct log_limit *limit, uint64_t kind, int64_t now,
                 const char *text, int64_t *left_out)
 {
@@ -113,7 +113,7 @@ static void what_was_left_out_last_comes_up_by_itself(void **state)
     assert_int_equal(line.level, LOG_WARN);
     assert_int_equal(left_out, 10 - LOG_LIMIT_FIRST);
     log_line_free(&line);
-    /* it was one, so the next waits its time again */
+    /* that counted as a written line, so the next one waits again */
     assert_false(say(limit, 1, START + LOG_LIMIT_PAUSE, "x", &left_out));
     log_limit_free(limit);
 }
@@ -148,7 +148,7 @@ static void more_kinds_than_there_is_room_for_are_limited_together(void **state)
         written += say_often(limit, kind, START, 1);
     assert_true(written >= LOG_LIMIT_KINDS);
     assert_true(written <= LOG_LIMIT_KINDS + LOG_LIMIT_FIRST);
-    /* those of long ago make room */
+    /* old kinds are evicted */
     assert_true(say_often(limit, 1, START + LOG_LIMIT_QUIET, 1));
     log_limit_free(limit);
 }
@@ -191,7 +191,8 @@ static void storm(struct sink *sink, const struct log_about *about)
     fflush(sink->log.out);
 }
 
-/* Told later it would look like news of what is over by then. */
+/* With the time of writing, a delayed line would make a past problem look
+ * new. */
 static void
 a_line_that_is_told_later_has_the_time_of_what_it_tells(void **state)
 {

@@ -28,7 +28,7 @@ static void close_sink(struct sink *sink)
     free(sink->written);
 }
 
-/* What follows the time, which is checked for its form. */
+/* Checks the time's format and returns the text after it. */
 static const char *after_time(const char *at, const char *form)
 {
     for (; *form != '\0'; form++, at++) {

@@ -40,7 +40,7 @@ static void a_copy_of_nothing_is_an_empty_string(void **state)
     mem_free(NULL);
 }
 
-/* Asks in a child for more than there can be; returns what it wrote. */
+/* Requests an impossible size in a child, and returns the child's output. */
 static void exhaust_in_child(char *line, size_t size, int *wait_status)
 {
     int ends[2];

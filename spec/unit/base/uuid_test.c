@@ -35,7 +35,7 @@ static void an_id_carries_version_variant_and_time(void **state)
     }
 }
 
-/* Enough to fill the counter, after which the time part has to move. */
+/* Enough ids to fill the counter, so that the time part must advance. */
 static void ids_rise_while_the_clock_stands_still(void **state)
 {
     struct uuid_source source = {.last_ms = 0};
@@ -156,7 +156,7 @@ static void other_forms_are_refused_and_change_nothing(void **state)
     assert_true(uuid_equal(&uuid, &untouched));
 }
 
-/* Every byte that is no digit at every place of a digit, and dashes. */
+/* Tries every non-digit byte at every digit position, and at the dashes. */
 static void one_wrong_byte_anywhere_is_refused(void **state)
 {
     static const char good[] = "018bcfe5-6804-7d58-9ebe-a5595a2782f2";
@@ -178,8 +178,8 @@ static void one_wrong_byte_anywhere_is_refused(void **state)
     }
 }
 
-/* RFC 9562, A.4; the others, whose names end at every place around the end of
- * a block, are what Python's uuid module gives. */
+/* The first id is from RFC 9562, A.4. The others come from Python's uuid
+ * module, for names that end around a hash block's boundary. */
 static void a_name_has_one_id_in_its_namespace(void **state)
 {
     static const struct {

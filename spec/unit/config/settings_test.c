@@ -18,7 +18,7 @@ static const char *const variables[] = {
     "MOONTIDE_PARTITIONS", NULL,
 };
 
-/* Every test runs in a folder of its own, without settings around it. */
+/* Every test runs in its own folder, without inherited settings. */
 struct folder {
     char path[64];
     char *before;
@@ -207,7 +207,7 @@ static void relative_paths_start_in_the_folder_of_the_file(void **state)
     assert_string_equal(settings.database, "sqlite:/x/y.db");
     settings_free(&settings);
 
-    /* what is typed in a shell starts where the shell is */
+    /* a path from the environment is relative to the working directory */
     setenv("DATABASE_URL", "sqlite:here.db", 1);
     assert_int_equal(settings_load(&source, &settings, &diag), STATUS_OK);
     assert_string_equal(settings.database, "sqlite:here.db");

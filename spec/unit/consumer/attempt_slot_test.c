@@ -1,6 +1,6 @@
 /*
- * Attempt slot: what a worker says of its call comes across whole or not at
- * all, and what no worker writes is refused.
+ * Attempt slot: a worker's record of its call is read completely or not at all,
+ * and content that no worker would write is refused.
  */
 #include "consumer/core/attempt_slot.h"
 
@@ -139,7 +139,7 @@ static void keeps_the_longest_names(void **state)
     assert_string_equal(a.key, longest);
 }
 
-/* Whatever a worker gone wild has left there. */
+/* A corrupted worker may have left any bytes. */
 static void refuses_what_no_worker_writes(void **state)
 {
     struct attempt_slot good = {.kind = 0}, slot;

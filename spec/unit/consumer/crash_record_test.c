@@ -1,7 +1,7 @@
 /*
- * Charge: the attempt of a dead worker is counted once, for the message it
- * made, while its leases are still the dead one's; and what is counted before
- * it is made is taken back alone; on every database.
+ * Crash record, on every database: a dead worker's attempt is counted once, for
+ * its message, while the worker still holds its leases. Undoing an attempt that
+ * was recorded in advance removes nothing else.
  */
 #include "topic_fixture.h"
 
@@ -32,11 +32,11 @@ struct world {
     struct message_place {
         int64_t position;
         int partition;
-    } at[6]; /* of the messages appended, from 1 */
+    } at[6]; /* the appended messages, from 1 */
 };
 
 static const char *const servers[] = {NULL, "POSTGRES_URL", "MARIADB_URL"};
-static size_t server; /* of the group under way */
+static size_t server; /* of the current test group */
 
 /* --- a database of its own ------------------------------------------------ */
 
@@ -208,7 +208,7 @@ static int world_close(void **state)
     return 0;
 }
 
-/* --- looking -------------------------------------------------------------- */
+/* --- inspecting ----------------------------------------------------------- */
 
 static bool record_crash(struct world *w)
 {
@@ -268,7 +268,7 @@ static void counts_an_attempt_once(void **state)
     assert_int_equal(count_of(w, "1 = 1"), 1);
 }
 
-/* Whoever judges it is not made to wait. */
+/* The error policy is applied without a delay. */
 static void a_spent_budget_is_due_at_once(void **state)
 {
     struct world *w = *state;
@@ -346,7 +346,7 @@ static void counts_nothing_for_no_message(void **state)
     expect_none(w);
 }
 
-/* The page that met it stood at 0 in every partition of the dead one. */
+/* The page that read it began at 0 in every partition of the dead worker. */
 static void a_key_function_is_counted_where_its_page_was_read(void **state)
 {
     struct world *w = *state;
@@ -370,7 +370,7 @@ static void a_key_function_is_counted_where_its_page_was_read(void **state)
                      PARTITIONS - 3);
 }
 
-/* A key of it was told by the retry, and the handler took the worker along. */
+/* The retry determined one of its keys, and the handler killed the worker. */
 static void a_key_told_by_a_retry_counts_for_its_row(void **state)
 {
     struct world *w = *state;
@@ -386,8 +386,8 @@ static void a_key_told_by_a_retry_counts_for_its_row(void **state)
     assert_int_equal(count_of(w, "NOT unresolved"), 0);
 }
 
-/* A page that is made with care counts before it asks for the keys, in the row
- * of one partition. A row of the key beside that would be applied, too. */
+/* In recovery, a page records the attempt in one partition's row before it
+ * calls the key function. A second row for the key would be applied too. */
 static void a_key_told_with_care_counts_for_the_counted_row(void **state)
 {
     struct world *w = *state;
@@ -410,8 +410,8 @@ static void a_key_told_with_care_counts_for_the_counted_row(void **state)
                      1);
 }
 
-/* Another host has met the count, recorded the message for its own partitions
- * and passed it: without that row nobody there would see it again. */
+/* Another host found the record, stored the message for its own partitions and
+ * passed it. Without that row, those partitions would lose the message. */
 static void
 a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
 {
@@ -446,8 +446,8 @@ a_count_taken_back_leaves_what_other_hosts_have_recorded(void **state)
     arena_free(&c.arena);
 }
 
-/* An older program has passed the message of one such row in partition 3, and
- * another host reads partition 5: nobody else has these messages any more. */
+/* An older version has passed the message of one such row in partition 3, and
+ * another host reads partition 5. Those rows are the only remaining copies. */
 static void
 a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
 {
@@ -483,7 +483,7 @@ a_counted_page_is_taken_back_only_ahead_and_where_it_is_read(void **state)
     arena_free(&c.arena);
 }
 
-/* Whoever asks it again would die of it again. */
+/* Calling on_error again would kill the next worker too. */
 static void a_death_in_on_error_halts_the_consumer(void **state)
 {
     struct world *w = *state;

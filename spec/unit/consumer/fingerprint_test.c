@@ -88,13 +88,13 @@ static void a_rebuild_keeps_what_was_before_it(void **state)
     (void)state;
     fingerprint_rebuild(TEXT_LITERAL("a,b,c,1.d"), &two, text);
     assert_string_equal(text, "a,k,c,1.e;a,b,c,1.d");
-    /* one that changes nothing keeps it, too */
+    /* a rebuild without a change keeps it too */
     fingerprint_rebuild(text_of(text), &two, again);
     assert_string_equal(again, text);
     change = fingerprint_compare(text_of(text), &one);
     assert_int_equal(change.verdict, FINGERPRINT_CHANGED);
     assert_true(change.reverted);
-    /* taken over without a rebuild: what was before the last one stays */
+    /* accepted without a rebuild: the set from before the last rebuild stays */
     fingerprint_accept(text_of(text), &one, again);
     assert_string_equal(again, "a,b,c,1.d;a,b,c,1.d");
     fingerprint_rebuild(text_of(text), &one, again);

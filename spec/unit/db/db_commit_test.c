@@ -1,4 +1,4 @@
-/* A commit that is begun, and its end: whether or not the driver waits. */
+/* db_commit_begin and db_commit_end, with drivers that wait and that do not. */
 #include "db_support.h"
 
 #include "base/clock.h"
@@ -69,7 +69,7 @@ static void nothing_to_commit_has_an_end_too(void **state)
     ok(f, db_commit_end(f->db, NULL, &f->diag));
 }
 
-/* The failure comes from one of the two calls, and takes all of it back. */
+/* Either call may report the failure, and the whole transaction is undone. */
 static void a_failure_names_the_statement_and_dooms_what_followed(void **state)
 {
     struct fixture *f = *state;
@@ -127,8 +127,8 @@ static int64_t read_after(struct fixture *f, struct db_sql *sql, int64_t after)
     return found ? value : -1;
 }
 
-/* Somebody else holds the row that the transaction writes, so the announced
- * result can only have come before the transaction was done. */
+/* Another session locks the row that the transaction writes, so the announced
+ * result must have arrived before the commit finished. */
 static void what_was_announced_is_there_while_the_server_writes(void **state)
 {
     struct fixture *f = *state;

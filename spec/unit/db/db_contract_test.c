@@ -1,6 +1,6 @@
 /*
- * The rules of db/db.h that hold on every driver, in SQL that every dialect
- * reads. What only one of them can do stands in its own test.
+ * The rules of db/db.h that hold on every driver, in portable SQL. Features of
+ * a single driver have their own tests.
  */
 #include "db_support.h"
 
@@ -218,7 +218,8 @@ static void every_type_comes_back_as_it_went_in(void **state)
     params[7] = db_uuid(uuid);
     ok(f, db_execute(f->db, &insert, params, 8, NULL, &f->diag));
 
-    for (int i = 0; i < 2; i++) { /* as the host and as a script reads */
+    for (int i = 0; i < 2; i++) {
+        /* read once as the host and once as a script */
         struct db_sql select = i == 0 ? sql_of("SELECT * FROM v")
                                       : script_sql("SELECT * FROM v");
         struct db_rows *rows;
@@ -381,7 +382,7 @@ static void a_statement_that_may_only_read_cannot_write(void **state)
     begin(f);
     ok(f, db_query(f->db, &select, NULL, 0, &rows, &f->diag));
     db_rows_close(rows);
-    insert_later(f, 1, 1); /* the host goes on writing */
+    insert_later(f, 1, 1); /* the host can still write */
     commit(f);
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 1);
 }

@@ -1,4 +1,4 @@
-/* Queries whose rows may be large together: read one by one. */
+/* Queries with large results, which are read row by row. */
 #include "db_support.h"
 
 #define ROWS 100
@@ -30,7 +30,7 @@ static struct db_rows *open_after(struct fixture *f, const struct db_sql *sql,
     return rows;
 }
 
-/* Reads up to `most` rows after `after` and gives how many were right. */
+/* Reads up to `most` rows after `after`, and returns how many were correct. */
 static int read_some(struct fixture *f, const struct db_sql *sql, int64_t after,
                      int most)
 {
@@ -142,7 +142,7 @@ static void an_announced_one_that_nobody_reads_is_passed_over(void **state)
     assert_int_equal(number(f, "SELECT max(a) FROM t"), 201);
     ok(f, db_commit_end(f->db, NULL, &f->diag));
     assert_int_equal(read_some(f, &sql, 98, 2), 2);
-    /* another question is asked for itself */
+    /* a different query runs normally */
     begin_and_announce(f, &sql, &after, 202);
     assert_int_equal(read_some(f, &sql, 30, ROWS - 30), ROWS - 30);
     ok(f, db_commit_end(f->db, NULL, &f->diag));

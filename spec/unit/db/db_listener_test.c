@@ -1,4 +1,4 @@
-/* What is heard of the commits of others. */
+/* Listeners signal the commits of other connections. */
 #include "db_support.h"
 
 #include "base/clock.h"
@@ -32,7 +32,7 @@ static void wait_for(const struct listener *listener, int ms)
     (void)poll(&fd, 1, ms);
 }
 
-/* How it ends: heard, or failed; it must within a while. */
+/* Waits, with a time limit, for a signal or a failure. */
 static enum status hear(struct fixture *f, struct listener *listener)
 {
     int64_t until = clock_monotonic() + LONG_US;
@@ -48,7 +48,7 @@ static enum status hear(struct fixture *f, struct listener *listener)
     return status;
 }
 
-/* Until nothing comes any more. */
+/* Consumes signals until none are left. */
 static void empty(struct fixture *f, struct listener *listener)
 {
     bool heard = true;
@@ -137,7 +137,7 @@ static void closing_nothing_is_allowed(void **state)
     struct fixture *f = *state;
     struct listener *listener = begin_to_listen(f, CHANNEL);
 
-    listener_close(listener); /* also before it hears */
+    listener_close(listener); /* even before setup is complete */
     listener_close(NULL);
 }
 
@@ -183,7 +183,7 @@ static void a_log_that_comes_later_is_heard(void **state)
     struct db *other;
 
     make_table(f);
-    db_close(f->db); /* the last one takes the log away */
+    db_close(f->db); /* closing the last connection deletes the log */
     f->db = NULL;
     snprintf(log_path, sizeof(log_path), "%s-wal", f->path);
     assert_int_not_equal(access(log_path, F_OK), 0);
@@ -291,7 +291,7 @@ static void a_channel_that_cannot_be_had_ends_the_listening(void **state)
     }
 }
 
-/* A port where nobody answers, though it takes connections. */
+/* A port that accepts connections but never answers. */
 static int silent_port(int *port)
 {
     struct sockaddr_in address = {.sin_family = AF_INET};

@@ -1,4 +1,4 @@
-/* What only a PostgreSQL server can do, or do wrong. */
+/* Features and faults specific to PostgreSQL. */
 #include "db_support.h"
 
 #include "db/catalog.h"
@@ -76,7 +76,8 @@ static void an_empty_transaction_costs_nothing(void **state)
     assert_int_equal(trips(f), before);
 }
 
-/* The COMMIT goes out behind it, so it has to fail by itself. */
+/* The COMMIT is sent right after it, so the statement must fail on the
+ * server. */
 static void a_query_of_the_host_gives_what_is_expected(void **state)
 {
     struct fixture *f = *state;
@@ -127,14 +128,14 @@ static void an_announced_query_comes_along_with_the_commit(void **state)
     assert_int_equal(read_after(f, &sql, 1), 2); /* taken once */
     assert_int_equal(trips(f), before + 1);
 
-    /* another question is asked for itself */
+    /* a different query runs normally */
     begin(f);
     insert_later(f, 3, 3);
     db_announce(f->db, &sql, &param, 1);
     commit(f);
     assert_int_equal(read_after(f, &sql, 2), 3);
 
-    /* nothing comes of a transaction that was rolled back */
+    /* a rollback drops the announcement */
     begin(f);
     insert_later(f, 4, 4);
     db_announce(f->db, &sql, &param, 1);
@@ -185,7 +186,7 @@ static void a_session_that_was_ended_is_lost_until_it_is_reopened(void **state)
     ok(f, db_reopen(f->db, &f->diag));
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 0);
     begin(f);
-    insert_later(f, 1, 1); /* prepared anew */
+    insert_later(f, 1, 1); /* prepared again */
     commit(f);
     db_close(other);
 }
@@ -465,7 +466,7 @@ static int64_t scans(struct fixture *f)
                      " WHERE relname = 'grown'");
 }
 
-/* Nobody analyzes the table, as while a read model is built from the start. */
+/* The table is never analyzed, as during a read model's first build. */
 static void a_table_that_grew_is_not_read_as_a_whole_for_some_keys(void **state)
 {
     struct fixture *f = *state;

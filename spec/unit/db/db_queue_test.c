@@ -82,7 +82,7 @@ static void the_tag_of_the_failure_comes_back(void **state)
     assert_int_equal(tag, 12);
     db_rollback(f->db);
     assert_int_equal(db_failed_tag(f->db), -1);
-    /* what was prepared for nothing does not stand in the way */
+    /* statements that were prepared but never ran do no harm */
     begin(f);
     insert_later(f, 4, 1);
     commit(f);
@@ -265,7 +265,7 @@ static void an_upsert_sets_and_adds(void **state)
                      3);
     assert_int_equal(number(f, "SELECT total FROM ACCOUNT WHERE id = 'c'"),
                      INT64_MAX);
-    /* beyond 64 bits it is an error and no other number */
+    /* a sum beyond 64 bits is an error, not a wrong number */
     assert_int_equal(bulk(f, DB_UPSERT, &accounts, second + 6, 1),
                      STATUS_PERMANENT);
     assert_int_equal(number(f, "SELECT total FROM ACCOUNT WHERE id = 'c'"),
@@ -315,7 +315,7 @@ static void an_update_must_meet_every_row(void **state)
     fill_accounts(f);
     ok(f, bulk(f, DB_UPDATE, &guarded, good, 2));
     assert_int_equal(bulk(f, DB_UPDATE, &guarded, bad, 2), STATUS_CONFLICT);
-    /* MariaDB counts the rows of them all together */
+    /* MariaDB reports only the total number of rows */
     assert_says(f, is_mariadb(f) ? "of table ACCOUNT was changed"
                                  : "\"b\" of table ACCOUNT was changed");
     assert_int_equal(number(f, "SELECT count(*) FROM ACCOUNT WHERE name = 'x'"
@@ -361,7 +361,8 @@ static void names_and_columns_are_checked(void **state)
     assert_int_equal(bulk(f, DB_DELETE, &guarded, row, 1), STATUS_PERMANENT);
 }
 
-/* Columns of a script's table may have any type, and rows values of several. */
+/* A script's table may have columns of any type, and a column's values may
+ * differ in type. */
 static void values_find_the_type_of_their_column(void **state)
 {
     struct fixture *f = *state;

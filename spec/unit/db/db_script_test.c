@@ -1,4 +1,4 @@
-/* What statements of scripts may do, and scripts of several statements. */
+/* Restrictions on scripts' statements, and scripts of several statements. */
 #include "db_support.h"
 
 #include "base/clock.h"
@@ -73,7 +73,8 @@ static void a_refused_statement_dooms_its_transaction(void **state)
 
     make_indexed_table(f);
     begin(f);
-    commit(f); /* the host's own COMMIT is prepared, and no way around */
+    /* The host's cached COMMIT must not let a script bypass the check. */
+    commit(f);
     begin(f);
     run(f, "INSERT INTO t VALUES (2)");
     refused(f, "COMMIT");

@@ -191,7 +191,7 @@ static void a_reader_that_was_overtaken_cannot_write(void **state)
     run(f, "CREATE TABLE t (a INTEGER) STRICT");
     ok(f, db_begin_read(f->db, &f->diag));
     ok(f, try_run(f, other, "INSERT INTO t VALUES (1)"));
-    /* its view was fixed when it began */
+    /* its snapshot was taken when it began */
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 0);
     assert_int_equal(try_run(f, f->db, "INSERT INTO t VALUES (2)"),
                      STATUS_CONFLICT);

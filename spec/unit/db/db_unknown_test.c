@@ -1,7 +1,7 @@
 /*
- * A COMMIT whose answer never comes: a proxy (scripts/lib/proxy.py) cuts the
- * connection before the COMMIT reaches the server, after the server has done
- * it, or behind its answer. Runs in the project's folder.
+ * A COMMIT whose answer never arrives. A proxy (scripts/lib/proxy.py) cuts the
+ * connection before the COMMIT reaches the server, after the server has
+ * committed, or after its answer. Runs in the project's folder.
  */
 #include "db_support.h"
 
@@ -138,7 +138,8 @@ static enum status commit_rows(struct proxied *p, const char *cut)
     return db_commit(f->db, NULL, &f->diag);
 }
 
-/* The outcome is read back, as the host does it, and the session works. */
+/* Reads the outcome back, as the host does, and checks that the session
+ * works. */
 static void find(struct proxied *p, int64_t rows)
 {
     struct fixture *f = &p->f;
@@ -165,7 +166,7 @@ static void a_commit_whose_answer_is_lost_is_lost_and_all_is_kept(void **state)
     find(*state, 3);
 }
 
-/* What was answered is known, whatever becomes of the connection. */
+/* An answered COMMIT succeeds, even if the connection is lost afterwards. */
 static void a_commit_that_was_answered_is_none_that_is_lost(void **state)
 {
     struct proxied *p = *state;

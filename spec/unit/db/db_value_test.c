@@ -290,14 +290,15 @@ static void many_statements_do_not_fill_the_memory(void **state)
         }
         sqlite3_status(SQLITE_STATUS_MEMORY_USED, &used[round], &peak, 0);
     }
-    /* 1,000 statements more need nothing more */
+    /* 1,000 more statements use no more memory */
     assert_in_range(used[1], 0, used[0] + 65536);
-    assert_true(next(f, open)); /* it was not taken from its user */
+    /* The open result's statement was not evicted. */
+    assert_true(next(f, open));
     assert_int_equal(db_get_int64(open, 0), 2);
     db_rows_close(open);
 }
 
-/* 0 when nobody's snapshot kept the log from being copied back. */
+/* Returns 0 unless a snapshot blocked the log's checkpoint. */
 static int64_t log_is_held(struct fixture *f)
 {
     sqlite3 *raw = raw_open(f);

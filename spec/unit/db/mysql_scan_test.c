@@ -1,4 +1,4 @@
-/* MariaDB's SQL taken apart: parameters, statements, what a script may run. */
+/* The MySQL tokenizer: parameters, statements, and restrictions on scripts. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
-/* What MariaDB does with a session that does not watch out (traps V12 to V18
- * of the design), and what the driver makes of it. */
+/* MariaDB behaviours that would harm a naive session, and how the driver
+ * handles them. */
 #include "mysql_support.h"
 
 #include <pthread.h>
@@ -25,7 +25,7 @@ static void after_a_lock_wait_in_vain_nothing_is_kept(void **state)
     assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_CONFLICT);
     raw_run(f, "ROLLBACK");
     assert_int_equal(raw_number(f, "SELECT count(*) FROM t"), 2);
-    begin(f); /* the same connection goes on */
+    begin(f); /* the same connection still works */
     run(f, "INSERT INTO t VALUES (4, 0)");
     commit(f);
     assert_int_equal(raw_number(f, "SELECT max(a) FROM t"), 4);
@@ -63,7 +63,7 @@ static void queued_statements_do_not_wait_one_after_the_other(void **state)
     assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_CONFLICT);
     assert_true(clock_monotonic() - began < 10 * CLOCK_SECOND);
     raw_run(f, "ROLLBACK");
-    /* 39 answers were not waited for: the connection is made anew */
+    /* 39 answers were outstanding, so the connection was dropped */
     assert_int_equal(db_begin(f->db, &f->diag), STATUS_LOST);
     ok(f, db_reopen(f->db, &f->diag));
     begin(f);
@@ -97,7 +97,7 @@ static void wait_until_locked_out(struct fixture *f, MYSQL *other)
              "SELECT count(*) FROM information_schema.innodb_trx WHERE"
              " trx_mysql_thread_id = %lu AND trx_state = 'LOCK WAIT'",
              mysql_thread_id(other));
-    /* the table is a copy, made anew when nobody has read it for 0.1 s */
+    /* the table is a cache, refreshed only after 0.1 s without a read */
     for (int64_t end = clock_monotonic() + 20 * CLOCK_SECOND;
          raw_number(f, text) == 0;) {
         assert_true(clock_monotonic() < end);
@@ -105,7 +105,7 @@ static void wait_until_locked_out(struct fixture *f, MYSQL *other)
     }
 }
 
-/* Leaves the host's transaction as the victim: it has changed less. */
+/* The host's transaction becomes the victim, because it has changed less. */
 static void deadlock(struct fixture *f, struct other *other, pthread_t *thread)
 {
     need_sequence(f, 1, 500);
@@ -151,7 +151,7 @@ static const struct db_column pair_columns[] = {{"a", DB_INT64, DB_KEY},
                                                 {"b", DB_INT64, DB_SET}};
 static const struct db_table pairs = {"t", pair_columns, 2, DB_HOST};
 
-/* So many bulk statements of two rows each, from a key on. */
+/* Queues `count` bulk statements of two rows each, starting at key `first`. */
 static void queue_pairs(struct fixture *f, struct db_value *rows, int first,
                         int count)
 {
@@ -166,8 +166,8 @@ static void queue_pairs(struct fixture *f, struct db_value *rows, int first,
 
 enum { MOST_PAIRS = 40 };
 
-/* The deadlock has so many statements before it and behind it, of which the
- * last needs what the other one holds. */
+/* A deadlock with `before` statements before it and `behind` after it. The last
+ * one needs a row that the other session holds. */
 static void deadlock_in_a_queue(struct fixture *f, int before, int behind)
 {
     struct db_value rows[2][MOST_PAIRS * 4];
@@ -179,7 +179,8 @@ static void deadlock_in_a_queue(struct fixture *f, int before, int behind)
 
     deadlock(f, &other, &thread);
     connection = number(f, "SELECT CONNECTION_ID()");
-    queue_pairs(f, rows[0], 900, 1); /* what is prepared goes out at once */
+    /* Prepared statements are sent without waiting. */
+    queue_pairs(f, rows[0], 900, 1);
     ok(f, db_queue_bulk(f->db, DB_UPDATE, &pairs, own, 1, 1, &f->diag));
     queue_one(f, "UPDATE t SET b = ?1 WHERE a = 1", 3, 1, 2);
     ok(f, db_flush(f->db, NULL, &f->diag));
@@ -221,7 +222,7 @@ static void a_deadlock_behind_others_is_a_conflict(void **state)
     deadlock_in_a_queue(begin_test(state), MOST_PAIRS, 0);
 }
 
-/* The other one keeps its locks, so each statement could wait as long. */
+/* The other session keeps its locks, so each statement could wait as long. */
 static void a_connection_given_up_for_a_lock_says_why(void **state)
 {
     struct fixture *f = begin_test(state);

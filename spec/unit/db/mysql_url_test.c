@@ -1,4 +1,4 @@
-/* URLs of MariaDB taken apart, and what is said about bad ones. */
+/* Parsing MySQL URLs, and the errors for bad ones. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

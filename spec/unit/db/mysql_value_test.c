@@ -127,7 +127,7 @@ static void times_of_all_years_come_back(void **state)
     }
 }
 
-/* TX-17: what fits into no buffer made beforehand. */
+/* Texts that exceed any preallocated buffer. */
 static void texts_of_any_size_come_back_whole_in_any_order(void **state)
 {
     struct fixture *f = begin_test(state);

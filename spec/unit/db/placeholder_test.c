@@ -69,7 +69,7 @@ static const struct rewrite rewrites[] = {
     {"sqlite", "$$ ? $$", "$$ ?1 $$", 1},
     {"sqlite", "SELECT \xc3\xa9?", "SELECT \xc3\xa9?1", 1},
 
-    /* what has no end, or is no plain parameter */
+    /* unterminated tokens and unsupported parameters */
     {"sqlite", "'?", NULL, 0},
     {"sqlite", "'a''", NULL, 0},
     {"sqlite", "\"a", NULL, 0},

@@ -1,6 +1,6 @@
 /*
- * NDJSON reader: what a line may hold, what it may not and how that is said,
- * and that neither the way bytes arrive nor their number changes the events.
+ * NDJSON reader: valid lines, the errors for invalid ones, and that neither the
+ * size of reads nor that of the input changes the events.
  */
 #include "input/input.h"
 
@@ -307,7 +307,7 @@ static void bounds_the_line(void **state)
     free(exceeds);
 }
 
-/* Bytes of the events stay where they are while blocks come and go. */
+/* The events' bytes do not move while more input is read. */
 static void keeps_events_until_they_are_released(void **state)
 {
     enum { LINES = 3000 };
@@ -353,7 +353,7 @@ static void keeps_events_until_they_are_released(void **state)
     fclose(out);
 }
 
-/* A pipe gives what there is: here a line in pieces. */
+/* A pipe returns whatever is available: here, a line in pieces. */
 static void reads_a_line_that_comes_in_pieces(void **state)
 {
     static const char *const pieces[] = {"{\"aggregate_type\":\"t\",\"aggreg",
@@ -371,7 +371,7 @@ static void reads_a_line_that_comes_in_pieces(void **state)
         assert_int_equal(write(ends[1], pieces[i], strlen(pieces[i])),
                          (ssize_t)strlen(pieces[i]));
     reader = open_fd(ends[0]);
-    /* the writer is still there: the line must do without the end */
+    /* the pipe is still open, so the line must be returned before EOF */
     assert_int_equal(input_next(reader, &event, &more, &diag), STATUS_OK);
     assert_true(more);
     assert_text(event.payload, "7");

@@ -1,6 +1,6 @@
 /*
- * The channel between the supervisor and a worker: what one side writes the
- * other reads, however it is cut, and what no side sends is refused.
+ * The channel between the supervisor and a worker: messages survive any
+ * fragmentation, and invalid ones are refused.
  */
 #include "ipc/channel.h"
 
@@ -107,7 +107,7 @@ static void a_part_of_a_message_is_none(void **state)
     buffer_free(&bytes);
 }
 
-/* A frame as a worker could write it that does not keep to the rules. */
+/* Writes a raw frame, as a misbehaving worker could. */
 static void put(struct buffer *out, uint32_t body, int type, uint64_t number,
                 const char *text, size_t len)
 {
@@ -146,7 +146,7 @@ static void what_no_worker_sends_is_refused(void **state)
     memset(large, 'x', CHANNEL_TEXT_MAX + 1);
     refused(9, 0, 0, "", 0);
     refused(9, 255, 0, "", 0);
-    refused(9, CHANNEL_STOP, 0, "", 0); /* the supervisor's */
+    refused(9, CHANNEL_STOP, 0, "", 0); /* only the supervisor may send it */
     refused(9, CHANNEL_WAKE, 0, "", 0);
     refused(9, CHANNEL_READY, -1, "", 0);
     refused(9, CHANNEL_READY, INT64_MAX, "", 0);
@@ -158,7 +158,7 @@ static void what_no_worker_sends_is_refused(void **state)
     refused(10, CHANNEL_STOPPED, 0, "x", 1);
     refused(10, CHANNEL_READY, 0, "\xff", 1);
     refused(9 + 5000, CHANNEL_READY, 0, large, 5000);
-    /* lengths that cannot be, before the rest has come */
+    /* impossible lengths are refused before the body arrives */
     refused(0, 0, 0, "", 0);
     refused(8, CHANNEL_STOPPED, 0, "", 0);
     refused(9 + CHANNEL_TEXT_MAX + 1, CHANNEL_READY, 0, "", 0);

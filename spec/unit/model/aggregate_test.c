@@ -1,7 +1,6 @@
 /*
- * Aggregate: what a command meets whose stream, or whose result, another
- * writer has written while it decides. The aggregate's code is in C here, so
- * that it can be that other writer.
+ * Aggregate: a command whose stream or result another writer changes while it
+ * decides. The aggregate is written in C, so that it can act as that writer.
  */
 #include "topic_fixture.h"
 
@@ -102,7 +101,7 @@ static void open_counter(struct fixture *f, struct counter *c)
                     &c->aggregates, &f->diag));
 }
 
-/* Runs one command in a transaction, which is committed when it went well. */
+/* Runs one command in a transaction, and commits on success. */
 static enum status dispatch(struct counter *c, const char *aggregate,
                             const char *id, struct aggregate_outcome *outcome)
 {

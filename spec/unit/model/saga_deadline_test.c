@@ -1,7 +1,6 @@
 /*
- * Deadlines of sagas: what handlers set, move, cancel and clear in a batch is
- * one row per name in the end; what is due is read in its order and fires once;
- * on every database.
+ * Saga deadlines, on every database. The sets, moves, cancels and clears of a
+ * batch end as one row per name. Due deadlines are read in order and fire once.
  */
 #include "db_support.h"
 
@@ -22,8 +21,8 @@
 #define BASE       INT64_C(1709200800000001)
 #define SECOND     CLOCK_SECOND
 
-/* This machine's wall clock, as the program under test sees it; the C library's
- * own names of the parameters are reserved. */
+/* Shifts the wall clock that the code under test sees. The C library's own
+ * parameter names are reserved, so they differ here. */
 static time_t clock_step; /* seconds */
 
 /* NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name) */
@@ -36,7 +35,7 @@ int clock_gettime(clockid_t id, struct timespec *time)
     return result;
 }
 
-/* What a test works with; made and freed by in_world. */
+/* A test's state, which in_world creates and frees. */
 struct world {
     struct fixture *f;
     struct names names;
@@ -85,7 +84,7 @@ static void close_world(struct world *w)
     names_free(&w->names);
 }
 
-/* --- short ways ----------------------------------------------------------- */
+/* --- helpers -------------------------------------------------------------- */
 
 static struct saga_deadline_of saga(const char *id, int partition)
 {
@@ -201,7 +200,7 @@ static void a_name_stands_once(struct world *w)
     send(w);
     assert_int_equal(rows(w), 3);
     set_at(w, "A", "pay", BASE + 30 * SECOND);
-    set_at(w, "A", "pay", BASE + 8 * SECOND); /* the last word counts */
+    set_at(w, "A", "pay", BASE + 8 * SECOND); /* the last call wins */
     send(w);
     assert_int_equal(rows(w), 3);
     due(w, BASE + 60 * SECOND, 10);
@@ -303,7 +302,7 @@ static void a_deadline_fires_once(struct world *w)
     send(w);
     due(w, BASE, 10);
     id = w->rows[0].id;
-    /* its handler sets it again: that is another one */
+    /* its handler sets it again, which creates a new deadline */
     saga_deadlines_fired(w->deadlines, &id);
     set_at(w, "A", "pay", BASE + SECOND);
     send(w);
@@ -315,7 +314,7 @@ static void a_deadline_fires_once(struct world *w)
     assert_int_equal(rows(w), 1);
 }
 
-/* Read to be fired, and moved before it is: by an operator, say. */
+/* A deadline is read for firing, and then moved, for example by an operator. */
 static void a_moved_deadline_does_not_fire_as_it_was(struct world *w)
 {
     struct uuid id;
@@ -445,7 +444,7 @@ static void a_duration_counts_from_the_databases_clock(struct world *w)
     assert_true(due_at <= after + 3660 * SECOND + 1000);
 }
 
-/* Of a server's time this machine's clock is no part. */
+/* With a server, this machine's clock does not matter. */
 static void a_step_of_this_machines_clock_moves_none(struct world *w)
 {
     struct fixture *f = w->f;
@@ -543,7 +542,7 @@ static void sagas_of_another_type_are_left_alone(struct world *w)
     assert_int_equal(rows(w), 2);
 }
 
-/* What the database would do for a statement, in its own words. */
+/* Writes the database's query plan for a statement. */
 static void explain(struct world *w, enum sql_statement statement,
                     const struct db_value *params, size_t nparams,
                     struct buffer *plan)
@@ -572,7 +571,7 @@ static void explain(struct world *w, enum sql_statement statement,
     buffer_free(&text);
 }
 
-/* Names of indexes are lower case on one of them. */
+/* One database folds index names to lower case. */
 static void assert_plan_of(const struct buffer *plan)
 {
     static const char *const sorts[] = {"TEMP B-TREE", "filesort", "Sort"};
@@ -584,7 +583,7 @@ static void assert_plan_of(const struct buffer *plan)
             fail_msg("sorted: %s", plan->data);
 }
 
-/* However many there are, a page reads a page's rows, in their order. */
+/* A page reads only its own rows, in index order, however many exist. */
 static void what_is_due_comes_from_one_index(struct world *w)
 {
     struct fixture *f = w->f;
@@ -617,8 +616,8 @@ static void what_is_due_comes_from_one_index(struct world *w)
     buffer_free(&plan);
 }
 
-/* Whatever the statistics say: while a table looks empty, reading all of it is
- * the cheapest way to a row, and meets the rows of others. */
+/* This must hold whatever the statistics say. For a seemingly empty table, the
+ * cheapest plan is a scan, which would wait for other hosts' rows. */
 static void what_another_host_has_in_hand_holds_nothing_up(struct world *w)
 {
     struct fixture *f = w->f;

@@ -1,7 +1,7 @@
 /*
- * What a batch of sagas reads depends on the batch, not on how many sagas,
- * steps, deadlines and messages there are: each statement goes by an index,
- * also on tables that nobody has analyzed; on every database.
+ * The rows that a saga batch reads depend only on the batch, not on the size of
+ * the tables. Every statement uses an index on every database, even on tables
+ * that were never analyzed.
  */
 #include "db_support.h"
 
@@ -19,7 +19,7 @@
 #define BASE  INT64_C(1709200800000001)
 #define SAGAS 5000
 
-/* The statements that are looked at, with the parameters made below. */
+/* The statements under test, with the parameters built below. */
 enum params { IDS, INSTANCES, NAMES, DEADLINES, CANCELLED, EXPIRED, SENT, ONE };
 
 struct look {
@@ -179,7 +179,7 @@ static void store_sagas(struct world *w)
     store_messages(w);
 }
 
-/* Nobody analyzes them behind the test's back. */
+/* Prevents automatic analysis during the test. */
 static void open_world(struct world *w, struct fixture *f)
 {
     struct schema_options schema = {.partitions = 12, .create = true};
@@ -289,7 +289,7 @@ static void explain(struct world *w, const struct look *look,
     buffer_free(&text);
 }
 
-/* A line that reads a whole table; lists that came as parameters are none. */
+/* Whether a plan line scans a whole table. Parameter lists do not count. */
 static bool reads_all(const char *line)
 {
     if (strstr(line, "|<derived") != NULL ||

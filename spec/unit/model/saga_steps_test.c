@@ -1,5 +1,5 @@
-/* Every order of events over several declarations: all states that a saga can
- * get into are found, and every event is played in each of them. */
+/* Explores every order of events for several declarations: it finds all
+ * reachable saga states, and plays every event in each. */
 #include "base/map.h"
 #include "saga_steps_support.h"
 
@@ -24,7 +24,7 @@ enum play {
     PLAY_YES,
     PLAY_NO,
     PLAY_UNDONE,
-    PLAY_UNDONE_TOLD, /* it says which round's */
+    PLAY_UNDONE_TOLD, /* the reply names its round */
     PLAY_SILENCE,
     PLAY_RETRY,
     PLAY_CONFIRM,
@@ -132,7 +132,7 @@ static bool to_undo(const struct saga *saga, const struct saga_step_row *row)
             row->state == SAGA_STEP_TIMED_OUT);
 }
 
-/* One thing is under way at most, and while the saga runs, one is. */
+/* At most one reply is awaited, and exactly one while the saga runs. */
 static void check_awaited(const struct saga_steps *after)
 {
     size_t count = 0;
@@ -160,8 +160,8 @@ static void check_deadline(const struct node *before,
                      row != NULL ? row->deadline_at : 0);
 }
 
-/* A step sends forward when all before it have succeeded, and back when all
- * behind it is undone. */
+/* A command is sent once all earlier steps have succeeded, and a compensation
+ * once all later steps are undone. */
 static void check_send(const struct node *before,
                        const struct saga_steps *after, const struct saga *saga,
                        const struct saga_steps_send *send)
@@ -267,7 +267,7 @@ static const struct saga_step_row *newest_of(const struct node *node,
     return row;
 }
 
-/* A success that was not awaited any more makes a round, which is undone. */
+/* A late success starts a new round, which is then compensated. */
 static bool check_late(const struct node *before,
                        const struct saga_steps *after, const struct saga *saga,
                        struct event event, const struct saga_steps_turn *turn)
@@ -293,8 +293,8 @@ static bool check_late(const struct node *before,
     return true;
 }
 
-/* The same once more changes nothing. A confirmation that does not say of which
- * round it is may be taken for that of the next one. */
+/* A duplicate changes nothing. A confirmation without a round may be taken for
+ * the next round's. */
 static void check_duplicate(struct search *search, const struct node *after,
                             struct event event)
 {
@@ -542,7 +542,7 @@ static void a_silent_pivot_is_sent_for_ever(void **state)
     arena_free(&arena);
 }
 
-/* A reply that names a command of somebody else is none. */
+/* A reply that names another instance's command is ignored. */
 static void a_reply_to_another_instance_is_not_taken(void **state)
 {
     static const unsigned kinds[] = {PLAIN};

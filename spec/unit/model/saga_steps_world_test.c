@@ -1,6 +1,6 @@
-/* Orchestrated sagas among receivers that do and undo things, over a network
- * that delays, reorders and repeats but loses nothing: whatever happens, all
- * steps have taken effect at the end, or none has. */
+/* Orchestrated sagas with receivers that do and undo work, over a network that
+ * delays, reorders and repeats but loses nothing. In the end, either all steps
+ * have taken effect or none has. */
 #include "saga_steps_support.h"
 
 #include <setjmp.h>
@@ -13,14 +13,14 @@
 #define FLIGHT_MAX 256
 #define IDS_MAX    32
 
-/* A message under way: to a receiver, or its answer. */
+/* A message in transit: a request to a receiver, or its answer. */
 struct letter {
     struct uuid id; /* of the command or the compensation */
     size_t step;
     bool compensation, answer, declined;
 };
 
-/* What a receiver has answered to an id, which it answers again. */
+/* A receiver's answer to an id, which it repeats for duplicates. */
 struct record {
     struct uuid id;
     bool declined;
@@ -34,8 +34,8 @@ struct world {
     size_t count;
     struct record known[IDS_MAX];
     size_t nknown;
-    int effects[RULES_MAX]; /* what each step has done and not undone */
-    bool reported;          /* answers say what they answer */
+    int effects[RULES_MAX]; /* each step's net effect */
+    bool reported;          /* answers name their request */
     int64_t due_at;
     enum saga_steps_end end;
     size_t ends, timeouts, declines;
@@ -86,8 +86,8 @@ static struct record *find(struct world *world, const struct uuid *id)
     return NULL;
 }
 
-/* A receiver does each id once. Half of the steps that can be declined are, in
- * walks that are meant to fail. */
+/* A receiver handles each id once. In walks that are meant to fail, it declines
+ * half of the steps that can be declined. */
 static void receive(struct world *world, const struct letter *letter,
                     uint64_t odds)
 {
@@ -129,7 +129,7 @@ static void hear(struct world *world, const struct letter *letter)
     carry_out(world, &turn);
 }
 
-/* Takes any letter; sometimes it stays to come again. */
+/* Delivers a random message, sometimes keeping it for a repeat. */
 static void deliver(struct world *world, uint64_t repeats, uint64_t odds)
 {
     size_t at = (size_t)draw(world, world->count);

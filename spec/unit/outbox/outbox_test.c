@@ -1,6 +1,6 @@
 /*
- * Outbox: what is staged stands there once, under its route and event id, in
- * the order of staging, and goes out again only after it was published.
+ * Outbox: a staged message is stored once, under its route and event id, in
+ * staging order. It can be sent again only after it was published.
  */
 #include "topic_fixture.h"
 

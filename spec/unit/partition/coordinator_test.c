@@ -72,7 +72,8 @@ static void what_is_handed_over_is_free_before_another_has_it(void **state)
         bool moved = leases_hold(&b->leases[0], p);
 
         assert_int_equal(generation_of(g, 0, p), moved ? 2 : 1);
-        assert_false(b->leases[0].taken_over[p]); /* it was let go of */
+        /* It was released, not taken over. */
+        assert_false(b->leases[0].taken_over[p]);
     }
 }
 
@@ -89,12 +90,12 @@ static void what_a_lapsed_one_holds_is_taken_over(void **state)
     for (int p = 0; p < PARTITIONS; p++)
         assert_int_equal(b->leases[0].taken_over[p],
                          leases_hold(&a->leases[0], p));
-    /* its rows are gone, and it learns what it has lost */
+    /* its rows are gone, and it learns which leases it lost */
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
                      1);
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_MEMBERS"),
                      CONSUMERS);
-    (void)poll_leases(g, a); /* it lives all the same, and says so */
+    (void)poll_leases(g, a); /* it is still alive, and joins again */
     assert_int_equal(number(g->f, "SELECT count(*) FROM PARTITION_INSTANCES"),
                      2);
     (void)poll_leases(g, a);
@@ -171,8 +172,9 @@ static void a_heartbeat_carries_several_instances(void **state)
     assert_int_equal(a->leases[0].count, PARTITIONS / 2);
 }
 
-/* A take-over does not wait for a transaction of who lapsed: that one holds
- * its partitions until it ends, and the others are taken. */
+/* A takeover does not wait for an expired instance's open transaction. That
+ * instance keeps the locked partitions until it ends, and the others are
+ * taken. */
 static void a_lease_that_is_locked_is_left_for_the_next_time(void **state)
 {
     struct ground *g = *state;
@@ -215,8 +217,8 @@ static void a_lease_that_is_locked_is_left_for_the_next_time(void **state)
     db_close(other);
 }
 
-/* Whoever stands still in the transaction of a heartbeat keeps the locks of its
- * row: its partitions are taken over all the same, and the row goes later. */
+/* An instance that stalls in a heartbeat keeps its row locked. Its partitions
+ * are still taken over, and the row is deleted later. */
 static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
 {
     struct ground *g = *state;
@@ -225,7 +227,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
     struct db_sql sql;
 
     if ((db_abilities(g->f->db) & DB_CAN_MANY_HOSTS) == 0)
-        return; /* such a transaction keeps everybody from writing */
+        return; /* such a transaction would block all writers */
     settle(g);
     expire(g, a);
     begin(g->f);
@@ -249,8 +251,7 @@ static void a_lapsed_one_whose_row_is_locked_is_taken_over(void **state)
                      CONSUMERS);
 }
 
-/* Between a look and what it leads to, the one that had lapsed may have said
- * that it lives. */
+/* The expired instance may send a heartbeat between the poll and the action. */
 static void what_lives_again_is_not_taken(void **state)
 {
     struct ground *g = *state;
@@ -272,7 +273,7 @@ static void what_lives_again_is_not_taken(void **state)
     }
 }
 
-/* ... or a third one may have had it, and let go of it again. */
+/* A third instance may also have taken and released the lease in between. */
 static void what_was_held_meanwhile_is_not_taken(void **state)
 {
     struct ground *g = *state;
@@ -283,7 +284,7 @@ static void what_was_held_meanwhile_is_not_taken(void **state)
     c = arrive(g);
     assert_true(poll_leases(g, c));
     b = arrive(g);
-    expire(g, c); /* so that all of it is the other one's */
+    expire(g, c); /* so that the other instance gets all partitions */
     balance(g, b);
     assert_int_equal(b->leases[0].count, PARTITIONS);
     ok(g->f, coordinator_leave(&b->coordinator, &g->f->diag));

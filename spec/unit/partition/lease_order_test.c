@@ -1,8 +1,7 @@
 /*
- * Leases over every order of the steps of two instances, each on a session of
- * its own: one applies under leases that the other takes over, or is given. A
- * step that meets a lock waits for it, and what its instance does next waits
- * behind it.
+ * Tests leases under every interleaving of two instances' steps, each in its
+ * own session. One applies under leases that the other takes over or is given.
+ * A step that hits a lock waits, and delays its instance's later steps.
  */
 #include "lease_support.h"
 
@@ -13,16 +12,16 @@
 
 #define SOURCE        "event-store"
 #define PATIENT       (60 * CLOCK_SECOND)
-#define HASTY         INT64_C(1000) /* SQLite has no lock that can be seen */
+#define HASTY         INT64_C(1000) /* SQLite's locks cannot be observed */
 #define POLL_AGAIN_US 100
 
 enum { ACTORS = 2, LINES = 1 + ACTORS * PARTITIONS };
 
 enum step {
-    EXPIRE,  /* the other's row says that it has lapsed */
-    SET_OUT, /* look and act; on a server it stands still before its commit */
+    EXPIRE,  /* marks the other instance as expired */
+    SET_OUT, /* poll and act; on a server, pause before the commit */
     GO_ON,
-    BALANCE, /* look and act: hands over what is another's now */
+    BALANCE, /* poll and act: hands over partitions assigned elsewhere */
     CHECK,   /* the processing transaction */
     WRITE,
     COMMIT,
@@ -31,11 +30,11 @@ enum step {
 struct actor {
     struct play *play; /* borrowed */
     struct instance *i;
-    int64_t session; /* its number at the server */
+    int64_t session; /* its session id on the server */
     const enum step *steps;
     int granted, done;
-    bool running; /* a thread of it is under way */
-    bool passed;  /* a transaction is open in which the check has passed */
+    bool running; /* its thread is running */
+    bool passed;  /* an open transaction has passed the check */
     pthread_t thread;
     bool started;
     struct checkpoints stored;
@@ -157,7 +156,7 @@ static void *take_steps(void *arg)
     while (a->done < __atomic_load_n(&a->granted, __ATOMIC_ACQUIRE)) {
         enum status status = take_step(a, a->steps[a->done]);
 
-        /* it met a lock for too long: it has done nothing */
+        /* a lock wait timed out, so the step did nothing */
         if (status == STATUS_CONFLICT)
             __atomic_store_n(&a->play->waits, true, __ATOMIC_RELAXED);
         else if (status != STATUS_OK)
@@ -168,9 +167,9 @@ static void *take_steps(void *arg)
     return NULL;
 }
 
-/* --- who waits ------------------------------------------------------------ */
+/* --- detecting waits ------------------------------------------------------ */
 
-/* The server's own words about its transactions, which are never old ones. */
+/* Uses the engine status, which unlike information_schema is never stale. */
 static bool innodb_waits(struct play *p, int64_t session)
 {
     struct db_sql sql = sql_of("SHOW ENGINE INNODB STATUS");
@@ -186,7 +185,7 @@ static bool innodb_waits(struct play *p, int64_t session)
     buffer_append(&all, db_get_text(rows, 2).data, db_get_text(rows, 2).len);
     db_rows_close(rows);
     snprintf(name, sizeof(name), " thread id %lld,", (long long)session);
-    /* an earlier section tells of past deadlocks */
+    /* an earlier section lists past deadlocks */
     found = strstr(all.data, "\nTRANSACTIONS\n");
     for (const char *at = found; at != NULL && !waits;) {
         const char *next = strstr(at + 1, "\n---TRANSACTION");
@@ -220,20 +219,20 @@ static bool is_still(struct play *p, const struct actor *a)
         return true;
     if (!is_waiting(p, a))
         return false;
-    /* the other waits when it sets out, for the test */
+    /* the other instance's wait in SET_OUT is caused by the test itself */
     if (a == &p->actors[0])
         __atomic_store_n(&p->waits, true, __ATOMIC_RELAXED);
     return true;
 }
 
-/* Twice, for the end of one may have freed the other. */
+/* Checks each twice, because the end of one may have unblocked the other. */
 static void until_still(struct play *p)
 {
     int64_t end = clock_monotonic() + PATIENT;
 
     for (int still = 0; still < 2 * ACTORS;) {
         still = is_still(p, &p->actors[still % ACTORS]) ? still + 1 : 0;
-        if (still == 0) /* they may need the processor that this would take */
+        if (still == 0) /* leave the CPU to the actors */
             (void)usleep(POLL_AGAIN_US);
         assert_true(clock_monotonic() < end);
     }
@@ -263,11 +262,11 @@ static void see_leases(struct play *p)
         free |= db_is_null(rows, 2);
     }
     db_rows_close(rows);
-    assert_int_equal(count, PARTITIONS); /* what is let go of keeps its row */
+    assert_int_equal(count, PARTITIONS); /* a released lease keeps its row */
     p->free += free;
 }
 
-/* Lines that were written and appear now were committed since the last look. */
+/* Written lines that become visible now were committed since the last check. */
 static void see_ledger(struct play *p)
 {
     struct db_sql sql = sql_of("SELECT n, p, g FROM ledger ORDER BY n");
@@ -332,7 +331,7 @@ static void hold_back(struct play *p)
     ok(p->g->f, try_run(p->g->f, p->holder, text));
 }
 
-/* On SQLite a transaction of the other keeps the row as it is. */
+/* On SQLite, the other instance's open transaction prevents the change. */
 static void expire_first(struct play *p)
 {
     char text[160];
@@ -515,8 +514,8 @@ static void no_order_of_a_hand_over_is_wrong(void **state)
     assert_true(p.commits > 0);
 }
 
-/* The instance alone does not tell: it may have lost a lease and got it back.
- */
+/* The instance id is not enough, because it may have lost a lease and regained
+ * it. */
 static void a_lease_of_another_generation_is_lost(void **state)
 {
     struct play p = {.g = *state};

@@ -1,11 +1,11 @@
-/* One at a time moves a topic's mark, and who has lapsed can do no harm. */
+/* Only one host at a time moves a topic's mark, and an expired one cannot. */
 #include "lease_support.h"
 
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/message.h"
 
-/* One that moves the mark, with a connection of its own. */
+/* A host that moves the mark, with its own connection. */
 struct mover {
     struct db *db;
     struct mark_detector detector;
@@ -105,8 +105,8 @@ static void another_goes_on_at_once_when_the_lease_was_given_back(void **state)
     db_close(b.db);
 }
 
-/* A mover read the mark, was stopped, and goes on after another has the lease:
- * what it writes then changes nothing. */
+/* A mover reads the mark, is paused, and resumes after another has the lease.
+ * Its write must change nothing. */
 static void one_that_was_stopped_moves_nothing(void **state)
 {
     struct ground *g = *state;
@@ -134,7 +134,8 @@ static void one_that_was_stopped_moves_nothing(void **state)
     ok(g->f, db_begin(b.db, &g->f->diag));
     ok(g->f, db_execute(b.db, catalog_sql(g->catalog, SQL_MARK_ADVANCE), params,
                         5, &affected, &g->f->diag));
-    assert_int_equal(affected, 1); /* the statement works for who has it */
+    /* The statement works for the lease's holder. */
+    assert_int_equal(affected, 1);
     db_rollback(b.db);
     db_close(a.db);
     db_close(b.db);

@@ -1,4 +1,4 @@
-/* How partitions are divided among members; nothing but memory. */
+/* How partitions are divided among members, without a database. */
 #include "partition/rendezvous.h"
 
 #include <setjmp.h>
@@ -15,7 +15,7 @@ enum { MOST_MEMBERS = 9, MOST_PARTITIONS = 40, CONSUMERS = 20 };
 static const int partition_counts[] = {1, 7, 12, 40};
 #define COUNTS (sizeof(partition_counts) / sizeof(partition_counts[0]))
 
-/* Members as ids that rise; all are there, and a test leaves some out. */
+/* All members, with ascending ids. Tests leave some out. */
 struct members {
     char ids[MOST_MEMBERS][32];
     struct text texts[MOST_MEMBERS];
@@ -79,7 +79,7 @@ static void assert_equal_shares(const int *wanted, int partitions, int nmembers)
 struct deal {
     struct members m;
     int consumer, partitions, nmembers;
-    int holders[MOST_PARTITIONS]; /* what was divided when nobody held any */
+    int holders[MOST_PARTITIONS]; /* the assignment from an empty start */
 };
 
 static void each_deal(void (*test)(const struct deal *deal))
@@ -131,7 +131,7 @@ static void the_same_tables_give_the_same_division_and_it_stays(void **state)
     each_deal(stays);
 }
 
-/* The last member arrives: what moves goes to it, and is its share. */
+/* When the last member arrives, exactly its share moves, and only to it. */
 static void only_the_share_of_the_arrival_moves(const struct deal *d)
 {
     int wanted[MOST_PARTITIONS], shares[MOST_MEMBERS], moved = 0;
@@ -156,7 +156,7 @@ static void an_arrival_moves_its_own_share_only(void **state)
     each_deal(only_the_share_of_the_arrival_moves);
 }
 
-/* Without member `gone`; those above it have one index less. */
+/* Removes member `gone`; higher indexes shift down by one. */
 static void leave(const struct deal *d, int gone)
 {
     struct text members[MOST_MEMBERS];
@@ -211,7 +211,7 @@ static void what_belongs_together_stays_together(void **state)
     each_deal(partitions_that_belong_together_go_to_one);
 }
 
-/* Else one of many hosts would have all consumers that are not divided. */
+/* Otherwise one host would get all single-owner consumers. */
 static void consumers_are_spread_over_the_members(void **state)
 {
     struct members m;

@@ -1,6 +1,6 @@
 /*
- * What workers say of a database that is away becomes one line for each kind of
- * trouble, with their number, and one when it is over.
+ * Workers' reports of a database outage become one line per kind of error, with
+ * the number of workers, and one line when it ends.
  */
 #include "run/supervisor/outage.h"
 
@@ -33,7 +33,7 @@ static void one_line_has_the_number_of_workers(void **state)
     assert_true(outage_line(&outage, 4, LATER, line));
     assert_string_equal(line, "3 of 4 workers: it is gone; trying again");
     assert_false(outage_line(&outage, 4, LATER, line));
-    begin(&outage, STATUS_LOST, "it is gone"); /* the line stands */
+    begin(&outage, STATUS_LOST, "it is gone"); /* the line was already logged */
     assert_false(outage_line(&outage, 4, INT64_MAX, line));
     for (int i = 3; i >= 0; i--)
         assert_int_equal(outage_end(&outage), i == 0);

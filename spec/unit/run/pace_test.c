@@ -1,6 +1,6 @@
 /*
- * Waits between looks: they double up to the longest, begin anew after what was
- * found or told, and never grow long while something is known to be kept back.
+ * Poll intervals double up to the maximum and restart after work or a
+ * notification. They stay short while events are known to be held back.
  */
 #include "run/upkeep/pace.h"
 

@@ -1,7 +1,8 @@
 /*
- * The supervisor's judgement of a worker, from its slot and its process: who
- * ticks lives, whose handler burns its time hangs, and neither a process that
- * was stopped nor one that waits for the database is taken for one that does.
+ * The supervisor's verdict on a worker, from its slot and its process. A worker
+ * that ticks is alive, and one whose handler uses up its CPU time is hung. A
+ * stopped process, or one that waits for the database, is not mistaken for
+ * that.
  */
 #include "run/supervisor/worker_watch.h"
 
@@ -37,7 +38,8 @@ struct watched {
     pid_t pid;
 };
 
-/* Looks for so long; the first judgement that is not LIFE_WELL. */
+/* Polls for `us` microseconds, and returns the first verdict other than
+ * LIFE_WELL. */
 static enum worker_life look_for(struct watched *w, int64_t us)
 {
     int64_t until = w->now + us;
@@ -127,7 +129,7 @@ static void one_that_does_not_is_silent_and_then_hung(void **state)
                      LIFE_HUNG);
 }
 
-/* The child really burns; the clock that judges it is ours. */
+/* The child really uses CPU time, but the test controls the clock. */
 static void a_handler_that_burns_its_time_hangs(void **state)
 {
     struct watched w;
@@ -204,7 +206,7 @@ a_stopped_process_is_silent_and_its_handler_does_not_hang(void **state)
     end(pid);
 }
 
-/* It may hold the one lock that there is, as on SQLite. */
+/* It may hold the database's only lock, as on SQLite. */
 static void a_process_that_stays_stopped_in_a_handler_is_hung(void **state)
 {
     struct watched w;
@@ -219,7 +221,7 @@ static void a_process_that_stays_stopped_in_a_handler_is_hung(void **state)
     assert_int_equal(look_for(&w, CLOCK_SECOND / 2), LIFE_WELL);
     kill(pid, SIGSTOP);
     assert_int_equal(waitpid(pid, &status, WUNTRACED), pid);
-    /* a supervisor that was stopped, too, has not seen how long */
+    /* a supervisor that was also stopped cannot know for how long */
     w.now += 1000 * CLOCK_SECOND;
     since = w.now;
     while (worker_watch_poll(&w.watch, pid, &w.memory.slot, &limits,

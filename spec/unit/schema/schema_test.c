@@ -560,7 +560,8 @@ static void verify_names_a_missing_table(void **state)
 
 /* --- several starts at once ----------------------------------------------- */
 
-/* In a child: its status as the exit code, so the connection is its own. */
+/* Runs in a child with its own connection, and returns the status as exit
+ * code. */
 static int start_with(const struct temp_database *temp, int partitions)
 {
     struct names names;

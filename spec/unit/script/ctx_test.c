@@ -1,6 +1,6 @@
 /*
- * Ctx: SQL of handlers inside the processing transaction, with the real
- * driver, and what each fault becomes.
+ * Ctx: handlers' SQL inside the processing transaction, with the real driver,
+ * and the failure that each fault causes.
  */
 #include "script_fixture.h"
 
@@ -72,7 +72,7 @@ static void bench_close(struct bench *b)
     buffer_free(&b->text);
 }
 
-/* One call, then everything it queued goes out. */
+/* Makes one call, then sends everything it queued. */
 static enum status apply(struct bench *b)
 {
     enum status status;
@@ -86,7 +86,7 @@ static enum status apply(struct bench *b)
     return status;
 }
 
-/* Runs the body; what table t then holds, as "k n|k n|". */
+/* Runs the body and compares table t's rows, written as "k n|k n|". */
 static void expect_rows(const char *body, const char *wanted)
 {
     struct bench b;
@@ -111,7 +111,7 @@ static void expect_rows(const char *body, const char *wanted)
     bench_close(&b);
 }
 
-/* The reason starts with `wanted`; the driver may say more behind it. */
+/* The reason must start with `wanted`; the driver may append more. */
 static void expect_failure(const char *body, const char *wanted)
 {
     struct bench b;
@@ -367,7 +367,7 @@ static void raising_while_rows_are_read_leaves_no_result_open(void **state)
                "ctx:query([[WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT "
                "i + 1 FROM c WHERE i < 10000000) SELECT i, "
                "'a text that takes some room' || i AS s FROM c]])");
-    /* little, so that memory ends long before the time does */
+    /* a low limit, so that memory runs out long before time does */
     b.f.state->limits.memory = b.f.state->limits.used + (8 << 20);
     assert_int_equal(apply(&b), STATUS_FAILED);
     assert_non_null(strstr(b.failure.reason, "limits.memory"));

@@ -1,7 +1,7 @@
 /* script/declare/declare.c and lua/moontide/declare_saga.lua: sagas. */
 #include "script_fixture.h"
 
-/* What is said of a saga "s" with the given members. */
+/* Checks the error for a saga "s" with the given members. */
 static void expect_refused(const char *members, const char *wanted)
 {
     fixture_expect_refused("local moontide = require 'moontide'\n"

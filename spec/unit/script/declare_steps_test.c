@@ -3,7 +3,7 @@
 #include "model/saga/saga_steps.h"
 #include "script_fixture.h"
 
-/* What is said of a saga "s" with the given steps. */
+/* Checks the error for a saga "s" with the given steps. */
 static void expect(const char *steps, const char *wanted)
 {
     fixture_expect_refused(

@@ -1,12 +1,12 @@
 /*
- * Declare: what a declaration becomes, and that each fault of one is an error
- * with its file and line.
+ * Declare: the result of reading a declaration, and an error with file and line
+ * for each fault.
  */
 #include "script_fixture.h"
 
 static const struct script_file NO_FILES[] = {{NULL, NULL}};
 
-/* What is said of a projection "p" with the given members. */
+/* Checks the error for a projection "p" with the given members. */
 static void expect_refused(const char *members, const char *wanted)
 {
     fixture_expect_refused("local moontide = require 'moontide'\n"
@@ -351,7 +351,7 @@ static void a_route_needs_a_publisher(void **state)
                          "must be the name of a publisher");
 }
 
-/* What is said of a publisher "mail" with the given members. */
+/* Checks the error for a publisher "mail" with the given members. */
 static void expect_publisher_refused(const char *members, const char *wanted)
 {
     fixture_expect_refused("local moontide = require 'moontide'\n"
@@ -404,7 +404,7 @@ static void a_publisher_says_where_messages_go(void **state)
         "handlers/x.lua:2; every publisher needs a unique name");
 }
 
-/* What is said of an event type "a.B" with the given members. */
+/* Checks the error for an event type "a.B" with the given members. */
 static void expect_type_refused(const char *members, const char *wanted)
 {
     fixture_expect_refused("local moontide = require 'moontide'\n"

@@ -254,14 +254,14 @@ static void only_the_key_functions_own_text_is_the_key(void **state)
                        "e.key end\n"
                        "return moontide.projection 'p' { key = key, " ON,
                   "code");
-    /* what stands around it is not */
+    /* the surrounding code is not part of the key */
     compare_texts(HEAD "local function pick(e) return e.key end\n"
                        "return moontide.projection 'p' { key = pick, " ON,
                   HEAD "local later = 1\n\nlocal function pick(e) -- x\n"
                        "return e.key end\n"
                        "return moontide.projection 'p' { key = pick, " ON,
                   "code");
-    /* two of one line that cannot be told apart: the whole line */
+    /* two functions on one line are ambiguous, so the whole line counts */
     compare_texts(HEAD "local pick, other = function() end, function() end\n"
                        "return moontide.projection 'p' { key = pick, " ON,
                   HEAD "local pick, other = function() end, function(a) end\n"
@@ -330,9 +330,9 @@ static void every_required_file_counts_transitively(void **state)
     compare_modules(uses, "return require \"lib.two\"", "return 1",
                     "return  1 -- one", "");
     compare_modules(uses, "return 1", "return 1", "return 2", "");
-    /* in a function that nobody has called yet */
+    /* in a function that has not been called yet */
     compare_modules(lazy, "", "return 1", "return 2", "code");
-    /* by a name that is no text of the file, by another name for require */
+    /* by a computed name, through an alias of require */
     compare_modules(uses,
                     "local r = require\n"
                     "local _, x = pcall(r, 'lib.' .. 'two') return x",

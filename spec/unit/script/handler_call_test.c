@@ -1,6 +1,6 @@
 /*
- * Handler call: what keys, states and events do between the models and the
- * user's code, and which failure each fault of a handler becomes.
+ * Handler call: how keys, states and events pass between the models and user
+ * code, and the failure that each handler fault causes.
  */
 #include "script_fixture.h"
 
@@ -235,7 +235,7 @@ static void what_json_cannot_hold_fails_at_the_save(void **state)
     bench_close(&b);
 }
 
-/* `body` makes a state that would read back as another one. */
+/* `body` produces a state that would not read back unchanged. */
 static void expect_no_state(const char *body, const char *wanted)
 {
     struct bench b;
@@ -522,7 +522,8 @@ static void many_keys_of_one_message_cost_no_more_each(void **state)
     bench_open(&b, function, "");
     few = time_of_keys(&b, 500);
     many = time_of_keys(&b, 7000);
-    assert_true(many < 50 * few); /* comparing all would be 196 times */
+    /* A quadratic comparison would take 196 times as long. */
+    assert_true(many < 50 * few);
     bench_close(&b);
 }
 
@@ -759,7 +760,7 @@ static void memory_does_not_grow_with_batches(void **state)
                              STATUS_OK);
         }
         handler_call_ops.batch_end(b.f.code);
-        /* what is left when the garbage is gone */
+        /* measure after a full collection */
         if (batch == 100 || batch == 299)
             lua_gc(b.f.state->L, LUA_GCCOLLECT, 0);
         if (batch == 100)

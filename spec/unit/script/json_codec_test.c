@@ -1,6 +1,5 @@
 /*
- * JSON codec: every rule that scenarios JS-02, JS-03, JS-05, JS-07 and JS-08
- * put on the way between JSON text and Lua values.
+ * JSON codec: the rules for converting between JSON text and Lua values.
  */
 #include "script/value/json_codec.h"
 
@@ -46,7 +45,7 @@ static int teardown(void **state)
     return 0;
 }
 
-/* What `text` becomes by a decode and an encode, or the error's message. */
+/* Checks the result of decoding and encoding `text`, or the error's message. */
 static void expect_round_trip(lua_State *L, const char *text,
                               const char *wanted)
 {
@@ -68,7 +67,7 @@ static void expect_round_trip(lua_State *L, const char *text,
     buffer_free(&out);
 }
 
-/* What the Lua expression becomes. */
+/* Checks the encoding of a Lua expression. */
 static void expect_encoded(lua_State *L, const char *expression,
                            const char *wanted)
 {
@@ -541,7 +540,7 @@ static void a_memory_error_leaks_nothing_and_the_state_lives(void **state)
     lua_close(L);
 }
 
-/* What the Lua expression becomes as a tree. */
+/* Checks the tree that a Lua expression converts to. */
 static void expect_tree(lua_State *L, const char *expression,
                         const char *wanted)
 {

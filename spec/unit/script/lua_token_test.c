@@ -90,7 +90,7 @@ static void numbers_of_luajit_are_one_token(void **state)
     expect("a.b.5", "n:a :. n:b N:.5 ");
 }
 
-/* What LuaJIT makes of a literal is what the token's text says. */
+/* A token's text equals the value that LuaJIT gives the literal. */
 static void strings_have_the_value_that_luajit_gives_them(void **state)
 {
     static const char *const literals[] = {

@@ -129,11 +129,10 @@ static int64_t processor_time(void)
 
 struct hostile {
     const char *prepare, *work;
-    int rounds; /* fewer than the clock is not looked at for; 0: it is at once
-                 */
+    int rounds; /* rounds between two clock checks; 0: checked each round */
 };
 
-/* What one gap between two looks costs at least, here and now. */
+/* Measures the minimum time between two clock checks on this machine. */
 static int64_t time_of_gap(struct script_state *script,
                            const struct hostile *hostile)
 {
@@ -150,8 +149,8 @@ static int64_t time_of_gap(struct script_state *script,
     return processor_time() - start;
 }
 
-/* Long C functions leave gaps between two looks at the clock, too: work in one
- * may end late by that gap, of which a deadline that moved would add ten. */
+/* Long C functions leave gaps between clock checks, so a call may end late by
+ * one gap. A deadline that moved would add ten. */
 static void work_never_moves_the_deadline(void **state)
 {
     static const struct hostile hostile[] = {
@@ -214,8 +213,8 @@ static int push_waits(lua_State *L)
     return 0;
 }
 
-/* The outcome of the chunk in a process that stops when it calls stop(), and
- * goes on only when its limits.time is over. */
+/* The chunk's outcome in a process that is stopped when it calls stop(), and
+ * resumed only after limits.time. */
 static enum lua_outcome run_stopped(const char *source)
 {
     const struct state_options options = {
@@ -363,7 +362,7 @@ static void what_is_raised_becomes_text(void **state)
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++)
         expect(*state, cases[i].source, LUA_CALL_ERROR, cases[i].message);
-    /* the text is asked for within the time of the call */
+    /* __tostring runs within the call's time limit */
     expect(*state,
            "error(setmetatable({}, { __tostring = function()"
            " while true do end end }))",
@@ -464,7 +463,7 @@ static void deep_recursion_is_an_error(void **state)
     }
 }
 
-/* A stack's size counts when a program starts. */
+/* The stack limit takes effect only when a program starts. */
 static void deep_recursion_is_an_error_on_a_small_stack(void **state)
 {
     static const rlim_t sizes[] = {4096, 1024, 256};
@@ -581,7 +580,7 @@ static void an_error_of_the_database_cannot_be_swallowed(void **state)
                             "UNIQUE constraint failed: accounts.iban");
         run_well(*state, "return 1");
     }
-    run_well(*state, "local ok, why = try(fail)"); /* a nested call takes it */
+    run_well(*state, "local ok, why = try(fail)"); /* a nested call uses it */
     run_well(*state, "return coroutine.wrap(function() try(fail) end)()");
 }
 
@@ -735,7 +734,7 @@ static void bytecode_is_refused(void **state)
     assert_string_equal(
         diag.message,
         "handlers/x.lua: is bytecode; scripts must be Lua source text");
-    /* also behind the marks that LuaJIT skips */
+    /* also after the prefixes that LuaJIT skips */
     assert_int_equal(lua_call_load(script->L,
                                    TEXT_LITERAL("\xef\xbb\xbf\033LJ\2\0"),
                                    "handlers/x.lua", &diag),
@@ -907,8 +906,8 @@ static void a_state_opens_whole_or_not_at_all(void **state)
     assert_true(opened > 10 && refused > 10);
 }
 
-/* The allocator says no a little later each time, so somewhere inside of every
- * function of the library. */
+/* The allocator fails a little later each time, so it fails inside every
+ * library function. */
 static void memory_may_end_anywhere(void **state)
 {
     static const char source[] =
