@@ -1,7 +1,6 @@
 /*
- * What a worker may leave in the page that it shares with its supervisor, under
- * libFuzzer: any bytes are refused, or give an attempt within its bounds, whose
- * next retry has a time.
+ * Fuzzes the page that a worker shares with its supervisor. Any bytes are
+ * either refused or give an attempt within its bounds, with a valid retry time.
  */
 #include "base/clock.h"
 #include "consumer/core/attempt_slot.h"

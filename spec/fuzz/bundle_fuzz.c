@@ -1,8 +1,7 @@
 /*
- * The reader of source bundles under libFuzzer: whatever the bytes are, they
- * give a sealed set or are refused; a set that is written again is of the same
- * version, and its lists, which turn round each time, are the same the time
- * after.
+ * Fuzzes the reader of source bundles. Any bytes give a sealed set or are
+ * refused. A set that is written again has the same version. Its lists reverse
+ * with each round trip, so they match after two.
  */
 #include "script/vm/source_bundle.h"
 

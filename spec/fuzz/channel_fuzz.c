@@ -1,7 +1,7 @@
 /*
- * The channel's reader under libFuzzer: whatever a worker writes, in whatever
- * pieces, gives messages that a worker may send, or is refused; a message that
- * is written again reads the same.
+ * Fuzzes the channel's reader. Any bytes, in pieces of any size, give messages
+ * that a worker may send or are refused. A message that is written again reads
+ * back the same.
  */
 #include "ipc/channel.h"
 
@@ -29,7 +29,7 @@ static void check_again(const struct channel_message *message)
     buffer_free(&bytes);
 }
 
-/* The first byte says how large the pieces are in which the rest comes. */
+/* The first byte sets the size of the pieces in which the rest arrives. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct channel_reader reader = {.start = 0};
@@ -52,7 +52,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             if (status == STATUS_OK && found)
                 check_again(&message);
         }
-        /* what is kept is one message that has not come whole */
+        /* The reader keeps at most one incomplete message. */
         if (reader.bytes.len - reader.start >
             CHANNEL_HEAD + CHANNEL_BODY_MIN + CHANNEL_TEXT_MAX + piece)
             abort();

@@ -1,7 +1,6 @@
 /*
- * Event input under libFuzzer: no input makes it read outside of its lines;
- * what it accepts passes the event store's own checks, or is refused by them
- * for a rule of names alone.
+ * Fuzzes event input. No input makes the reader leave its buffer. Accepted
+ * events pass the event store's checks, or fail only its rules for names.
  */
 #include "input/input.h"
 

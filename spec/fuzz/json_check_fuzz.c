@@ -1,7 +1,7 @@
 /*
- * What json_check accepts can be walked and decoded without leaving its bytes,
- * and what it decodes can be written and read again. Input lies in memory of
- * its exact size, so that the sanitizer sees a byte too many.
+ * Text that json_check accepts can be walked and decoded within its bounds, and
+ * decoded values survive a round trip. The input has an allocation of its exact
+ * size, so that the sanitizer catches any overread.
  */
 #include "base/json.h"
 

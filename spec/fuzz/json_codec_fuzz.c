@@ -1,6 +1,6 @@
 /*
- * JSON codec under libFuzzer: whatever decodes must agree with the strict
- * checker, must encode, and what was encoded must read back to the same text.
+ * Fuzzes the JSON codec. Decodable text must agree with the strict checker and
+ * must encode, and the encoded text must survive a round trip.
  */
 #include "script/value/json_codec.h"
 
@@ -37,7 +37,8 @@ static void round_trip(lua_State *L, struct text json)
     buffer_free(&second);
 }
 
-/* A fresh state now and then, so that a fault of one input cannot hide. */
+/* Use a new state periodically, so that one input's fault cannot stay
+ * hidden. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static lua_State *L;

@@ -1,6 +1,6 @@
 /*
- * Any bytes through the Lua tokens: each token lies behind the one before,
- * they all end, and what LuaJIT compiles has no token that is none.
+ * Fuzzes the Lua tokenizer. Tokens are in order, tokenizing ends, and source
+ * that LuaJIT compiles has no invalid token.
  */
 #include "script/vm/lua_token.h"
 
@@ -16,7 +16,7 @@ static void require(bool condition)
         abort();
 }
 
-/* Whether LuaJIT takes the text. */
+/* Whether LuaJIT compiles the text. */
 static bool compiles(struct text source)
 {
     lua_State *L = luaL_newstate();
