@@ -297,6 +297,7 @@ static enum status run_subcommand(struct cli *cli, enum input_kind kind,
         goto close_application;
 
     options.payload_limit = settings->limit_payload;
+    options.log = &app.log;
     options.source.stop = stop_on_signals();
     run.totals.place.record = options.skip;
     run.reader = input_open(&options);

@@ -164,6 +164,29 @@ static enum status read_revision(struct line_reader *r, struct json_value value)
     return status;
 }
 
+/* Git and Ruby write "10:15:00 -0400", and BigQuery writes "10:15:00 UTC". */
+static struct text join_offset(struct arena *arena, struct text time)
+{
+    const char *space = memrchr(time.data, ' ', time.len);
+    struct text zone;
+    size_t len;
+    char *joined;
+
+    if (space == NULL || space + 1 == text_end(time))
+        return time;
+    len = (size_t)(space - time.data);
+    zone = (struct text){space + 1, time.len - len - 1};
+    if (text_equal(zone, TEXT_LITERAL("UTC")) ||
+        text_equal(zone, TEXT_LITERAL("GMT")))
+        zone = TEXT_LITERAL("Z");
+    if (zone.data[0] != '+' && zone.data[0] != '-' && zone.data[0] != 'Z')
+        return time;
+    joined = arena_alloc(arena, len + zone.len);
+    memcpy(joined, time.data, len);
+    memcpy(joined + len, zone.data, zone.len);
+    return (struct text){joined, len + zone.len};
+}
+
 static enum status read_time(struct line_reader *r, struct json_value value)
 {
     struct text text = TEXT_NONE;
@@ -171,7 +194,8 @@ static enum status read_time(struct line_reader *r, struct json_value value)
 
     if (status != STATUS_OK)
         return status;
-    status = clock_parse(text, &r->event->occurred_at, r->diag);
+    status = clock_parse(join_offset(r->arena, text), &r->event->occurred_at,
+                         r->diag);
     if (status != STATUS_OK)
         return diag_wrap(r->diag, "occurred_at");
     r->event->has_occurred_at = true;
@@ -344,6 +368,52 @@ static enum field find_column(enum input_kind kind, struct text name)
                               ? '_'
                               : tolower((unsigned char)name.data[i]));
     return find_field(kind, (struct text){plain, name.len});
+}
+
+/* Names that other programs give to the optional fields, as letters only. */
+static const struct {
+    enum field field;
+    size_t typos; /* letters that may differ */
+    const char *names[8];
+} lookalikes[] = {
+    {FIELD_OCCURRED_AT, 2, {"occurredat"}},
+    {FIELD_OCCURRED_AT,
+     0,
+     {"timestamp", "time", "datetime", "eventtime", "eventtimestamp",
+      "createdat"}},
+    {FIELD_ID, 0, {"id", "eventid", "messageid"}},
+    {FIELD_KEY, 0, {"key", "eventkey", "partitionkey", "aggregateid"}},
+    {FIELD_PAYLOAD, 1, {"payload", "eventpayload"}},
+    {FIELD_METADATA, 1, {"metadata", "eventmetadata"}},
+    {FIELD_REVISION, 1, {"revision", "eventrevision"}},
+    {FIELD_EXPECTED, 1, {"expected", "expectedversion"}},
+};
+
+const char *event_record_resembles(enum input_kind kind,
+                                   const struct text *header, size_t count,
+                                   size_t index)
+{
+    unsigned taken = kind_fields[kind].unknown;
+    char letters[32] = "";
+    size_t len = 0;
+
+    if (header[index].len >= sizeof(letters) ||
+        find_column(kind, header[index]) != FIELD_COUNT)
+        return NULL;
+    for (size_t i = 0; i < header[index].len; i++)
+        if (isalnum((unsigned char)header[index].data[i]))
+            letters[len++] = (char)tolower(
+                (unsigned char)header[index].data[i]);
+    for (size_t i = 0; i < sizeof(lookalikes) / sizeof(lookalikes[0]); i++) {
+        if (text_nearest_within(letters, lookalikes[i].names,
+                                lookalikes[i].typos) == NULL)
+            continue;
+        for (size_t column = 0; column < count; column++)
+            taken |= BIT(find_column(kind, header[column]));
+        if ((taken & BIT(lookalikes[i].field)) == 0)
+            return field_names[lookalikes[i].field];
+    }
+    return NULL;
 }
 
 static void write_member(struct buffer *object, struct text key,

@@ -29,6 +29,12 @@ enum status event_record_read_row(enum input_kind kind, struct text json,
                                   struct append_event *event,
                                   struct diag *diag) MUST_CHECK;
 
+/** The event field that column `index` of a CSV header was probably meant to
+ * set, although it becomes payload; otherwise NULL. */
+const char *event_record_resembles(enum input_kind kind,
+                                   const struct text *header, size_t count,
+                                   size_t index);
+
 /** `id` itself if it is a UUID; otherwise a UUIDv5 of it and of `source`, which
  * may be TEXT_NONE. Repeated imports rely on this result never changing. */
 struct uuid event_record_id(struct text source, struct text id);

@@ -97,15 +97,38 @@ static enum status next_mapped(struct input *input, struct text *json,
     return STATUS_OK;
 }
 
+static void check_columns(const struct input *input)
+{
+    const struct csv_row *header = &input->csv.header;
+
+    for (size_t i = 0; i < header->count; i++) {
+        const char *field = event_record_resembles(
+            input->options.kind, header->cells, header->count, i);
+
+        if (field != NULL)
+            log_write(input->options.log, LOG_WARN,
+                      &(struct log_about){.every = true},
+                      "%s:%" PRId64 ": column '" TEXT_FORMAT "' is stored in "
+                      "the payload; to set the event's %s, rename the column "
+                      "to %s",
+                      input->options.source.name, header->line,
+                      TEXT_ARGS(header->cells[i]), field, field);
+    }
+}
+
 static enum status read_event(struct input *input, struct text json,
                               struct append_event *event, struct diag *diag)
 {
     const struct input_options *options = &input->options;
     enum status status;
 
-    if (options->format == INPUT_CSV && options->map == NULL)
-        return event_record_read_row(options->kind, json, &input->arena,
-                                     &input->scratch, event, diag);
+    if (options->format == INPUT_CSV && options->map == NULL) {
+        status = event_record_read_row(options->kind, json, &input->arena,
+                                       &input->scratch, event, diag);
+        if (status == STATUS_OK && input->place.record == options->skip + 1)
+            check_columns(input);
+        return status;
+    }
     status = event_record_read(options->kind, json, &input->arena,
                                &input->scratch, event, diag);
     /* No CloudEvent is a valid record, so plain events skip the detection. */

@@ -6,6 +6,7 @@
 #ifndef HOST_INPUT_INPUT_H
 #define HOST_INPUT_INPUT_H
 
+#include "base/log.h"
 #include "input/event_record.h"
 #include "input/text_stream.h"
 
@@ -26,6 +27,7 @@ struct input_options {
     int64_t skip;          /* records to skip at the start */
     input_map_fn map;      /* NULL: each record is an event */
     void *map_arg;
+    const struct log *log; /* for warnings; may be NULL */
 };
 
 /** The last record that was read. */

@@ -1,10 +1,14 @@
 #include "input/text_stream.h"
 
+#include "base/descriptor.h"
 #include "base/encoding.h"
 #include "base/memory.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
+#include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 #include <zlib.h>
 
@@ -18,6 +22,7 @@ struct text_decoder {
     struct text_source source;
     bool started, ended;
     bool gzip, in_member;
+    bool spooled; /* source.fd is a temporary file that the decoder owns */
     z_stream zlib;
     enum encoding encoding;
     int64_t total;
@@ -50,6 +55,8 @@ void text_stream_close(struct text_stream *stream)
 {
     if (stream->decoder->gzip)
         inflateEnd(&stream->decoder->zlib);
+    if (stream->decoder->spooled)
+        close(stream->decoder->source.fd);
     buffer_free(&stream->decoder->text);
     mem_free(stream->decoder);
 }
@@ -72,7 +79,7 @@ static size_t read_source(struct text_decoder *d, char *out, size_t size)
         return size;
     }
     while (d->source.stop == NULL || !*d->source.stop) {
-        ssize_t got = read(d->source.fd, out, size);
+        ssize_t got = descriptor_read(d->source.fd, out, size);
 
         if (got >= 0)
             return (size_t)got;
@@ -95,6 +102,10 @@ static size_t read_gzip(struct text_decoder *d, char *out, size_t size)
     while (z->avail_out == size && !failed(d)) {
         int code;
 
+        /* Like gzip, ignore the padding of block devices and tar. */
+        for (; !d->in_member && z->avail_in > 0 && *z->next_in == 0;
+             z->avail_in--)
+            z->next_in++;
         d->in_member |= z->avail_in > 0;
         code = inflate(z, Z_NO_FLUSH);
         if (code ==
@@ -132,6 +143,57 @@ static void read_raw(struct text_decoder *d, size_t wanted)
     }
 }
 
+/* A pipe cannot be read twice, so a temporary file takes its place. */
+static void spool(struct text_decoder *d)
+{
+    const char *folder = getenv("TMPDIR");
+    struct buffer path = BUFFER_EMPTY;
+    struct text bytes = {d->raw, d->raw_len};
+    int fd;
+
+    if (folder == NULL || folder[0] == '\0')
+        folder = "/tmp";
+    buffer_printf(&path, "%s/moontide-XXXXXX", folder);
+    fd = mkostemp(path.data, O_CLOEXEC);
+    if (fd >= 0)
+        (void)unlink(path.data);
+    while (fd >= 0 && bytes.len > 0 && descriptor_write(fd, bytes))
+        bytes.len = read_source(d, d->raw, d->chunk);
+    if (bytes.len > 0)
+        diag_set(&d->error, STATUS_FAILED,
+                 "cannot copy the gzip data to %s to verify it: %s; set "
+                 "TMPDIR, or pass a file instead of a pipe",
+                 folder, strerror(errno));
+    d->source.fd = fd;
+    d->spooled = fd >= 0;
+    buffer_free(&path);
+}
+
+static void rewind_gzip(struct text_decoder *d, off_t start)
+{
+    d->zlib.avail_in = 0;
+    if (!failed(d) && lseek(d->source.fd, start, SEEK_SET) < 0)
+        diag_set(&d->error, STATUS_FAILED, "cannot read %s: %s", d->source.name,
+                 strerror(errno));
+}
+
+/* The checksum follows the data, and damaged data may still parse. Reading the
+ * input twice prevents altered records from being committed. */
+static void verify_gzip(struct text_decoder *d)
+{
+    struct stat about;
+    off_t start = 0;
+
+    if (fstat(d->source.fd, &about) == 0 && S_ISREG(about.st_mode))
+        start = lseek(d->source.fd, 0, SEEK_CUR) - (off_t)d->raw_len;
+    else
+        spool(d);
+    rewind_gzip(d, start);
+    while (read_gzip(d, d->raw, d->chunk) > 0)
+        continue;
+    rewind_gzip(d, start);
+}
+
 static void read_start(struct text_decoder *d)
 {
     read_raw(d, ENCODING_START_SIZE);
@@ -144,6 +206,8 @@ static void read_start(struct text_decoder *d)
     d->gzip = true;
     d->zlib.next_in = memcpy(d->packed, d->raw, d->raw_len);
     d->zlib.avail_in = (uInt)d->raw_len;
+    if (d->source.bytes.data == NULL)
+        verify_gzip(d);
     d->raw_len = 0;
     d->ended = false;
     read_raw(d, ENCODING_START_SIZE);

@@ -2,6 +2,9 @@
  * Text stream -- a bounded window of UTF-8 text over a descriptor or a memory
  * buffer. It decompresses gzip, converts UTF-16 and counts lines. Readers look
  * ahead over one record and then consume it.
+ *
+ * Gzip data from a descriptor is verified before its first byte is returned.
+ * Gzip data in memory is not: read it to the end before using any record.
  */
 #ifndef HOST_INPUT_TEXT_STREAM_H
 #define HOST_INPUT_TEXT_STREAM_H

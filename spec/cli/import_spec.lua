@@ -88,6 +88,46 @@ dialect.only("sqlite", function(database)
       assert.equal(0, app:count())
     end)
 
+    it("stores nothing from damaged gzip data, in a file or a pipe", function()
+      local events = {}
+      for i = 1, 1500 do events[i] = { id = "e" .. i } end
+      app:write("in", application.ndjson(events))
+      local good = app:shell("gzip <in").out
+      for expected, bytes in pairs {
+        ["incorrect data check"] = good:sub(1, -9) .. "\0\0\0\0" .. good:sub(-4),
+        ["truncated"] = good:sub(1, -2),
+        ["incorrect header check"] = good .. "trailing text",
+      } do
+        app:write("in.gz", bytes)
+        assert.matches(expected .. ".*nothing was appended", app:fails(1, "append", "in.gz"))
+        assert.matches(expected, app:fails(1, "append", { stdin = bytes, pipe = true }))
+      end
+      assert.matches("set TMPDIR", app:fails(1, "append", { stdin = good, pipe = true, env = { TMPDIR = "absent" } }))
+      assert.equal(0, app:count())
+      assert.equal(1500, app:json("append", { stdin = good .. ("\0"):rep(512), pipe = true }).appended)
+    end)
+
+    it("warns once about a CSV column that resembles an event field", function()
+      local function warnings(columns)
+        local row = "\na,1,T," .. columns:gsub("[^,]+", "2020-01-05T10:00:00Z")
+        return app:expect(0, "append", "-q", "--format=csv", { stdin = HEADER .. "," .. columns .. row:rep(2) }).err
+      end
+      for column, field in pairs { occurredAt = "occurred_at", ["Occured-At"] = "occurred_at",
+        timestamp = "occurred_at", eventId = "id", meta_data = "metadata" } do
+        assert.matches(("^[^\n]*column '%s' is stored in the payload[^\n]* to %s\"\n$")
+          :format(column:gsub("%p", "%%%0"), field), warnings(column))
+      end
+      assert.equal("", warnings "occurred_at,timestamp,paid,key")
+    end)
+
+    it("reads a time with a space before its offset", function()
+      for _, time in ipairs { "10:15:00 -0400", "15:15:00.0 +01:00", "14:15:00 UTC", "14:15:00 Z" } do
+        app:append { { occurred_at = "2020-01-05 " .. time } }
+        assert.equal("2020-01-05T14:15:00.000000Z", table.remove(app:events()).occurred_at)
+      end
+      assert.matches("offset from UTC", app:refuses({ { occurred_at = "2020-01-05 10:15:00 EST" } }, 1))
+    end)
+
     it("derives the ids that Python's uuid5 gives", function()
       app:append { ONE, CLOUD:format "" }
       local events = app:events()
