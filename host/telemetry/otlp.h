@@ -19,4 +19,8 @@ void otlp_text_attribute(struct buffer *out, const char *key,
                          struct text value);
 void otlp_integer_attribute(struct buffer *out, const char *key, int64_t value);
 
+/** The number of spans that a successful export response reports as rejected.
+ * Appends the collector's explanation to `message`. Accepts any bytes. */
+int64_t otlp_rejected_spans(struct text response, struct buffer *message);
+
 #endif

@@ -3,7 +3,9 @@
 #include "base/backoff.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
+#include "base/secrets.h"
 #include "telemetry/metrics.h"
+#include "telemetry/otlp.h"
 #include "telemetry/tracer_settings.h"
 
 #include <pthread.h>
@@ -14,6 +16,7 @@
 #define RETRY_FIRST_US    (CLOCK_SECOND / 4)
 #define RETRY_MAX_US      (10 * CLOCK_SECOND)
 #define RETRY_AFTER_MAX_S 300
+#define RESPONSE_MAX      ((size_t)1 << 20)
 
 struct tracer {
     struct tracer_settings settings;
@@ -23,6 +26,7 @@ struct tracer {
     pthread_t thread;
     struct log log; /* the thread's own */
     CURL *curl;
+    struct buffer response;
 
     pthread_mutex_t mutex; /* guards the rest */
     pthread_cond_t changed;
@@ -105,6 +109,7 @@ static long post(struct tracer *tracer, const struct buffer *body)
     long code = 0;
 
     curl_easy_setopt(tracer->curl, CURLOPT_POSTFIELDS, body->data);
+    buffer_clear(&tracer->response);
     result = curl_easy_perform(tracer->curl);
     if (result != CURLE_OK) {
         log_write(&tracer->log, LOG_WARN, NULL, "cannot export spans: %s",
@@ -141,6 +146,35 @@ static bool deliver(struct tracer *tracer, const struct buffer *body)
     }
 }
 
+/* A collector may accept a request but reject its spans. OTLP forbids a retry.
+ */
+static int64_t count_rejected(struct tracer *tracer, int64_t sent)
+{
+    struct buffer message = BUFFER_EMPTY, masked = BUFFER_EMPTY;
+    int64_t rejected = otlp_rejected_spans(buffer_text(&tracer->response),
+                                           &message);
+    char shown[OTLP_TEXT_MAX], **secrets = NULL;
+
+    if (rejected == 0 && message.len == 0) {
+        buffer_free(&message);
+        return 0;
+    }
+    rejected = rejected < sent ? rejected : sent;
+    for (const struct curl_slist *header = tracer->settings.headers;
+         header != NULL; header = header->next)
+        secrets_add_credential(&secrets, strchr(header->data, ' '));
+    text_clean(secrets_mask(secrets, buffer_text(&message), &masked), shown,
+               sizeof(shown));
+    log_write(&tracer->log, LOG_WARN, NULL,
+              "the collector rejected %lld of %lld spans: %s",
+              (long long)rejected, (long long)sent,
+              message.len > 0 ? shown : "it gave no reason");
+    secrets_free(secrets);
+    buffer_free(&masked);
+    buffer_free(&message);
+    return rejected;
+}
+
 static void *run(void *arg)
 {
     struct tracer *tracer = arg;
@@ -153,20 +187,28 @@ static void *run(void *arg)
                  tracer->threshold);
         last = tracer->close_by != 0;
         count = take(tracer, &body);
-        if (count > 0)
-            metrics_add(tracer->metrics, METRIC_SPANS,
-                        deliver(tracer, &body) ? "exported" : "dropped", "",
-                        count);
+        if (count > 0) {
+            int64_t lost = deliver(tracer, &body)
+                               ? count_rejected(tracer, count)
+                               : count;
+
+            metrics_add(tracer->metrics, METRIC_SPANS, "dropped", "", lost);
+            if (lost < count)
+                metrics_add(tracer->metrics, METRIC_SPANS, "exported", "",
+                            count - lost);
+        }
         log_report(&tracer->log, last);
     }
     buffer_free(&body);
     return NULL;
 }
 
-static size_t discard(char *data, size_t size, size_t count, void *unused)
+static size_t receive(char *data, size_t size, size_t count, void *arg)
 {
-    (void)data;
-    (void)unused;
+    struct buffer *response = arg;
+
+    if (response->len < RESPONSE_MAX)
+        buffer_append(response, data, size * count);
     return size * count;
 }
 
@@ -194,7 +236,8 @@ static enum status start(struct tracer *tracer, struct diag *diag)
     curl_easy_setopt(curl, CURLOPT_USERAGENT, "moontide/" MOONTIDE_VERSION);
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)s->timeout_ms);
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, discard);
+    curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
+    curl_easy_setopt(curl, CURLOPT_WRITEDATA, &tracer->response);
     curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, is_overdue);
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, tracer);
@@ -221,6 +264,7 @@ static void destroy(struct tracer *tracer)
 {
     curl_easy_cleanup(tracer->curl);
     tracer_settings_free(&tracer->settings);
+    buffer_free(&tracer->response);
     buffer_free(&tracer->queue);
     pthread_cond_destroy(&tracer->changed);
     pthread_mutex_destroy(&tracer->mutex);

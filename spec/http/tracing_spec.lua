@@ -149,6 +149,15 @@ describe("tracing", function()
     assert.same({}, spans())
   end)
 
+  it("counts and logs the spans that the collector rejects in a successful response", function()
+    sink:answer { ["*"] = { 200, '{"partialSuccess":{"rejectedSpans":"1","errorMessage":"key-4711 is over quota"}}' } }
+    api = http.serve(app, traced { OTEL_EXPORTER_OTLP_HEADERS = "Authorization=Bearer%20key-4711" })
+    app:append { json.encode(added(PARENT)) }
+    metrics.await(api, { ['trace_spans_total{result="dropped"}'] = 1 })
+    assert.matches("the collector rejected 1 of 1 spans: *** is over quota", api.host:err(), 1, true)
+    assert.equal(1, #sink:requests())
+  end)
+
   for _, answer in ipairs { "hang", 503 } do
     it("keeps one queue and one request while the collector answers " .. answer, function()
       sink:answer { ["*"] = answer }

@@ -5,7 +5,7 @@ local process = require "spec.support.process"
 local Sink = {}
 Sink.__index = Sink
 
---- Sets the HTTP status, or "hang", by `n`; "*" stands for all others.
+--- Sets the HTTP status, { status, body } or "hang", by `n`; "*" stands for all others.
 function Sink:answer(answers)
   process.write_file(self.root .. "/answers.new", moontide.json.encode(answers))
   assert(os.rename(self.root .. "/answers.new", self.root .. "/answers"))

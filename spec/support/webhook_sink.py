@@ -28,9 +28,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
         while answer == "hang":
             time.sleep(0.02)
             answer = answer_for(name)
-        self.send_response(answer)
-        self.send_header("Content-Length", "0")
+        status, text = answer if isinstance(answer, list) else (answer, "")
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(text.encode())))
         self.end_headers()
+        self.wfile.write(text.encode())
 
     def log_message(self, *_):
         pass
