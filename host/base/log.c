@@ -109,7 +109,18 @@ void log_field(struct buffer *fields, const char *key, struct text value)
 {
     if (fields->len > 0)
         buffer_append_char(fields, ' ');
-    buffer_append_string(fields, key);
+    /* A name cannot be quoted, and a script may take it from a payload. */
+    for (struct text rest = text_of(key); rest.len > 0;) {
+        size_t len = utf8_char(rest.data, text_end(rest));
+
+        if (len == 0 || is_control(rest.data, len) ||
+            strchr(" =\"", *rest.data) != NULL)
+            buffer_append_char(fields, '_');
+        else
+            buffer_append(fields, rest.data, len);
+        len += len == 0;
+        rest = (struct text){rest.data + len, rest.len - len};
+    }
     buffer_append_char(fields, '=');
     append_value(fields, value);
 }

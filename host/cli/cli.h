@@ -15,6 +15,7 @@
 #include "base/status.h"
 #include "config/settings.h"
 
+#include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -80,6 +81,9 @@ struct cli {
     /* Set by a verb whose exit code is not the one of its status (test); -1
      * otherwise. Then nothing is printed for the status. */
     int exit_code;
+    struct log_queue *log_queue; /* NULL: `err` is written directly */
+    /* Until this flag is set, the exit waits for the queue. May be NULL. */
+    const volatile sig_atomic_t *keep_log_until;
     /* below: use the functions */
     struct cli_given *given;
     size_t ngiven;

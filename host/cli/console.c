@@ -1,7 +1,9 @@
 #include "cli/cli.h"
 #include "cli/lua_runtime.h"
+#include "cli/streams.h"
 
 #include "base/memory.h"
+#include "base/secrets.h"
 #include "db/url.h"
 
 #include <errno.h>
@@ -158,8 +160,8 @@ static int console_mask(lua_State *L)
     struct text text;
 
     text.data = luaL_checklstring(L, 1, &text.len);
-    text = script_inputs_mask(&console->settings->inputs, text,
-                              &console->masked);
+    text = secrets_mask(console->settings->inputs.secrets, text,
+                        &console->masked);
     lua_pushlstring(L, text.data, text.len);
     return 1;
 }
@@ -194,16 +196,13 @@ static int run_console(lua_State *L)
     return 0;
 }
 
-enum status cli_console(struct cli *cli, struct diag *diag)
+static enum status open_console(struct cli *cli, struct diag *diag)
 {
-    struct console console = {.cli = cli, .database = BUFFER_EMPTY};
+    struct console console = {.cli = cli, .settings = &cli->settings};
     struct lua_runtime runtime = {.body = run_console, .arg = &console};
-    char *here;
-    enum status status = cli_settings(cli, &console.settings, diag);
+    char *here = getcwd(NULL, 0);
+    enum status status;
 
-    if (status != STATUS_OK)
-        return status;
-    here = getcwd(NULL, 0);
     if (here == NULL)
         return diag_set(diag, STATUS_FAILED,
                         "cannot determine the working folder: %s",
@@ -215,5 +214,22 @@ enum status cli_console(struct cli *cli, struct diag *diag)
         cli->exit_code = console.exit_code;
     buffer_free(&console.masked);
     buffer_free(&console.database);
+    return status;
+}
+
+enum status cli_console(struct cli *cli, struct diag *diag)
+{
+    const struct settings *settings;
+    enum status status = cli_settings(cli, &settings, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = streams_mask(cli, settings->inputs.secrets, open_console, diag);
+    if (status != STATUS_OK) {
+        const struct diag raw = *diag;
+
+        script_inputs_clean(&settings->inputs, text_of(raw.message),
+                            diag->message, sizeof(diag->message));
+    }
     return status;
 }

@@ -1,5 +1,6 @@
 #include "admin/server.h"
 #include "cli/cli.h"
+#include "cli/streams.h"
 #include "ipc/shared_memory.h"
 #include "run/supervisor/http_process.h"
 #include "run/worker/worker_telemetry.h"
@@ -32,8 +33,10 @@ enum status cli_http(struct cli *cli, struct diag *diag)
     if (status == STATUS_OK)
         status = worker_attach((pid_t)supervisor, diag);
     if (status == STATUS_OK)
-        status = worker_settings(cli->config, &cli->settings, diag);
+        status = worker_settings(&cli->settings, diag);
     cli->settings_loaded = status == STATUS_OK;
+    if (status == STATUS_OK)
+        status = streams_queue_log(cli, diag);
     if (status == STATUS_OK)
         status = shared_memory_open(HTTP_SHARED_FD, sizeof(*options.shared),
                                     false, &shared, diag);

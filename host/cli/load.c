@@ -3,6 +3,7 @@
  * else does.
  */
 #include "cli/cli.h"
+#include "cli/streams.h"
 
 #include "run/worker/script_check.h"
 #include "run/worker/worker.h"
@@ -20,8 +21,10 @@ enum status cli_load(struct cli *cli, struct diag *diag)
     status = script_check_attach((pid_t)supervisor, diag);
     if (status != STATUS_OK) /* a person */
         return status;
-    status = worker_settings(cli->config, &cli->settings, diag);
+    status = worker_settings(&cli->settings, diag);
     cli->settings_loaded = status == STATUS_OK;
+    if (status == STATUS_OK)
+        status = streams_queue_log(cli, diag);
     if (status == STATUS_OK)
         status = script_check_run(&cli->settings, diag);
     if (status != STATUS_OK)

@@ -6,27 +6,15 @@
 #include "cli/help.h"
 #include "cli/output.h"
 #include "cli/parse.h"
+#include "cli/streams.h"
 
 #include "base/json_member.h"
+#include "base/log_queue.h"
 #include "db/url.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
-
-/*
- * A standard stream that is closed must not become the number of a database
- * file. Opened the wrong way round it stays an error to use it.
- */
-static void hold_standard_streams(void)
-{
-    for (int fd = 0; fd <= 2; fd++) {
-        if (fcntl(fd, F_GETFD) == -1 && errno == EBADF)
-            (void)open("/dev/null", fd == 0 ? O_WRONLY : O_RDONLY);
-    }
-}
 
 static bool color_wanted(int fd)
 {
@@ -117,13 +105,15 @@ static enum status run(struct cli *cli, int argc, char **argv,
 
 int main(int argc, char **argv)
 {
-    struct cli cli = {.out = stdout, .err = stderr, .exit_code = -1};
+    struct cli cli = {.exit_code = -1};
     struct diag diag = {.status = STATUS_OK};
     struct diag flush_diag = {.status = STATUS_OK};
     enum status status;
     int code;
 
-    hold_standard_streams();
+    streams_prepare();
+    cli.out = stdout;
+    cli.err = stderr;
     signal(SIGPIPE, SIG_IGN); /* a closed pipe is a write error */
     cli.color_out = color_wanted(STDOUT_FILENO);
     cli.color_err = color_wanted(STDERR_FILENO);
@@ -141,6 +131,8 @@ int main(int argc, char **argv)
         code = cli.exit_code;
     else if (status != STATUS_OK)
         print_error(&cli, &diag);
+    if (cli.log_queue != NULL)
+        log_queue_drain(cli.log_queue, cli.keep_log_until);
 
     if (cli.settings_loaded)
         settings_free(&cli.settings);

@@ -3,7 +3,24 @@
  * the scripts from disk, and waits for their answers.
  */
 #include "cli/operator.h"
+#include "cli/output.h"
 #include "ops/op_scripts.h"
+
+/* The text may come from another user's process. */
+static void print_lines(const char *lines, FILE *out)
+{
+    struct buffer safe = BUFFER_EMPTY;
+
+    while (*lines != '\0') {
+        size_t len = strcspn(lines, "\n");
+
+        output_safe(&safe, (struct text){lines, len});
+        buffer_append_char(&safe, '\n');
+        lines += len + (lines[len] == '\n');
+    }
+    fputs(buffer_text(&safe).data, out);
+    buffer_free(&safe);
+}
 
 enum status cli_reload(struct cli *cli, struct diag *diag)
 {
@@ -21,7 +38,7 @@ enum status cli_reload(struct cli *cli, struct diag *diag)
         if (cli->json && result->hosts > 0)
             fprintf(cli->out, "%s\n", call.json.data);
         else if (!cli->quiet)
-            fputs(result->lines.data, cli->out);
+            print_lines(result->lines.data, cli->out);
         application_close(&app);
     }
     op_end(&call);

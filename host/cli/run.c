@@ -2,17 +2,22 @@
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
+#include "cli/streams.h"
 
 #include "app/undeclared.h"
 #include "base/json.h"
+#include "base/path.h"
 #include "db/db.h"
 #include "db/url.h"
 #include "run/host/host.h"
 #include "run/host/start.h"
+#include "run/supervisor/monitor.h"
+#include "run/supervisor/signals.h"
 #include "run/supervisor/supervisor.h"
 #include "telemetry/tracer.h"
 
 #include <inttypes.h>
+#include <unistd.h>
 
 /* What the progress callback keeps. */
 struct run_progress {
@@ -88,15 +93,12 @@ static enum status run_until_idle(struct cli *cli, struct host *host,
 
 static enum status run_forever(struct application *app, struct host *host,
                                const volatile sig_atomic_t *stop,
-                               struct diag *diag)
+                               size_t consumers, struct diag *diag)
 {
-    size_t count = 0;
     enum status status;
 
-    (void)script_declarations(app->script, &count);
-    count += script_event_types(app->script)->nlisteners;
-    log_write(&app->log, LOG_INFO, NULL, "running %zu consumers on %s", count,
-              db_url_shown(app->db));
+    log_write(&app->log, LOG_INFO, NULL, "running %zu consumers on %s",
+              consumers, db_url_shown(app->db));
     status = host_run(host, stop, diag);
     if (status == STATUS_STOPPED)
         status = STATUS_OK;
@@ -105,56 +107,96 @@ static enum status run_forever(struct application *app, struct host *host,
     return status;
 }
 
-/* In this process, without a supervisor. */
-static enum status run_here(struct cli *cli, struct diag *diag)
+static enum status run_application(struct cli *cli, struct application *app,
+                                   struct start *start,
+                                   const struct monitor *monitor,
+                                   struct diag *diag)
 {
-    const volatile sig_atomic_t *stop = stop_on_signals();
-    struct start start = {.stop = stop};
-    const struct settings *settings;
+    const struct host_options options = {.slot = monitor_slot(monitor)};
     struct diag close_diag = {.status = STATUS_OK}, ignored;
-    struct application app;
     struct host *host;
-    enum status status = cli_settings(cli, &settings, diag);
+    size_t consumers = 0;
+    enum status status = start_host(start, app, &options, &host, diag);
     enum status closed;
 
     if (status != STATUS_OK)
         return status;
+    /* worth a warning, and no reason not to run */
+    (void)!undeclared_log_scripts(app, &ignored);
+    (void)script_declarations(app->script, &consumers);
+    consumers += script_event_types(app->script)->nlisteners;
+    monitor_ready(monitor, consumers);
+    if (cli_given(cli, "until-idle"))
+        status = run_until_idle(cli, host, start->stop, diag);
+    else
+        status = run_forever(app, host, start->stop, consumers, diag);
+    closed = host_close(host, &close_diag);
+    if (status == STATUS_OK && closed != STATUS_OK) {
+        status = closed;
+        *diag = close_diag;
+    }
+    return status;
+}
+
+/* In this process, without a supervisor. */
+static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
+{
+    const struct settings *settings = &cli->settings;
+    struct start start = {.stop = stop_on_signals()};
+    const struct monitor_options monitor_options = {
+        .log = {.out = stderr,
+                .level = settings->log_level,
+                .format = settings->log_format},
+        .hangup_fd = hangup_fd,
+        .limit_time_us = settings->limit_time_us,
+        .stop = start.stop,
+    };
+    struct application app;
+    struct monitor *monitor;
+    enum status status = monitor_open(&monitor_options, &monitor, diag);
+
+    if (status != STATUS_OK)
+        return status;
     stop_within(settings->stop_timeout_us);
+    if (cli_given(cli, "until-idle")) /* its log may be read with a pager */
+        cli->keep_log_until = start.stop;
     status = start_application(&start, settings,
                                APPLICATION_DATABASE | APPLICATION_SCRIPTS |
                                    APPLICATION_TABLES,
                                TEXT_NONE, &app, diag);
-    if (status != STATUS_OK)
-        return status == STATUS_STOPPED ? STATUS_OK : status;
-    if (cli->quiet && app.log.level < LOG_WARN)
-        app.log.level = LOG_WARN;
-    app.telemetry.tracer = tracer_open(&app.log, NULL);
-    status = start_host(&start, &app, NULL, &host, diag);
     if (status == STATUS_OK) {
-        /* worth a warning, and no reason not to run */
-        (void)!undeclared_log_scripts(&app, &ignored);
-        if (cli_given(cli, "until-idle"))
-            status = run_until_idle(cli, host, stop, diag);
-        else
-            status = run_forever(&app, host, stop, diag);
-        closed = host_close(host, &close_diag);
-        if (status == STATUS_OK && closed != STATUS_OK) {
-            status = closed;
-            *diag = close_diag;
-        }
+        if (cli->quiet && app.log.level < LOG_WARN)
+            app.log.level = LOG_WARN;
+        app.telemetry.tracer = tracer_open(&app.log, NULL);
+        status = run_application(cli, &app, &start, monitor, diag);
+        tracer_close(app.telemetry.tracer);
+        application_close(&app);
     }
-    tracer_close(app.telemetry.tracer);
-    application_close(&app);
+    monitor_close(monitor);
     return status == STATUS_STOPPED ? STATUS_OK : status;
 }
 
-enum status cli_run(struct cli *cli, struct diag *diag)
+/* After `cd current`, a reload must follow that link to the next release. */
+static enum status supervise(struct supervisor_options *options,
+                             struct diag *diag)
 {
-    struct supervisor_options options = {
-        .quiet = cli->quiet,
-        .config = cli->config,
-        .database = cli->database,
-    };
+    struct buffer logical = BUFFER_EMPTY, real = BUFFER_EMPTY;
+    enum status status;
+
+    path_logical(".", &logical);
+    options->folder = path_resolve(logical.data, &real, NULL, NULL)
+                          ? logical.data
+                          : ".";
+    status = supervisor_run(options, diag);
+    buffer_free(&real);
+    buffer_free(&logical);
+    return status;
+}
+
+static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
+{
+    struct supervisor_options options = {.quiet = cli->quiet,
+                                         .hangup_fd = hangup_fd};
     const char *refused;
     int64_t workers;
     enum status status = cli_settings(cli, &options.settings, diag);
@@ -162,8 +204,11 @@ enum status cli_run(struct cli *cli, struct diag *diag)
     if (status == STATUS_OK)
         status = cli_integer(cli, "workers", options.settings->workers, 0, 1024,
                              &workers, diag);
+    if (status == STATUS_OK)
+        status = streams_queue_log(cli, diag);
     if (status != STATUS_OK)
         return status;
+    settings_pin_database(&cli->settings);
     refused = settings_refuse_workers(options.settings, (int)workers);
     if (refused != NULL)
         return diag_set(diag, STATUS_USAGE, "--workers %d: %s", (int)workers,
@@ -176,11 +221,23 @@ enum status cli_run(struct cli *cli, struct diag *diag)
     if (workers == 0 || cli_given(cli, "until-idle") ||
         db_url_is_memory(options.settings->database))
         return options.listen == NULL
-                   ? run_here(cli, diag)
+                   ? run_here(cli, hangup_fd, diag)
                    : diag_set(diag, STATUS_USAGE,
                               "the HTTP server needs worker processes; it "
                               "cannot run with workers = 0, --until-idle or an "
                               "in-memory database");
     options.workers = (int)workers;
-    return supervisor_run(&options, diag);
+    return supervise(&options, diag);
+}
+
+enum status cli_run(struct cli *cli, struct diag *diag)
+{
+    int hangup_fd;
+    enum status status = signals_open_hangup(&hangup_fd, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    status = run_host(cli, hangup_fd, diag);
+    close(hangup_fd);
+    return status;
 }

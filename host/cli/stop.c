@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 
+#include <poll.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -26,10 +27,11 @@ static void on_alarm(int number)
 {
     static const char text[] = "moontide: the current batch did not finish "
                                "within stop_timeout and is rolled back\n";
-    ssize_t written = write(STDERR_FILENO, text, sizeof(text) - 1);
+    struct pollfd log = {.fd = STDERR_FILENO, .events = POLLOUT};
 
     (void)number;
-    (void)written;
+    if (poll(&log, 1, 0) > 0) /* the log's reader may be stalled */
+        (void)!write(STDERR_FILENO, text, sizeof(text) - 1);
     _exit(1);
 }
 

@@ -2,6 +2,7 @@
  * `moontide worker` -- what `moontide run` starts; nobody else does.
  */
 #include "cli/cli.h"
+#include "cli/streams.h"
 
 #include "run/worker/worker.h"
 
@@ -25,8 +26,10 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
     status = worker_attach(options.supervisor, diag);
     if (status != STATUS_OK)
         return status;
-    status = worker_settings(cli->config, &cli->settings, diag);
+    status = worker_settings(&cli->settings, diag);
     cli->settings_loaded = status == STATUS_OK;
+    if (status == STATUS_OK)
+        status = streams_queue_log(cli, diag);
     options.settings = &cli->settings;
     if (status != STATUS_OK)
         worker_report_failure(diag);

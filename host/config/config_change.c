@@ -1,45 +1,40 @@
 #include "config/config_change.h"
 
-#include "base/buffer.h"
+#include "base/path.h"
+#include "config/settings_files.h"
+#include "script/vm/table_file.h"
 
-#define CONFIG_MAX ((size_t)1 << 20)
+#include <sys/stat.h>
 
-static bool digest_file(const struct settings *settings,
-                        char out[DIGEST_LEN + 1])
+/* A missing file is no change, because a deployment may be replacing it.
+ * A pipe cannot be read again. */
+static bool differs(const char *folder, const char *path, struct text content)
 {
-    struct buffer bytes = BUFFER_EMPTY;
-    struct digest digest;
-    bool good = settings->config_path != NULL &&
-                buffer_read_file(&bytes, settings->config_path, CONFIG_MAX,
-                                 NULL) == STATUS_OK;
+    struct buffer full = BUFFER_EMPTY, now = BUFFER_EMPTY;
+    struct stat about;
+    bool changed;
 
-    digest_begin(&digest);
-    digest_text(&digest, good ? buffer_text(&bytes) : TEXT_NONE);
-    digest_end(&digest, out);
-    buffer_free(&bytes);
-    return good;
-}
-
-void config_change_begin(struct config_change *change,
-                         const struct settings *settings)
-{
-    change->settings = settings;
-    change->logged = false;
-    (void)digest_file(settings, change->read);
+    path_join(folder, path, &full);
+    changed = stat(full.data, &about) == 0 && S_ISREG(about.st_mode) &&
+              table_file_read(full.data, &now, NULL) == STATUS_OK &&
+              !text_equal(buffer_text(&now), content);
+    buffer_free(&now);
+    buffer_free(&full);
+    return changed;
 }
 
 void config_change_log(struct config_change *change, const struct log *log)
 {
-    char now[DIGEST_LEN + 1];
-    bool same;
+    struct text rest = buffer_text(&change->settings->files), content;
+    const char *path;
+    bool changed = false;
 
-    if (!digest_file(change->settings, now))
-        return;
-    same = strcmp(now, change->read) == 0;
-    if (!same && !change->logged)
+    while (!changed && settings_files_next(&rest, &path, &content))
+        changed = differs(change->folder, path, content);
+    if (changed && !change->logged)
         log_write(log, LOG_WARN, NULL,
                   "%s has changed: a reload covers only scripts, so restart "
                   "the host to apply the configuration",
-                  change->settings->config_path);
-    change->logged = !same;
+                  path);
+    change->logged = changed;
 }

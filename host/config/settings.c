@@ -1,10 +1,12 @@
 #include "config/settings.h"
 
 #include "config/settings_connector.h"
+#include "config/settings_files.h"
 #include "config/settings_key.h"
 #include "config/settings_origins.h"
 #include "config/settings_value.h"
 
+#include "base/cpu_limit.h"
 #include "base/memory.h"
 #include "db/url.h"
 #include "outcall/http_client.h"
@@ -206,10 +208,8 @@ static enum status take_app(struct load *load, const struct table_entry *entry)
     struct script_inputs *inputs = &load->settings->inputs;
 
     inputs->config = mem_copy_text(entry->string.data, entry->string.len);
-    inputs->secrets = mem_alloc((entry->nitems + 1) * sizeof(*inputs->secrets));
     for (size_t i = 0; i < entry->nitems; i++)
-        inputs->secrets[i] = mem_copy_text(entry->items[i].data,
-                                           entry->items[i].len);
+        secrets_add(&inputs->secrets, entry->items[i], SECRETS_MIN_GUESSED);
     settings_origins_set(load->settings->origins, "app", &shown, load->where);
     return STATUS_OK;
 }
@@ -290,12 +290,20 @@ static enum status take_defaults(struct load *load, struct diag *diag)
 
 static enum status take_file(struct load *load, struct diag *diag)
 {
-    load->where = load->settings->config_path;
+    const char *path = load->settings->config_path;
+    const struct table_file_reader reader = {settings_files_read,
+                                             &load->settings->files};
+    struct buffer source = BUFFER_EMPTY;
+    enum status status = settings_files_read(reader.arg, path, &source, diag);
+
+    load->where = path;
     load->folder = load->settings->app_dir;
     load->loose = false;
-    return table_file_run(load->settings->config_path,
-                          buffer_text(&load->settings->config), take_entry,
-                          load, diag);
+    if (status == STATUS_OK)
+        status = table_file_run(path, buffer_text(&source), &reader, take_entry,
+                                load, diag);
+    buffer_free(&source);
+    return status;
 }
 
 /* MOONTIDE_POLL_MIN_INTERVAL for poll.min_interval */
@@ -410,13 +418,11 @@ static enum status default_workers(struct load *load, struct diag *diag)
 {
     struct settings *settings = load->settings;
     bool one = db_url_single_process(settings->database);
-    long cores = one ? 1 : sysconf(_SC_NPROCESSORS_ONLN);
-    char text[16];
+    long cores = one ? 1 : cpu_limit();
+    char text[24];
 
     if (strcmp(where_of(settings, "workers"), WHERE_DEFAULT) != 0)
         return STATUS_OK;
-    if (cores < 1)
-        cores = 1;
     (void)snprintf(text, sizeof(text), "%ld",
                    cores > WORKERS_MAX ? WORKERS_MAX : cores);
     return take_text(load, settings_key_find("workers"), text,
@@ -434,6 +440,19 @@ static enum status default_relay(struct load *load, struct diag *diag)
                      "default with brokers", NULL, diag);
 }
 
+/* Scripts cannot read these, but a response or a payload may quote them. */
+static void add_credentials(struct settings *settings)
+{
+    char ***secrets = &settings->inputs.secrets;
+
+    for (size_t i = 0; i < settings->connectors.secret_count; i++)
+        secrets_add_credential(secrets, settings->connectors.secrets[i].value);
+    for (size_t i = 0; i < settings->admin.ntokens; i++)
+        secrets_add(secrets, text_of(settings->admin.tokens[i].secret),
+                    SECRETS_MIN_GUESSED);
+    secrets_add(secrets, text_of(settings->admin.token), SECRETS_MIN_GUESSED);
+}
+
 /* Ends a load; on failure the settings are freed. */
 static enum status load_end(struct load *load, enum status status,
                             struct diag *diag)
@@ -449,7 +468,9 @@ static enum status load_end(struct load *load, enum status status,
     if (status == STATUS_OK)
         status = http_client_check(
             (const char *const *)load->settings->http_allow, diag);
-    if (status != STATUS_OK) {
+    if (status == STATUS_OK) {
+        add_credentials(load->settings);
+    } else {
         db_url_mask_message(diag);
         settings_free(load->settings);
     }
@@ -477,28 +498,21 @@ static enum status find_file(const struct settings_source *source,
 {
     const char *path = source->config_path;
 
-    if (source->config.data != NULL && source->config.len == 0) {
-        settings->app_dir = mem_copy_text(".", 1);
-        return STATUS_OK;
-    }
-    if (path == NULL) {
-        path = CONFIG_FILE;
-        if (source->in_memory || (access(path, F_OK) != 0 && errno == ENOENT)) {
-            settings->app_dir = mem_copy_text(".", 1);
-            return STATUS_OK;
-        }
-    } else if (source->config.data == NULL && access(path, F_OK) != 0) {
+    if (source->files.data != NULL) {
+        buffer_append_text(&settings->files, source->files);
+    } else if (path == NULL) {
+        if (!source->in_memory &&
+            (access(CONFIG_FILE, F_OK) == 0 || errno != ENOENT))
+            path = CONFIG_FILE;
+    } else if (access(path, F_OK) != 0) {
         return diag_set(diag, STATUS_CONFIG,
                         "cannot read the configuration %s: %s", path,
                         strerror(errno));
     }
-    settings->app_dir = folder_of(path);
-    settings->config_path = mem_copy_text(path, strlen(path));
-    if (source->config.data != NULL) {
-        buffer_append_text(&settings->config, source->config);
-        return STATUS_OK;
-    }
-    return table_file_read(path, &settings->config, diag);
+    settings->app_dir = folder_of(path != NULL ? path : CONFIG_FILE);
+    if (path != NULL)
+        settings->config_path = mem_copy_text(path, strlen(path));
+    return STATUS_OK;
 }
 
 enum status settings_load(const struct settings_source *source,
@@ -552,13 +566,13 @@ void settings_free(struct settings *settings)
 {
     free_list(settings->grants);
     free_list(settings->inputs.modules);
-    free_list(settings->inputs.secrets);
+    secrets_free(settings->inputs.secrets);
     mem_free(settings->inputs.config);
     free_list(settings->http_allow);
     mem_free(settings->http_ca);
     mem_free(settings->app_dir);
     mem_free(settings->config_path);
-    buffer_free(&settings->config);
+    buffer_free(&settings->files);
     mem_free(settings->database);
     mem_free(settings->scripts);
     mem_free(settings->notify_url);

@@ -22,9 +22,9 @@ struct lua_State;
 /** Owned by the caller; settings_free. Strings are copies. Never moved or
  * copied: the names point into themselves. */
 struct settings {
-    char *app_dir;        /* folder that relative paths start from */
-    char *config_path;    /* NULL: there is no file, all is default */
-    struct buffer config; /* what stood in it */
+    char *app_dir;       /* folder that relative paths start from */
+    char *config_path;   /* NULL: there is no file, all is default */
+    struct buffer files; /* config/settings_files.h; config_path is first */
     char *database;
     char *scripts;
     int partitions;
@@ -76,11 +76,9 @@ struct settings {
 
 struct settings_source {
     const char *config_path; /* --config; NULL: moontide.conf.lua if there */
-    /** What stood there when somebody else has read it; data NULL: it is read.
-     * Empty: there was no file. */
-    struct text config;
-    const char *database; /* --database; NULL: DATABASE_URL, then file */
-    bool in_memory;       /* testing kit: no file, entries only */
+    struct text files;       /* of an earlier load; data NULL: read them */
+    const char *database;    /* --database; NULL: DATABASE_URL, then file */
+    bool in_memory;          /* testing kit: no file, entries only */
 };
 
 /** Reads the configuration. CONFIG: unknown key (with the nearest known one),
@@ -90,7 +88,18 @@ enum status settings_load(const struct settings_source *source,
                           struct settings *settings,
                           struct diag *diag) MUST_CHECK;
 
-/** The same from a Lua table (testing kit). `app_dir` is copied. */
+/** Resolves the links in the path of a database file. A host calls it once, so
+ * that switching a release link does not switch the database. */
+void settings_pin_database(struct settings *settings);
+
+/** Appends what another process needs to load the same settings. */
+void settings_snapshot(const struct settings *settings, struct buffer *out);
+
+/** Loads them. INVALID: the bytes are no snapshot. */
+enum status settings_restore(struct text snapshot, struct settings *settings,
+                             struct diag *diag) MUST_CHECK;
+
+/** Like settings_load, from a Lua table (testing kit). `app_dir` is copied. */
 enum status settings_from_table(struct lua_State *L, int index,
                                 const char *app_dir, struct settings *settings,
                                 struct diag *diag) MUST_CHECK;

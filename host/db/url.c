@@ -1,5 +1,7 @@
 #include "db/url.h"
 
+#include "base/path.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -52,13 +54,35 @@ bool db_url_is_memory(const char *url)
     return strcmp(url, FILE_PREFIX FILE_MEMORY) == 0;
 }
 
+/* NULL unless the URL is a plain path. */
+static const char *path_of(const char *url)
+{
+    if (strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) != 0)
+        return NULL;
+    url += strlen(FILE_PREFIX);
+    return url[0] == '\0' || strcmp(url, FILE_MEMORY) == 0 ||
+                   strncmp(url, "file:", 5) == 0
+               ? NULL
+               : url;
+}
+
+void db_url_pin(const char *url, struct buffer *out)
+{
+    const char *path = path_of(url);
+    struct buffer real = BUFFER_EMPTY;
+
+    if (path != NULL && path_resolve(path, &real, NULL, NULL))
+        buffer_printf(out, FILE_PREFIX "%s", real.data);
+    else
+        buffer_append_string(out, url);
+    buffer_free(&real);
+}
+
 void db_url_resolve(const char *url, const char *folder, struct buffer *out)
 {
-    const char *path = url + strlen(FILE_PREFIX);
+    const char *path = path_of(url);
 
-    if (strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) != 0 || path[0] == '/' ||
-        path[0] == '\0' || strcmp(path, FILE_MEMORY) == 0 ||
-        strncmp(path, "file:", 5) == 0 || strcmp(folder, ".") == 0 ||
+    if (path == NULL || path[0] == '/' || strcmp(folder, ".") == 0 ||
         folder[0] == '\0') {
         buffer_append_string(out, url);
         return;

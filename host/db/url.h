@@ -37,6 +37,9 @@ bool db_url_is_memory(const char *url);
 /** Appends the URL, resolving a relative file path against `folder`. */
 void db_url_resolve(const char *url, const char *folder, struct buffer *out);
 
+/** Appends the URL, with the symbolic links in the path of a file resolved. */
+void db_url_pin(const char *url, struct buffer *out);
+
 /** Appends the URL with the password, if there is one, masked. */
 void db_url_mask(const char *url, struct buffer *out);
 

@@ -1,13 +1,11 @@
 #include "ipc/control.h"
 
-#include "base/digest.h"
 #include "base/memory.h"
+#include "ipc/control_name.h"
 
 #include <assert.h>
 #include <errno.h>
-#include <limits.h>
-#include <stdio.h>
-#include <stdlib.h>
+#include <fcntl.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -25,46 +23,36 @@ struct control_asker {
     struct control_asker *next; /* of those that have not asked yet */
 };
 
-struct control {
-    uv_loop_t *loop;
+struct listener {
     uv_poll_t poll;
     int fd;
+    struct control *control;
+};
+
+struct control {
+    uv_loop_t *loop;
+    struct listener listeners[CONTROL_NAMES];
+    int nlisteners;
+    int folder; /* held open, so that no other folder gets its inode number */
     control_ask_fn ask;
     void *arg;
     struct control_asker *quiet; /* have not asked yet */
     size_t nquiet;
 };
 
-/* --- the name ------------------------------------------------------------- */
-
-/* Abstract: it begins with a NUL, and is gone with its process. */
-static socklen_t name_of(const char *app_dir, int number,
-                         struct sockaddr_un *name)
+/* The process at the other end; its uid is -1 if that is unknown. */
+static struct ucred peer_of(int fd)
 {
-    char real[PATH_MAX], hash[DIGEST_LEN + 1];
-    struct digest digest;
-    int len;
-
-    *name = (struct sockaddr_un){.sun_family = AF_UNIX};
-    digest_begin(&digest);
-    digest_integer(&digest, (int64_t)getuid());
-    digest_text(&digest,
-                text_of(realpath(app_dir, real) != NULL ? real : app_dir));
-    digest_end(&digest, hash);
-    len = snprintf(name->sun_path + 1, sizeof(name->sun_path) - 1,
-                   "moontide/%s/%d", hash, number);
-    return (socklen_t)(offsetof(struct sockaddr_un, sun_path) + 1 +
-                       (size_t)len);
-}
-
-/* Whoever made the other end: this user, or root. */
-static bool is_friend(int fd)
-{
-    struct ucred peer;
+    struct ucred peer = {.uid = (uid_t)-1};
     socklen_t size = sizeof(peer);
 
-    return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 &&
-           (peer.uid == getuid() || peer.uid == 0);
+    (void)getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size);
+    return peer;
+}
+
+static bool may_ask(uid_t asker, uid_t host)
+{
+    return asker == host || asker == 0;
 }
 
 /* --- a host --------------------------------------------------------------- */
@@ -138,17 +126,18 @@ static void on_line(uv_poll_t *poll, int status, int events)
 
 static void on_asker(uv_poll_t *poll, int status, int events)
 {
-    struct control *control = poll->data;
+    const struct listener *listener = poll->data;
+    struct control *control = listener->control;
     struct control_asker *asker;
     int fd;
 
     (void)events;
     if (status != 0)
         return;
-    fd = accept4(control->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+    fd = accept4(listener->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (fd < 0)
         return;
-    if (!is_friend(fd) || control->nquiet >= ASKERS_MAX) {
+    if (!may_ask(peer_of(fd).uid, geteuid()) || control->nquiet >= ASKERS_MAX) {
         close(fd);
         return;
     }
@@ -167,16 +156,16 @@ static void on_asker(uv_poll_t *poll, int status, int events)
     (void)uv_poll_start(&asker->poll, UV_READABLE, on_line);
 }
 
-static int listen_on(const char *app_dir, struct diag *diag)
+static int listen_on(const char *name, struct diag *diag)
 {
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     int number = 0;
 
     while (fd >= 0 && number < CONTROL_HOSTS_MAX) {
-        struct sockaddr_un name;
-        socklen_t size = name_of(app_dir, number, &name);
+        struct sockaddr_un address;
+        socklen_t size = control_name_address(name, number, &address);
 
-        if (bind(fd, (const struct sockaddr *)&name, size) == 0)
+        if (bind(fd, (const struct sockaddr *)&address, size) == 0)
             break;
         if (errno != EADDRINUSE)
             number = CONTROL_HOSTS_MAX;
@@ -194,39 +183,59 @@ static int listen_on(const char *app_dir, struct diag *diag)
     return -1;
 }
 
+static enum status add_listener(struct control *control, const char *name,
+                                struct diag *diag)
+{
+    struct listener *listener = &control->listeners[control->nlisteners];
+
+    listener->fd = listen_on(name, diag);
+    if (listener->fd < 0)
+        return STATUS_FAILED;
+    if (uv_poll_init(control->loop, &listener->poll, listener->fd) != 0) {
+        close(listener->fd);
+        return diag_set(diag, STATUS_FAILED, "cannot watch a socket");
+    }
+    listener->control = control;
+    listener->poll.data = listener;
+    control->nlisteners++;
+    (void)uv_poll_start(&listener->poll, UV_READABLE, on_asker);
+    return STATUS_OK;
+}
+
 enum status control_open(uv_loop_t *loop, const char *app_dir,
                          control_ask_fn ask, void *arg,
                          struct control **control_out, struct diag *diag)
 {
-    struct control *control;
-    int fd = listen_on(app_dir, diag);
+    struct control *control = mem_alloc(sizeof(*control));
+    struct buffer names = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
 
-    if (fd < 0)
-        return STATUS_FAILED;
-    control = mem_alloc(sizeof(*control));
     *control = (struct control){
         .loop = loop,
-        .fd = fd,
+        .folder = open(app_dir, O_PATH | O_CLOEXEC),
         .ask = ask,
         .arg = arg,
     };
-    control->poll.data = control;
-    if (uv_poll_init(loop, &control->poll, fd) != 0) {
-        close(fd);
-        mem_free(control);
-        return diag_set(diag, STATUS_FAILED, "cannot watch a socket");
-    }
-    (void)uv_poll_start(&control->poll, UV_READABLE, on_asker);
-    *control_out = control;
-    return STATUS_OK;
+    control_name_own(app_dir, &names);
+    for (size_t at = 0; at < names.len && status == STATUS_OK;
+         at += strlen(names.data + at) + 1)
+        status = add_listener(control, names.data + at, diag);
+    buffer_free(&names);
+    if (status == STATUS_OK)
+        *control_out = control;
+    else
+        control_close(control);
+    return status;
 }
 
-static void control_closed(uv_handle_t *handle)
+static void listener_closed(uv_handle_t *handle)
 {
-    struct control *control = handle->data;
+    const struct listener *listener = handle->data;
+    struct control *control = listener->control;
 
-    close(control->fd);
-    mem_free(control);
+    close(listener->fd);
+    if (--control->nlisteners == 0)
+        mem_free(control);
 }
 
 void control_close(struct control *control)
@@ -239,24 +248,70 @@ void control_close(struct control *control)
         take_out(asker);
         hang_up(asker);
     }
-    uv_close((uv_handle_t *)&control->poll, control_closed);
+    if (control->folder >= 0)
+        close(control->folder);
+    for (int i = 0; i < control->nlisteners; i++)
+        uv_close((uv_handle_t *)&control->listeners[i].poll, listener_closed);
+    if (control->nlisteners == 0)
+        mem_free(control);
 }
 
 /* --- a verb --------------------------------------------------------------- */
 
-/* -1: no host has this number. */
-static int reach(const char *app_dir, int number)
+struct reached {
+    struct {
+        int fd;
+        pid_t pid;
+    } * hosts;
+    int count;
+    bool denied; /* a host of another user runs */
+    uid_t other_user;
+};
+
+static bool is_reached(const struct reached *reached, pid_t pid)
 {
-    struct sockaddr_un name;
-    socklen_t size = name_of(app_dir, number, &name);
+    /* The pid is 0 for every host in another container. */
+    for (int i = 0; pid != 0 && i < reached->count; i++)
+        if (reached->hosts[i].pid == pid)
+            return true;
+    return false;
+}
+
+static void reach(const char *name, int number, struct reached *reached)
+{
+    struct sockaddr_un address;
+    socklen_t size = control_name_address(name, number, &address);
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
-    if (fd >= 0 && connect(fd, (const struct sockaddr *)&name, size) == 0 &&
-        is_friend(fd))
-        return fd;
-    if (fd >= 0)
-        close(fd);
-    return -1;
+    if (fd < 0)
+        return;
+    if (connect(fd, (const struct sockaddr *)&address, size) == 0) {
+        struct ucred peer = peer_of(fd);
+
+        if (!may_ask(geteuid(), peer.uid)) {
+            reached->denied = true;
+            reached->other_user = peer.uid;
+        } else if (!is_reached(reached, peer.pid)) {
+            reached->hosts = mem_grow(reached->hosts,
+                                      (size_t)reached->count + 1,
+                                      sizeof(*reached->hosts));
+            reached->hosts[reached->count].fd = fd;
+            reached->hosts[reached->count++].pid = peer.pid;
+            return;
+        }
+    }
+    close(fd);
+}
+
+static void reach_all(const char *app_dir, struct reached *reached)
+{
+    struct buffer names = BUFFER_EMPTY;
+
+    control_name_find(app_dir, &names);
+    for (size_t at = 0; at < names.len; at += strlen(names.data + at) + 1)
+        for (int number = 0; number < CONTROL_HOSTS_MAX; number++)
+            reach(names.data + at, number, reached);
+    buffer_free(&names);
 }
 
 static enum status hear(int fd, struct buffer *answer, struct diag *diag)
@@ -282,28 +337,23 @@ enum status control_ask(const char *app_dir, const char *line,
                         control_answer_fn fn, void *arg, int *hosts,
                         struct diag *diag)
 {
-    int fds[CONTROL_HOSTS_MAX];
+    struct reached reached = {.count = 0};
     enum status status = STATUS_OK;
     struct buffer out = BUFFER_EMPTY;
 
-    *hosts = 0;
+    reach_all(app_dir, &reached);
+    *hosts = reached.count;
     buffer_printf(&out, "%s\n", line);
     assert(out.len <= CONTROL_LINE_MAX);
     /* they work on it side by side */
-    for (int i = 0; i < CONTROL_HOSTS_MAX; i++) {
-        int fd = reach(app_dir, i);
-
-        if (fd < 0)
-            continue;
-        fds[(*hosts)++] = fd;
-        (void)!send(fd, out.data, out.len, MSG_NOSIGNAL);
-    }
+    for (int i = 0; i < *hosts; i++)
+        (void)!send(reached.hosts[i].fd, out.data, out.len, MSG_NOSIGNAL);
     for (int i = 0; i < *hosts; i++) {
         struct diag own;
         enum status one;
 
         buffer_clear(&out);
-        one = hear(fds[i], &out, &own);
+        one = hear(reached.hosts[i].fd, &out, &own);
         if (one == STATUS_OK)
             one = fn(arg, buffer_text(&out), &own);
         if (one != STATUS_OK && status == STATUS_OK) {
@@ -311,12 +361,19 @@ enum status control_ask(const char *app_dir, const char *line,
             if (diag != NULL)
                 *diag = own;
         }
-        close(fds[i]);
+        close(reached.hosts[i].fd);
     }
     buffer_free(&out);
+    mem_free(reached.hosts);
+    if (*hosts == 0 && reached.denied)
+        return diag_set(diag, STATUS_UNAVAILABLE,
+                        "the host of this application runs as user %lu; run "
+                        "this command as that user or as root",
+                        (unsigned long)reached.other_user);
     if (*hosts == 0)
         return diag_set(diag, STATUS_UNAVAILABLE,
                         "no host of this application runs on this machine; "
-                        "`moontide run` starts one");
+                        "`moontide run` starts one (a host with workers = 0 "
+                        "cannot reload)");
     return status;
 }

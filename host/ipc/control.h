@@ -1,7 +1,7 @@
 /*
  * Control -- how a verb speaks to the hosts that run an application on this
- * machine: a Unix socket without a file, whose name is made of the user and
- * the application's folder. One line is asked, one line is answered. Only the
+ * machine: Unix sockets without a file, named after the application's folder
+ * (ipc/control_name.h). One line is asked, one line is answered. Only the
  * same user (and root) is heard.
  */
 #ifndef HOST_IPC_CONTROL_H
@@ -39,8 +39,8 @@ typedef enum status (*control_answer_fn)(void *arg, struct text line,
                                          struct diag *diag);
 
 /** Asks every host of the application and waits for each. UNAVAILABLE when
- * none runs; FAILED when one ends without an answer. *hosts: how many were
- * asked. */
+ * none runs that this user may ask; FAILED when one ends without an answer.
+ * *hosts: how many were asked. */
 enum status control_ask(const char *app_dir, const char *line,
                         control_answer_fn fn, void *arg, int *hosts,
                         struct diag *diag) MUST_CHECK;

@@ -55,11 +55,6 @@ void spec_text_add_secrets(struct spec_text *s, const struct settings *settings)
 {
     for (char **at = settings->inputs.secrets; at != NULL && *at != NULL; at++)
         add_setting(s, *at);
-    for (size_t i = 0; i < settings->connectors.secret_count; i++)
-        add_setting(s, settings->connectors.secrets[i].value);
-    for (size_t i = 0; i < settings->admin.ntokens; i++)
-        add_setting(s, settings->admin.tokens[i].secret);
-    add_setting(s, settings->admin.token);
 }
 
 bool spec_text_next_scalar(struct text *rest, struct text *scalar,
@@ -208,6 +203,7 @@ static void write_string(struct spec_text *s, struct buffer *out,
 {
     bool utf8 = text_utf8_valid(text);
     int quote = memchr(text.data, '"', text.len) != NULL ? '\'' : '"';
+    size_t hidden = 0; /* the end of the last secret; secrets may overlap */
 
     buffer_append_char(out, (char)quote);
     for (size_t i = 0; i < text.len; i++) {
@@ -215,9 +211,11 @@ static void write_string(struct spec_text *s, struct buffer *out,
             s, (struct text){text.data + i, text.len - i});
         unsigned char c = (unsigned char)text.data[i];
 
-        if (secret.len > 0) {
+        if (secret.len > 0 && i + secret.len > hidden) {
             write_mask(s, out, secret);
-            i += secret.len - 1;
+            hidden = i + secret.len;
+        } else if (i < hidden) {
+            continue;
         } else if (c == quote || c == '\\') {
             buffer_printf(out, "\\%c", c);
         } else if (c < ' ' || c == 127 || (c > 127 && !utf8)) {

@@ -32,7 +32,7 @@ local function sorted_keys(value)
 end
 
 local show
-local mask -- hides the application's secrets in a text
+local mask -- hides secrets in a text that will be escaped; the output streams hide all others
 
 local function show_table(value, null, depth, seen)
   if seen[value] then return "{ ... }" end
@@ -126,12 +126,6 @@ local function environment(host, moontide, status)
   end
 
   env.status = status
-
-  function env.print(...)
-    local parts = {}
-    for i = 1, select("#", ...) do parts[i] = mask(tostring((select(i, ...)))) end
-    print(unpack(parts))
-  end
 
   function env.exit()
     error(EXIT, 0)

@@ -58,6 +58,26 @@ describe("a service manager", function()
     process.wait_until(function() return heard "STOPPING=1" end, 5, function() return manager:out() end)
   end)
 
+  it("hears from a host without workers, except while a handler hangs", function()
+    app:configure 'grants = { "os" }, limits = { time = "50ms" }'
+    app:write("handlers/p.lua", [[return require("moontide").projection "p" { on = { E = function()
+      os.execute "touch hung; until [ -e released ] || [ ! -e hung ]; do sleep 0.05; done" end } }]])
+    local host = app:start("run", "--workers=0", { env = { NOTIFY_SOCKET = socket, WATCHDOG_USEC = "200000" } })
+    local function pings() return select(2, manager:out():gsub("WATCHDOG=1", "")) end
+    process.wait_until(function() return heard "READY=1" and pings() > 1 end, 20, function() return host:err() end)
+    app:append { { type = "E" } }
+    process.wait_until(function() return app:read "hung" end, 20, "the handler")
+    local count, since = pings(), process.now()
+    process.wait_until(function()
+      if pings() > count then count, since = pings(), process.now() end
+      return process.now() - since > 0.6
+    end, 20, "the pings to stop")
+    app:write("released", "")
+    process.wait_until(function() return pings() > count end, 20, "the pings to resume")
+    host:signal "TERM"
+    process.wait_until(function() return heard "STOPPING=1" end, 20, function() return manager:out() end)
+  end)
+
   it("is not told that a host is ready that cannot start", function()
     app:write("handlers/broken.lua", "return {")
     local result = app:moontide("run", { env = { NOTIFY_SOCKET = socket } })

@@ -103,6 +103,34 @@ dialect.only("sqlite", function(database)
       assert.equal("moontide: ***\n", console.err)
     end)
 
+    it("masks entries of `secrets`, overlapping secrets and the names of log fields", function()
+      app:configure [[app = { a_token = "Qx-left-SHARED99", b_token = "SHARED99-right-Qx" },
+        secrets = { pay = "Bearer Qx/pay+Qx", pin = "QxQx1" }]]
+      handler [[local text = event.payload.text
+        print(text) ctx.log.warn("logged", { [text] = 1, ["a b\n=c"] = 2 }) error(moontide.permanent(text))]]
+      app:append { { type = "Put", payload = application.json.encode {
+        text = "<Qx-left-SHARED99-right-Qx|Qx/pay+Qx|Qx\\/pay+Qx|Qx%2Fpay%2BQx|QxQx1>" } } }
+      local log = app:moontide("run", "--until-idle").err
+      assert.matches("<***|***|***|***|***>=1 a_b__c=2", log, 1, true)
+      assert.not_matches("Qx", log .. app:moontide("dead-letters", "--json").out)
+      assert.not_matches("%-right", app:ok("dead-letters", "export", 1))
+    end)
+
+    it("masks everything that the console prints", function()
+      app:configure 'app = { url = env "URL" }, secrets = { pay = "Qx-declared" }'
+      handler "print(moontide.config.url)"
+      local console = app:expect(0, "console", { env = { URL = "Qx-from-env" }, stdin = [[
+        url = moontide.config.url
+        _ = io.write(url, "\n")
+        setmetatable({}, { __tostring = function() return url end })
+        for c in url:gmatch "." do io.stdout:write(c) io.stdout:flush() end
+        _ = io.stderr:write("Qx-declared\n")
+        _, _ = append("a", "A", { moontide.event("Put", {}) }), run()
+        _ = io.write " Qx-"]] })
+      assert.equal("***\n***\n*** Qx-", console.out)
+      assert.matches("^%*%*%*\n.*p.lua:2: %*%*%*", console.err)
+    end)
+
     it("calls the modules that a spec has mocked", function()
       app:write("handlers/lib/rates.lua", "return { of = function() return 1 end }")
       handler 'state.rate = require("lib.rates"):of(nil, { to = "USD" })'

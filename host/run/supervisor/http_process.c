@@ -63,10 +63,9 @@ static void spawn(uv_timer_t *timer)
 {
     struct http_process *http = timer->data;
     struct supervisor *supervisor = http->supervisor;
-    char *config = supervisor->options->settings->config_path;
     char self[16];
-    char *arguments[8] = {"moontide", "http", "--supervisor", self};
-    int n = 4, failure;
+    char *arguments[6] = {"moontide", "http", "--supervisor", self};
+    int failure;
     uv_stdio_container_t stdio[] = {
         [STDOUT_FILENO] = {UV_INHERIT_FD, {.fd = STDOUT_FILENO}},
         [STDERR_FILENO] = {UV_INHERIT_FD, {.fd = STDERR_FILENO}},
@@ -75,8 +74,7 @@ static void spawn(uv_timer_t *timer)
         [WORKER_METRICS_FD] = {UV_INHERIT_FD, {.fd = supervisor->metrics.fd}},
         [WORKER_SCRIPTS_FD] = {UV_INHERIT_FD,
                                {.fd = reloader_fd(supervisor->reloader)}},
-        [WORKER_CONFIG_FD] = {config != NULL ? UV_INHERIT_FD : UV_IGNORE,
-                              {.fd = supervisor->config.fd}},
+        [WORKER_CONFIG_FD] = {UV_INHERIT_FD, {.fd = supervisor->config.fd}},
     };
     const uv_process_options_t how = {
         .exit_cb = on_ended,
@@ -87,12 +85,8 @@ static void spawn(uv_timer_t *timer)
     };
 
     (void)snprintf(self, sizeof(self), "%d", (int)getpid());
-    if (config != NULL) {
-        arguments[n++] = "--config";
-        arguments[n++] = config;
-    }
     if (supervisor->options->quiet)
-        arguments[n] = "--quiet";
+        arguments[4] = "--quiet";
     http->alive = true;
     http->started_at = clock_monotonic();
     failure = uv_spawn(&supervisor->loop, &http->process, &how);

@@ -1,26 +1,32 @@
 /*
- * Reload folders -- where a change of a file may be another version of the
- * scripts: the scripts folder with all below it, the folders of the files that
- * the version was made of, and the application's own.
+ * Reload folders -- the places where a change may be a new version of the
+ * scripts: the scripts folder with its subfolders, the folders of the version's
+ * files, the application's folder, and every link on the way to them.
  */
 #ifndef HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 #define HOST_RUN_SUPERVISOR_RELOAD_FOLDERS_H
 
 #include "app/script_version.h"
-#include "config/settings.h"
 #include "run/supervisor/watch.h"
 
 #include <stdbool.h>
 
-/** Watches them; `version` may be NULL or empty. To be said again when the
- * version or a folder has changed. */
-void reload_folders_watch(struct watch *watch, const struct settings *settings,
-                          const struct script_version *version);
+/** Everything is borrowed. */
+struct reload_folders {
+    const char *app_dir;
+    const char *scripts;                  /* absolute, or relative to app_dir */
+    const struct script_version *version; /* may be empty */
+};
+
+/** Watches them. Call it again when the version or a folder has changed.
+ * FAILED: some changes will not be noticed. */
+enum status reload_folders_watch(const struct reload_folders *folders,
+                                 struct watch *watch,
+                                 struct diag *diag) MUST_CHECK;
 
 /** Whether a change of `name` in `folder` matters: a script, a file of the
  * version, or a folder. */
-bool reload_folders_wanted(const struct settings *settings,
-                           const struct script_version *version,
+bool reload_folders_wanted(const struct reload_folders *folders,
                            const char *folder, const char *name);
 
 #endif

@@ -6,12 +6,12 @@
 #include "run/supervisor/reload_folders.h"
 #include "run/supervisor/reload_request.h"
 #include "run/supervisor/script_child.h"
+#include "run/supervisor/signals.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/memory.h"
+#include "base/path.h"
 #include "telemetry/metrics.h"
-
-#include <signal.h>
 
 /* A switch whose worker dies over it is tried with so many others. */
 #define FIRST_TRIES 5
@@ -28,7 +28,10 @@ enum reloader_phase {
 
 struct reloader {
     struct supervisor *supervisor;
-    uv_signal_t hangup;
+    uv_poll_t hangup;
+    struct buffer app_dir; /* with the links that a deployment may switch */
+    struct reload_folders folders;
+    bool watch_failed; /* and that was logged */
     struct watch *watch;
     struct control *control;
     struct script_child child;
@@ -82,13 +85,24 @@ static void answer(struct reloader *reloader, struct reload_request *request,
                                    });
 }
 
+static void log_unwatched(const struct reloader *reloader,
+                          const struct diag *why)
+{
+    log_write(log_of(reloader), LOG_WARN, NULL,
+              "%s; run `moontide reload` to load saved scripts", why->message);
+}
+
 /* Looks where the live version and a save of it would lie. */
 static void watch_live(struct reloader *reloader)
 {
-    if (reloader->watch != NULL)
-        reload_folders_watch(reloader->watch,
-                             reloader->supervisor->options->settings,
-                             &reloader->live);
+    struct diag diag;
+    bool failed = reloader->watch != NULL &&
+                  reload_folders_watch(&reloader->folders, reloader->watch,
+                                       &diag) != STATUS_OK;
+
+    if (failed && !reloader->watch_failed)
+        log_unwatched(reloader, &diag);
+    reloader->watch_failed = failed;
 }
 
 /* --- what is written down --------------------------------------------------
@@ -458,11 +472,13 @@ static void request_reload(struct reloader *reloader)
 /* --- who asks --------------------------------------------------------------
  */
 
-static void on_hangup(uv_signal_t *handle, int number)
+static void on_hangup(uv_poll_t *handle, int status, int events)
 {
     struct reloader *reloader = handle->data;
 
-    (void)number;
+    (void)status, (void)events;
+    if (!signals_take_hangup(reloader->supervisor->options->hangup_fd))
+        return;
     reloader->request.reported = true;
     request_reload(reloader);
 }
@@ -471,8 +487,7 @@ static bool is_wanted(void *arg, const char *folder, const char *name)
 {
     const struct reloader *reloader = arg;
 
-    return reload_folders_wanted(reloader->supervisor->options->settings,
-                                 &reloader->live, folder, name);
+    return reload_folders_wanted(&reloader->folders, folder, name);
 }
 
 static void on_saved(void *arg)
@@ -521,22 +536,28 @@ enum status reloader_open(struct supervisor *supervisor,
 
     reloader->supervisor = supervisor;
     status = script_store_open(&reloader->store, diag);
+    if (status == STATUS_OK &&
+        uv_poll_init(&supervisor->loop, &reloader->hangup,
+                     supervisor->options->hangup_fd) != 0)
+        status = diag_set(diag, STATUS_FAILED, "cannot watch signals");
     if (status != STATUS_OK) {
-        mem_free(reloader);
+        reloader_free(reloader);
         return status;
     }
-    config_change_begin(&reloader->config, settings);
+    path_join(supervisor->options->folder, settings->app_dir,
+              &reloader->app_dir);
+    reloader->folders = (struct reload_folders){
+        reloader->app_dir.data, settings->scripts, &reloader->live};
+    reloader->config = (struct config_change){
+        .settings = settings, .folder = supervisor->options->folder};
     script_child_init(&reloader->child, &supervisor->loop, supervisor->options,
                       supervisor->config.fd, on_checked, reloader);
-    (void)uv_signal_init(&supervisor->loop, &reloader->hangup);
     reloader->hangup.data = reloader;
-    (void)uv_signal_start(&reloader->hangup, on_hangup, SIGHUP);
+    (void)uv_poll_start(&reloader->hangup, UV_READABLE, on_hangup);
     /* a host runs without these, too */
     if (settings->reload_watch &&
         watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
-        log_write(&supervisor->log, LOG_WARN, NULL,
-                  "%s; run `moontide reload` to load saved scripts",
-                  own.message);
+        log_unwatched(reloader, &own);
     if (control_open(&supervisor->loop, settings->app_dir, on_asked, reloader,
                      &reloader->control, &own) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL, "%s", own.message);
@@ -573,6 +594,7 @@ void reloader_free(struct reloader *reloader)
     script_version_free(&reloader->live);
     script_version_free(&reloader->next);
     script_store_close(&reloader->store);
+    buffer_free(&reloader->app_dir);
     mem_free(reloader);
 }
 

@@ -16,8 +16,6 @@
  * this for all of them; a check that takes longer hangs. */
 #define LOAD_US (10 * CLOCK_SECOND)
 
-#define ARGUMENTS_MAX 8
-
 void script_child_init(struct script_child *child, uv_loop_t *loop,
                        const struct supervisor_options *options, int config,
                        script_child_fn done, void *arg)
@@ -126,7 +124,8 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
             take_bytes(child, bytes, (size_t)n);
     }
     /* no script is known to be at fault, so who starts hosts may try again */
-    if (!child->loaded && (number == SIGKILL || number == SIGTERM))
+    if (!child->loaded &&
+        (number == SIGKILL || number == SIGTERM || number == SIGHUP))
         fail(child, STATUS_BUSY,
              "the process that loaded the scripts was killed, possibly for "
              "lack of memory: try again");
@@ -147,10 +146,8 @@ static void on_limit(uv_timer_t *timer)
 
 static int spawn(struct script_child *child)
 {
-    const struct supervisor_options *options = child->options;
     char self[16];
-    char *arguments[ARGUMENTS_MAX] = {"moontide", "load", "--supervisor", self};
-    int n = 4;
+    char *arguments[] = {"moontide", "load", "--supervisor", self, NULL};
     uv_stdio_container_t stdio[] = {
         {.flags = UV_IGNORE},
         {.flags = UV_INHERIT_FD, .data.fd = STDERR_FILENO},
@@ -166,17 +163,12 @@ static int spawn(struct script_child *child)
         .exit_cb = on_ended,
         .file = "/proc/self/exe",
         .args = arguments,
+        .cwd = child->options->folder,
         .stdio = stdio,
         .stdio_count = sizeof(stdio) / sizeof(stdio[0]),
     };
 
     (void)snprintf(self, sizeof(self), "%d", (int)getpid());
-    if (options->settings->config_path != NULL) {
-        arguments[n++] = "--config";
-        arguments[n++] = options->settings->config_path;
-    } else {
-        stdio[WORKER_CONFIG_FD] = (uv_stdio_container_t){.flags = UV_IGNORE};
-    }
     return uv_spawn(child->loop, &child->process, &how);
 }
 

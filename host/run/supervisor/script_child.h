@@ -21,7 +21,7 @@ typedef void (*script_child_fn)(void *arg, const struct diag *failure,
 struct script_child {
     uv_loop_t *loop;
     const struct supervisor_options *options;
-    int config; /* the configuration file as the host has read it */
+    int config; /* the settings snapshot */
     script_child_fn done;
     void *arg;
     uv_timer_t limit;

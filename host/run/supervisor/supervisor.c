@@ -1,5 +1,6 @@
 #include "run/supervisor/supervisor.h"
 
+#include "run/supervisor/signals.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/log_limit.h"
@@ -7,7 +8,6 @@
 #include "telemetry/metrics.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 /* How often it looks whether a worker hangs. */
@@ -303,9 +303,9 @@ void supervisor_worker_error(struct supervisor *supervisor,
 {
     char line[OUTAGE_LINE_SIZE];
 
-    if (worker->errord == (error != NULL))
+    if (worker->in_outage == (error != NULL))
         return;
-    worker->errord = error != NULL;
+    worker->in_outage = error != NULL;
     if (error != NULL) {
         outage_begin(&supervisor->outage, (enum status)error->number,
                      error->text, clock_monotonic());
@@ -324,11 +324,11 @@ void supervisor_worker_gone(struct supervisor *supervisor,
     struct diag diag;
 
     /* nobody else says that it is over */
-    if (worker->errord && outage_end(&supervisor->outage)) {
+    if (worker->in_outage && outage_end(&supervisor->outage)) {
         log_outage(supervisor, INT64_MAX);
         supervisor->outage = (struct outage){.now = 0};
     }
-    worker->errord = false;
+    worker->in_outage = false;
     record_exit(supervisor, worker);
     reloader_worker_gone(supervisor->reloader, worker);
     if (supervisor->stopping) {
@@ -347,6 +347,27 @@ void supervisor_worker_gone(struct supervisor *supervisor,
 
 /* --- timers -------------------------------------------------------------- */
 
+struct child_search {
+    pid_t pid;
+    bool found;
+};
+
+static void match_child(uv_handle_t *handle, void *arg)
+{
+    struct child_search *search = arg;
+
+    search->found |= handle->type == UV_PROCESS && uv_is_active(handle) &&
+                     ((uv_process_t *)handle)->pid == search->pid;
+}
+
+static bool is_child(void *loop, pid_t pid)
+{
+    struct child_search search = {.pid = pid};
+
+    uv_walk(loop, match_child, &search);
+    return search.found;
+}
+
 static void on_check(uv_timer_t *timer)
 {
     struct supervisor *supervisor = timer->data;
@@ -359,6 +380,7 @@ static void on_check(uv_timer_t *timer)
     int64_t beaten_at;
     int count = 0;
 
+    signals_reap_orphans(is_child, &supervisor->loop);
     log_report(&supervisor->log, false);
     log_outage(supervisor, clock_monotonic());
     for (int i = 0; i < supervisor->nworkers; i++) {
@@ -455,8 +477,8 @@ enum status supervisor_run(const struct supervisor_options *options,
                            struct diag *diag)
 {
     struct supervisor *supervisor = mem_alloc(sizeof(*supervisor));
-    const struct settings *settings = options->settings;
-    enum status status = STATUS_OK;
+    struct buffer snapshot = BUFFER_EMPTY;
+    enum status status;
     int failure;
 
     supervisor->config = supervisor->metrics = SHARED_MEMORY_NONE;
@@ -466,14 +488,10 @@ enum status supervisor_run(const struct supervisor_options *options,
     if (notify_systemd_open(&supervisor->notify, diag) != STATUS_OK)
         log_write(&supervisor->log, LOG_WARN, NULL,
                   "cannot notify the service manager: %s", diag->message);
-    /* what it was started with goes to the workers with its environment: a URL
-     * with a password is not for everybody's eyes */
-    if (options->database != NULL)
-        (void)setenv("MOONTIDE_DATABASE", options->database, 1);
-    if (settings->config_path != NULL)
-        status = shared_memory_of("moontide-config",
-                                  buffer_text(&settings->config),
-                                  &supervisor->config, diag);
+    settings_snapshot(options->settings, &snapshot);
+    status = shared_memory_of("moontide-config", buffer_text(&snapshot),
+                              &supervisor->config, diag);
+    buffer_free(&snapshot);
     if (status == STATUS_OK && options->listen != NULL)
         status = shared_memory_make("moontide-metrics", metrics_size(), true,
                                     &supervisor->metrics, diag);

@@ -12,11 +12,13 @@
 
 struct supervisor_options {
     const struct settings *settings;
-    int workers;          /* at least 1 */
-    bool quiet;           /* warnings and errors only */
-    const char *config;   /* --config, or NULL */
-    const char *database; /* --database, or NULL */
-    const char *listen;   /* the HTTP server's address, or NULL */
+    int workers; /* at least 1 */
+    bool quiet;  /* warnings and errors only */
+    /* The working folder for loading scripts. If the host was started through
+     * a link, this path contains the link; otherwise it is ".". */
+    const char *folder;
+    int hangup_fd;      /* from signals_open_hangup */
+    const char *listen; /* the HTTP server's address, or NULL */
 };
 
 /**

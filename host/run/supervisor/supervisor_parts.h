@@ -30,7 +30,7 @@ struct supervisor {
     struct http_process *http;
     struct maintenance *maintenance; /* from the first worker that is ready */
     bool maintenance_ended;
-    struct shared_memory config;  /* the configuration file as it was read */
+    struct shared_memory config;  /* the settings snapshot */
     struct shared_memory metrics; /* only with an HTTP server */
     struct worker_process *workers;
     int nworkers;

@@ -1,10 +1,13 @@
 #include "run/supervisor/watch.h"
 
+#include "base/arena.h"
 #include "base/memory.h"
+#include "base/path.h"
 
 #include <errno.h>
 #include <string.h>
 #include <sys/inotify.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define EVENTS                                                                 \
@@ -13,8 +16,7 @@
 
 struct watched {
     int id; /* of inotify */
-    char *folder;
-    bool wanted; /* by the newest watch_folders */
+    struct watch_target target;
 };
 
 struct watch {
@@ -22,9 +24,10 @@ struct watch {
     int fd;
     uv_poll_t poll;
     uv_timer_t timer;
-    int handles; /* that are not closed yet */
-    struct watched *items;
-    size_t count, capacity;
+    int handles;           /* that are not closed yet */
+    struct arena arena;    /* of the items */
+    struct watched *items; /* several may have the same id */
+    size_t count;
 };
 
 static void notify(uv_timer_t *timer)
@@ -39,31 +42,46 @@ static void note_change(struct watch *watch)
     (void)uv_timer_start(&watch->timer, notify, watch->options.settle_ms, 0);
 }
 
-static const struct watched *find(const struct watch *watch, int id)
+/* A new file counts when it is closed. A folder or a link counts at once. */
+static bool is_being_written(const struct watch_target *target,
+                             const struct inotify_event *event)
 {
-    for (size_t i = 0; i < watch->count; i++)
-        if (watch->items[i].id == id)
-            return &watch->items[i];
-    return NULL;
+    struct buffer path = BUFFER_EMPTY;
+    struct stat about;
+    bool written;
+
+    if ((event->mask & (IN_CREATE | IN_ISDIR)) != IN_CREATE)
+        return false;
+    path_join(target->folder, event->name, &path);
+    written = lstat(path.data, &about) != 0 ||
+              (S_ISREG(about.st_mode) && about.st_nlink == 1);
+    buffer_free(&path);
+    return written;
+}
+
+static bool is_change(const struct watch *watch,
+                      const struct watch_target *target,
+                      const struct inotify_event *event)
+{
+    const char *name = event->len > 0 ? event->name : "";
+
+    return (target->name != NULL
+                ? strcmp(target->name, name) == 0
+                : watch->options.wanted(watch->options.arg, target->folder,
+                                        name)) &&
+           !is_being_written(target, event);
 }
 
 static void take_event(struct watch *watch, const struct inotify_event *event)
 {
-    const struct watched *watched = find(watch, event->wd);
-    const char *name = event->len > 0 ? event->name : "";
+    bool changed = (event->mask & IN_Q_OVERFLOW) != 0;
 
-    if ((event->mask & IN_Q_OVERFLOW) != 0) {
-        note_change(watch);
+    if ((event->mask & IN_IGNORED) != 0)
         return;
-    }
-    if (watched == NULL || (event->mask & IN_IGNORED) != 0)
-        return;
-    /* a new file is one when it was written, a new folder at once */
-    if ((event->mask & IN_CREATE) != 0 && (event->mask & IN_ISDIR) == 0)
-        return;
-    if ((event->mask & (IN_DELETE_SELF | IN_MOVE_SELF)) != 0)
-        name = "";
-    if (!watch->options.wanted(watch->options.arg, watched->folder, name))
+    for (size_t i = 0; i < watch->count && !changed; i++)
+        changed = watch->items[i].id == event->wd &&
+                  is_change(watch, &watch->items[i].target, event);
+    if (!changed)
         return;
     note_change(watch);
     if ((event->mask & IN_ISDIR) != 0 &&
@@ -122,54 +140,47 @@ enum status watch_open(const struct watch_options *options,
     return STATUS_OK;
 }
 
-static void forget(struct watch *watch, size_t i)
+static bool has_id(const struct watched *items, size_t count, int id)
 {
-    mem_free(watch->items[i].folder);
-    watch->items[i] = watch->items[--watch->count];
-}
-
-/* A folder that was put in the place of another has another id. */
-static void add(struct watch *watch, const char *folder)
-{
-    int id = inotify_add_watch(watch->fd, folder, EVENTS);
-
-    if (id < 0)
-        return;
-    for (size_t i = 0; i < watch->count; i++) {
-        if (watch->items[i].id != id)
-            continue;
-        if (strcmp(watch->items[i].folder, folder) != 0) { /* it was moved */
-            mem_free(watch->items[i].folder);
-            watch->items[i].folder = mem_copy_text(folder, strlen(folder));
-        }
-        watch->items[i].wanted = true;
-        return;
-    }
-    if (watch->count == watch->capacity) {
-        watch->capacity = 2 * watch->count + 8;
-        watch->items = mem_grow(watch->items, watch->capacity,
-                                sizeof(*watch->items));
-    }
-    watch->items[watch->count++] = (struct watched){
-        .id = id,
-        .folder = mem_copy_text(folder, strlen(folder)),
-        .wanted = true,
-    };
-}
-
-void watch_folders(struct watch *watch, const char *const *folders,
-                   size_t count)
-{
-    for (size_t i = 0; i < watch->count; i++)
-        watch->items[i].wanted = false;
     for (size_t i = 0; i < count; i++)
-        add(watch, folders[i]);
-    for (size_t i = watch->count; i-- > 0;) {
-        if (watch->items[i].wanted)
-            continue;
-        (void)inotify_rm_watch(watch->fd, watch->items[i].id);
-        forget(watch, i);
+        if (items[i].id == id)
+            return true;
+    return false;
+}
+
+enum status watch_targets(struct watch *watch,
+                          const struct watch_target *targets, size_t count,
+                          struct diag *diag)
+{
+    struct arena arena = {.used = 0};
+    struct watched *items = arena_alloc(&arena, (count + 1) * sizeof(*items));
+    enum status status = STATUS_OK;
+    size_t added = 0;
+
+    for (const struct watch_target *t = targets; t < targets + count; t++) {
+        int id = inotify_add_watch(watch->fd, t->folder, EVENTS);
+
+        if (id >= 0)
+            items[added++] = (struct watched){
+                id,
+                {arena_string(&arena, text_of(t->folder)),
+                 t->name != NULL ? arena_string(&arena, text_of(t->name))
+                                 : NULL}};
+        else if (errno != ENOENT && errno != ENOTDIR && status == STATUS_OK)
+            status = diag_set(
+                diag, STATUS_FAILED, "cannot watch %s: %s", t->folder,
+                errno == ENOSPC
+                    ? "the limit fs.inotify.max_user_watches is reached"
+                    : strerror(errno));
     }
+    for (size_t i = 0; i < watch->count; i++)
+        if (!has_id(items, added, watch->items[i].id))
+            (void)inotify_rm_watch(watch->fd, watch->items[i].id);
+    arena_free(&watch->arena);
+    watch->arena = arena;
+    watch->items = items;
+    watch->count = added;
+    return status;
 }
 
 static void on_closed(uv_handle_t *handle)
@@ -179,9 +190,7 @@ static void on_closed(uv_handle_t *handle)
     if (--watch->handles > 0)
         return;
     close(watch->fd);
-    while (watch->count > 0)
-        forget(watch, watch->count - 1);
-    mem_free(watch->items);
+    arena_free(&watch->arena);
     mem_free(watch);
 }
 

@@ -35,10 +35,16 @@ struct watch_options {
 enum status watch_open(const struct watch_options *options,
                        struct watch **watch, struct diag *diag) MUST_CHECK;
 
-/** These folders from now on. One that is not there, or cannot be watched, is
- * left out. */
-void watch_folders(struct watch *watch, const char *const *folders,
-                   size_t count);
+struct watch_target {
+    const char *folder;
+    const char *name; /* the only name that matters; NULL: ask `wanted` */
+};
+
+/** Replaces the targets, and copies them. A missing folder is skipped. FAILED
+ * names the first that cannot be watched; the others are still watched. */
+enum status watch_targets(struct watch *watch,
+                          const struct watch_target *targets, size_t count,
+                          struct diag *diag) MUST_CHECK;
 
 /** Whether a change is waiting for the settle time. */
 bool watch_is_settling(struct watch *watch);

@@ -340,12 +340,6 @@ static int spawn(struct worker_process *worker)
     memcpy(worker->scripts, reloader_place(reloader)->hash,
            sizeof(worker->scripts));
     worker->switching = false;
-    if (options->settings->config_path != NULL) {
-        arguments[n++] = "--config";
-        arguments[n++] = options->settings->config_path;
-    } else {
-        stdio[WORKER_CONFIG_FD] = (uv_stdio_container_t){.flags = UV_IGNORE};
-    }
     if (options->quiet)
         arguments[n++] = "--quiet";
     /* or a message that ends process after process would get a fresh budget
@@ -360,7 +354,7 @@ void worker_process_start(struct worker_process *worker)
     int failure = 0;
 
     worker->ready_at = worker->kept_alive_at = 0;
-    worker->errord = false;
+    worker->in_outage = false;
     worker->stopped = worker->failed = worker->hung = false;
     worker->watch = (struct worker_watch){.polled_at = 0};
     worker->exit_code = 0;

@@ -46,11 +46,11 @@ struct worker_process {
     bool ever_ready;
     int64_t ready_at;      /* monotonic; 0: not yet */
     int64_t kept_alive_at; /* monotonic: first time after that; 0: not yet */
-    bool errord;           /* it has said that its database is away */
-    bool stopped;          /* it has said that it ends in order */
-    bool hung;             /* it was killed: a handler ran past its time */
-    bool failed;           /* it has said why it ends: */
-    struct diag failure;   /* ... its own, or what it is killed for */
+    bool in_outage;      /* it has reported that its database is unreachable */
+    bool stopped;        /* it has said that it ends in order */
+    bool hung;           /* it was killed: a handler ran past its time */
+    bool failed;         /* it has said why it ends: */
+    struct diag failure; /* ... its own, or what it is killed for */
     int64_t exit_code;
     int exit_signal;
 };

@@ -22,8 +22,6 @@
 
 #define FIRST_OTHER_FD (WORKER_CONFIG_FD + 1)
 
-#define CONFIG_MAX ((size_t)64 << 20)
-
 /* A waiting worker says so often that it lives. */
 #define TICK_US (CLOCK_SECOND / 10)
 
@@ -95,20 +93,15 @@ enum status worker_attach(pid_t supervisor, struct diag *diag)
     return STATUS_OK;
 }
 
-enum status worker_settings(const char *path, struct settings *settings,
-                            struct diag *diag)
+enum status worker_settings(struct settings *settings, struct diag *diag)
 {
-    struct buffer config = BUFFER_EMPTY;
-    struct settings_source source = {.config_path = path};
-    enum status status = STATUS_OK;
+    struct buffer snapshot = BUFFER_EMPTY;
+    enum status status = shared_memory_read(WORKER_CONFIG_FD, SIZE_MAX,
+                                            &snapshot, diag);
 
-    if (path != NULL)
-        status = shared_memory_read(WORKER_CONFIG_FD, CONFIG_MAX, &config,
-                                    diag);
-    source.config = buffer_text(&config);
     if (status == STATUS_OK)
-        status = settings_load(&source, settings, diag);
-    buffer_free(&config);
+        status = settings_restore(buffer_text(&snapshot), settings, diag);
+    buffer_free(&snapshot);
     return status;
 }
 

@@ -16,7 +16,7 @@
 #define WORKER_SLOT_FD    4 /* where it says what it applies */
 #define WORKER_METRICS_FD 5 /* the host's metrics, if it serves HTTP */
 #define WORKER_SCRIPTS_FD 6 /* where it reads its scripts from */
-#define WORKER_CONFIG_FD  7 /* its configuration file; a device: none */
+#define WORKER_CONFIG_FD  7 /* the result of settings_snapshot */
 
 struct worker_options {
     const struct settings *settings;
@@ -34,7 +34,7 @@ enum status worker_attach(pid_t supervisor, struct diag *diag) MUST_CHECK;
 
 /** Loads the configuration as the supervisor has read it: the file may have
  * changed since, and all processes of a host have the same. */
-enum status worker_settings(const char *path, struct settings *settings,
+enum status worker_settings(struct settings *settings,
                             struct diag *diag) MUST_CHECK;
 
 /** Runs to the end, and has told the supervisor how it ended. */

@@ -145,6 +145,8 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
                          int table)
 {
     struct buffer *out = &code->scratch, masked = BUFFER_EMPTY;
+    struct buffer masked_name = BUFFER_EMPTY;
+    char *const *secrets = script_state_of(L)->inputs.secrets;
     struct text name, text;
     struct diag diag;
     size_t from;
@@ -166,8 +168,9 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
         lua_replace(L, -2);
     }
     text.data = lua_tolstring(L, -1, &text.len);
-    log_field(out, name.data,
-              script_inputs_mask(&script_state_of(L)->inputs, text, &masked));
+    log_field(out, secrets_mask(secrets, name, &masked_name).data,
+              secrets_mask(secrets, text, &masked));
+    buffer_free(&masked_name);
     buffer_free(&masked);
     lua_pop(L, 1);
 }
@@ -237,8 +240,8 @@ static int write_log(lua_State *L, enum log_level level)
         .alike = text,
         .every = level < LOG_WARN, /* the script's own choice */
     };
-    shown = script_inputs_mask(&script_state_of(L)->inputs, text_of(text),
-                               &masked);
+    shown = secrets_mask(script_state_of(L)->inputs.secrets, text_of(text),
+                         &masked);
     log_write(code->log, level, &about, "%s", shown.data);
     buffer_free(&masked);
     return 0;

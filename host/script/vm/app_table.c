@@ -1,15 +1,11 @@
 #include "script/vm/app_table.h"
 
-#include "base/json.h"
-
 #include <lauxlib.h>
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define DEPTH_MAX  16
 #define SOURCE_MAX ((size_t)8 << 20)
-#define SECRET_MIN 8 /* shorter values also occur in ordinary text */
 
 void app_table_note(struct app_table *app, struct text value)
 {
@@ -23,35 +19,11 @@ static bool is_escaped(char c)
     return (unsigned char)c < ' ' || c == '"' || c == '\\';
 }
 
-static void add_form(struct app_table *app, struct text form)
-{
-    if (form.len < SECRET_MIN || memchr(form.data, '\0', form.len) != NULL)
-        return;
-    app->secrets = arena_grow(&app->arena, app->secrets, app->nsecrets,
-                              sizeof(form));
-    app->secrets[app->nsecrets++] = arena_copy(&app->arena, form);
-}
-
-/* A message may show a secret as it is, in JSON, or with other escapes. For the
- * last case, the parts between the escaped characters are masked. */
 static void add_secret(struct app_table *app, struct text value)
 {
-    struct buffer json = BUFFER_EMPTY;
-    size_t from = 0;
-
-    for (size_t i = 0; i < value.len; i++) {
-        if (!is_escaped(value.data[i]))
-            continue;
-        add_form(app, (struct text){value.data + from, i - from});
-        from = i + 1;
-    }
-    add_form(app, (struct text){value.data + from, value.len - from});
-    if (from == 0 || value.len < SECRET_MIN)
-        return;
-    add_form(app, value);
-    json_write_string(&json, value);
-    add_form(app, (struct text){json.data + 1, json.len - 2});
-    buffer_free(&json);
+    app->secrets = arena_grow(&app->arena, app->secrets, app->nsecrets,
+                              sizeof(value));
+    app->secrets[app->nsecrets++] = arena_copy(&app->arena, value);
 }
 
 static bool names_secret(lua_State *L, int index)
@@ -123,26 +95,12 @@ static const char *write_value(struct app_table *app, lua_State *L, int index,
     return problem;
 }
 
-/* One secret may contain another. */
-static int longest_first(const void *a, const void *b)
-{
-    const struct text *x = a, *y = b;
-
-    return (x->len < y->len) - (x->len > y->len);
-}
-
 const char *app_table_read(struct app_table *app, lua_State *L, int index)
 {
-    const char *problem;
-
     if (!lua_istable(L, index))
         return "must be a table, like { currency = \"EUR\" }";
     buffer_append_string(&app->source, "return ");
-    problem = write_value(app, L, index, 0, false);
-    if (app->nsecrets > 0)
-        qsort(app->secrets, app->nsecrets, sizeof(*app->secrets),
-              longest_first);
-    return problem;
+    return write_value(app, L, index, 0, false);
 }
 
 void app_table_free(struct app_table *app)

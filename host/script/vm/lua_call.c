@@ -234,7 +234,7 @@ static void compose(const struct script_state *state,
     size_t room;
     size_t cut;
 
-    why = script_inputs_mask(&state->inputs, why, &masked);
+    why = secrets_mask(state->inputs.secrets, why, &masked);
     if (where[0] != '\0' && !has_position(why))
         used = (size_t)snprintf(raw, sizeof(raw), "%s: ", where);
     room = sizeof(raw) - used;

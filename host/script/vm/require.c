@@ -79,7 +79,8 @@ static bool is_inside(const char *path, const char *folder)
 void require_chunk_name(const struct script_state *state, const char *path,
                         char *out, size_t size)
 {
-    const char *name = path;
+    const char *name = path, *hidden;
+    char visible[PATH_MAX];
 
     if (state->app_dir != NULL && is_inside(path, state->app_dir)) {
         name = path + strlen(state->app_dir);
@@ -87,7 +88,13 @@ void require_chunk_name(const struct script_state *state, const char *path,
         name = strrchr(state->scripts, '/');
         name = path + (name - state->scripts);
     }
-    (void)snprintf(out, size, "%s", name[0] == '/' ? name + 1 : name);
+    /* A Kubernetes volume links each file into a folder "..TIMESTAMP". */
+    hidden = name != path ? strstr(name, "/..") : NULL;
+    if (hidden == NULL)
+        hidden = name + strlen(name);
+    (void)snprintf(visible, sizeof(visible), "%.*s%s", (int)(hidden - name),
+                   name, *hidden != '\0' ? strchrnul(hidden + 1, '/') : "");
+    (void)snprintf(out, size, "%s", visible + (visible[0] == '/'));
 }
 
 enum found { FOUND_NOT, FOUND_FILE, FOUND_OUTSIDE };

@@ -5,13 +5,13 @@
 #ifndef HOST_SCRIPT_VM_SCRIPT_INPUTS_H
 #define HOST_SCRIPT_VM_SCRIPT_INPUTS_H
 
-#include "base/buffer.h"
+#include "base/secrets.h"
 
 /** States borrow the members, and each may be NULL. Lists end with NULL. */
 struct script_inputs {
     char **modules; /* installed modules that scripts may require */
     char *config;   /* a Lua chunk that returns the `app` table */
-    char **secrets; /* masked in messages; each is longer than the mask */
+    char **secrets; /* masked in messages; see base/secrets.h */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */
     struct text (*mock)(void *arg, struct text request);
@@ -26,11 +26,6 @@ void script_inputs_push_config(struct lua_State *L,
 
 /** Adds `config` and `mock` to the table on the top of a script state. */
 void script_inputs_register(struct lua_State *L);
-
-/** Returns `text` with "***" for each secret. The result may live in `copy`,
- * which the caller frees. Mask a text before escaping or cutting it. */
-struct text script_inputs_mask(const struct script_inputs *inputs,
-                               struct text text, struct buffer *copy);
 
 /** Like text_clean, with the secrets masked first. */
 void script_inputs_clean(const struct script_inputs *inputs, struct text text,

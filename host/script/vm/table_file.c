@@ -206,6 +206,7 @@ struct file_run {
     struct text source;
     const char *name;   /* of the chunk */
     const char *folder; /* relative paths of `file` start there */
+    const struct table_file_reader *reader;
     bool bad_source;
     struct diag diag;
 };
@@ -247,17 +248,19 @@ static int env_unknown(lua_State *L)
 static int env_file(lua_State *L)
 {
     const char *path = luaL_checkstring(L, 1);
-    const char *folder = lua_tostring(L, lua_upvalueindex(1));
+    struct file_run *run = lua_touserdata(L, lua_upvalueindex(1));
     char full[4096];
     struct buffer content = BUFFER_EMPTY;
     struct diag diag;
     int n = path[0] == '/'
                 ? snprintf(full, sizeof(full), "%s", path)
-                : snprintf(full, sizeof(full), "%s/%s", folder, path);
+                : snprintf(full, sizeof(full), "%s/%s", run->folder, path);
 
     if (n < 0 || (size_t)n >= sizeof(full))
         return luaL_error(L, "file: the path is too long");
-    if (encoding_read_file(&content, full, SOURCE_MAX, &diag) != STATUS_OK) {
+    if ((run->reader != NULL
+             ? run->reader->read(run->reader->arg, full, &content, &diag)
+             : table_file_read(full, &content, &diag)) != STATUS_OK) {
         buffer_free(&content);
         return luaL_error(L, "file: %s", diag.message);
     }
@@ -265,8 +268,7 @@ static int env_file(lua_State *L)
         content.len -= content.len > 1 && content.data[content.len - 2] == '\r'
                            ? 2
                            : 1;
-    app_table_note(lua_touserdata(L, lua_upvalueindex(2)),
-                   buffer_text(&content));
+    app_table_note(&run->flat.app, buffer_text(&content));
     lua_pushlstring(L, content.len > 0 ? content.data : "", content.len);
     buffer_free(&content);
     return 1;
@@ -284,9 +286,8 @@ static int step_run(lua_State *L)
     lua_pushlightuserdata(L, &run->flat.app);
     lua_pushcclosure(L, env_env, 1);
     lua_setfield(L, -2, "env");
-    lua_pushstring(L, run->folder);
-    lua_pushlightuserdata(L, &run->flat.app);
-    lua_pushcclosure(L, env_file, 2);
+    lua_pushlightuserdata(L, run);
+    lua_pushcclosure(L, env_file, 1);
     lua_setfield(L, -2, "file");
     lua_createtable(L, 0, 1);
     lua_pushcfunction(L, env_unknown);
@@ -355,15 +356,17 @@ enum status table_file_load(const char *path, table_entry_fn fn, void *arg,
     enum status status = table_file_read(path, &source, diag);
 
     if (status == STATUS_OK)
-        status = table_file_run(path, buffer_text(&source), fn, arg, diag);
+        status = table_file_run(path, buffer_text(&source), NULL, fn, arg,
+                                diag);
     buffer_free(&source);
     return status;
 }
 
 enum status table_file_run(const char *path, struct text source,
+                           const struct table_file_reader *reader,
                            table_entry_fn fn, void *arg, struct diag *diag)
 {
-    struct file_run run = {.name = path, .source = source};
+    struct file_run run = {.name = path, .source = source, .reader = reader};
     struct buffer folder = BUFFER_EMPTY;
     const char *slash = strrchr(path, '/');
     enum status status;

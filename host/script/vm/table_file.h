@@ -45,11 +45,19 @@ typedef enum status (*table_entry_fn)(void *arg,
 enum status table_file_load(const char *path, table_entry_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
+/** Supplies the content for file "PATH". */
+struct table_file_reader {
+    enum status (*read)(void *arg, const char *path, struct buffer *content,
+                        struct diag *diag);
+    void *arg;
+};
+
 /** The same in two steps: the bytes of the file, and what they say. `path` is
- * where they come from. */
+ * where they come from. Without a `reader`, `file` calls table_file_read. */
 enum status table_file_read(const char *path, struct buffer *source,
                             struct diag *diag) MUST_CHECK;
 enum status table_file_run(const char *path, struct text source,
+                           const struct table_file_reader *reader,
                            table_entry_fn fn, void *arg,
                            struct diag *diag) MUST_CHECK;
 

@@ -1,0 +1,26 @@
+/*
+ * Path -- symbolic links in file names. Deployments switch releases by
+ * replacing a link, so a name may mean another file later.
+ */
+#ifndef HOST_BASE_PATH_H
+#define HOST_BASE_PATH_H
+
+#include "base/buffer.h"
+
+/** `folder` has no links and contains the link `name`. */
+typedef void (*path_link_fn)(void *arg, const char *folder, const char *name);
+
+/** Replaces `out` with `path`, which starts at `folder` if it is relative. */
+void path_join(const char *folder, const char *path, struct buffer *out);
+
+/** Replaces `out` with the absolute form of `path` that keeps its links,
+ * including those through which the shell reached the working folder. */
+void path_logical(const char *path, struct buffer *out);
+
+/** Replaces `out` with the absolute form of `path` without links. The file need
+ * not exist. Calls `fn`, which may be NULL, for each link, and returns whether
+ * there was any. */
+bool path_resolve(const char *path, struct buffer *out, path_link_fn fn,
+                  void *arg);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * Monitor -- a thread that stands in for the supervisor in a host without
+ * workers. It notifies the service manager, reaps orphans and answers SIGHUP.
+ */
+#ifndef HOST_RUN_SUPERVISOR_MONITOR_H
+#define HOST_RUN_SUPERVISOR_MONITOR_H
+
+#include "base/log.h"
+
+#include <signal.h>
+
+struct attempt_slot; /* consumer/core/attempt_slot.h */
+struct monitor;      /* run/supervisor/monitor.c */
+
+/** Everything is borrowed until monitor_close. */
+struct monitor_options {
+    struct log log;
+    int hangup_fd;         /* from signals_open_hangup */
+    int64_t limit_time_us; /* a handler that exceeds it trips the watchdog */
+    const volatile sig_atomic_t *stop;
+};
+
+/** FAILED: the thread cannot start. */
+enum status monitor_open(const struct monitor_options *options,
+                         struct monitor **monitor,
+                         struct diag *diag) MUST_CHECK;
+
+/** For host_options.slot. NULL if the monitor need not watch the handlers. */
+struct attempt_slot *monitor_slot(const struct monitor *monitor);
+
+void monitor_ready(const struct monitor *monitor, size_t consumers);
+void monitor_close(struct monitor *monitor);
+
+#endif
