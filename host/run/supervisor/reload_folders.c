@@ -153,7 +153,8 @@ enum status reload_folders_watch(const struct reload_folders *folders,
 bool reload_folders_wanted(const struct reload_folders *folders,
                            const char *folder, const char *name)
 {
-    /* a folder that is gone, and what may be one that comes */
+    /* an empty name is a removed folder; a name without a dot may be a new
+     * one */
     if (*name == '\0')
         return true;
     if (*name == '.')

@@ -24,8 +24,9 @@ enum status reload_folders_watch(const struct reload_folders *folders,
                                  struct watch *watch,
                                  struct diag *diag) MUST_CHECK;
 
-/** Whether a change of `name` in `folder` matters: a script, a file of the
- * version, or a folder. */
+/**
+ * Whether `name` in `folder` is a script, a file of the version, or a folder.
+ */
 bool reload_folders_wanted(const struct reload_folders *folders,
                            const char *folder, const char *name);
 

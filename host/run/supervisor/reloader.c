@@ -13,17 +13,17 @@
 #include "base/path.h"
 #include "telemetry/metrics.h"
 
-/* A switch whose worker dies over it is tried with so many others. */
+/* A switch is refused after this many workers have died attempting it. */
 #define FIRST_TRIES 5
 
-/* Lines about saves that are written whatever was written before. */
+/* Log lines about reloads that bypass the rate limit, per minute. */
 #define LINES_PER_MINUTE 30
 
 enum reloader_phase {
     RELOADER_IDLE,
     RELOADER_CHECKING,
-    RELOADER_FIRST, /* one worker was told to switch, or is waited for */
-    RELOADER_REST,  /* all were */
+    RELOADER_FIRST, /* waiting for the first worker to switch */
+    RELOADER_REST,  /* waiting for the other workers to switch */
 };
 
 struct reloader {
@@ -38,18 +38,18 @@ struct reloader {
     struct script_store store;
     enum reloader_phase phase;
     bool stopped;
-    bool refused;                  /* what was saved last */
-    struct reload_request request; /* for the next round */
-    struct reload_request round;   /* in hand */
+    bool refused;                  /* the last saved version was refused */
+    struct reload_request request; /* request for the next round */
+    struct reload_request round;   /* request of the current round */
     struct script_version live, next;
     struct script_place live_place, next_place;
-    struct script_place old_place; /* while some worker may still read it */
-    struct worker_process *first;  /* was told to switch; NULL: none yet */
+    struct script_place old_place; /* kept while a worker may read it */
+    struct worker_process *first;  /* ordered to switch first, or NULL */
     int tries;
-    int64_t began; /* monotonic: the round in hand */
+    int64_t began; /* monotonic start of the current round */
     struct config_change config;
     int64_t minute_began; /* monotonic */
-    int reported;         /* lines since then */
+    int reported;         /* lines logged in that minute */
 };
 
 static const struct log *log_of(const struct reloader *reloader)
@@ -57,8 +57,8 @@ static const struct log *log_of(const struct reloader *reloader)
     return &reloader->supervisor->log;
 }
 
-/* Somebody who saves wants to read what became of it each time; a program that
- * does is told like any other trouble. */
+/* A person who saves a file wants to see each result. A program that saves
+ * constantly is rate-limited like any other source of log lines. */
 static struct log_about about_save(struct reloader *reloader)
 {
     int64_t now = clock_monotonic();
@@ -92,7 +92,7 @@ static void log_unwatched(const struct reloader *reloader,
               "%s; run `moontide reload` to load saved scripts", why->message);
 }
 
-/* Looks where the live version and a save of it would lie. */
+/* Watches the folders of the live version. */
 static void watch_live(struct reloader *reloader)
 {
     struct diag diag;
@@ -105,8 +105,7 @@ static void watch_live(struct reloader *reloader)
     reloader->watch_failed = failed;
 }
 
-/* --- what is written down --------------------------------------------------
- */
+/* --- version records ------------------------------------------------------ */
 
 static void record(struct reloader *reloader, const char *changes,
                    const char *error)
@@ -145,7 +144,7 @@ static void end_round(struct reloader *reloader)
     reloader->first = NULL;
     script_version_free(&reloader->next);
     reloader->round = (struct reload_request){.wanted = false};
-    if (reloader->supervisor->started) /* the start itself is no reload */
+    if (reloader->supervisor->started) /* startup is not a reload */
         notify_systemd_send(&reloader->supervisor->notify, "READY=1");
     if (reloader->request.wanted && !reloader->stopped)
         begin_round(reloader);
@@ -156,7 +155,7 @@ static void refuse(struct reloader *reloader, const struct diag *why)
     struct log_about about;
 
     about = about_save(reloader);
-    about.every = true; /* each save may be wrong in another way */
+    about.every = true; /* each save may have a different error */
     log_write(
         log_of(reloader), LOG_ERROR, &about,
         "the saved scripts were refused, and version %.*s keeps running: %s",
@@ -171,7 +170,7 @@ static void refuse(struct reloader *reloader, const struct diag *why)
     end_round(reloader);
 }
 
-/* Whether every worker runs the live version, or will by itself. */
+/* Whether every live worker runs the live version. */
 static bool all_switched(const struct reloader *reloader)
 {
     const struct supervisor *supervisor = reloader->supervisor;
@@ -193,7 +192,7 @@ static void finish_if_done(struct reloader *reloader)
 
     if (reloader->phase != RELOADER_REST || !all_switched(reloader))
         return;
-    /* `next` is what was live before */
+    /* `next` now holds the previous version */
     script_version_changes(&reloader->next, &reloader->live, &changes);
     about = about_save(reloader);
     log_write(log_of(reloader), LOG_INFO, &about,
@@ -223,7 +222,8 @@ static void order(struct worker_process *worker,
     worker_process_notify(worker, CHANNEL_SWITCH, how, where);
 }
 
-/* Any worker that runs; the first that does if none. */
+/* Orders one running worker to switch. If none runs, the first to become ready
+ * gets the order. */
 static void order_first(struct reloader *reloader)
 {
     struct supervisor *supervisor = reloader->supervisor;
@@ -257,7 +257,8 @@ static void order_rest(struct reloader *reloader)
     finish_if_done(reloader);
 }
 
-/* From here on there is no way back: workers that start take the new one. */
+/* Makes the new version live, irreversibly. Workers started from now on load
+ * it. */
 static void go_live(struct reloader *reloader)
 {
     struct script_version was = reloader->live;
@@ -297,7 +298,7 @@ static void take_kept(struct reloader *reloader, struct worker_process *worker,
         refuse(reloader, &why);
         return;
     }
-    /* the others run the new version: it takes it at its start */
+    /* the others run the new version, and a restart loads it */
     log_write(log_of(reloader), LOG_WARN, NULL,
               "worker %d cannot switch to the new scripts and is restarted: %s",
               worker->number, why.message);
@@ -344,7 +345,7 @@ void reloader_worker_gone(struct reloader *reloader,
     }
     if (reloader->phase != RELOADER_FIRST || worker != reloader->first)
         return;
-    /* it may have died of anything */
+    /* its death may be unrelated to the new scripts */
     reloader->first = NULL;
     if (++reloader->tries < FIRST_TRIES) {
         order_first(reloader);
@@ -456,7 +457,7 @@ static void begin_round(struct reloader *reloader)
                             "RELOADING=1\nMONOTONIC_USEC=%lld",
                             (long long)reloader->began);
     config_change_log(&reloader->config, log_of(reloader));
-    /* first: what changes from here on is another change */
+    /* watch first, so that a change during the check starts another round */
     watch_live(reloader);
     script_child_start(&reloader->child);
 }
@@ -469,8 +470,7 @@ static void request_reload(struct reloader *reloader)
         begin_round(reloader);
 }
 
-/* --- who asks --------------------------------------------------------------
- */
+/* --- reload requests ------------------------------------------------------ */
 
 static void on_hangup(uv_poll_t *handle, int status, int events)
 {
@@ -515,8 +515,7 @@ static void on_asked(void *arg, struct control_asker *asker, const char *line)
     request_reload(reloader);
 }
 
-/* --- its life --------------------------------------------------------------
- */
+/* --- lifecycle ------------------------------------------------------------ */
 
 enum status reloader_open(struct supervisor *supervisor,
                           struct reloader **reloader_out, struct diag *diag)
@@ -554,7 +553,7 @@ enum status reloader_open(struct supervisor *supervisor,
                       supervisor->config.fd, on_checked, reloader);
     reloader->hangup.data = reloader;
     (void)uv_poll_start(&reloader->hangup, UV_READABLE, on_hangup);
-    /* a host runs without these, too */
+    /* the host can run without the file watch and the control socket */
     if (settings->reload_watch &&
         watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
         log_unwatched(reloader, &own);

@@ -12,8 +12,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* A set of scripts has the time of one handler call for each of its files, and
- * this for all of them; a check that takes longer hangs. */
+/* Time for loading all scripts, on top of the time limit of a handler call. A
+ * slower check is considered hung. */
 #define LOAD_US (10 * CLOCK_SECOND)
 
 void script_child_init(struct script_child *child, uv_loop_t *loop,
@@ -32,7 +32,7 @@ void script_child_init(struct script_child *child, uv_loop_t *loop,
     child->limit.data = child;
 }
 
-/* --- its end -------------------------------------------------------------- */
+/* --- exit ----------------------------------------------------------------- */
 
 static void fail(struct script_child *child, enum status status,
                  const char *why)
@@ -109,7 +109,7 @@ static void take_bytes(struct script_child *child, const char *bytes,
     }
 }
 
-/* All that it has said is there when it has ended. */
+/* Drains the channel, which holds all that the child sent before it exited. */
 static void on_ended(uv_process_t *process, int64_t code, int number)
 {
     struct script_child *child = process->data;
@@ -123,7 +123,7 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
         if (n > 0)
             take_bytes(child, bytes, (size_t)n);
     }
-    /* no script is known to be at fault, so who starts hosts may try again */
+    /* no script is known to be at fault, so the start may be retried */
     if (!child->loaded &&
         (number == SIGKILL || number == SIGTERM || number == SIGHUP))
         fail(child, STATUS_BUSY,
@@ -142,7 +142,7 @@ static void on_limit(uv_timer_t *timer)
     (void)uv_process_kill(&child->process, SIGKILL);
 }
 
-/* --- its start ------------------------------------------------------------ */
+/* --- start ---------------------------------------------------------------- */
 
 static int spawn(struct script_child *child)
 {
@@ -186,7 +186,8 @@ void script_child_start(struct script_child *child)
     child->channel.data = child->process.data = child;
     child->handles = 1;
     if (failure == 0) {
-        child->handles = 2; /* the process is a handle, even if there is none */
+        /* the process handle needs closing even if spawning fails */
+        child->handles = 2;
         failure = spawn(child);
     }
     if (failure == 0) {

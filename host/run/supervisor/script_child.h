@@ -1,7 +1,7 @@
 /*
- * Script child -- the check of saved scripts as the supervisor sees it: a
- * process is started (run/worker/script_check.h), has a limit of time, and its
- * outcome comes in a call. One at a time.
+ * Script child -- the supervisor's side of a script check. It starts one
+ * process at a time (run/worker/script_check.h), enforces a time limit, and
+ * passes the outcome to a callback.
  */
 #ifndef HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
 #define HOST_RUN_SUPERVISOR_SCRIPT_CHILD_H
@@ -12,8 +12,10 @@
 
 #include <uv.h>
 
-/** `failure` is NULL when all is good; then the version is the receiver's
- * (script_version_free). The bundle is valid during the call. */
+/**
+ * `failure` is NULL on success. The receiver then owns the version and frees it
+ * with script_version_free. The bundle is valid during the call.
+ */
 typedef void (*script_child_fn)(void *arg, const struct diag *failure,
                                 struct script_version *version,
                                 struct text bundle);
@@ -27,22 +29,24 @@ struct script_child {
     uv_timer_t limit;
     uv_process_t process;
     uv_pipe_t channel;
-    int handles; /* of these two that are not closed yet */
-    int out;     /* memory that it fills; -1: none */
+    int handles; /* number of these two handles still open */
+    int out;     /* shared memory for the result, or -1 */
     struct channel_reader reader;
     bool running;
-    bool loaded;         /* it has said so */
-    bool failed;         /* it has said why, or was killed: */
-    struct diag failure; /* ... for that */
+    bool loaded;         /* the child reported success */
+    bool failed;         /* the child reported a failure or was killed */
+    struct diag failure; /* set if `failed` */
 };
 
 void script_child_init(struct script_child *child, uv_loop_t *loop,
                        const struct supervisor_options *options, int config,
                        script_child_fn done, void *arg);
-/** Must not run yet. The outcome follows sooner or later, unless it is
- * closed before. */
+/**
+ * Starts the child, which must not be running. The callback always follows,
+ * unless script_child_close is called first.
+ */
 void script_child_start(struct script_child *child);
-/** Ends it, and no outcome follows. Its handles are closed with the loop. */
+/** Ends the child without a callback, and closes its handles. */
 void script_child_close(struct script_child *child);
 
 #endif

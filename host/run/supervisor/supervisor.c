@@ -10,22 +10,22 @@
 #include <signal.h>
 #include <unistd.h>
 
-/* How often it looks whether a worker hangs. */
+/* Interval between checks for hung workers. */
 #define CHECK_MS 50
 
-/* A worker that is silent for so many leases has long lost its own. */
+/* A worker is killed after this many lease durations of silence, plus 30 s. */
 #define SILENT_LEASES 3
 
-/* A first worker that dies before it is ready is started again so often. */
+/* Maximum starts of a first worker that keeps dying before it is ready. */
 #define START_TRIES 5
 
-/* When workers had to be killed, the end of the rest takes so long at most. */
+/* Time allowed for the rest of the shutdown after workers were killed. */
 #define LAST_MS 1000
 
-/* The same trouble of a worker is told so often. */
+/* Minimum interval between log lines for the same worker failure. */
 #define LOG_AGAIN_US (60 * CLOCK_SECOND)
 
-/* --- the end ------------------------------------------------------------- */
+/* --- shutdown ------------------------------------------------------------- */
 
 static int alive(const struct supervisor *supervisor)
 {
@@ -36,7 +36,7 @@ static int alive(const struct supervisor *supervisor)
     return count;
 }
 
-/* With the last handle the loop ends. */
+/* The loop ends when the last handle is closed. */
 static void close_all(struct supervisor *supervisor)
 {
     if (supervisor->reloader != NULL)
@@ -51,7 +51,7 @@ static void close_all(struct supervisor *supervisor)
         worker_process_close(&supervisor->workers[i]);
 }
 
-/* Workers first: until they are gone somebody has to vouch for them. */
+/* The maintenance thread stops last, because workers need its heartbeats. */
 static void end_when_alone(struct supervisor *supervisor)
 {
     if (!supervisor->stopping || alive(supervisor) > 0)
@@ -70,7 +70,7 @@ static void on_maintenance_ended(void *arg)
     end_when_alone(supervisor);
 }
 
-/* Workers that had to be killed fail the run, whatever else has. */
+/* Killed workers fail the run. This error replaces any earlier one. */
 static void note_overdue(struct supervisor *supervisor)
 {
     if (supervisor->overdue > 0)
@@ -95,7 +95,7 @@ static void on_deadline(uv_timer_t *timer)
                   supervisor->end.message);
         _exit(1);
     }
-    /* the rest has a moment to record that they are gone */
+    /* give the maintenance thread time to record the exits */
     (void)uv_timer_start(&supervisor->deadline, on_deadline, LAST_MS, 0);
     http_process_stop(supervisor->http, SIGKILL);
     for (int i = 0; i < supervisor->nworkers; i++) {
@@ -143,7 +143,7 @@ static void on_signal(uv_signal_t *handle, int number)
     supervisor_stop(supervisor, NULL);
 }
 
-/* --- workers come and go ------------------------------------------------- */
+/* --- worker start and exit ------------------------------------------------ */
 
 static void log_running(struct supervisor *supervisor,
                         const struct channel_message *ready)
@@ -157,8 +157,8 @@ static void log_running(struct supervisor *supervisor,
                         (long long)ready->number);
 }
 
-/* What it applied when it died is its failure, unless the host killed it for
- * another reason. */
+/* Records a worker's exit. The attempt that it was making counts as failed,
+ * unless the worker ended for an unrelated reason. */
 static void record_exit(struct supervisor *supervisor,
                         struct worker_process *worker)
 {
@@ -171,7 +171,7 @@ static void record_exit(struct supervisor *supervisor,
                                               &dead.end) &&
                        (worker->hung || !worker->failed) &&
                        supervisor->overdue == 0;
-    /* such deaths end with the message's budget: the next one need not wait */
+    /* the message's attempt limit ends this crash loop, so skip the backoff */
     if (dead.has_attempt && dead.attempt.kind != ATTEMPT_RESET)
         backoff_reset(&worker->backoff);
     maintenance_record_exit(supervisor->maintenance, &dead);
@@ -212,7 +212,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
         log_write(&supervisor->log, LOG_INFO, NULL,
                   "worker %d is running again", worker->number);
     worker->ever_ready = true;
-    /* what was told before this reached the others only */
+    /* the worker missed any wakeup sent before it was ready */
     worker_process_send(worker, CHANNEL_WAKE);
     reloader_worker_ready(supervisor->reloader, worker);
     if (supervisor->started || supervisor->stopping)
@@ -220,7 +220,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
     supervisor->started = true;
     http_process_start(supervisor->http);
     log_running(supervisor, ready);
-    /* tables are made and scripts are good: the others find all in place */
+    /* the tables exist and the scripts are valid, so the others can start */
     for (int i = 0; i < supervisor->nworkers; i++) {
         if (supervisor->workers[i].phase == WORKER_ABSENT)
             worker_process_start(&supervisor->workers[i]);
@@ -228,7 +228,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
     start_maintenance(supervisor);
 }
 
-/* Several workers may have the same trouble; it is told once. */
+/* Logs a worker's exit. The same failure in several workers is logged once. */
 static void log_end(struct supervisor *supervisor,
                     const struct worker_process *worker)
 {
@@ -252,7 +252,7 @@ static void log_end(struct supervisor *supervisor,
               worker->ready_at != 0 ? "has exited" : "cannot start", how);
 }
 
-/* Whether the host cannot start because of how this one has ended. */
+/* Whether this worker's exit means that the host cannot start. */
 static bool ends_start(struct supervisor *supervisor,
                        const struct worker_process *worker, struct diag *diag)
 {
@@ -274,7 +274,7 @@ static bool ends_start(struct supervisor *supervisor,
     return true;
 }
 
-/* An orderly stop that fails, fails the run. */
+/* Fails the run if a worker did not stop cleanly during shutdown. */
 static void note_end(struct supervisor *supervisor,
                      const struct worker_process *worker)
 {
@@ -323,7 +323,7 @@ void supervisor_worker_gone(struct supervisor *supervisor,
 {
     struct diag diag;
 
-    /* nobody else says that it is over */
+    /* a dead worker cannot report its recovery */
     if (worker->in_outage && outage_end(&supervisor->outage)) {
         log_outage(supervisor, INT64_MAX);
         supervisor->outage = (struct outage){.now = 0};
@@ -410,8 +410,7 @@ static void open_loop(struct supervisor *supervisor)
 {
     uv_loop_t *loop = &supervisor->loop;
 
-    /* these fail for want of descriptors or memory only, with an abort or with
-     * a host that cannot be stopped; the latter is told by its caller */
+    /* these calls fail only if descriptors or memory run out */
     (void)uv_signal_init(loop, &supervisor->terminate);
     (void)uv_signal_init(loop, &supervisor->interrupt);
     (void)uv_timer_init(loop, &supervisor->check);

@@ -1,7 +1,7 @@
 /*
- * Supervisor -- `moontide run`: starts worker processes, starts them again
- * when they end, ends those that hang, and stops all of them in order. It runs
- * no script, and its loop never waits for a database.
+ * Supervisor -- `moontide run`: starts worker processes, restarts those that
+ * exit, kills those that hang, and stops them all cleanly. It runs no script,
+ * and its loop never waits for a database.
  */
 #ifndef HOST_RUN_SUPERVISOR_SUPERVISOR_H
 #define HOST_RUN_SUPERVISOR_SUPERVISOR_H
@@ -22,9 +22,10 @@ struct supervisor_options {
 };
 
 /**
- * Runs until SIGTERM or SIGINT. OK when every worker has ended in order within
- * stop_timeout, FAILED when one had to be killed. When the first worker cannot
- * start, its status and message. A second signal ends the process at once.
+ * Runs until SIGTERM or SIGINT. Returns OK if every worker stopped cleanly
+ * within stop_timeout, and FAILED if one had to be killed. If the first worker
+ * cannot start, returns its status and message. A second signal ends the
+ * process at once.
  */
 enum status supervisor_run(const struct supervisor_options *options,
                            struct diag *diag) MUST_CHECK;

@@ -1,6 +1,6 @@
 /*
- * Supervisor parts -- what the files behind run/supervisor/supervisor.h share.
- * Everything here belongs to the loop's thread. Nobody else includes this.
+ * Supervisor parts -- state that is private to the files that implement
+ * run/supervisor/supervisor.h. Only the loop's thread uses it.
  */
 #ifndef HOST_RUN_SUPERVISOR_SUPERVISOR_PARTS_H
 #define HOST_RUN_SUPERVISOR_SUPERVISOR_PARTS_H
@@ -22,45 +22,50 @@ struct supervisor {
     struct log log;
     uv_loop_t loop;
     uv_signal_t terminate, interrupt;
-    uv_timer_t check;    /* looks for workers that hang */
-    uv_timer_t deadline; /* of an orderly stop */
+    uv_timer_t check;    /* checks for hung workers */
+    uv_timer_t deadline; /* enforces stop_timeout */
     uv_timer_t watchdog;
     struct notify_systemd notify;
     struct reloader *reloader;
     struct http_process *http;
-    struct maintenance *maintenance; /* from the first worker that is ready */
+    struct maintenance *maintenance; /* NULL until the first worker is ready */
     bool maintenance_ended;
     struct shared_memory config;  /* the settings snapshot */
     struct shared_memory metrics; /* only with an HTTP server */
     struct worker_process *workers;
     int nworkers;
-    const char **kept_alive; /* room for the ids of those that live */
+    const char **kept_alive; /* space for the ids of live workers */
     bool started;            /* the first worker has been ready */
-    bool stopping;           /* no worker is started any more */
-    int signal;              /* that asked for the stop; 0: none */
-    int overdue;             /* workers killed as they did not stop in time */
-    int crashes;     /* of the first worker in a row, before it was ready */
-    struct diag end; /* how the run ends */
-    struct outage outage;           /* what workers say of their database */
-    char logged[DIAG_MESSAGE_SIZE]; /* the newest trouble of a worker */
+    bool stopping;           /* no more workers are started */
+    int signal;              /* the signal that requested the stop, or 0 */
+    int overdue;             /* workers killed after stop_timeout */
+    int crashes;          /* deaths of the first worker before it was ready */
+    struct diag end;      /* result of the run */
+    struct outage outage; /* database errors reported by workers */
+    char logged[DIAG_MESSAGE_SIZE]; /* the last logged worker failure */
     int64_t logged_at;              /* monotonic */
 };
 
-/** A worker runs. */
+/** Called when a worker reports that it is ready. */
 void supervisor_worker_ready(struct supervisor *supervisor,
                              struct worker_process *worker,
                              const struct channel_message *ready);
-/** A worker's process is gone, and all that it has sent is read. */
+/** Called when a worker has exited and all its messages have been read. */
 void supervisor_worker_gone(struct supervisor *supervisor,
                             struct worker_process *worker);
 
-/** A worker's database is away, and it tries again; NULL: it is there. */
+/**
+ * Called when a worker is retrying after a database error, or with NULL when it
+ * has recovered.
+ */
 void supervisor_worker_error(struct supervisor *supervisor,
                              struct worker_process *worker,
                              const struct channel_message *error);
 
-/** Begins an orderly stop; `status` and `diag` say why when it is for a
- * trouble (STATUS_OK, NULL: somebody asked). */
+/**
+ * Begins a clean shutdown. `diag` is the error that caused it, or NULL if the
+ * stop was requested.
+ */
 void supervisor_stop(struct supervisor *supervisor, const struct diag *diag);
 
 #endif

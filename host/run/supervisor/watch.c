@@ -15,7 +15,7 @@
      IN_DELETE_SELF | IN_MOVE_SELF | IN_ONLYDIR)
 
 struct watched {
-    int id; /* of inotify */
+    int id; /* inotify watch descriptor */
     struct watch_target target;
 };
 
@@ -24,7 +24,7 @@ struct watch {
     int fd;
     uv_poll_t poll;
     uv_timer_t timer;
-    int handles;           /* that are not closed yet */
+    int handles;           /* number still open */
     struct arena arena;    /* of the items */
     struct watched *items; /* several may have the same id */
     size_t count;

@@ -1,10 +1,9 @@
 /*
- * Watch -- tells that files in some folders were saved, put there or taken
- * away, a moment after the last of them, so that many changes are one.
+ * Watch -- reports that files in a set of folders were saved, added or removed.
+ * It waits a moment after the last change, so that a burst is reported once.
  *
- * Folders are watched, not files: editors save by putting another file in the
- * place of the old one. What is only written to and kept open, such as a
- * database, is no change.
+ * It watches folders, not files, because editors save by replacing the file.
+ * Writes to a file that stays open, such as a database, are not reported.
  */
 #ifndef HOST_RUN_SUPERVISOR_WATCH_H
 #define HOST_RUN_SUPERVISOR_WATCH_H
@@ -16,8 +15,10 @@
 
 struct watch; /* run/supervisor/watch.c */
 
-/** Whether a change of this name in a folder matters. An empty name: the
- * folder itself is gone. */
+/**
+ * Whether a change of this name in a folder matters. An empty name means that
+ * the folder itself was removed.
+ */
 typedef bool (*watch_wanted_fn)(void *arg, const char *folder,
                                 const char *name);
 typedef void (*watch_changed_fn)(void *arg);
@@ -31,7 +32,7 @@ struct watch_options {
     uint64_t settle_ms; /* `changed` waits for this long without a change */
 };
 
-/** FAILED: the system does not let it watch. */
+/** FAILED if the system cannot provide a watch. */
 enum status watch_open(const struct watch_options *options,
                        struct watch **watch, struct diag *diag) MUST_CHECK;
 
@@ -49,7 +50,7 @@ enum status watch_targets(struct watch *watch,
 /** Whether a change is waiting for the settle time. */
 bool watch_is_settling(struct watch *watch);
 
-/** Ends it; its memory is given back by the loop. NULL is allowed. */
+/** Stops watching. The loop frees the memory later. NULL is allowed. */
 void watch_close(struct watch *watch);
 
 #endif

@@ -12,10 +12,10 @@
 #define RESTART_FIRST_US (20 * 1000)
 #define RESTART_CAP_US   (10 * CLOCK_SECOND)
 
-/* One that has lived so long is not in a loop of crashes. */
+/* A worker that ran this long is not in a crash loop. */
 #define SETTLED_US (10 * CLOCK_SECOND)
 
-/* How long a start waits for the last one's end to be recorded. */
+/* Longest wait for the previous exit to be recorded before a restart. */
 #define EXIT_RECORD_US      (2 * CLOCK_SECOND)
 #define EXIT_RECORD_POLL_MS 5
 
@@ -39,7 +39,7 @@ bool worker_process_alive(const struct worker_process *worker)
     return worker->phase != WORKER_ABSENT && worker->phase != WORKER_ENDED;
 }
 
-/* --- its end ------------------------------------------------------------- */
+/* --- exit ----------------------------------------------------------------- */
 
 void worker_process_kill(struct worker_process *worker, const char *why)
 {
@@ -145,7 +145,7 @@ static void close_handles(struct worker_process *worker)
     uv_close((uv_handle_t *)&worker->channel, on_closed);
 }
 
-/* --- its channel --------------------------------------------------------- */
+/* --- channel -------------------------------------------------------------- */
 
 static void take_message(struct worker_process *worker,
                          const struct channel_message *message)
@@ -210,8 +210,8 @@ static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *space)
     if (n > 0)
         take_bytes(worker, space->base, (size_t)n);
     if (n < 0) {
-        /* it is at its end already, or beyond reach: a handler may have closed
-         * what was not its own */
+        /* the worker is exiting or unreachable; a handler may have closed the
+         * channel's descriptor */
         (void)uv_read_stop(stream);
         worker_process_kill(worker, NULL);
     }
@@ -227,7 +227,7 @@ static void give_space(uv_handle_t *handle, size_t suggested, uv_buf_t *space)
     *space = uv_buf_init(mem_alloc(size), (unsigned)size);
 }
 
-/* What it has sent before its end may not be read yet. */
+/* Reads the messages that the worker sent before it exited. */
 static void read_rest(struct worker_process *worker)
 {
     char bytes[4096];
@@ -253,7 +253,7 @@ static void on_written(uv_write_t *request, int status)
 {
     struct pending_write *write = request->data;
 
-    (void)status; /* a worker that is gone is told nothing */
+    (void)status; /* a write to a dead worker may fail */
     buffer_free(&write->frame);
     mem_free(write);
 }
@@ -274,7 +274,7 @@ void worker_process_notify(struct worker_process *worker,
 
     if (!worker_process_alive(worker))
         return;
-    /* one that does not read is woken by what it has not read yet */
+    /* the messages that are still queued will wake the worker */
     if (type == CHANNEL_WAKE && uv_stream_get_write_queue_size(stream) > 0)
         return;
     write = mem_alloc(sizeof(*write));
@@ -285,7 +285,7 @@ void worker_process_notify(struct worker_process *worker,
         on_written(&write->request, 0);
 }
 
-/* --- its start ----------------------------------------------------------- */
+/* --- start ---------------------------------------------------------------- */
 
 static void on_ended(uv_process_t *process, int64_t code, int number)
 {
@@ -297,7 +297,7 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
     close_handles(worker);
 }
 
-/* A random id: no two runs of a host have one in common. */
+/* The id is random, so no two starts share one. */
 static void name_instance(struct worker_process *worker)
 {
     struct uuid_source fresh = {.last_ms = 0};
@@ -342,8 +342,8 @@ static int spawn(struct worker_process *worker)
     worker->switching = false;
     if (options->quiet)
         arguments[n++] = "--quiet";
-    /* or a message that ends process after process would get a fresh budget
-     * with each of them */
+    /* otherwise each restart would reset the attempts of a message that crashes
+     * the worker */
     if (worker->supervisor->started || worker->supervisor->crashes > 0)
         arguments[n++] = "--replaces";
     return uv_spawn(&worker->supervisor->loop, &worker->process, &how);
@@ -364,7 +364,7 @@ void worker_process_start(struct worker_process *worker)
     worker->channel.data = worker->process.data = worker;
     worker->handles = 1;
     worker->phase = WORKER_STARTING;
-    shared_memory_close(&worker->memory); /* of the one before */
+    shared_memory_close(&worker->memory); /* the previous process's slot */
     worker->failed = shared_memory_make("moontide-attempt", ATTEMPT_SLOT_SIZE,
                                         true, &worker->memory,
                                         &worker->failure) != STATUS_OK;
@@ -383,11 +383,12 @@ void worker_process_start(struct worker_process *worker)
                             on_read);
 }
 
-/* --- and the next one ---------------------------------------------------- */
+/* --- restart -------------------------------------------------------------- */
 
-/* The next one takes over what the last one held, and would count as the death
- * of an unknown instance what is about to be told with the place in the script.
- * A database that is away is not waited for. */
+/* Delays the restart until the exit is recorded. Otherwise the new worker would
+ * take over the leases and count the crash as that of an unknown instance,
+ * without its script location. The delay is bounded, because the database may
+ * be down. */
 static void on_restart(uv_timer_t *timer)
 {
     struct worker_process *worker = timer->data;

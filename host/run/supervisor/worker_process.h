@@ -1,6 +1,7 @@
 /*
- * Worker process -- one worker as its supervisor sees it: started, spoken to
- * over its channel, killed, reaped. Each start is a new instance.
+ * Worker process -- the supervisor's handle on one worker: it starts the
+ * process, exchanges messages with it, kills it and reaps it. Each start is a
+ * new instance.
  */
 #ifndef HOST_RUN_SUPERVISOR_WORKER_PROCESS_H
 #define HOST_RUN_SUPERVISOR_WORKER_PROCESS_H
@@ -19,10 +20,10 @@
 struct supervisor;
 
 enum worker_phase {
-    WORKER_ABSENT,   /* no process; one may be due to be started */
-    WORKER_STARTING, /* it has not said that it is ready */
+    WORKER_ABSENT,   /* no process; a restart may be scheduled */
+    WORKER_STARTING, /* has not yet reported that it is ready */
     WORKER_RUNNING,
-    WORKER_ENDING, /* told to stop, or killed */
+    WORKER_ENDING, /* asked to stop, or killed */
     WORKER_ENDED,  /* reaped; its handles are being closed */
 };
 
@@ -30,64 +31,71 @@ struct worker_process {
     struct supervisor *supervisor;
     int number; /* from 1 */
     enum worker_phase phase;
-    char instance[UUID_TEXT_LEN + 1]; /* of the newest start */
+    char instance[UUID_TEXT_LEN + 1]; /* id of the latest start */
     char scripts[DIGEST_LEN + 1];     /* the version that it runs */
-    bool switching; /* it was told to run another one, and has not answered */
+    bool switching;                   /* a switch order is unanswered */
     uv_process_t process;
     uv_pipe_t channel;
-    int handles; /* of these that are not closed yet; the process is first */
+    int handles; /* number still open; the process is closed first */
     struct channel_reader reader;
-    struct shared_memory memory; /* where it says what it applies */
+    struct shared_memory memory; /* holds the worker's attempt slot */
     struct worker_watch watch;
     uv_timer_t restart;
     struct backoff backoff;
-    int64_t exit_record_until; /* monotonic: starts by then although the last
-                             one's end is not recorded */
+    /* monotonic end of the wait for the previous exit to be recorded */
+    int64_t exit_record_until;
     bool ever_ready;
     int64_t ready_at;      /* monotonic; 0: not yet */
-    int64_t kept_alive_at; /* monotonic: first time after that; 0: not yet */
+    int64_t kept_alive_at; /* monotonic time of the first keep-alive, or 0 */
     bool in_outage;      /* it has reported that its database is unreachable */
-    bool stopped;        /* it has said that it ends in order */
-    bool hung;           /* it was killed: a handler ran past its time */
-    bool failed;         /* it has said why it ends: */
-    struct diag failure; /* ... its own, or what it is killed for */
+    bool stopped;        /* reported a clean stop */
+    bool hung;           /* killed because a handler exceeded its time limit */
+    bool failed;         /* `failure` is set */
+    struct diag failure; /* the reported error, or the reason for the kill */
     int64_t exit_code;
     int exit_signal;
 };
 
 void worker_process_init(struct worker_process *worker,
                          struct supervisor *supervisor, int number);
-/** Starts it; supervisor_worker_gone follows sooner or later, also when there
- * could be no process. */
+/**
+ * Starts the process. supervisor_worker_gone always follows eventually, even if
+ * spawning fails.
+ */
 void worker_process_start(struct worker_process *worker);
-/** Tells it something; a worker that is not there is not told. */
+/** Sends a message. Does nothing if the process is not running. */
 void worker_process_send(struct worker_process *worker, enum channel_type type);
 void worker_process_notify(struct worker_process *worker,
                            enum channel_type type, int64_t number,
                            const char *text);
 /** Whether there is a process. */
 bool worker_process_alive(const struct worker_process *worker);
-/** Looks whether it lives, and kills it when it hangs; true when somebody may
- * vouch for it. */
+/**
+ * Checks that the worker is alive, and kills it if it hangs. Returns true if
+ * the supervisor may write its heartbeat.
+ */
 bool worker_process_check(struct worker_process *worker,
                           const struct worker_watch_limits *limits);
-/** Somebody vouches for it; the last heartbeat that was written began at
- * `beaten_at`. Once that has been one of its own it need not beat itself. */
+/**
+ * Notes that the supervisor writes this worker's heartbeats. `beaten_at` is the
+ * start time of the last one written. Once a heartbeat has covered the worker,
+ * it stops writing its own.
+ */
 void worker_process_kept_alive(struct worker_process *worker,
                                int64_t beaten_at);
-/** SIGKILL. `why` is for the log, NULL when the end needs no word. */
+/** Sends SIGKILL. `why` is the reason for the log, or NULL. */
 void worker_process_kill(struct worker_process *worker, const char *why);
-/** Whether it has come to an end by itself, or as it was told. */
+/** Whether the worker stopped cleanly, on request or by itself. */
 bool worker_process_ended_well(const struct worker_process *worker);
-/** What it said in the end of the attempt that it made; false: none. */
+/** Gets the attempt that the worker was making when it ended; false if none. */
 bool worker_process_attempt(const struct worker_process *worker,
                             struct attempt *attempt, struct attempt_end *end);
-/** How it ended: "was ended by signal 9" and the like. */
+/** Describes the exit, for example "was ended by signal 9". */
 void worker_process_how(const struct worker_process *worker, char *out,
                         size_t size);
-/** Starts it again after its backoff. */
+/** Restarts the worker after its backoff. */
 void worker_process_restart(struct worker_process *worker);
-/** Starts it no more; its timer is closed with the loop. */
+/** Cancels any restart and closes the timer. */
 void worker_process_close(struct worker_process *worker);
 
 #endif
