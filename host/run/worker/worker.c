@@ -22,12 +22,12 @@
 
 #define FIRST_OTHER_FD (WORKER_CONFIG_FD + 1)
 
-/* A waiting worker says so often that it lives. */
+/* Interval at which an idle worker shows that it is alive. */
 #define TICK_US (CLOCK_SECOND / 10)
 
 struct worker_state {
     struct shared_memory memory;
-    struct attempt_slot *slot; /* in it */
+    struct attempt_slot *slot; /* points into `memory` */
     struct channel_reader reader;
     struct worker_scripts scripts;
     struct start start;
@@ -36,7 +36,7 @@ struct worker_state {
     struct host *host; /* while it runs */
 };
 
-/* A signal handler can reach nothing else; the channel sets it, too. */
+/* Global because a signal handler sets it. A stop message sets it too. */
 static volatile sig_atomic_t stop_asked;
 
 static void on_signal(int number)
@@ -45,8 +45,8 @@ static void on_signal(int number)
     stop_asked = 1;
 }
 
-/* A Ctrl-C reaches the whole group, and SIGHUP means the supervisor: it is the
- * one to act. SIGTERM ends this worker in order. */
+/* SIGINT (Ctrl-C reaches the whole process group) and SIGHUP are left to the
+ * supervisor. SIGTERM stops this worker cleanly. */
 static void set_signals(void)
 {
     struct sigaction action;
@@ -60,8 +60,8 @@ static void set_signals(void)
     sigaction(SIGTERM, &action, NULL);
 }
 
-/* A descriptor that was open where the host was started, or that was made
- * while another thread forked, is nobody's business here. */
+/* Closes descriptors that were inherited from the host's parent, or opened by
+ * another thread during the fork. */
 static void close_others(void)
 {
     if (close_range(FIRST_OTHER_FD, UINT_MAX, 0) == 0)
@@ -85,7 +85,7 @@ enum status worker_attach(pid_t supervisor, struct diag *diag)
         return diag_set(diag, STATUS_FAILED,
                         "cannot tie this process to its supervisor: %s",
                         strerror(errno));
-    /* it may have died before that */
+    /* the supervisor may have died before the death signal was set up */
     if (getppid() != supervisor)
         return diag_set(diag, STATUS_USAGE,
                         "the supervisor %d of this worker has exited",
@@ -107,7 +107,7 @@ enum status worker_settings(struct settings *settings, struct diag *diag)
 
 /* --- while the host runs ------------------------------------------------- */
 
-/* What is open rolls back, as after a crash. */
+/* An open transaction rolls back, as after a crash. */
 static void end_without_supervisor(const struct worker_state *worker,
                                    const char *why)
 {
@@ -140,7 +140,7 @@ static bool take_messages(struct worker_state *worker)
     return woken;
 }
 
-/* Reads what is there; true when it is a reason not to wait. */
+/* Reads the available messages. Returns true if one of them ends the wait. */
 static bool read_channel(struct worker_state *worker)
 {
     char bytes[4096];
@@ -193,8 +193,8 @@ static enum status follow_orders(void *arg, struct host *host,
     return worker_scripts_follow(&worker->scripts, worker->app, host, diag);
 }
 
-/* The supervisor tells it for all of its workers. A channel that is gone ends
- * this one when it is read. */
+/* Reports a database error or a recovery to the supervisor, which logs it once
+ * for all workers. A broken channel is detected by the next read. */
 static void report_error(void *arg, const struct diag *why)
 {
     struct channel_message message = {.type = CHANNEL_WELL};
@@ -210,7 +210,7 @@ static void report_error(void *arg, const struct diag *why)
     (void)!channel_send(WORKER_CHANNEL_FD, &message, &gone);
 }
 
-/* --- its life ------------------------------------------------------------ */
+/* --- lifecycle ------------------------------------------------------------ */
 
 static enum status notify_ready(const struct application *app,
                                 struct diag *diag)
@@ -272,7 +272,7 @@ void worker_report_failure(const struct diag *diag)
     };
     struct diag gone;
 
-    /* without a supervisor there is nobody to tell */
+    /* a failed send means that the supervisor is gone */
     (void)!channel_send(WORKER_CHANNEL_FD, &failed, &gone);
 }
 
