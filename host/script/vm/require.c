@@ -17,9 +17,10 @@
 #define HERE_CPATH   "./?.so;"
 #define LOADER_OF_C  3 /* in package.loaders */
 
-static const char LOADING_KEY; /* its address stands for a module in loading */
+/* its address marks a module that is being loaded */
+static const char LOADING_KEY;
 
-/* Globals that `require` gives as well, if the script sees them. */
+/* Standard libraries, which `require` returns if the script can see them. */
 static bool is_library(const char *name)
 {
     static const char *const names[] = {"string",    "table",  "math", "bit",
@@ -99,7 +100,8 @@ void require_chunk_name(const struct script_state *state, const char *path,
 
 enum found { FOUND_NOT, FOUND_FILE, FOUND_OUTSIDE };
 
-/* Finds root/rel, or root/rel with init.lua; resolved to *path. */
+/* Finds root/rel.lua or root/rel/init.lua, and stores its real path in
+ * `path`. */
 static enum found find_below(const char *root, const char *rel,
                              char path[PATH_MAX])
 {
@@ -145,8 +147,8 @@ bool require_find(const struct script_state *state, const char *name,
            find_file(state, name, path) == FOUND_FILE;
 }
 
-/* Once the scripts are loaded: from what was read then, whatever has become
- * of the file since. */
+/* After loading, `require` uses the stored source, even if the file has
+ * changed. */
 static bool push_kept(lua_State *L, const char *name)
 {
     const struct script_state *state = script_state_of(L);
@@ -201,7 +203,7 @@ static bool push_file(lua_State *L, const char *name)
     return true;
 }
 
-/* Pushes what lua-cjson's opening function gives, locked. */
+/* Opens lua-cjson and pushes it as a locked table. */
 static void push_cjson(lua_State *L, const char *name)
 {
     const struct script_state *state = script_state_of(L);
@@ -212,7 +214,7 @@ static void push_cjson(lua_State *L, const char *name)
     lua_getfield(L, -1, "cpath");
     cpath = lua_tostring(L, -1);
     if (cpath != NULL && strncmp(cpath, HERE_CPATH, strlen(HERE_CPATH)) == 0) {
-        /* never a library that happens to lie in the working folder */
+        /* never load a library from the working directory */
         lua_pushstring(L, cpath + strlen(HERE_CPATH));
         lua_setfield(L, -3, "cpath");
     }
@@ -240,7 +242,7 @@ static void run_module(lua_State *L, const char *name, bool native)
     lua_pushstring(L, name);
     if (native)
         script_state_push_native(state, L);
-    /* Protected, to forget that it is loading when it fails. */
+    /* protected, so that a failure can clear the loading mark */
     if (lua_call_protected(L, native ? 2 : 1, 1, &failure) != LUA_CALL_OK) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
         lua_pushnil(L);
@@ -255,7 +257,7 @@ static void run_module(lua_State *L, const char *name, bool native)
     }
 }
 
-/* The value of a module that is loaded already, or a library: pushed. */
+/* Pushes an already loaded module or a library; false if there is none. */
 static bool push_known(lua_State *L, const char *name)
 {
     const struct script_state *state = script_state_of(L);
@@ -299,7 +301,7 @@ static int not_found(lua_State *L, const char *name)
                       lua_tostring(L, -2));
 }
 
-/* Notes which file of the application has asked. */
+/* Records which application file required the module. */
 static void note_caller(lua_State *L, const char *name)
 {
     const struct script_state *state = script_state_of(L);

@@ -10,18 +10,18 @@
 
 #include <stdlib.h>
 
-#define SOURCE_MAX ((size_t)1 << 20) /* bytes of the file, and of `file` */
+#define SOURCE_MAX ((size_t)1 << 20) /* size limit, also for `file` */
 #define DEPTH_MAX  16
 #define TIME_US    (2 * CLOCK_SECOND)
 #define MEMORY_MAX ((int64_t)64 << 20)
 
-/* The leaves of a table, as they are found. */
+/* Collects the leaves of a table. */
 struct flat {
     struct app_table app;
     struct arena arena;
     struct table_entry *entries;
     size_t count, capacity;
-    struct buffer path; /* of the table under way */
+    struct buffer path; /* path of the current table */
     bool bad;           /* diag says why */
     struct diag diag;
 };
@@ -149,7 +149,7 @@ static void take_table(lua_State *L, int index, int depth, struct flat *flat)
 {
     size_t len = flat->path.len;
 
-    if (flat->bad) /* a table that holds itself would take for ever */
+    if (flat->bad) /* stop early, or a cyclic table would take forever */
         return;
     if (depth > DEPTH_MAX) {
         refuse(flat, "is nested too deeply", "");
@@ -204,15 +204,15 @@ static enum status give(struct flat *flat, table_entry_fn fn, void *arg,
 struct file_run {
     struct flat flat;
     struct text source;
-    const char *name;   /* of the chunk */
-    const char *folder; /* relative paths of `file` start there */
+    const char *name;   /* chunk name */
+    const char *folder; /* base of relative paths in `file` */
     const struct table_file_reader *reader;
     bool bad_source;
     struct diag diag;
 };
 
-/* env(name[, default]) -> text or default, also where the variable is empty:
- * `NAME= moontide run` means to leave it out */
+/* env(name[, default]) -> the variable's text, or the default. An empty
+ * variable counts as unset, so that `NAME= moontide run` omits it. */
 static int env_env(lua_State *L)
 {
     const char *value = getenv(luaL_checkstring(L, 1));
@@ -225,7 +225,7 @@ static int env_env(lua_State *L)
     return 1;
 }
 
-/* Reading a global that is not there: what people reach for gets the way. */
+/* Handles the read of an undefined global, with advice for common mistakes. */
 static int env_unknown(lua_State *L)
 {
     const char *name = lua_tostring(L, 2);
@@ -244,7 +244,7 @@ static int env_unknown(lua_State *L)
     return 0;
 }
 
-/* file(path) -> its content, a newline at the end cut off */
+/* file(path) -> its content, without a final newline */
 static int env_file(lua_State *L)
 {
     const char *path = luaL_checkstring(L, 1);

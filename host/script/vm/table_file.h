@@ -1,7 +1,7 @@
 /*
- * Table file -- a Lua file that returns a table, run in an empty environment
- * with env "NAME" and file "PATH"; the configuration is one. Gives its leaves
- * as flat entries: "poll.min_interval" = "5ms".
+ * Table file -- a Lua file that returns a table, such as the configuration. It
+ * runs in an environment that has only env "NAME" and file "PATH". The table's
+ * leaves are reported as flat entries: "poll.min_interval" = "5ms".
  */
 #ifndef HOST_SCRIPT_VM_TABLE_FILE_H
 #define HOST_SCRIPT_VM_TABLE_FILE_H
@@ -19,7 +19,7 @@ enum table_kind {
     TABLE_STRING,
     TABLE_NUMBER,
     TABLE_BOOLEAN,
-    TABLE_LIST, /* a list of strings; empty table too */
+    TABLE_LIST, /* a list of strings, or an empty table */
 };
 
 /** The table `app` is one entry, with its Lua source in `string` and its
@@ -34,14 +34,16 @@ struct table_entry {
     size_t nitems;
 };
 
-/** Returns OK to go on. The entry is valid during the call. */
+/** Returns OK to continue. The entry is valid during the call. */
 typedef enum status (*table_entry_fn)(void *arg,
                                       const struct table_entry *entry,
                                       struct diag *diag);
 
-/** CONFIG: the file cannot be read, does not compile, raises, returns no
- * table, or has a value of another type, with "file:line" where there is
- * one. Entries come sorted by key. */
+/**
+ * Reports the entries sorted by key. CONFIG, with "file:line" if known, if the
+ * file cannot be read or compiled, raises an error, returns no table, or
+ * contains a value of an unsupported type.
+ */
 enum status table_file_load(const char *path, table_entry_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
