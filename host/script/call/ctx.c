@@ -31,7 +31,7 @@ static const char *const FIELDS[CTX_COUNT] = {
     [CTX_DIALECT] = "dialect",
 };
 
-/* Everything that may follow ctx, for suggestions. */
+/* All members of ctx, for spelling suggestions. */
 static const char *const KNOWN[] = {
     "key",      "partition", "attempt", "replaying", "delivery_id",
     "dialect",  "query",     "execute", "update",    "upsert",
@@ -120,8 +120,8 @@ static int ctx_newindex(lua_State *L)
     return luaL_error(L, "ctx cannot be changed; keep values in the state");
 }
 
-/* ctx:now() -> RFC 3339: projections live in the time of their events, and what
- * causes effects in its own */
+/* ctx:now() -> RFC 3339: the event's time in a projection, and the current time
+ * in a handler that may cause effects */
 static int ctx_now(lua_State *L)
 {
     const struct handler_code *code = ctx_check(L, "now");
@@ -155,7 +155,8 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
     lua_pushvalue(L, key);
     lua_rawget(L, table);
     if (lua_type(L, -1) != LUA_TSTRING) {
-        /* its JSON, made behind what is there and moved into place */
+        /* encode at the end of the buffer, push the JSON, then truncate it
+         * again */
         from = out->len;
         if (json_codec_encode(L, -1, name.data, out, &diag) == STATUS_OK)
             lua_pushlstring(L, out->data + from, out->len - from);
@@ -175,8 +176,8 @@ static void append_field(struct handler_code *code, lua_State *L, int key,
     lua_pop(L, 1);
 }
 
-/* Puts the key at the top, kept there for lua_next, in its place among the
- * sorted ones from `first` to `last`, too. */
+/* Inserts a copy of the key on top of the stack among the sorted keys at
+ * `first` to `last`. The original stays for lua_next. */
 static void insert_key(lua_State *L, int first, int last)
 {
     const char *key = lua_tostring(L, -1);
@@ -238,7 +239,8 @@ static int write_log(lua_State *L, enum log_level level)
         .message_id = id,
         .fields = code->scratch.len > 0 ? code->scratch.data : NULL,
         .alike = text,
-        .every = level < LOG_WARN, /* the script's own choice */
+        /* the script chose to log these, so no rate limit */
+        .every = level < LOG_WARN,
     };
     shown = secrets_mask(script_state_of(L)->inputs.secrets, text_of(text),
                          &masked);
@@ -267,8 +269,7 @@ static int log_error(lua_State *L)
     return write_log(L, LOG_ERROR);
 }
 
-/* --- making ----------------------------------------------------------------
- */
+/* --- construction --------------------------------------------------------- */
 
 static const luaL_Reg METHODS[] = {
     {"query", ctx_sql_query},
