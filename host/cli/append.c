@@ -14,13 +14,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define BATCH_MAX INT64_C(100000) /* events of one transaction */
+#define BATCH_MAX INT64_C(100000) /* events per transaction */
 
-/* Writers queue for positions and streams, so a transaction takes no more
- * unless it is told to. */
+/* The default is small, because other writers wait for the positions and
+ * streams that a transaction holds. */
 #define BATCH_USUAL INT64_C(500)
 
-/* What a verb says of the events it wrote, and where they can be seen. */
+/* A subcommand's words for the events it wrote, and the command that shows
+ * them. */
 struct subcommand_words {
     const char *done;
     const char *look;
@@ -31,7 +32,7 @@ static const struct subcommand_words words[] = {
     [INPUT_EMIT] = {"emitted", "moontide events --topic " TOPIC_EVENT_CAPTURE},
 };
 
-/* What is committed so far. */
+/* Totals of the committed events. */
 struct totals {
     int64_t written;
     int64_t repeated;
@@ -70,7 +71,8 @@ static void count_results(struct run *run)
     totals->place = input_place(run->reader);
 }
 
-/* Adds what was kept, so that a person knows where to go on. */
+/* Adds what was committed to the error, so that the user knows where to
+ * resume. */
 static enum status say_what_was_kept(const struct run *run, struct diag *diag)
 {
     const struct totals *totals = &run->totals;

@@ -64,7 +64,7 @@ static void set_list(lua_State *L, const char *key, char **list)
     lua_setfield(L, -2, key);
 }
 
-/* Every table by its whole name, so the prefix is in it already. */
+/* Table names are given in full, so they already include the prefix. */
 static void push_schema(lua_State *L, const struct settings *settings)
 {
     const struct names *names = &settings->names;
@@ -132,7 +132,7 @@ static void push_configuration(lua_State *L, const struct console *console)
 
 /* --- the prompt ---------------------------------------------------------- */
 
-/* status([consumer]): what the verb prints */
+/* status([consumer]): prints the same as `moontide status` */
 static int console_status(lua_State *L)
 {
     struct cli *cli = lua_touserdata(L, lua_upvalueindex(1));
@@ -182,7 +182,8 @@ static int run_console(lua_State *L)
     lua_getfield(L, -1, "host");
     push_configuration(L, console);
     lua_pushstring(L, console->settings->app_dir);
-    lua_pushboolean(L, 1); /* looking at a halted consumer must not start it */
+    /* open late, so that inspecting a halted consumer does not restart it */
+    lua_pushboolean(L, 1);
     lua_call(L, 3, 1);
     lua_remove(L, -2);
 

@@ -1,6 +1,5 @@
 /*
- * `moontide load` -- what `moontide run` starts to check saved scripts; nobody
- * else does.
+ * `moontide load` -- internal; `moontide run` starts it to check saved scripts.
  */
 #include "cli/cli.h"
 #include "cli/streams.h"
@@ -19,7 +18,7 @@ enum status cli_load(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = script_check_attach((pid_t)supervisor, diag);
-    if (status != STATUS_OK) /* a person */
+    if (status != STATUS_OK) /* started by a user, not a supervisor */
         return status;
     status = worker_settings(&cli->settings, diag);
     cli->settings_loaded = status == STATUS_OK;
@@ -29,7 +28,7 @@ enum status cli_load(struct cli *cli, struct diag *diag)
         status = script_check_run(&cli->settings, diag);
     if (status != STATUS_OK)
         script_check_report_failure(diag);
-    /* the supervisor says it */
+    /* the supervisor prints the error */
     cli->exit_code = cli_exit_code(status);
     return status;
 }

@@ -1,6 +1,6 @@
 /*
- * Main -- one call of the program: parse, run the verb, print what went wrong,
- * turn the status into an exit code.
+ * Main -- parses the command line, runs the subcommand, prints any error and
+ * converts the status to an exit code.
  */
 #include "cli/cli.h"
 #include "cli/help.h"
@@ -28,7 +28,7 @@ static bool color_wanted(int fd)
     return isatty(fd) == 1;
 }
 
-/* A message may end with statements to run; their lines stay lines. */
+/* Keeps line breaks, because a message may end with statements to run. */
 static void write_message(struct buffer *out, const char *message)
 {
     for (;;) {
@@ -64,8 +64,8 @@ static void print_error(const struct cli *cli, struct diag *diag)
     buffer_free(&line);
 }
 
-/* An error in the command line may stand before options that come later and
- * say how to show it. */
+/* Scans argv directly, because parsing may fail before it reaches an option
+ * that controls how errors are shown. */
 static bool is_asked(const char *option, int argc, char **argv)
 {
     for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {

@@ -19,7 +19,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-/* What the progress callback keeps. */
+/* State of the progress callback. */
 struct run_progress {
     struct host_progress last;
     struct progress line;
@@ -121,7 +121,7 @@ static enum status run_application(struct cli *cli, struct application *app,
 
     if (status != STATUS_OK)
         return status;
-    /* worth a warning, and no reason not to run */
+    /* only a warning, so a failure does not prevent the run */
     (void)!undeclared_log_scripts(app, &ignored);
     (void)script_declarations(app->script, &consumers);
     consumers += script_event_types(app->script)->nlisteners;
@@ -138,7 +138,7 @@ static enum status run_application(struct cli *cli, struct application *app,
     return status;
 }
 
-/* In this process, without a supervisor. */
+/* Runs the host in this process, without a supervisor. */
 static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
 {
     const struct settings *settings = &cli->settings;
@@ -217,7 +217,7 @@ static enum status run_host(struct cli *cli, int hangup_fd, struct diag *diag)
     if (options.listen == NULL && !cli_given(cli, "until-idle") &&
         options.settings->admin.listen[0] != '\0')
         options.listen = options.settings->admin.listen;
-    /* nobody else could see a database in memory */
+    /* other processes cannot see an in-memory database */
     if (workers == 0 || cli_given(cli, "until-idle") ||
         db_url_is_memory(options.settings->database))
         return options.listen == NULL

@@ -8,7 +8,7 @@
 
 #define STOP_SECONDS_MAX 86400
 
-/* A signal handler can reach nothing else. */
+/* Global because a signal handler sets it. */
 static volatile sig_atomic_t stop_asked;
 static volatile sig_atomic_t stop_seconds; /* 0: no limit */
 
@@ -21,8 +21,7 @@ static void on_signal(int number)
         (void)alarm((unsigned)stop_seconds);
 }
 
-/* What is open rolls back: the process was killed, as far as a database can
- * tell. */
+/* An open transaction rolls back, as if the process had been killed. */
 static void on_alarm(int number)
 {
     static const char text[] = "moontide: the current batch did not finish "

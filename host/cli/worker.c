@@ -1,5 +1,5 @@
 /*
- * `moontide worker` -- what `moontide run` starts; nobody else does.
+ * `moontide worker` -- internal; only `moontide run` starts it.
  */
 #include "cli/cli.h"
 #include "cli/streams.h"
@@ -35,7 +35,7 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
         worker_report_failure(diag);
     else
         status = worker_run(&options, diag);
-    /* the supervisor has been told, and says it once for all workers */
+    /* the supervisor has the error, and prints it once for all workers */
     cli->exit_code = cli_exit_code(status);
     return status;
 }
