@@ -24,7 +24,7 @@
 #define AGGREGATES_KEY   "schema.aggregates."
 #define SAGAS_KEY        "schema.sagas."
 
-/* A configured table name; they are applied together, after the prefix. */
+/* A configured table name. All are applied together, after the prefix. */
 struct table_name {
     char *key; /* CONSUMERS, or the aggregate type */
     char *value;
@@ -38,11 +38,11 @@ struct table_names {
 
 struct load {
     struct settings *settings;
-    const char *where;  /* file, variable or option of the value at hand */
-    const char *folder; /* relative paths start here; NULL: as they are */
+    const char *where;  /* file, variable or option of the current value */
+    const char *folder; /* base of relative paths; NULL: leave them */
     bool loose;
     char *prefix;
-    char *names_where; /* for messages about names: where they came from */
+    char *names_where; /* source of the table names, for messages */
     struct table_names tables;
     struct table_names aggregates;
     struct table_names sagas;
@@ -158,8 +158,8 @@ static enum status apply_names(struct load *load, struct diag *diag)
 
 /* --- one value ----------------------------------------------------------- */
 
-/* Names are applied when all sources are read; an error names the last source
- * that had one. */
+/* Table names are applied after all sources are read, so an error names the
+ * last source that set one. */
 static void names_come_from(struct load *load)
 {
     if (strcmp(load->where, WHERE_DEFAULT) == 0)
@@ -257,11 +257,11 @@ static enum status take_text(struct load *load, const struct settings_key *key,
     load->folder = folder;
     load->loose = true;
     status = take_value(load, key, &entry, diag);
-    load->where = NULL; /* it lives in the caller */
+    load->where = NULL; /* it points into the caller's memory */
     return status;
 }
 
-/* --- the sources, weakest first ------------------------------------------ */
+/* --- the sources, in rising precedence ------------------------------------ */
 
 static enum status take_defaults(struct load *load, struct diag *diag)
 {
@@ -413,7 +413,7 @@ static void load_begin(struct load *load, struct settings *settings)
     *load = (struct load){.settings = settings};
 }
 
-/* As many as can work at once, where nobody says how many. */
+/* Defaults to as many workers as can run in parallel. */
 static enum status default_workers(struct load *load, struct diag *diag)
 {
     struct settings *settings = load->settings;

@@ -1,7 +1,6 @@
 /*
- * Settings -- the configuration keys, each a row of one table in settings.c:
- * name, kind, default, environment, doc text, and whether it is available yet.
- * `moontide check`, `--help`, errors and the manual all come from that table.
+ * Settings -- the configuration. Each key is a row of one table, which
+ * `moontide check`, `--help`, error messages and the manual all use.
  *
  * Precedence: command line, environment, moontide.conf.lua, default.
  */
@@ -19,31 +18,33 @@
 
 struct lua_State;
 
-/** Owned by the caller; settings_free. Strings are copies. Never moved or
- * copied: the names point into themselves. */
+/**
+ * The caller owns the settings and frees them with settings_free. Strings are
+ * copies. Never move or copy the struct, because `names` points into itself.
+ */
 struct settings {
     char *app_dir;       /* folder that relative paths start from */
-    char *config_path;   /* NULL: there is no file, all is default */
+    char *config_path;   /* NULL if there is no file */
     struct buffer files; /* config/settings_files.h; config_path is first */
     char *database;
     char *scripts;
     int partitions;
-    int workers; /* processes; 0: none, all in this process */
+    int workers; /* processes; 0: run in this process */
     int batch;
     int64_t poll_min_us;
     int64_t poll_max_us;
-    int64_t lease_duration_us;  /* an instance lives so long unheard */
-    int64_t lease_heartbeat_us; /* and is heard so often */
-    int64_t lease_rebalance_us; /* who applies what is looked at so often */
+    int64_t lease_duration_us;  /* time without a heartbeat until expiry */
+    int64_t lease_heartbeat_us; /* interval between heartbeats */
+    int64_t lease_rebalance_us; /* interval between rebalancing checks */
     bool reload_watch;
     int64_t reload_settle_us;
     int64_t limit_time_us;
     int64_t limit_memory;
     int64_t limit_payload;
-    int limit_cascade;            /* applies of a chain of read models */
+    int limit_cascade;            /* longest chain of projections */
     int64_t commands_keep_us;     /* how long results of commands are kept */
-    int64_t sagas_keep_us;        /* the same of completed sagas */
-    struct failure_policy policy; /* of consumers that say nothing else */
+    int64_t sagas_keep_us;        /* the same for completed sagas */
+    struct failure_policy policy; /* default for consumers */
     int64_t jobs_keep_us, recorded_keep_us; /* 0: forever */
     char **http_allow;                      /* NULL-terminated */
     char *http_ca;
@@ -58,11 +59,11 @@ struct settings {
     bool jit;
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */
-    bool notify;      /* be told that there is something new, and tell others */
-    char *notify_url; /* for that; "": `database` */
+    bool notify;      /* send and receive database notifications */
+    char *notify_url; /* URL for them; "": use `database` */
     struct retention_policy retention; /* of the capture topic */
     int64_t compaction_us;             /* pause between two runs; 0: none */
-    int64_t tombstones_us;             /* kept so long; 0: for good */
+    int64_t tombstones_us;             /* how long they are kept; 0: forever */
     bool schema_create;
     struct names names;
     struct connector_settings connectors; /* `brokers` and `secrets` */
@@ -75,15 +76,16 @@ struct settings {
 };
 
 struct settings_source {
-    const char *config_path; /* --config; NULL: moontide.conf.lua if there */
+    const char *config_path; /* --config; NULL: moontide.conf.lua, if any */
     struct text files;       /* of an earlier load; data NULL: read them */
     const char *database;    /* --database; NULL: DATABASE_URL, then file */
     bool in_memory;          /* testing kit: no file, entries only */
 };
 
-/** Reads the configuration. CONFIG: unknown key (with the nearest known one),
- * a key that is not available yet, a value of the wrong kind or out of range;
- * with file and key. */
+/**
+ * Reads the configuration. CONFIG names the file and key for an unknown key
+ * (with a suggestion), or a value of the wrong kind or out of range.
+ */
 enum status settings_load(const struct settings_source *source,
                           struct settings *settings,
                           struct diag *diag) MUST_CHECK;
@@ -104,7 +106,7 @@ enum status settings_from_table(struct lua_State *L, int index,
                                 const char *app_dir, struct settings *settings,
                                 struct diag *diag) MUST_CHECK;
 
-/** Why the database does not take so many workers; NULL when it does. */
+/** The reason why the database cannot have this many workers, or NULL. */
 const char *settings_refuse_workers(const struct settings *settings,
                                     int workers);
 
