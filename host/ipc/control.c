@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #define BACKLOG    16
-#define ASKERS_MAX 32 /* at once */
+#define ASKERS_MAX 32 /* concurrent clients */
 
 struct control_asker {
     uv_poll_t poll;
@@ -20,7 +20,7 @@ struct control_asker {
     struct control *control;
     char line[CONTROL_LINE_MAX + 1];
     size_t len;
-    struct control_asker *next; /* of those that have not asked yet */
+    struct control_asker *next; /* in the `quiet` list */
 };
 
 struct listener {
@@ -36,7 +36,7 @@ struct control {
     int folder; /* held open, so that no other folder gets its inode number */
     control_ask_fn ask;
     void *arg;
-    struct control_asker *quiet; /* have not asked yet */
+    struct control_asker *quiet; /* clients that have sent no request yet */
     size_t nquiet;
 };
 
@@ -55,7 +55,7 @@ static bool may_ask(uid_t asker, uid_t host)
     return asker == host || asker == 0;
 }
 
-/* --- a host --------------------------------------------------------------- */
+/* --- the host's side ------------------------------------------------------ */
 
 static void asker_closed(uv_handle_t *handle)
 {
@@ -80,7 +80,8 @@ static void hang_up(struct control_asker *asker)
     uv_close((uv_handle_t *)&asker->poll, asker_closed);
 }
 
-/* The answer is short, and nothing was sent before: there is room for it. */
+/* The send cannot block, because the answer is short and nothing precedes
+ * it. */
 void control_answer(struct control_asker *asker, struct text line)
 {
     struct buffer out = BUFFER_EMPTY;
@@ -119,7 +120,8 @@ static void on_line(uv_poll_t *poll, int status, int events)
     if (end == NULL)
         return;
     *end = '\0';
-    (void)uv_poll_stop(&asker->poll); /* it is told when it is told */
+    /* nothing more to read; the answer follows later */
+    (void)uv_poll_stop(&asker->poll);
     take_out(asker);
     control->ask(control->arg, asker, asker->line);
 }
@@ -256,7 +258,7 @@ void control_close(struct control *control)
         mem_free(control);
 }
 
-/* --- a verb --------------------------------------------------------------- */
+/* --- the client's side ---------------------------------------------------- */
 
 struct reached {
     struct {
@@ -345,7 +347,7 @@ enum status control_ask(const char *app_dir, const char *line,
     *hosts = reached.count;
     buffer_printf(&out, "%s\n", line);
     assert(out.len <= CONTROL_LINE_MAX);
-    /* they work on it side by side */
+    /* send all requests first, so that the hosts work in parallel */
     for (int i = 0; i < *hosts; i++)
         (void)!send(reached.hosts[i].fd, out.data, out.len, MSG_NOSIGNAL);
     for (int i = 0; i < *hosts; i++) {

@@ -13,28 +13,30 @@
 #include <stdbool.h>
 #include <uv.h>
 
-#define CONTROL_HOSTS_MAX 16 /* of one application on one machine */
+#define CONTROL_HOSTS_MAX 16 /* per application and machine */
 #define CONTROL_LINE_MAX  256
 
 struct control;       /* ipc/control.c */
-struct control_asker; /* who waits for an answer */
+struct control_asker; /* a connected client */
 
 /** Answer with control_answer, now or later, exactly once. */
 typedef void (*control_ask_fn)(void *arg, struct control_asker *asker,
                                const char *line);
 
-/** FAILED: there can be no such socket, or all its names are taken. */
+/** FAILED if the socket cannot be created, or all its names are taken. */
 enum status control_open(uv_loop_t *loop, const char *app_dir,
                          control_ask_fn ask, void *arg,
                          struct control **control,
                          struct diag *diag) MUST_CHECK;
-/** Sends a line and hangs up. One that is gone by then is no trouble. */
+/** Sends a line and disconnects. The client may already be gone. */
 void control_answer(struct control_asker *asker, struct text line);
-/** Ends it; its memory is given back by the loop. Whoever waits was answered
- * before. NULL is allowed. */
+/**
+ * Closes the socket; the loop frees the memory later. All waiting clients must
+ * have been answered. NULL is allowed.
+ */
 void control_close(struct control *control);
 
-/** A verb's side: what one host answers; valid during the call. */
+/** Receives one host's answer on the client side. Valid during the call. */
 typedef enum status (*control_answer_fn)(void *arg, struct text line,
                                          struct diag *diag);
 
