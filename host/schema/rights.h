@@ -10,7 +10,7 @@
 
 #define RIGHT_SELECT 1u
 #define RIGHT_INSERT 2u
-#define RIGHT_UPDATE 4u /* drawing from a sequence needs this and SELECT */
+#define RIGHT_UPDATE 4u /* for a sequence, INSERT and UPDATE mean USAGE */
 #define RIGHT_DELETE 8u
 
 struct rights_wanted {
