@@ -22,7 +22,7 @@ static const char *const format_words[] = {
     [LOG_JSON] = "json",
 };
 
-/* What control characters become in an escaped text; 0: no letter. */
+/* Returns the escape letter of a control character, or 0 if it has none. */
 static char escape_letter(char c)
 {
     switch (c) {
@@ -47,8 +47,8 @@ static bool is_control(const char *at, size_t len)
 }
 
 /*
- * Appends `t` without control characters and wrong UTF-8. `quoted` also
- * escapes quotes and backslashes.
+ * Appends `t`, escaping control characters and replacing invalid UTF-8.
+ * `quoted` also escapes quotes and backslashes.
  */
 static void append_safe(struct buffer *out, struct text t, bool quoted)
 {
@@ -89,7 +89,7 @@ static bool needs_quotes(struct text t)
     return t.len == 0;
 }
 
-/* Its escapes are those of JSON too. */
+/* The escapes are also valid JSON. */
 static void append_quoted(struct buffer *out, struct text t)
 {
     buffer_append_char(out, '"');
@@ -133,16 +133,16 @@ static void append_pair(struct buffer *out, const char *key, const char *value)
     append_value(out, text_of(value));
 }
 
-/* One entry as it is written. */
+/* One log entry. */
 struct entry {
     enum log_level level;
     const struct log_about *about;
     struct text message;
     int64_t at;      /* when it happened, by the log's clock */
-    int64_t repeats; /* left out before it */
+    int64_t repeats; /* similar lines suppressed before it */
 };
 
-/* The pairs of the entry, each with a blank before it. */
+/* Appends the entry's key=value pairs, each after a space. */
 static void append_about(struct buffer *out, const struct entry *entry)
 {
     const struct log_about *about = entry->about;
@@ -185,7 +185,7 @@ static const char *append_field(struct buffer *out, const char *at)
         while (*at != '\0' && *at != '"')
             at += *at == '\\' && at[1] != '\0' ? 2 : 1;
         at += *at == '"';
-        /* append_quoted wrote it, in a form that JSON shares */
+        /* append_quoted wrote it, so it is valid JSON */
         buffer_append(out, start, (size_t)(at - start));
     } else {
         struct text value = {at, strcspn(at, " ")};
@@ -224,7 +224,7 @@ static void append_members(struct buffer *out, const struct entry *entry)
         buffer_printf(out, ",\"repeats\":%" PRId64, entry->repeats);
 }
 
-/* For people: what it is about ends the first line, further lines follow. */
+/* The text format: the pairs end the first line, and further lines follow. */
 static void append_lines(struct buffer *out, const struct entry *entry)
 {
     struct text message = entry->message;
@@ -280,8 +280,8 @@ static void write_entry(const struct log *log, const struct entry *entry)
     struct buffer line = BUFFER_EMPTY;
 
     append_entry(&line, log, entry);
-    /* One write, so that lines of several processes do not mix. A log that
-     * cannot be written has nowhere to say so. */
+    /* One write, so that lines of several processes do not mix. A write error
+     * is ignored, because it could not be reported anywhere. */
     (void)fwrite(line.data, 1, line.len, log->out);
     (void)fflush(log->out);
     buffer_free(&line);
