@@ -51,7 +51,7 @@ struct settings {
     int64_t http_timeout_us, http_max_response;
     bool outbox_relay;
     int outbox_batch;
-    int64_t outbox_keep_us; /* 0: for good */
+    int64_t outbox_keep_us; /* 0: forever */
     int inbox_batch;
     int64_t inbox_keep_us;       /* 0: no expiry */
     struct script_inputs inputs; /* `modules` and `app` */
