@@ -1,11 +1,10 @@
--- What the host tells the service manager that has started it, and the unit that
--- lets it do so.
+-- The host's notifications to its service manager, and the systemd unit that enables them.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local folder = require "spec.support.folder"
 local process = require "spec.support.process"
 
--- A service manager: writes down each datagram, with the time.
+-- A service manager that records each datagram with its time.
 local MANAGER = [[
 import socket, sys, time
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -36,7 +35,7 @@ describe("a service manager", function()
     return manager:out():find(text, 1, true) ~= nil
   end
 
-  it("is told that the host is ready once a worker is, that it lives, and that it stops", function()
+  it("is notified of readiness once a worker is ready, of liveness, and of the stop", function()
     local host = app:start("run", { env = { NOTIFY_SOCKET = socket, WATCHDOG_USEC = "400000" } })
     process.wait_until(function() return heard "READY=1" end, 20, function() return host:err() end)
     assert.matches("STATUS=running 0 consumers", manager:out(), 1, true)
@@ -51,7 +50,7 @@ describe("a service manager", function()
     local times, pauses = lives(), {}
     for i = 2, #times do pauses[i - 1] = times[i] - times[i - 1] end
     table.sort(pauses)
-    -- twice within the time, as a manager wants it; a busy machine may keep some waiting
+    -- twice per interval, as systemd recommends; a busy machine may delay some
     assert.is_true(pauses[math.ceil(#pauses / 2)] < 0.4, manager:out())
     host:signal "TERM"
     assert.equal(0, host:wait(20).code)
@@ -78,14 +77,14 @@ describe("a service manager", function()
     process.wait_until(function() return heard "STOPPING=1" end, 20, function() return manager:out() end)
   end)
 
-  it("is not told that a host is ready that cannot start", function()
+  it("is not notified of readiness when the host cannot start", function()
     app:write("handlers/broken.lua", "return {")
     local result = app:moontide("run", { env = { NOTIFY_SOCKET = socket } })
     assert.equal(78, result.code)
     assert.is_false(heard "READY")
   end)
 
-  it("that watches another process gets no signs of life", function()
+  it("that watches another process gets no keep-alive messages", function()
     local host = app:start("run", { env = { NOTIFY_SOCKET = socket, WATCHDOG_USEC = "100000", WATCHDOG_PID = "1" } })
     process.wait_until(function() return heard "READY=1" end, 20, function() return host:err() end)
     host:signal "TERM"
@@ -93,7 +92,7 @@ describe("a service manager", function()
     assert.is_false(heard "WATCHDOG")
   end)
 
-  it("that is not there is no reason not to run", function()
+  it("that is missing does not prevent a run", function()
     for _, name in ipairs { "@nobody-listens-here", app.root .. "/none", "nonsense", "/" .. ("x"):rep(200) } do
       local host = app:start("run", { env = { NOTIFY_SOCKET = name } })
       process.wait_until(function() return host:err():find("running", 1, true) end, 20,
@@ -124,7 +123,7 @@ describe("the unit for systemd", function()
     assert.not_matches("69", unit:match "\nRestartPreventExitStatus=[^\n]*")
   end)
 
-  it("is one that systemd takes", function()
+  it("is accepted by systemd", function()
     local at = folder.new()
     local text = unit:gsub("@CMAKE_INSTALL_FULL_BINDIR@/moontide", folder.program)
       :gsub("@CMAKE_INSTALL_FULL_DOCDIR@", "/usr/share/doc/moontide")
@@ -157,7 +156,7 @@ os.execv(sys.argv[1], sys.argv[1:])
     app:close()
   end)
 
-  it("is refused jit, with what to do, and runs without it", function()
+  it("is refused jit with advice, and runs without it", function()
     app:configure "jit = true"
     for _, words in ipairs { { "run" }, { "run", "--until-idle" }, { "check" } } do
       local result = app:exec("python3", "launch.py", folder.program, unpack(words))
