@@ -98,8 +98,11 @@ describe("a database in one file", function()
     app:append { { aggregate_id = "A" } } -- which the copy has not
     process.wait_until(function() return app.db:value "SELECT count(*) FROM ledger" == "2" end, 30,
       function() return host:err() end)
-    for _, ending in ipairs { "-wal", "-shm" } do os.remove(app.db.path .. ending) end
     assert.equal(0, app:exec("mv", "copy.db", app.db.path).code)
+    -- The previous file's log must not be applied to the copy.
+    process.wait_until(function() return host:err():find("belong to the previous one", 1, true) end, 30,
+      function() return host:err() end)
+    for _, ending in ipairs { "-wal", "-shm" } do os.remove(app.db.path .. ending) end
     process.wait_until(function() return host:err():find("was replaced after it was opened", 1, true) end, 30,
       function() return host:err() end)
     app:append { { aggregate_id = "B" }, { aggregate_id = "C" } }

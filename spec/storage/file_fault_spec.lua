@@ -325,6 +325,64 @@ describe("a SQLite file", function()
     end
   end)
 
+  describe("whose latest commits are only in the log", function()
+    local host
+
+    local function applied(count)
+      process.wait_until(function() return app.db:value "SELECT count(*) FROM ledger" == tostring(count) end,
+        60, function() return host:err() end)
+    end
+
+    local function logged(text)
+      process.wait_until(function() return host:err():find(text, 1, true) end, 60, function() return host:err() end)
+    end
+
+    local function continues()
+      app:append { {} }
+      applied(3)
+      host:signal "TERM"
+      assert.equal(0, host:wait(60).code, host:err())
+      assert.equal(3, app:count())
+      assert.is_true(app.db:intact())
+    end
+
+    before_each(function()
+      app:ok("run", "--until-idle")
+      host = app:start "run"
+      process.wait_until(function() return app:count "PARTITION_MEMBERS" > 0 end, 60, "the worker")
+      app:append { {}, {} }
+      applied(2)
+    end)
+
+    for _, last in ipairs { "moontide.db-wal", "moontide.db-shm" } do
+      it("is not used until " .. last .. " is back too" .. (last:find "shm" and " #slow" or ""), function()
+        assert.equal(0, app:shell("mkdir away late && mv moontide.db* away/ && mv away/" .. last .. " late/").code)
+        logged "moontide.db was moved"
+        assert.equal(0, app:shell("mv away/* .").code)
+        process.pause(1500) -- several attempts to reconnect, which the host does not log
+        assert.is_nil(app:read(last))
+        assert.equal(0, app:shell("mv late/* .").code)
+        continues()
+      end)
+    end
+
+    it("is not opened by another command while the log is away #slow", function()
+      assert.equal(0, app:shell("mv moontide.db-wal away").code)
+      assert.matches("moontide.db-wal is missing", app:fails(75, "append", "events.ndjson"), 1, true)
+      assert.equal(0, app:shell("mv away moontide.db-wal").code)
+      continues()
+    end)
+
+    for _, files in ipairs { "moontide.db-wal", "moontide.db-shm", "moontide.db-wal moontide.db-shm" } do
+      it("keeps them after rm " .. files, function()
+        assert.equal(0, app:shell("rm " .. files).code)
+        process.wait_until(function() return app:read "moontide.db-wal" and app:read "moontide.db-shm" end, 60,
+          function() return host:err() end)
+        continues()
+      end)
+    end
+  end)
+
   it("is whole after all of this", function()
     app:append { {} }
     assert.is_true(app.db:intact())

@@ -23,6 +23,7 @@ static void close_handle(struct db_session *session)
 {
     sqlite_rows_end_all(session);
     sqlite_cache_clear(session);
+    sqlite_identity_release(&session->identity, session->handle);
     (void)sqlite3_close_v2(session->handle);
     session->handle = NULL;
     session->in_transaction = false;
@@ -31,6 +32,7 @@ static void close_handle(struct db_session *session)
 static void disconnect(struct db_session *session)
 {
     close_handle(session);
+    sqlite_identity_free(&session->identity);
     buffer_free(&session->text);
     buffer_free(&session->arrays);
     mem_free(session->path);
@@ -101,6 +103,10 @@ static enum status connect_file(const struct db_options *options,
                               diag);
     if (status == STATUS_OK) {
         keep_full_path(made);
+        status = sqlite_identity_await_complete(made->handle,
+                                                made->busy_timeout, diag);
+    }
+    if (status == STATUS_OK) {
         status = sqlite_file_configure(made, diag);
         if (status == STATUS_CONFLICT)
             status = locked_as(STATUS_BUSY, diag);
@@ -155,49 +161,41 @@ static void set_deadline(struct db_session *session, int64_t at_us)
                                  at_us != 0 ? past_deadline : NULL, session);
 }
 
-static enum status other_file(const struct db_session *session,
-                              struct diag *diag)
+/* `settled`: the previous connection has accounted for a missing -wal. */
+static enum status open_same(struct db_session *session, bool settled,
+                             struct diag *diag)
 {
-    return diag_set(diag, STATUS_PERMANENT,
-                    "the file %s was replaced after it was opened; restart to "
-                    "use the new file",
-                    session->path);
-}
+    enum status status = sqlite_identity_same(&session->identity, diag);
 
-/* What was read so far says nothing about another file, which may come to lie
- * there at any moment: so what was opened is compared, too. */
-static enum status open_same(struct db_session *session, struct diag *diag)
-{
-    const ino_t inode = session->inode;
-    const dev_t device = session->device;
-    enum status status;
-
-    if (!sqlite_file_is_same(session))
-        return other_file(session, diag);
-    status = sqlite_file_open(session, false, diag);
     if (status == STATUS_OK)
-        status = sqlite_file_configure(session, diag);
-    if (status != STATUS_OK || inode == 0 ||
-        (session->inode == inode && session->device == device))
-        return status;
-    session->inode = inode;
-    session->device = device;
-    return other_file(session, diag);
+        status = sqlite_file_open(session, false, diag);
+    if (status == STATUS_OK && !settled)
+        status = sqlite_identity_await_complete(session->handle,
+                                                session->busy_timeout, diag);
+    return status == STATUS_OK ? sqlite_file_configure(session, diag) : status;
 }
 
 static enum status reconnect(struct db_session *session, struct diag *diag)
 {
+    const bool was_open = session->handle != NULL;
     enum status status;
 
-    if (session->handle != NULL && session->memory) {
+    if (was_open && session->memory) {
         if (roll_back(session))
             return STATUS_OK;
         return diag_set(diag, STATUS_PERMANENT,
                         "the database in memory cannot be rolled back");
     }
+    if (was_open) {
+        (void)roll_back(session);
+        status = sqlite_identity_settle(&session->identity, session->handle,
+                                        diag);
+        if (status != STATUS_OK)
+            return status;
+    }
     close_handle(session);
-    status = open_same(session, diag);
-    if (status == STATUS_CONFLICT)
+    status = open_same(session, was_open, diag);
+    if (status == STATUS_CONFLICT || status == STATUS_BUSY)
         status = locked_as(STATUS_UNAVAILABLE, diag);
     if (status == STATUS_OK)
         set_deadline(session, session->deadline);

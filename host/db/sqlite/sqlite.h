@@ -4,7 +4,8 @@
  * includes this.
  *
  * sqlite.c            session, transactions, the driver's table
- * sqlite_file.c       opening the file, its settings, noticing its loss
+ * sqlite_file.c       opening the file and its settings
+ * sqlite_identity.c   files that are moved, deleted or replaced
  * sqlite_error.c      SQLite's codes become the host's statuses
  * sqlite_cache.c      prepared statements, what scripts may prepare
  * sqlite_statement.c  parameters, execute, scripts of statements
@@ -19,6 +20,7 @@
 
 #include "base/buffer.h"
 #include "db/driver.h"
+#include "db/sqlite/sqlite_identity.h"
 
 #include <sqlite3.h>
 #include <sys/types.h>
@@ -70,10 +72,7 @@ struct db_session {
 
     int64_t deadline; /* clock_monotonic; 0: none */
 
-    dev_t wal_device; /* identity of the write-ahead log, 0: none */
-    ino_t inode;      /* of the file, 0 when unknown */
-    dev_t device;
-    ino_t wal_inode;
+    struct sqlite_identity identity;
 
     struct sqlite_cache cache;
     struct sqlite_rows *open; /* results that hold a statement */
@@ -95,8 +94,6 @@ enum status sqlite_file_open(struct db_session *session, bool create,
  * it is locked. */
 enum status sqlite_file_configure(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
-/** False when another file lies at the path than the one that was opened. */
-bool sqlite_file_is_same(const struct db_session *session);
 /** UNAVAILABLE when file or log were moved, deleted or replaced. */
 enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag) MUST_CHECK;

@@ -36,15 +36,6 @@ static const char settings[] = "PRAGMA synchronous = FULL;"
 
 /* --- the file ------------------------------------------------------------ */
 
-static enum status gone(const struct db_session *session, const char *suffix,
-                        struct diag *diag)
-{
-    return diag_set(diag, STATUS_UNAVAILABLE,
-                    "the database file %s%s was moved, deleted or replaced "
-                    "while it was open; put it back where it was",
-                    session->path, suffix);
-}
-
 static bool stat_log(const struct db_session *session, struct stat *info)
 {
     struct buffer path = BUFFER_EMPTY;
@@ -63,46 +54,7 @@ static bool stat_log(const struct db_session *session, struct stat *info)
 enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag)
 {
-    int moved = 0;
-    struct stat info;
-
-    if (session->memory)
-        return STATUS_OK;
-    (void)sqlite3_file_control(session->handle, "main", SQLITE_FCNTL_HAS_MOVED,
-                               &moved);
-    if (moved != 0)
-        return gone(session, "", diag);
-    if (session->wal_inode == 0)
-        return STATUS_OK;
-    if (!stat_log(session, &info) || info.st_ino != session->wal_inode ||
-        info.st_dev != session->wal_device)
-        return gone(session, "-wal", diag);
-    return STATUS_OK;
-}
-
-static void remember_files(struct db_session *session)
-{
-    struct stat info;
-
-    session->wal_inode = 0;
-    if (session->memory)
-        return;
-    if (stat(session->path, &info) == 0) {
-        session->inode = info.st_ino;
-        session->device = info.st_dev;
-    }
-    if (!stat_log(session, &info))
-        return;
-    session->wal_inode = info.st_ino;
-    session->wal_device = info.st_dev;
-}
-
-bool sqlite_file_is_same(const struct db_session *session)
-{
-    struct stat info;
-
-    return session->inode == 0 || stat(session->path, &info) != 0 ||
-           (info.st_ino == session->inode && info.st_dev == session->device);
+    return sqlite_identity_check(&session->identity, diag);
 }
 
 /* What SQLite would report as "unable to open database file". */
@@ -319,6 +271,9 @@ enum status sqlite_file_configure(struct db_session *session, struct diag *diag)
         return sqlite_error(session, SQLITE_READONLY, diag);
     (void)sqlite3_set_authorizer(session->handle, sqlite_cache_authorize,
                                  session);
-    remember_files(session);
-    return STATUS_OK;
+    /* Another file may have taken the path since the previous connection. */
+    status = sqlite_identity_same(&session->identity, diag);
+    if (status == STATUS_OK && !session->memory)
+        sqlite_identity_record(&session->identity, session->path);
+    return status;
 }

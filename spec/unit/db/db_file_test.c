@@ -288,7 +288,16 @@ static void a_file_locked_when_it_is_opened_anew_is_unavailable(void **state)
 
     (void)snprintf(away, sizeof(away), "%s-away", f->path);
     assert_int_equal(rename(f->path, away), 0);
-    assert_int_equal(db_reopen(f->db, &f->diag), STATUS_UNAVAILABLE);
+    /* Only a complete replacement makes the session close its connection. */
+    write_file(f->path, "");
+    for (int i = 0; i < 2; i++) {
+        char part[128];
+
+        (void)snprintf(part, sizeof(part), "%s-%s", f->path,
+                       i == 0 ? "wal" : "shm");
+        assert_int_equal(unlink(part), 0);
+    }
+    assert_int_equal(db_reopen(f->db, &f->diag), STATUS_PERMANENT);
     assert_int_equal(rename(away, f->path), 0);
     raw = raw_open(f);
     raw_run(raw, "PRAGMA journal_mode = DELETE; BEGIN EXCLUSIVE");
