@@ -88,14 +88,25 @@ dialect.each(function(database)
       first:signal "STOP"
       app.db:execute(("UPDATE PARTITION_INSTANCES SET last_heartbeat = %s, expires_at = %s"):format(
         later:format "last_heartbeat", later:format "expires_at"))
-      app.db:execute [[UPDATE HIGH_WATER_MARK_STORE SET lease_owner = 'gone',
-        lease_expires_at = (SELECT max(expires_at) FROM PARTITION_INSTANCES)]]
+      -- Not taken from PARTITION_INSTANCES, which is empty if both hosts were too slow to renew their rows.
+      app.db:execute(("UPDATE HIGH_WATER_MARK_STORE SET lease_owner = 'gone', lease_expires_at = %s"):format(
+        later:format(app.db.name == "sqlite" and "'now'" or "CURRENT_TIMESTAMP")))
       first:signal "KILL"
       append(50)
       process.wait_until(function() return held() == "12" end, 30, evidence)
       applied(100)
       second:signal "TERM"
       assert.equal(0, second:wait().code)
+    end)
+
+    it("treat a lease of the high-water mark without an expiry as expired", function()
+      app = application.new { database = database, handlers = { ["notes.lua"] = NOTES:format "" } }
+      app:write("sql/ledger.sql", app.db:ddl(kit.LEDGER_SQL))
+      app:ok("run", "--until-idle")
+      app.db:execute "UPDATE HIGH_WATER_MARK_STORE SET lease_owner = 'gone', lease_expires_at = NULL"
+      append(3)
+      app:ok("run", "--until-idle")
+      assert.equal(3, app:count "ledger")
     end)
 
     it("are not idle while a message waits for its retry where the other one applies", function()

@@ -10,6 +10,7 @@ UPDATE ${high_water_mark_store_table}
            CASE WHEN ?4 IS NOT NULL THEN UTC_TIMESTAMP(6) + INTERVAL ?5 MICROSECOND END
  WHERE topic_name = ?1
    AND high_water_mark = ?2
-   AND (lease_owner IS NULL OR lease_owner = ?4
+   AND (lease_owner IS NULL OR lease_expires_at IS NULL
+        OR lease_owner = ?4
         OR lease_expires_at <= UTC_TIMESTAMP(6)
         OR lease_expires_at > UTC_TIMESTAMP(6) + INTERVAL 60 SECOND)

@@ -10,6 +10,7 @@ UPDATE ${high_water_mark_store_table}
            CASE WHEN ?4::text IS NOT NULL THEN clock_timestamp() + ?5::bigint * interval '1 microsecond' END
  WHERE topic_name = ?1::text
    AND high_water_mark = ?2::bigint
-   AND (lease_owner IS NULL OR lease_owner = ?4::text
+   AND (lease_owner IS NULL OR lease_expires_at IS NULL
+        OR lease_owner = ?4::text
         OR lease_expires_at <= clock_timestamp()
         OR lease_expires_at > clock_timestamp() + interval '60 seconds')

@@ -25,7 +25,8 @@ UPDATE ${high_water_mark_store_table} AS m
                pg_current_xact_id()::text::bigint) AS s (lowest, own)
  WHERE m.topic_name = ?1::text
    AND m.high_water_mark = ?2::bigint
-   AND (m.lease_owner IS NULL OR m.lease_owner = ?4::text
+   AND (m.lease_owner IS NULL OR m.lease_expires_at IS NULL
+        OR m.lease_owner = ?4::text
         OR m.lease_expires_at <= clock_timestamp()
         OR m.lease_expires_at > clock_timestamp() + interval '60 seconds')
    AND (SELECT q.seqcache

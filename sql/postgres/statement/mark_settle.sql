@@ -15,6 +15,7 @@ UPDATE ${high_water_mark_store_table}
    AND high_water_mark = ?2::bigint
    AND pending_end = ?3::bigint
    AND pending_horizon = ?4::bigint
-   AND (lease_owner IS NULL OR lease_owner = ?5::text
+   AND (lease_owner IS NULL OR lease_expires_at IS NULL
+        OR lease_owner = ?5::text
         OR lease_expires_at <= clock_timestamp()
         OR lease_expires_at > clock_timestamp() + interval '60 seconds')

@@ -11,6 +11,7 @@ UPDATE ${high_water_mark_store_table}
                (?5 / 1000000.0) || ' seconds') END
  WHERE topic_name = ?1
    AND high_water_mark = ?2
-   AND (lease_owner IS NULL OR lease_owner = ?4
+   AND (lease_owner IS NULL OR lease_expires_at IS NULL
+        OR lease_owner = ?4
         OR lease_expires_at <= @now
         OR lease_expires_at > strftime('%Y-%m-%dT%H:%M:%f000Z', 'now', '60 seconds'))

@@ -11,7 +11,8 @@ SELECT m.high_water_mark, m.topic_start,
            (SELECT val FROM ${event_capture_global_position_table}
              WHERE id = 1)
        END,
-       m.lease_owner IS NOT NULL AND m.lease_owner <> coalesce(?2, '')
+       m.lease_owner IS NOT NULL AND m.lease_expires_at IS NOT NULL
+           AND m.lease_owner <> coalesce(?2, '')
            AND m.lease_expires_at > @now
            AND m.lease_expires_at <= strftime('%Y-%m-%dT%H:%M:%f000Z', 'now', '60 seconds')
   FROM ${high_water_mark_store_table} AS m
