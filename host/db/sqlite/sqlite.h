@@ -30,10 +30,10 @@
 
 struct sqlite_statement {
     sqlite3_stmt *handle;
-    struct text text; /* own copy: `text` of a script does not live on */
+    struct text text; /* a copy, because a script's text is temporary */
     uint64_t hash;
     enum db_origin origin;
-    bool cached; /* false: gone when it is released */
+    bool cached; /* if false, it is freed on release */
     bool in_use;
     struct sqlite_statement *next;  /* same bucket */
     struct sqlite_statement *newer; /* order of last use */
@@ -61,12 +61,12 @@ struct db_session {
     bool memory;
     bool read_only;
     int64_t busy_timeout;
-    int64_t busy_until; /* clock_monotonic, of the wait under way */
+    int64_t busy_until; /* clock_monotonic at which the current wait ends */
 
-    bool in_transaction;   /* as the core believes; SQLite may have ended it */
+    bool in_transaction;   /* the core's view; SQLite may have ended it */
     bool writes;           /* begun with db_begin */
-    enum db_origin origin; /* of the statement being prepared or run */
-    bool creates;          /* a script of DDL: may create tables */
+    enum db_origin origin; /* origin of the current statement */
+    bool creates;          /* a DDL script is running and may create tables */
     const struct catalog_name *host_tables; /* scripts may not write them */
     const char *denied; /* what the authorizer refused, or NULL */
 
@@ -76,7 +76,7 @@ struct db_session {
 
     struct sqlite_cache cache;
     struct sqlite_rows *open; /* results that hold a statement */
-    struct buffer text;       /* statements built here */
+    struct buffer text;       /* scratch space for building statements */
     struct buffer arrays;     /* JSON of array parameters */
     int64_t round_trips;
 };
@@ -90,20 +90,20 @@ const char *sqlite_file_of(const char *url);
 
 enum status sqlite_file_open(struct db_session *session, bool create,
                              struct diag *diag) MUST_CHECK;
-/** The host's settings; what is wrong with the file shows here. CONFLICT when
- * it is locked. */
+/** Applies the host's settings, which also reveals a bad file. CONFLICT if the
+ * file is locked. */
 enum status sqlite_file_configure(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 /** UNAVAILABLE when file or log were moved, deleted or replaced. */
 enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag) MUST_CHECK;
 
-/** Of a log that has grown far beyond its limit, and of who keeps it so. */
+/** Appends a warning if the write-ahead log is far beyond its size limit. */
 void sqlite_file_wal_growth(struct db_session *session, struct buffer *out);
 
 /* --- sqlite_error.c ------------------------------------------------------ */
 
-/** Turns the failure of the last call into a status and a sentence. */
+/** Turns the last call's failure into a status and a message. */
 enum status sqlite_error(struct db_session *session, int code,
                          struct diag *diag);
 /** The same for a connection that could not be opened. */
@@ -112,26 +112,27 @@ enum status sqlite_error_open(const char *path, int code, int system_error,
 
 /* --- sqlite_cache.c ------------------------------------------------------ */
 
-/** Finds or prepares. Every statement taken is given back exactly once. */
+/** Takes a cached statement or prepares one. Give each back exactly once. */
 enum status sqlite_cache_take(struct db_session *session,
                               const struct db_sql *sql,
                               struct sqlite_statement **statement,
                               struct diag *diag) MUST_CHECK;
-/** Resets it, so that no snapshot and no borrowed parameter stays behind. */
+/** Resets the statement, releasing its snapshot and borrowed parameters. */
 void sqlite_cache_give(struct db_session *session,
                        struct sqlite_statement *statement);
-/** Finalizes all; statements in use are left to their owners' give. */
+/** Finalizes all statements. One in use is finalized when it is given back. */
 void sqlite_cache_clear(struct db_session *session);
 /** For sqlite3_set_authorizer; `arg` is the session. */
 int sqlite_cache_authorize(void *arg, int action, const char *first,
                            const char *second, const char *database,
                            const char *trigger);
-/** PERMANENT: what was refused to a script, and that it was. */
+/** Returns PERMANENT, naming the action that the authorizer refused. */
 enum status sqlite_cache_denied(struct db_session *session, struct diag *diag);
 
 /* --- sqlite_statement.c -------------------------------------------------- */
 
-/** Binds parameter `index` (1..). `copy` when it must outlive the caller. */
+/** Binds parameter `index`, counted from 1. Set `copy` if the statement
+ * outlives the value. */
 enum status sqlite_statement_bind(struct db_session *session,
                                   struct sqlite_statement *statement, int index,
                                   const struct db_value *value, bool copy,
@@ -147,7 +148,7 @@ enum status sqlite_statement_execute(struct db_session *session,
                                      const struct db_value *params,
                                      size_t nparams, int64_t *affected,
                                      struct diag *diag) MUST_CHECK;
-/** Runs a statement of the host's without parameters. */
+/** Runs a host statement without parameters. */
 enum status sqlite_statement_run(struct db_session *session, const char *text,
                                  struct diag *diag) MUST_CHECK;
 enum status sqlite_statement_script(struct db_session *session,
@@ -178,7 +179,7 @@ struct uuid sqlite_rows_get_uuid(struct db_rows *rows, size_t column);
 
 /* --- sqlite_bulk.c ------------------------------------------------------- */
 
-/** Runs queued statements in order; *failed is the index of the bad one. */
+/** Runs queued statements in order. *failed is the index of a failed one. */
 enum status sqlite_bulk_run(struct db_session *session,
                             const struct db_queued *queue, size_t count,
                             size_t *failed, struct diag *diag) MUST_CHECK;
@@ -208,8 +209,8 @@ const char *sqlite_shape_fits(const struct db_session *session,
 
 #define SQLITE_HEAD "moontide_head"
 
-/** substr() reads the whole value to give its beginning; this function of SQL
- * does not. SQLite's code. */
+/** Registers an SQL function that reads only the start of a value, whereas
+ * substr() reads all of it. Returns SQLite's result code. */
 int sqlite_head_register(sqlite3 *handle) MUST_CHECK;
 
 #endif

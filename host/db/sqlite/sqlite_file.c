@@ -12,16 +12,16 @@
 /* A host under load leaves the writer's lock for moments only. SQLite's own
  * pauses grow to 100 ms and miss them for seconds. */
 #define BUSY_RETRY_MS 1
-/* A lock that is held for longer than so many tries is no other's short
- * transaction: whoever waits for it shall cost little. */
+/* After this many tries, the lock is not a short transaction's, so retry less
+ * often to save CPU. */
 #define BUSY_QUICK_TRIES     100
 #define BUSY_LONG_TIMEOUT_MS 10
 
 /*
- * The log may grow to 64 MB before it is copied back: against SQLite's own 4 MB
- * that gave appends of 500 events 1.7 times the rate. After a copy it is cut to
- * that size, so a long reader's overgrown log does not stay. A page cache above
- * 16 MB gave nothing more, and the host promises a small footprint.
+ * The log may grow to 64 MB before a checkpoint. Compared with SQLite's default
+ * of 4 MB, that made appends of 500 events 1.7 times as fast. A checkpoint
+ * truncates the log to this size, in case a long reader made it grow. A page
+ * cache above 16 MB gained nothing and would cost memory.
  */
 #define LOG_LIMIT      67108864
 #define AS_TEXT(value) #value
@@ -48,8 +48,8 @@ static bool stat_log(const struct db_session *session, struct stat *info)
 }
 
 /*
- * SQLite goes on reading and writing files that nobody can find any more and
- * reports success. So a transaction looks before, and a writing one after.
+ * SQLite keeps using a deleted or moved file and reports success. So each
+ * transaction checks the file at its start, and a writing one also at its end.
  */
 enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag)
@@ -57,7 +57,7 @@ enum status sqlite_file_check(const struct db_session *session,
     return sqlite_identity_check(&session->identity, diag);
 }
 
-/* What SQLite would report as "unable to open database file". */
+/* Explains the cases that SQLite reports as "unable to open database file". */
 static enum status check_path(const char *path, bool create, struct diag *diag)
 {
     struct stat info;
@@ -156,7 +156,8 @@ static bool answer_is(struct db_session *session, const char *question,
     return equal;
 }
 
-/* Two hosts that make the same file meet here; SQLite does not wait then. */
+/* Retries, because SQLite does not wait when two hosts create the same file at
+ * once. */
 static enum status switch_to_log(struct db_session *session, struct diag *diag)
 {
     int64_t until = clock_monotonic() + session->busy_timeout;
@@ -204,15 +205,16 @@ static int wait_for_lock(void *arg, int tries)
 
 /* --- the log's size ------------------------------------------------------ */
 
-/* One long transaction of the host may pass the limit for a moment. */
+/* Allows twice the limit, because one long host transaction may exceed it
+ * briefly. */
 static bool log_is_long(const struct db_session *session, struct stat *info)
 {
     return !session->memory && stat_log(session, info) &&
            info->st_size >= 2 * (off_t)LOG_LIMIT;
 }
 
-/* Writers of other programs set no limit: the log that they begin anew keeps
- * its size. A reader or writer in the way is not waited for. */
+/* Truncates the log, because other programs' writers set no size limit. It does
+ * not wait for readers or writers. */
 static void cut_log(struct db_session *session)
 {
     (void)sqlite3_busy_handler(session->handle, NULL, NULL);
@@ -242,7 +244,7 @@ void sqlite_file_wal_growth(struct db_session *session, struct buffer *out)
 
 /* --- settings ------------------------------------------------------------ */
 
-/* The first read of the schema is what finds a file that is no database. */
+/* The first read of the schema detects a file that is not a database. */
 enum status sqlite_file_configure(struct db_session *session, struct diag *diag)
 {
     enum status status;
@@ -260,7 +262,7 @@ enum status sqlite_file_configure(struct db_session *session, struct diag *diag)
         status = run_setting(session, settings, diag);
     if (status == STATUS_OK && session->read_only)
         status = run_setting(session, "PRAGMA query_only = ON", diag);
-    /* the mode of the log may just have changed */
+    /* Read again, because the journal mode may just have changed. */
     if (status == STATUS_OK)
         status = run_setting(session, "SELECT count(*) FROM sqlite_schema",
                              diag);
