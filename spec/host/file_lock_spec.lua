@@ -1,13 +1,11 @@
--- A database in one file, with several processes on it. The system drops all of
--- a process's locks on a file when it closes any descriptor of that file, so
--- whoever has it open must open it nowhere else.
+-- A database file used by several processes. Closing any descriptor of a file drops all of the process's locks on it,
+-- so a process must not open the file a second time.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local ledger = require "spec.support.ledger"
 local process = require "spec.support.process"
 
--- Of the file beside the database through which its programs know each other:
--- the byte that each of them has locked as long as it is there.
+-- The byte of SQLite's shared-memory file that each connected process keeps locked.
 local THERE = 128
 
 describe("a database in one file", function()
@@ -54,7 +52,7 @@ describe("a database in one file", function()
     end
   end
 
-  it("keeps the locks of each process whatever others do with it, and takes two hosts", function()
+  it("keeps each process's locks whatever others do, and supports two hosts", function()
     local hosts = { start(), start() }
     everybody_is_known(hosts)
     local total = 0
@@ -64,7 +62,7 @@ describe("a database in one file", function()
       app:append(list, "--batch", "20")
       total = total + 60
       app:ok "status"
-      app:exec("cp", app.db.path, app.db.path .. ".copy") -- not the way to do it, and no harm to us
+      app:exec("cp", app.db.path, app.db.path .. ".copy") -- bad practice, but harmless to the host
       app:exec("sqlite3", app.db.path, ".backup backup.db")
       hosts[1]:signal "HUP"
       everybody_is_known(hosts)
@@ -89,13 +87,13 @@ describe("a database in one file", function()
     end
   end)
 
-  it("is begun anew with when another file lies in its place", function()
+  it("is reopened when another file replaces it", function()
     local host = start()
     app:append { { aggregate_id = "A" } }
     process.wait_until(function() return app.db:value "SELECT count(*) FROM ledger" == "1" end, 30,
       function() return host:err() end)
     assert.equal(0, app:exec("sqlite3", app.db.path, ".backup copy.db").code)
-    app:append { { aggregate_id = "A" } } -- which the copy has not
+    app:append { { aggregate_id = "A" } } -- which the copy lacks
     process.wait_until(function() return app.db:value "SELECT count(*) FROM ledger" == "2" end, 30,
       function() return host:err() end)
     assert.equal(0, app:exec("mv", "copy.db", app.db.path).code)

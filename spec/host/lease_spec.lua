@@ -1,5 +1,4 @@
--- Two hosts on one database: who applies what, and what becomes of it when one
--- of them is killed.
+-- Two hosts on one database: how they share the work, and what happens when one is killed.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
@@ -9,8 +8,7 @@ local NOTES = 'local moontide = require "moontide"\n' .. kit.LEDGER .. [[
 return moontide.sql_projection "notes" { tables = "sql/ledger.sql", %s on = {
   ["spec.Put"] = function(event, ctx) ledger("notes", event, ctx) end } }]]
 
--- Whoever stands for longer than the lease on a busy machine is taken for dead,
--- and what he had in hand may have failed once.
+-- On a busy machine, a host that pauses past its lease is presumed dead, so its current message may have failed once.
 local LEASE = 'workers = 0, partitions = 12, lease = { duration = "2s", heartbeat = "200ms", rebalance = "200ms" }'
 local PATIENT = ', retry = { attempts = 1000, delay = "10ms", factor = 1, jitter = 0 }'
 
@@ -29,7 +27,7 @@ dialect.each(function(database)
       app = application.new { database = database, config = LEASE .. PATIENT,
         handlers = { ["notes.lua"] = NOTES:format(declared or "") } }
       app:write("sql/ledger.sql", app.db:ddl(kit.LEDGER_SQL))
-      app:ok("run", "--until-idle") -- makes the tables that the specs look at
+      app:ok("run", "--until-idle") -- creates the tables that the specs read
       first = app:start("run")
       second = app:start("run")
     end
@@ -83,7 +81,7 @@ dialect.each(function(database)
       process.wait_until(function() return held() == "6 6" end, 30, evidence)
       append(50)
       applied(50)
-      -- what it leaves is an hour ahead; the one that lives writes its own anew
+      -- the dead host's rows are an hour ahead; the live one rewrites its own
       local later = LATER[database.name]
       first:signal "STOP"
       app.db:execute(("UPDATE PARTITION_INSTANCES SET last_heartbeat = %s, expires_at = %s"):format(
@@ -109,7 +107,7 @@ dialect.each(function(database)
       assert.equal(3, app:count "ledger")
     end)
 
-    it("are not idle while a message waits for its retry where the other one applies", function()
+    it("are not idle while a message of the other host awaits its retry", function()
       app = application.new { database = database, config = LEASE:gsub("2s", "1m"):gsub('"200ms"', '"10s"'),
         handlers = { ["notes.lua"] = [[local moontide = require "moontide"
           return moontide.projection "notes" { retry = { attempts = 9, delay = "4m", jitter = 0 },
@@ -136,7 +134,7 @@ dialect.each(function(database)
       end, 30, evidence)
       append(30)
       applied(30)
-      -- the one that comes second may be the one: it is handed over then
+      -- the second host may be the assigned owner, and then receives it
       process.wait_until(function() return held() == "12" end, 30, evidence)
     end)
   end)
