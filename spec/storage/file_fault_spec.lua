@@ -62,7 +62,7 @@ describe("a SQLite file", function()
       assert.equal(before, fault.checksum(app.db.path))
     end
 
-    it("is refused by every verb that writes, with what to do, and stays as it is", function()
+    it("is refused with advice by every subcommand that writes, and stays unchanged", function()
       assert.equal(0, app:exec("chmod", "a=rwx", app.path).code)
       assert.equal(0, app:exec("chmod", "a=r", app.db.path).code)
       refused_by_all_that_write()
@@ -73,7 +73,7 @@ describe("a SQLite file", function()
       refused_by_all_that_write()
     end)
 
-    it("is read by the verbs that only read", function()
+    it("is read by the read-only subcommands", function()
       assert.equal(0, app:exec("chmod", "a=rwx", app.path).code)
       assert.equal(0, app:exec("chmod", "a=r", app.db.path).code)
       local result = run("events", "--json")
@@ -93,7 +93,7 @@ describe("a SQLite file", function()
       end
     end)
 
-    it("works again with its rights", function()
+    it("works again once it is writable", function()
       assert.equal(0, app:exec("chmod", "-R", "a-w,a+rX", app.path).code)
       run("append", "events.ndjson")
       assert.equal(0, app:exec("chmod", "-R", "u+w", app.path).code)
@@ -106,7 +106,7 @@ describe("a SQLite file", function()
       app:append { {} }
     end)
 
-    it("makes append give up in the end with 75, and nothing is kept", function()
+    it("makes append give up with 75, and nothing is stored", function()
       local lock = app.db:lock_for_writers()
       local err = app:fails(75, "append", "events.ndjson")
       assert.matches("moontide.db is locked by another program", err, 1, true)
@@ -117,7 +117,7 @@ describe("a SQLite file", function()
       assert.equal(2, app:count())
     end)
 
-    it("makes a run to idle give up in the end with 75", function()
+    it("makes a run until idle give up with 75", function()
       app:ok("run", "--until-idle")
       app:append { {} }
       local lock = app.db:lock_for_writers()
@@ -141,7 +141,7 @@ describe("a SQLite file", function()
       assert.equal(3, app:count())
     end)
 
-    it("does not stop a host, which says so once and goes on afterwards", function()
+    it("does not stop a host, which logs it once and continues afterwards", function()
       app:configure 'poll = { min_interval = "1s", max_interval = "1s" }'
       local host = app:start "run"
       local function applied(count)
@@ -151,7 +151,7 @@ describe("a SQLite file", function()
         end, 20, function() return ("%d applied events: %s"):format(count, host:err()) end)
       end
       applied(1)
-      -- An event and then, at once, the lock: the host polls once a second and does not come between.
+      -- Append an event and lock at once. The host polls once a second, so it does not get in between.
       local lock = app.db:hold [[
         BEGIN EXCLUSIVE;
         INSERT INTO EVENT_STORE SELECT '00000000-0000-7000-8000-000000000002', 'A-2',
@@ -180,7 +180,7 @@ describe("a SQLite file", function()
   end)
 
   describe("on a full disk", function()
-    it("fails an append without a false success, keeps what was committed, and goes on", function()
+    it("fails an append without a false success, keeps what was committed, and recovers", function()
       app:write("bulk.ndjson", bulk(6000, 300))
       local result, mounted = fault.on_small_disk(app, [[
         run() { "$MOONTIDE" --database "sqlite:$DISK/e.db" "$@"; }
@@ -201,7 +201,7 @@ describe("a SQLite file", function()
       assert.equal("", app:read "full.out")
       assert.is_true(tonumber(app:read "full.code") ~= 0)
       if mounted then assert.matches("the disk is full", err, 1, true) end
-      -- what it said was kept is what is there
+      -- the stored events match the reported count
       local kept = tonumber(app:read "full.count")
       assert.is_true(kept < 6000)
       local said = err:match "input is committed up to line (%d+)," or err:match "nothing was appended" and 0
@@ -217,7 +217,7 @@ describe("a SQLite file", function()
       assert.equal("1|6000|6000\n", app:read "ends")
     end)
 
-    it("fails a run without losing or repeating a message, and goes on", function()
+    it("fails a run without losing or repeating a message, and recovers", function()
       app:write("bulk.ndjson", bulk(1500, 600))
       local result, mounted = fault.on_small_disk(app, [[
         run() { "$MOONTIDE" --database "sqlite:$DISK/e.db" "$@"; }
@@ -242,7 +242,7 @@ describe("a SQLite file", function()
     end)
   end)
 
-  describe("that is no database", function()
+  describe("that is not a database", function()
     local function refuses(text, part)
       app:write("moontide.db", text)
       for _, words in ipairs { { "append", "events.ndjson" }, { "run", "--until-idle" }, { "events" }, { "status" },
@@ -281,7 +281,7 @@ describe("a SQLite file", function()
   end)
 
   describe("whose folder is missing", function()
-    it("is refused with the folder's name, which is not made", function()
+    it("is refused with the folder's name, and the folder is not created", function()
       app:configure 'database = "sqlite:nowhere/deep/x.db"'
       app:write("moontide.conf.lua", 'return { database = "sqlite:nowhere/deep/x.db" }')
       for _, words in ipairs { { "append", "events.ndjson" }, { "status" }, { "run", "--until-idle" } } do
@@ -299,7 +299,7 @@ describe("a SQLite file", function()
     assert.equal("SQLite format 3", app:read("here.db"):sub(1, 15))
   end)
 
-  it("moved away under a running host is missed and not made anew; back again, it is used", function()
+  it("moved away under a running host is reported and not recreated, and is used once it is back", function()
     app:append { {} }
     local host = app:start "run"
     process.wait_until(function()
@@ -383,7 +383,7 @@ describe("a SQLite file", function()
     end
   end)
 
-  it("is whole after all of this", function()
+  it("is intact after all of this", function()
     app:append { {} }
     assert.is_true(app.db:intact())
   end)
