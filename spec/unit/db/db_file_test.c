@@ -127,7 +127,7 @@ static void a_read_only_connection_refuses_to_write(void **state)
     db_close(db);
 }
 
-/* Runs in a child, without the rights of root; 0 when all was as it should. */
+/* Runs in a child without root's privileges. Returns 0 on success. */
 static int open_as_nobody(struct fixture *f)
 {
     struct db *db;
@@ -188,12 +188,12 @@ static void a_full_database_is_an_error_and_nothing_is_kept(void **state)
     assert_int_equal(db_commit(f->db, NULL, &f->diag), STATUS_UNAVAILABLE);
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 0);
     (void)number(f, "PRAGMA max_page_count = 100000");
-    run(f, fill); /* with room again the connection goes on */
+    run(f, fill); /* with free space, the connection works again */
     assert_int_equal(number(f, "SELECT count(*) FROM t"), 2000);
 }
 
-/* The log cannot grow: every write behind the limit fails. In a child, since
- * the limit is the process's. */
+/* The log cannot grow, so every write past the limit fails. It runs in a child,
+ * because the limit applies to the whole process. */
 static int write_beyond_the_limit(struct fixture *f)
 {
     struct rlimit limit = {200000, 200000};
@@ -274,7 +274,7 @@ static void a_file_locked_by_another_program_is_busy(void **state)
     expect_open(f, f->url, true, STATUS_BUSY, "locked by another program");
     assert_int_equal(f->diag.status, STATUS_BUSY);
     sqlite3_close(raw);
-    f->db = fixture_connect(f); /* and it is a log's file again */
+    f->db = fixture_connect(f); /* and the file is in WAL mode again */
     assert_int_equal(number(f, "SELECT journal_mode = 'wal' FROM"
                                " pragma_journal_mode"),
                      1);
@@ -406,8 +406,8 @@ static void the_log_is_cut_after_a_reader_held_it(void **state)
         assert_true(info.st_size > 1000000);
         db_close(reader);
     }
-    run(f, "INSERT INTO t VALUES ('x')"); /* copies everything back */
-    run(f, "INSERT INTO t VALUES ('y')"); /* begins the log anew */
+    run(f, "INSERT INTO t VALUES ('x')"); /* checkpoints everything */
+    run(f, "INSERT INTO t VALUES ('y')"); /* restarts the log */
     assert_int_equal(stat(log, &info), 0);
     assert_in_range(info.st_size, 0, 100000);
 }
