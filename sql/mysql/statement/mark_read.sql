@@ -1,8 +1,8 @@
--- A topic's mark and start, and its end: the committed counter. One of read
--- models has no mark: it is read to the end. 'read-model-topics' stands for all
--- of them: it moves when any of them does.
--- ?1 topic  ?2 who asks, or NULL
--- Gives also: whether somebody else is to move the mark.
+-- A topic's mark, start and end (the committed counter). A read model topic has
+-- no mark and is read to its end. 'read-model-topics' stands for all of those,
+-- and moves whenever any of them does.
+-- ?1 topic  ?2 the caller's owner id, or NULL
+-- Gives also: whether another owner holds the lease.
 SELECT m.high_water_mark, m.topic_start,
        CASE m.topic_name
        WHEN 'event-store' THEN

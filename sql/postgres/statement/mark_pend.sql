@@ -1,13 +1,12 @@
--- Moves the mark as far as it can be, and records the end that was read before
--- mark_own ran. Every position up to that end was drawn by a transaction with a
--- lower id than ours. When none of those is in flight the end is the mark at
--- once; otherwise ours is the horizon to wait for. A horizon that is not below
--- our id is another cluster's.
--- A lease that ends in more than a minute is from before the clock went back.
+-- Moves the mark as far as possible, takes its lease, and records the end that
+-- was read before mark_own ran. Every position up to that end was drawn by a
+-- transaction with a lower id than ours. If none of those is running, the end
+-- becomes the mark at once. Otherwise our id is the horizon to wait for. A
+-- horizon that is not below our id comes from another cluster. A lease that
+-- ends in more than a minute is ignored, because the clock must have gone back.
 -- not for: sqlite mysql
--- The lease comes with it.
 -- ?1 topic  ?2 the mark that was read  ?3 the end that was read
--- ?4 who moves it, or NULL  ?5 how long others leave it to that one, microseconds
+-- ?4 lease owner, or NULL  ?5 lease duration in microseconds
 UPDATE ${high_water_mark_store_table} AS m
    SET high_water_mark =
            CASE WHEN s.lowest >= s.own THEN ?3::bigint

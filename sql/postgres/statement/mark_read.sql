@@ -1,10 +1,10 @@
--- A topic's mark and start, and its end: the last position handed out.
--- The end is asked for by a function that locks the sequence's page: while
--- nextval writes its log, up to 32 positions that nobody has drawn stand in
--- last_value for a moment, and a plain read may see them. Before the first
--- draw, which the function gives as NULL, it is the position before the start.
--- ?1 topic  ?2 who asks, or NULL
--- Gives also: whether somebody else is to move the mark.
+-- A topic's mark, start and end (the last position drawn). The end is read with
+-- a function that locks the sequence's page. A plain read could see up to 32
+-- undrawn positions in last_value while nextval writes its log record. Before
+-- the first draw the function returns NULL, and the end is then the position
+-- before the first.
+-- ?1 topic  ?2 the caller's owner id, or NULL
+-- Gives also: whether another owner holds the lease.
 SELECT m.high_water_mark, m.topic_start,
        CASE m.topic_name
        WHEN 'event-store' THEN

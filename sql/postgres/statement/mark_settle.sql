@@ -1,9 +1,9 @@
--- The pending end is the mark: no transaction that could hold a position up to
--- it has the sequence locked. The lease comes with it.
--- A lease that ends in more than a minute is from before the clock went back.
+-- Makes the pending end the mark, and takes the lease. The caller has found
+-- that no transaction below the horizon locks the sequence. A lease that ends
+-- in more than a minute is ignored, because the clock must have gone back.
 -- not for: sqlite mysql
 -- ?1 topic  ?2 the mark  ?3 the pending end  ?4 the pending horizon
--- ?5 who moves it, or NULL  ?6 how long others leave it to that one, microseconds
+-- ?5 lease owner, or NULL  ?6 lease duration in microseconds
 UPDATE ${high_water_mark_store_table}
    SET high_water_mark = ?3::bigint, pending_end = NULL, pending_horizon = NULL,
        lease_owner = ?5::text,

@@ -1,13 +1,13 @@
--- What the detector needs to know of a topic. The end is the last position
--- handed out, read as mark_read.sql says.
+-- The state of a topic for the mark detector. The end is the last position
+-- drawn, read as in mark_read.sql.
 -- not for: sqlite mysql
--- ?1 topic  ?2 who asks, or NULL
+-- ?1 topic  ?2 the caller's owner id, or NULL
 -- Gives: mark, start, end, pending end, pending horizon, lowest transaction id
--- in flight, one that is above all that ended, CACHE of the sequence, when a
--- wider CACHE was repaired or NULL (mark_sessions tells who is left from before
--- that), the name of the sequence, whether somebody else is to move the mark.
--- It runs for every event of an idle host, so it calls nothing that is slow to
--- begin with: obj_description is planned anew each time.
+-- still running, an id above all ended ones, the sequence's CACHE, the time of
+-- its last CACHE repair or NULL (mark_sessions lists older sessions), the
+-- sequence's name, whether another owner holds the lease.
+-- It runs for every event of an idle host, so it avoids obj_description, which
+-- is planned again on each call.
 SELECT m.high_water_mark, m.topic_start,
        CASE m.topic_name
        WHEN 'event-store' THEN

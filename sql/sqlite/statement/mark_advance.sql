@@ -1,8 +1,8 @@
--- Compare-and-set, and the lease with it: one row, or another host has moved
--- the mark, or is to move it.
--- A lease that ends in more than a minute is from before the clock went back.
+-- Moves the mark by compare-and-set and takes its lease. It changes no row if
+-- another host has moved the mark or holds the lease. A lease that ends in more
+-- than a minute is ignored, because the clock must have gone back.
 -- ?1 topic  ?2 the mark that was read  ?3 the new mark
--- ?4 who moves it, or NULL  ?5 how long others leave it to that one, microseconds
+-- ?4 lease owner, or NULL  ?5 lease duration in microseconds
 UPDATE ${high_water_mark_store_table}
    SET high_water_mark = ?3,
        lease_owner = ?4,
