@@ -1,6 +1,6 @@
 /*
  * Operations on undelivered messages. The data of list and show is a struct
- * dead_letters, and that of retry and delete a struct dead_letters_result.
+ * letters, and that of retry and delete a struct dead_letters_result.
  */
 #ifndef HOST_OPS_OP_DEAD_LETTERS_H
 #define HOST_OPS_OP_DEAD_LETTERS_H
