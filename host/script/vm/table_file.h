@@ -54,8 +54,10 @@ struct table_file_reader {
     void *arg;
 };
 
-/** The same in two steps: the bytes of the file, and what they say. `path` is
- * where they come from. Without a `reader`, `file` calls table_file_read. */
+/**
+ * The same in two steps: read the file, then evaluate its bytes. `path` is the
+ * origin of `source`. Without a `reader`, `file` calls table_file_read.
+ */
 enum status table_file_read(const char *path, struct buffer *source,
                             struct diag *diag) MUST_CHECK;
 enum status table_file_run(const char *path, struct text source,
