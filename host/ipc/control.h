@@ -1,8 +1,8 @@
 /*
- * Control -- how a verb speaks to the hosts that run an application on this
- * machine: Unix sockets without a file, named after the application's folder
- * (ipc/control_name.h). One line is asked, one line is answered. Only the
- * same user (and root) is heard.
+ * Control -- lets a subcommand talk to an application's hosts on this machine.
+ * It uses abstract Unix sockets named after the application's folder
+ * (ipc/control_name.h). A request and its answer are one line each. Only the
+ * same user and root are accepted.
  */
 #ifndef HOST_IPC_CONTROL_H
 #define HOST_IPC_CONTROL_H
@@ -40,9 +40,11 @@ void control_close(struct control *control);
 typedef enum status (*control_answer_fn)(void *arg, struct text line,
                                          struct diag *diag);
 
-/** Asks every host of the application and waits for each. UNAVAILABLE when
- * none runs that this user may ask; FAILED when one ends without an answer.
- * *hosts: how many were asked. */
+/**
+ * Asks every host of the application, waits for each, and counts them in
+ * *hosts. UNAVAILABLE if no host runs that this user may ask. FAILED if one
+ * exits without answering.
+ */
 enum status control_ask(const char *app_dir, const char *line,
                         control_answer_fn fn, void *arg, int *hosts,
                         struct diag *diag) MUST_CHECK;
