@@ -107,6 +107,19 @@ static void set_keep(lua_State *L, const char *group, int64_t us)
     lua_setfield(L, -2, group);
 }
 
+/* The `app` table has lost the origin of its values. Without this list, a
+ * failure in run() could store a secret that came from `env` or `file`. */
+static void push_secrets(lua_State *L, char *const *secrets)
+{
+    lua_newtable(L);
+    for (int i = 0; secrets != NULL && secrets[i] != NULL; i++) {
+        lua_pushfstring(L, "masked %d", i);
+        lua_pushstring(L, secrets[i]);
+        lua_rawset(L, -3);
+    }
+    lua_setfield(L, -2, "secrets");
+}
+
 static void push_configuration(lua_State *L, const struct console *console)
 {
     const struct settings *settings = console->settings;
@@ -127,6 +140,7 @@ static void push_configuration(lua_State *L, const struct console *console)
     set_list(L, "modules", settings->inputs.modules);
     script_inputs_push_config(L, &settings->inputs);
     lua_setfield(L, -2, "app");
+    push_secrets(L, settings->inputs.secrets);
     push_schema(L, settings);
 }
 

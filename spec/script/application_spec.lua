@@ -118,17 +118,18 @@ dialect.only("sqlite", function(database)
 
     it("masks everything that the console prints", function()
       app:configure 'app = { url = env "URL" }, secrets = { pay = "Qx-declared" }'
-      handler "print(moontide.config.url)"
+      handler "print(moontide.config.url) error(moontide.permanent(moontide.config.url))"
       local console = app:expect(0, "console", { env = { URL = "Qx-from-env" }, stdin = [[
         url = moontide.config.url
         _ = io.write(url, "\n")
         setmetatable({}, { __tostring = function() return url end })
         for c in url:gmatch "." do io.stdout:write(c) io.stdout:flush() end
         _ = io.stderr:write("Qx-declared\n")
-        _, _ = append("a", "A", { moontide.event("Put", {}) }), run()
+        _, _ = append("a", "A", { moontide.event("Put", {}) }), pcall(run)
         _ = io.write " Qx-"]] })
       assert.equal("***\n***\n*** Qx-", console.out)
       assert.matches("^%*%*%*\n.*p.lua:2: %*%*%*", console.err)
+      assert.matches("p.lua:2: %*%*%*", app:ok("dead-letters", "--json"))
     end)
 
     it("calls the modules that a spec has mocked", function()
