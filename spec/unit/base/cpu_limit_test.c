@@ -13,7 +13,7 @@
 /* `files` is a shell command that fills the mounts folder. */
 static long quota(const char *membership, const char *files)
 {
-    char folder[] = "/tmp/moontide-cgroup-XXXXXX", command[512], path[64];
+    char folder[] = P_tmpdir "/moontide-cgroup-XXXXXX", command[512], path[64];
     long result;
 
     assert_non_null(mkdtemp(folder));
