@@ -13,6 +13,8 @@ endif()
 set(CMAKE_C_FLAGS_RELEASE "-O2 -g")
 option(MOONTIDE_ASAN "Build with AddressSanitizer and UBSan" OFF)
 option(MOONTIDE_FUZZ "Build the libFuzzer targets (clang)" OFF)
+# A newer compiler's warnings must not stop an installation.
+option(MOONTIDE_WERROR "Treat warnings as errors" $ENV{CI})
 option(MOONTIDE_TESTS "Build the C unit tests (cmocka)" ON)
 
 include(GNUInstallDirs)
@@ -36,7 +38,8 @@ endif()
 add_compile_definitions(_GNU_SOURCE)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wstrict-prototypes
   -Wmissing-prototypes -Wvla -Wformat=2 -Wconversion -Wsign-conversion
-  -Wno-sign-conversion -Werror -fno-strict-aliasing)
+  -Wno-sign-conversion $<$<BOOL:${MOONTIDE_WERROR}>:-Werror>
+  -fno-strict-aliasing)
 if(MOONTIDE_ASAN)
   add_compile_options(-fsanitize=address,undefined -fno-omit-frame-pointer
     -fno-sanitize-recover=undefined)
