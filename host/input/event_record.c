@@ -167,7 +167,7 @@ static enum status read_revision(struct line_reader *r, struct json_value value)
 /* Git and Ruby write "10:15:00 -0400", and BigQuery writes "10:15:00 UTC". */
 static struct text join_offset(struct arena *arena, struct text time)
 {
-    const char *space = memrchr(time.data, ' ', time.len);
+    const char *space = time.len > 0 ? memrchr(time.data, ' ', time.len) : NULL;
     struct text zone;
     size_t len;
     char *joined;
