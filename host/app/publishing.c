@@ -251,8 +251,8 @@ static enum status add_foreign(const struct opening *opening,
     if (status == STATUS_OK && declared->collection != NULL)
         status = open_collection(opening->app, declared, &source, diag);
     else if (status == STATUS_OK)
-        status = foreign_source_open(&opening->app->outbox, declared, &source,
-                                     diag);
+        status = foreign_source_open(&opening->app->outbox, declared,
+                                     &opening->app->log, &source, diag);
     if (status == STATUS_OK)
         add_relay(opening, source, "/moontide/outboxes/", declared->name);
     return status;

@@ -118,6 +118,21 @@ void db_deadline(struct db *db, int64_t at_us)
     db->driver->deadline(db->session, at_us);
 }
 
+enum status db_lock_wait(struct db *db, enum db_wait wait, struct diag *diag)
+{
+    const char *text;
+    struct db_sql sql;
+
+    if (db->driver->lock_wait == NULL || wait == db->lock_wait)
+        return STATUS_OK;
+    db->lock_wait = wait;
+    text = db->driver->lock_wait(db->session, wait);
+    if (text == NULL || !db->in_transaction)
+        return STATUS_OK;
+    sql = db_sql_make(text_of(text), DB_HOST);
+    return db_queue(db, &sql, NULL, 0, DB_ANY_ROWS, -1, diag);
+}
+
 const char *db_missing_table(const struct db *db)
 {
     return db->missing;

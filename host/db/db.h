@@ -118,6 +118,20 @@ int64_t db_round_trips(const struct db *db);
  * removes the limit. */
 void db_deadline(struct db *db, int64_t at_us);
 
+/** How long a statement waits for a row lock. */
+enum db_wait {
+    DB_WAIT_USUAL, /* db_options.busy_timeout */
+    DB_WAIT_BRIEF, /* a second at most */
+    DB_WAIT_YIELD, /* too briefly for the server to report a deadlock */
+    DB_WAIT_LEAST, /* as briefly as is useful */
+};
+
+/** Sets the wait inside a transaction; a longer one ends in CONFLICT. A driver
+ * may exempt the host's statements from YIELD and LEAST. The caller restores
+ * DB_WAIT_USUAL, at the latest after the transaction. */
+enum status db_lock_wait(struct db *db, enum db_wait wait,
+                         struct diag *diag) MUST_CHECK;
+
 /* --- transactions ------------------------------------------------------- */
 
 /** Begins a transaction that may write (SQLite: BEGIN IMMEDIATE). */

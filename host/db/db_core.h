@@ -33,7 +33,8 @@ struct db {
     bool lost;
     struct diag lost_why; /* reason for `lost`; the message may be empty */
     bool doomed;          /* every call returns `failure` */
-    bool broken;      /* ending a savepoint failed; only db_rollback helps */
+    bool broken; /* ending a savepoint failed; only db_rollback helps */
+    enum db_wait lock_wait;
     int64_t deadline; /* statement deadline; 0: none */
     int64_t asked_at; /* monotonic time of db_clock's last query; 0: never */
     int64_t ahead_us; /* database clock minus monotonic clock */

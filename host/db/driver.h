@@ -126,6 +126,9 @@ struct db_driver {
     void (*wal_growth)(struct db_session *session, struct buffer *out);
     int64_t (*round_trips)(const struct db_session *session);
     void (*deadline)(struct db_session *session, int64_t at_us);
+    /** Returns a statement that sets the wait for the open transaction, or NULL
+     * if none is needed. NULL: the database has no row locks. */
+    const char *(*lock_wait)(struct db_session *session, enum db_wait wait);
 
     const struct traits_source *traits;
     /** Drops cached table definitions. NULL: the driver caches none. */

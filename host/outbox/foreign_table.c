@@ -57,23 +57,28 @@ static void append_time(struct builder *b, const char *role)
 }
 
 /* The conditions are simple, so that they match the table's partial indexes. */
-static void append_unsent(struct builder *b)
+static void append_unsent(struct builder *b, const char *keyword,
+                          const char *alias)
 {
     const struct foreign_statuses *values = &b->declared->statuses;
     const struct found_column *status = column_of(b, "status");
     const struct found_column *sent = column_of(b, "published_at");
+    const struct found_column *column = status != NULL ? status : sent;
 
+    if (column == NULL)
+        return;
+    buffer_printf(&b->text, " %s (%s%s", keyword, alias, column->name);
     if (status != NULL) {
-        buffer_printf(&b->text, " WHERE t.%s IN (%s, %s, %s)", status->name,
-                      values->pending, values->processing, values->parked);
-    } else if (sent != NULL && (sent->is_boolean || sent->is_number)) {
-        buffer_printf(&b->text, " WHERE t.%s = %s", sent->name,
-                      sent->is_boolean ? "FALSE" : "0");
+        buffer_printf(&b->text, " IN (%s, %s, %s)", values->pending,
+                      values->processing, values->parked);
+    } else if (sent->is_boolean || sent->is_number) {
+        buffer_printf(&b->text, " = %s", sent->is_boolean ? "FALSE" : "0");
         if (sent->nullable)
-            buffer_printf(&b->text, " OR t.%s IS NULL", sent->name);
-    } else if (sent != NULL) {
-        buffer_printf(&b->text, " WHERE t.%s IS NULL", sent->name);
+            buffer_printf(&b->text, " OR %s%s IS NULL", alias, sent->name);
+    } else {
+        buffer_append_string(&b->text, " IS NULL");
     }
+    buffer_append_char(&b->text, ')');
 }
 
 static bool shows_parked(const struct builder *b)
@@ -115,7 +120,7 @@ static void build_view(struct builder *b)
     else
         buffer_append_string(&b->text, ", NULL");
     buffer_printf(&b->text, " AS status FROM %s AS t", b->columns.table);
-    append_unsent(b);
+    append_unsent(b, "WHERE", "t.");
     buffer_append_char(&b->text, ')');
     b->view = keep(b);
 }
@@ -181,6 +186,7 @@ static struct db_sql build_update(struct builder *b,
     for (int i = 1; i <= params; i++)
         buffer_printf(&b->text, " %s ?%d IS NOT NULL", i == 1 ? "WHERE" : "AND",
                       i);
+    append_unsent(b, "AND", "");
     append_ids(b, b->id, params + 1, ids);
     return keep_sql(b);
 }
@@ -275,6 +281,13 @@ static void build_queries(struct builder *b, struct foreign_table *table)
     table->summary = keep_sql(b);
     append_statement(b, SQL_FOREIGN_PRUNE);
     table->prune = keep_sql(b);
+    append_statement(b, SQL_FOREIGN_REPEATED);
+    table->repeated = keep_sql(b);
+    buffer_printf(&b->text, "SELECT count(*) FROM %s WHERE 1 = 1",
+                  b->columns.table);
+    append_unsent(b, "AND", "");
+    append_ids(b, b->id, 1, FOREIGN_TABLE_IDS);
+    table->unsent = keep_sql(b);
     buffer_printf(&b->text, "SELECT %s FROM %s LIMIT 1", b->id,
                   b->columns.table);
     table->any_id = keep_sql(b);
@@ -303,6 +316,7 @@ enum status foreign_table_open(const struct outbox *outbox,
     if (status == STATUS_OK) {
         table->shows_parked = shows_parked(&b);
         b.id = column_of(&b, "id")->name; /* every layout requires it */
+        table->numeric_ids = column_of(&b, "id")->is_number;
         build_view(&b);
         build_queries(&b, table);
         build_updates(&b, table);

@@ -11,19 +11,22 @@
 #include "model/publisher.h"
 #include "outbox/outbox.h"
 
-/** `read`, `claim`, `sent` and `release` end with this many id parameters. Ids
- * can have any type, which list parameters do not allow. */
+/** `read`, `unsent`, `claim`, `sent` and `release` end with this many id
+ * parameters. Ids can have any type, which list parameters do not allow. */
 #define FOREIGN_TABLE_IDS 100
 
-/** An update has no text if the table has none of its columns. */
+/** Updates change only unsent rows. An update has no text if the table has none
+ * of its columns. */
 struct foreign_table {
     struct arena arena;
-    struct db_sql scan, read, summary, prune; /* as in their files */
-    struct db_sql any_id;                     /* shows the type of the ids */
-    struct db_sql claim, sent, release;       /* ?1 now */
+    struct db_sql scan, read, summary, prune, repeated; /* as in their files */
+    struct db_sql unsent; /* counts the unsent rows with these ids */
+    struct db_sql any_id; /* shows the type of the ids */
+    struct db_sql claim, sent, release; /* ?1 now */
     struct db_sql fail, park; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
     int64_t sent_unit_us;     /* if not 0, `sent` takes an integer time */
-    bool shows_parked;        /* its status column can release a parked row */
+    bool numeric_ids;
+    bool shows_parked; /* its status column can release a parked row */
 };
 
 /**

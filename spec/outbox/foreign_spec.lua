@@ -123,6 +123,114 @@ dialect.each(function(database)
     assert.equal("T3 T2 T1", relay())
   end)
 
+  local function parked()
+    local list = {}
+    for _, row in ipairs(rig.host:call("outbox.list", { from = "legacy", status = "parked" }).messages) do
+      list[#list + 1] = row.last_error
+    end
+    return table.concat(list, "\n")
+  end
+
+  local function without_key(name)
+    TABLES.keyless = setmetatable({ columns = TABLES[name].columns:gsub(" PRIMARY KEY", "") }, { __index = TABLES[name] })
+    open("keyless", '"out"')
+    TABLES.keyless = nil
+  end
+
+  for _, name in ipairs { "status", "sent_at", "debezium" } do
+    it("parks rows that share an id, in the layout " .. name, function()
+      without_key(name)
+      insert(1, 1)
+      insert(1, 2)
+      insert(2, 3)
+      assert.equal("T2", relay())
+      assert.matches("^several rows have this id[^\n]*$", parked())
+      if shape.sent then assert.equal(1, count(shape.sent)) end
+      -- The id of a sent row is used again.
+      insert(2, 4)
+      assert.equal(shape.sent and "T2" or "", relay())
+      assert.equal(shape.sent and 1 or 2, select(2, parked():gsub("several rows", "")))
+    end)
+  end
+
+  -- Triggers that refuse, or silently undo, an update of the row with the type T1.
+  local function obstruct(column, changed, refuses)
+    local condition = ("OLD.%s = 'T1' AND %s"):format(column, changed)
+    if database.name == "sqlite" then
+      rig.app.db:command(("CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out WHEN %s BEGIN SELECT RAISE(%s); END")
+        :format(condition, refuses and "ABORT, 'frozen'" or "IGNORE"))
+    elseif database.name == "postgres" then
+      rig.app.db:command(([[CREATE FUNCTION obstacle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %s; END $$;
+        CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out FOR EACH ROW WHEN (%s) EXECUTE FUNCTION obstacle()]])
+        :format(refuses and "RAISE 'frozen'" or "RETURN OLD", condition))
+    elseif refuses then
+      rig.app.db:command(("ALTER TABLE legacy_out ADD CONSTRAINT frozen CHECK (NOT (%s))")
+        :format(condition:gsub("%u%u%u%.", "")))
+    else
+      rig.app.db:command(("CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out FOR EACH ROW SET NEW.%s = IF(%s, OLD.%s, NEW.%s)")
+        :format(changed:match "%.([%w_]+)", condition, changed:match "%.([%w_]+)", changed:match "%.([%w_]+)"))
+    end
+  end
+
+  for _, case in ipairs {
+    { "sent_at", "type", "NEW.sent_at IS NOT NULL", true, "T1 T2 T3", "was sent, but.*frozen" },
+    { "sent_at", "type", "NEW.sent_at IS NOT NULL", false, "T1 T2 T3", "was sent, but.*did not change" },
+    { "status", "event_type", "NEW.status <> 'pending'", true, "T2 T3", "^[^\n]*frozen" },
+    { "status", "event_type", "NEW.status <> 'pending'", false, "T1 T2 T3", "was sent, but.*did not change" },
+  } do
+    local layout, column, changed, refuses, sent, reason = unpack(case)
+    it(("parks a row whose update is %s, in the layout %s"):format(refuses and "refused" or "undone", layout), function()
+      open(layout, '"out"')
+      for n = 1, 3 do insert(n, n) end
+      obstruct(column, changed, refuses)
+      assert.equal(sent, relay())
+      assert.matches(reason, parked())
+      rig.host:advance "1h"
+      insert(4, 4)
+      assert.same({ "T4", 3 }, { relay(), count(shape.sent) })
+      assert.matches("has 1 parked message", rig.app:moontide("status", "--json").out)
+    end)
+  end
+
+  if database.name == "mysql" then
+    it("sends rows with unsigned ids from 2^63", function()
+      open("sent_at", '"out"')
+      rig.app.db:command "ALTER TABLE legacy_out MODIFY id BIGINT UNSIGNED"
+      for n = 1, 3 do insert(n, 1) end
+      rig.host:query "UPDATE legacy_out SET id = id + 18446744073709551000 WHERE id > 1"
+      assert.same({ "T1 T2 T3", 3 }, { relay(), count(shape.sent) })
+    end)
+  end
+
+  if database.name ~= "sqlite" then
+    it("continues past a row that another transaction has locked #slow", function()
+      open("sent_at", '"out"')
+      for n = 1, 4 do insert(n, n) end
+      local held = rig.app.db:hold "BEGIN; SELECT id FROM legacy_out WHERE id = 2 FOR UPDATE;"
+      relay()
+      assert.same({ 3, "" }, { count(shape.sent), parked() })
+      held.release()
+      rig.host:advance "1h"
+      assert.same({ "T2", 4 }, { relay(), count(shape.sent) })
+    end)
+  end
+
+  if database.name == "postgres" then
+    it("parks nothing, and reports a problem, while no row can be updated", function()
+      open("sent_at", '"out"')
+      rig.app.db:command [[CREATE FUNCTION obstacle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'frozen'; END $$;
+        CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out EXECUTE FUNCTION obstacle()]]
+      insert(1, 1)
+      pcall(relay)
+      assert.matches("cannot relay 'legacy': .*frozen", rig.app:moontide("status", "--json").out)
+      rig.app.db:command "DROP TRIGGER obstacle ON legacy_out"
+      rig.host:advance "1h"
+      relay()
+      assert.same({ 1, "" }, { count(shape.sent), parked() })
+      rig.app:ok "status"
+    end)
+  end
+
   it("parks a malformed row and sends its neighbours", function()
     open("sent_at", '"out"')
     for n = 1, 130 do insert(n, n) end

@@ -385,6 +385,13 @@ static int64_t round_trips(const struct db_session *session)
     return session->round_trips;
 }
 
+/* mysql_connect_limit applies it before the next statement of a script. */
+static const char *lock_wait(struct db_session *session, enum db_wait wait)
+{
+    session->script_wait = wait;
+    return NULL;
+}
+
 static void set_deadline(struct db_session *session, int64_t at_us)
 {
     session->deadline = at_us;
@@ -416,6 +423,7 @@ const struct db_driver db_mysql_driver = {
     .now = now,
     .round_trips = round_trips,
     .deadline = set_deadline,
+    .lock_wait = lock_wait,
     .traits = &mysql_traits,
     .create_table = create_table,
     .describe_table = describe_table,

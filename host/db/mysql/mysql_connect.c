@@ -369,6 +369,7 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     session->schema = false;
     session->touched = false;
     session->time_limit = 0;
+    session->server_wait = DB_WAIT_USUAL;
     status = reach(session, diag);
     if (status == STATUS_OK)
         status = check_server(session, diag);
@@ -438,13 +439,38 @@ void mysql_connect_watch(struct db_session *session)
                                         WATCH_GRACE_US);
 }
 
+/* InnoDB reports a deadlock as soon as a wait begins, so yielding means not to
+ * wait. Only MariaDB can do that; MySQL waits for at least a second. */
+static enum status set_lock_wait(struct db_session *session, enum db_wait wait,
+                                 struct diag *diag)
+{
+    int64_t seconds = wait == DB_WAIT_BRIEF || !session->server->has_timeouts;
+    char text[96];
+    enum status status;
+
+    if (wait == session->server_wait)
+        return STATUS_OK;
+    (void)snprintf(text, sizeof(text),
+                   "SET SESSION innodb_lock_wait_timeout = %" PRId64,
+                   wait == DB_WAIT_USUAL ? lock_seconds(session) : seconds);
+    status = mysql_statement_run(session, text, diag);
+    if (status == STATUS_OK)
+        session->server_wait = wait;
+    return status;
+}
+
 enum status mysql_connect_limit(struct db_session *session,
                                 enum db_origin origin, struct diag *diag)
 {
     int64_t limit = 0;
     char text[96];
-    enum status status;
+    /* Not waiting at all would fail on the host's own busy rows. */
+    bool usual = origin == DB_HOST && session->script_wait != DB_WAIT_BRIEF;
+    enum status status = set_lock_wait(
+        session, usual ? DB_WAIT_USUAL : session->script_wait, diag);
 
+    if (status != STATUS_OK)
+        return status;
     if (origin != DB_HOST && session->deadline != 0) {
         limit = session->deadline - clock_monotonic();
         if (limit <= 0)

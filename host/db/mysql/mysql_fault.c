@@ -144,7 +144,9 @@ static enum status unique(const char *message, struct diag *diag)
 static void roll_all_back(struct db_session *session)
 {
     session->gone = session->in_transaction;
-    if (!session->in_transaction)
+    /* After a short wait, the other answers are read, as after a deadlock. */
+    if (!session->in_transaction ||
+        (session->unanswered > 0 && session->server_wait != DB_WAIT_USUAL))
         return;
     session->round_trips++;
     /* With other answers outstanding, the ROLLBACK's answer could not be

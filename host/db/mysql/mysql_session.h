@@ -104,7 +104,9 @@ struct db_session {
     bool broken;         /* unusable: reconnect */
     size_t unanswered;   /* statements that were sent and not answered */
 
-    int64_t deadline; /* clock_monotonic; 0: none */
+    enum db_wait script_wait; /* see db_lock_wait */
+    enum db_wait server_wait; /* as the server has it */
+    int64_t deadline;         /* clock_monotonic; 0: none */
     /* The server's current limit in microseconds; 0: default. */
     int64_t time_limit;
 

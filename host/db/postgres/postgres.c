@@ -51,6 +51,19 @@ static void set_deadline(struct db_session *session, int64_t at_us)
     session->deadline = at_us;
 }
 
+/* The server looks for a deadlock after deadlock_timeout, by default 1 s. */
+static const char *lock_wait(struct db_session *session, enum db_wait wait)
+{
+    if (wait == DB_WAIT_LEAST)
+        return "SELECT set_config('lock_timeout', '20', true)";
+    if (wait != DB_WAIT_USUAL)
+        return "SELECT set_config('lock_timeout', '250', true)";
+    (void)snprintf(session->usual_wait, sizeof(session->usual_wait),
+                   "SELECT set_config('lock_timeout', '%lld', true)",
+                   (long long)(session->busy_timeout / 1000));
+    return session->usual_wait;
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -248,6 +261,7 @@ const struct db_driver db_postgres_driver = {
     .now = now,
     .round_trips = round_trips,
     .deadline = set_deadline,
+    .lock_wait = lock_wait,
     .traits = &postgres_traits,
     .forget_tables = postgres_columns_forget,
     .create_table = postgres_shape_create,

@@ -178,8 +178,9 @@ struct db_session {
     size_t nsteps;
     enum db_origin origin; /* origin of the statement that an error refers to */
 
-    int64_t deadline; /* clock_monotonic; 0: none */
-    bool cancelled;   /* the deadline passed in this pipeline */
+    char usual_wait[80]; /* the statement that restores lock_timeout */
+    int64_t deadline;    /* clock_monotonic; 0: none */
+    bool cancelled;      /* the deadline passed in this pipeline */
 
     /* The commands of the current pipeline. */
     struct postgres_command *commands;

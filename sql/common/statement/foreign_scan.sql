@@ -1,8 +1,10 @@
 -- As outbox_scan.sql, with a second due time; outbox/foreign_table.c replaces
--- the table and adds order and limit. Either status can release a parked row.
+-- the table and adds order and limit. Either status can release a parked row,
+-- unless the table could not be updated; that claim has no due time.
 -- ?1 outbox  ?2 route, or NULL
 SELECT @as_text(f.id), @as_text(f.ordering_key),
        CASE WHEN c.status = 'processing' THEN 1
+            WHEN c.status = 'parked' AND c.due_at IS NULL THEN 2
             WHEN coalesce(c.status, @as_text(f.status)) = 'parked'
              AND coalesce(@as_text(f.status), c.status) = 'parked' THEN 2
             ELSE 0 END,

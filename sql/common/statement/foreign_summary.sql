@@ -4,6 +4,7 @@ SELECT count(CASE state WHEN 0 THEN 1 END), count(CASE state WHEN 1 THEN 1 END),
        count(CASE state WHEN 2 THEN 1 END), min(occurred_at)
   FROM (
        SELECT CASE WHEN c.status = 'processing' THEN 1
+                   WHEN c.status = 'parked' AND c.due_at IS NULL THEN 2
                    WHEN coalesce(c.status, @as_text(f.status)) = 'parked'
                     AND coalesce(@as_text(f.status), c.status) = 'parked' THEN 2
                    ELSE 0 END AS state, f.occurred_at

@@ -1,0 +1,28 @@
+/*
+ * Foreign work -- a transaction over rows of another program's outbox. If it
+ * fails, it is halved until the rows at fault are alone, so that one refused or
+ * locked row does not stop the others.
+ */
+#ifndef HOST_OUTBOX_FOREIGN_WORK_H
+#define HOST_OUTBOX_FOREIGN_WORK_H
+
+#include "outbox/foreign_rows.h"
+
+/** Both functions run inside a transaction. */
+struct foreign_work {
+    const struct foreign_rows *rows;
+    void *source;
+    const struct relay_claim *claim;
+    void *arg;
+    enum status (*run)(const struct foreign_work *, size_t from, size_t to,
+                       struct diag *);
+    /** For a row that `run` fails on. `why` is NULL if the row is locked. */
+    enum status (*set_aside)(const struct foreign_work *, size_t row,
+                             const char *why, struct diag *);
+};
+
+/** Runs the rows 0 to count - 1. An error is the table's or the database's. */
+enum status foreign_work_run(const struct foreign_work *work, size_t count,
+                             struct diag *diag) MUST_CHECK;
+
+#endif
