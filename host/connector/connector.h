@@ -40,8 +40,16 @@ enum connector_outcome {
     CONNECTOR_UNTRIED,  /* the batch ended first: refund it, with no backoff */
 };
 
+/** Whether one message may have caused an OUTAGE; see outbox/suspects.h. */
+enum connector_doubt {
+    CONNECTOR_DOUBT_NONE,
+    CONNECTOR_DOUBT_REFUSED, /* not permitted, or not routable */
+    CONNECTOR_DOUBT_FAILED,  /* a gateway's error, which overload causes too */
+};
+
 struct connector_result {
     enum connector_outcome outcome;
+    enum connector_doubt doubt;
     int64_t retry_after_us; /* from Retry-After; 0: none */
     /** NULL when sent. Otherwise UTF-8, under 500 bytes and free of secrets. */
     const char *error;

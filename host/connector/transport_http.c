@@ -14,6 +14,7 @@
 #define CONCURRENCY       16
 #define CONCURRENCY_MAX   256
 #define RETRY_AFTER_MAX_S 86400
+#define REFUSALS_MAX      3 /* in a row; then the batch ends */
 #define HEADER_BYTES_MAX  65536
 #define HEADER_OPTION     "headers."
 #define NAME_CHARACTERS                                                        \
@@ -32,6 +33,7 @@ struct http {
     struct request *requests;
     long slots;
     long active;
+    long refusals; /* in a row, in this batch */
 };
 
 static const char *header_name(const struct connector_pair *option)
@@ -220,10 +222,19 @@ static enum connector_outcome outcome_of(long status)
     }
 }
 
+static enum connector_doubt doubt_of(long status)
+{
+    if (status == 401 || status == 403)
+        return CONNECTOR_DOUBT_REFUSED;
+    return status >= 502 && status <= 504 ? CONNECTOR_DOUBT_FAILED
+                                          : CONNECTOR_DOUBT_NONE;
+}
+
 /* Returns whether the destination should get more requests. */
 static bool finish(struct http *http, struct transport_batch *batch, CURL *curl,
                    CURLcode code)
 {
+    enum connector_doubt doubt;
     enum connector_outcome outcome;
     struct request *request;
     curl_off_t retry_after = 0;
@@ -249,10 +260,15 @@ static bool finish(struct http *http, struct transport_batch *batch, CURL *curl,
         retry_after = RETRY_AFTER_MAX_S;
     if (status >= 300 && retry_after > 0)
         request->send->result->retry_after_us = retry_after * CLOCK_SECOND;
+    doubt = retry_after > 0 ? CONNECTOR_DOUBT_NONE : doubt_of(status);
+    request->send->result->doubt = doubt;
     transport_settle(batch, request->send, outcome,
                      request->error[0] != '\0' ? request->error
                                                : curl_easy_strerror(code));
     release(http, request);
+    if (doubt == CONNECTOR_DOUBT_REFUSED)
+        return ++http->refusals < REFUSALS_MAX;
+    http->refusals = 0;
     return outcome != CONNECTOR_OUTAGE && outcome != CONNECTOR_GONE;
 }
 
@@ -265,6 +281,7 @@ static enum status http_publish(void *session, struct transport_batch *batch,
     int64_t last_start = (clock_monotonic() + batch->deadline) / 2;
     size_t next = 0, end = batch->count;
 
+    http->refusals = 0;
     while (next < end || http->active > 0) {
         bool freed = false;
         CURLMsg *done;

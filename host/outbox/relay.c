@@ -16,6 +16,7 @@ struct relay {
     struct leases leases;
     bool started; /* a job ran or runs, and its result was not handled yet */
     bool woken;
+    bool stalled; /* `status` shows the source's error */
     /* Monotonic times. */
     int64_t poll_us, poll_at, rest_until, error_until, prune_at;
     int64_t drained_at; /* of the first empty scan in a row; 0: none */
@@ -204,6 +205,16 @@ static void schedule(struct relay *relay)
     relay->scan_us = window->scan_us;
 }
 
+static void record_stall(struct relay *relay, const char *error)
+{
+    struct diag ignored;
+
+    if ((error != NULL || relay->stalled) &&
+        sender_record_stall(relay->options.sender, error, &ignored) ==
+            STATUS_OK)
+        relay->stalled = error != NULL;
+}
+
 static void back_off(struct relay *relay)
 {
     diag_wrap(&relay->error, "cannot relay '%s'", relay->options.name);
@@ -211,6 +222,7 @@ static void back_off(struct relay *relay)
               &(struct log_about){.alike = relay->options.name}, "%s",
               relay->error.message);
     relay->error_until = clock_monotonic() + ERROR_PAUSE_US;
+    record_stall(relay, relay->error.message);
 }
 
 static enum status finish(struct relay *relay, struct diag *diag)
@@ -224,10 +236,12 @@ static enum status finish(struct relay *relay, struct diag *diag)
         return status;
     relay->started = false;
     relay->sent = relay->settled;
-    if (remote && relay->error.status != STATUS_OK)
+    if (remote && relay->error.status != STATUS_OK) {
         back_off(relay);
-    else
-        schedule(relay);
+        return STATUS_OK;
+    }
+    record_stall(relay, NULL);
+    schedule(relay);
     return STATUS_OK;
 }
 
@@ -250,11 +264,13 @@ static enum status start(struct relay *relay, bool *worked, struct diag *diag)
     relay->error.status = STATUS_OK;
     *worked |= relay->window.count > 0;
     relay->started = remote || relay->batch.count > 0;
-    if (relay->started)
+    if (relay->started) {
         sender_start(relay->options.sender, remote ? remote_job : send_job,
                      relay);
-    else
-        schedule(relay);
+        return STATUS_OK;
+    }
+    record_stall(relay, NULL);
+    schedule(relay);
     return STATUS_OK;
 }
 

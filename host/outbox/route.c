@@ -14,6 +14,9 @@
 /* More simultaneous timeouts than this are an outage. */
 #define SUSPECTS_MAX 8
 
+/* After this many doubtful outages, a message makes room for other keys. */
+#define DOUBTS_MAX 3
+
 /* A message that timed out while nothing else succeeded. */
 struct suspect {
     uint64_t id;   /* hashed */
@@ -57,7 +60,10 @@ struct route {
     uint64_t step;
     bool applied; /* this step reached the end of a batch */
     bool sending;
-    int64_t mark; /* keeps the batch from growing between passes; 0: none */
+    bool retrying; /* the batch consists of earlier failures */
+    bool full;     /* the topic has more than the batch */
+    bool doubtful; /* one of the messages may have caused the outage */
+    int64_t mark;  /* keeps the batch from growing between passes; 0: none */
     struct arena send_arena;
 
     uint64_t sent;
@@ -418,12 +424,28 @@ static void judge_timeouts(struct route *route)
     }
 }
 
+/* Only the success of other messages can show that these are at fault. A page
+ * that is not full gets them by growing. */
+static void judge_doubts(struct route *route)
+{
+    route->doubtful = false;
+    for (size_t i = 0; i < route->queued; i++) {
+        struct delivery *delivery = route->queue[i];
+        bool refused = delivery->result.doubt == CONNECTOR_DOUBT_REFUSED;
+
+        route->doubtful |= delivery->result.doubt != CONNECTOR_DOUBT_NONE;
+        if (sender_doubts(route->sender, delivery) >= DOUBTS_MAX)
+            delivery->unanswered = route->retrying || (route->full && refused);
+    }
+}
+
 static void send_job(void *data)
 {
     struct route *route = data;
 
     sender_send(route->sender, route->queue, route->queued, &route->send_arena);
     judge_timeouts(route);
+    judge_doubts(route);
     for (size_t i = 0; i < route->queued; i++) {
         struct connector_result *result = &route->queue[i]->result;
 
@@ -439,6 +461,8 @@ static void adapt(const struct route *route, struct consumer *consumer)
 {
     size_t sent = 0;
 
+    if (route->doubtful)
+        return;
     for (size_t i = 0; i < route->queued; i++) {
         if (delivery_failed(route->queue[i]))
             return;
@@ -453,7 +477,7 @@ enum status route_step(struct route *route, struct consumer *consumer,
                        struct diag *diag)
 {
     struct high_water_mark upto = *mark;
-    bool pinned = route->mark != 0 && route->mark < mark->mark;
+    bool pinned;
     bool undone;
     enum status status;
 
@@ -468,6 +492,9 @@ enum status route_step(struct route *route, struct consumer *consumer,
             return status;
         adapt(route, consumer);
     }
+    pinned = route->mark != 0 && route->mark < mark->mark &&
+             !(route->doubtful &&
+               sender_report(route->sender, NULL) != STATUS_OK);
     if (pinned)
         upto.mark = route->mark;
     route->step++;
@@ -477,6 +504,12 @@ enum status route_step(struct route *route, struct consumer *consumer,
         .may_pipeline = false; /* check the lease first, and wait for commits */
     status = step_consumer(consumer, &upto, worked, diag);
     if (status == STATUS_BUSY && route->queued > 0) {
+        const struct unit *first = consumer->batch.units;
+
+        route->retrying = first->message->position <=
+                          consumer->checkpoints.reached
+                              .position[first->partition];
+        route->full = consumer->page.through < upto.mark;
         route->mark = upto.mark;
         *worked = route->sending = sender_delay(route->sender) == 0;
         if (route->sending)

@@ -5,11 +5,13 @@
 #include "base/memory.h"
 #include "connector/connector_thread.h"
 #include "outbox/publisher_state.h"
+#include "outbox/suspects.h"
 #include "telemetry/metrics.h"
 #include "telemetry/span.h"
 
 #include <ctype.h>
 #include <stdatomic.h>
+#include <stdlib.h>
 #include <time.h>
 
 #define BACKOFF_FIRST_US (CLOCK_SECOND / 4)
@@ -29,6 +31,8 @@ struct sender {
     int64_t resume_at;
 
     /* Written by the job. */
+    struct suspects suspects;
+    bool blamed; /* an outage turned out to be one message's fault */
     enum health observed;
     int64_t retry_after_us;
     char error[512];
@@ -191,6 +195,39 @@ static size_t *chain_keys(struct delivery *const *deliveries, size_t count,
     return next;
 }
 
+struct ranked {
+    int failures;
+    size_t place;
+};
+
+static int compare_ranked(const void *left, const void *right)
+{
+    const struct ranked *a = left, *b = right;
+
+    if (a->failures != b->failures)
+        return a->failures - b->failures;
+    return (a->place > b->place) - (a->place < b->place);
+}
+
+/* A batch ends at an outage, so the messages that failed most go last. */
+static void order_wave(const struct sender *sender, struct wave *wave,
+                       struct delivery *const *deliveries, struct arena *arena)
+{
+    struct ranked *ranked;
+
+    if (sender->suspects.count == 0)
+        return;
+    ranked = arena_alloc(arena, wave->count * sizeof(*ranked));
+    for (size_t i = 0; i < wave->count; i++)
+        ranked[i] = (struct ranked){
+            suspects_failures(&sender->suspects,
+                              deliveries[wave->places[i]]->event.id),
+            wave->places[i]};
+    qsort(ranked, wave->count, sizeof(*ranked), compare_ranked);
+    for (size_t i = 0; i < wave->count; i++)
+        wave->places[i] = ranked[i].place;
+}
+
 static void call_function(struct sender *sender, struct wave *wave,
                           int64_t until, struct arena *arena)
 {
@@ -226,6 +263,8 @@ static void judge(struct sender *sender, struct wave *wave)
             result->outcome = CONNECTOR_OUTAGE;
         if (result->outcome == CONNECTOR_UNTRIED)
             continue;
+        sender->blamed |= result->outcome == CONNECTOR_REJECTED &&
+                          result->doubt != CONNECTOR_DOUBT_NONE;
         if (result->outcome == CONNECTOR_GONE)
             health = HEALTH_GONE;
         if (result->outcome == CONNECTOR_OUTAGE) {
@@ -303,6 +342,7 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
         int64_t began = clock_monotonic();
         size_t left = 0;
 
+        order_wave(sender, &wave, deliveries, arena);
         for (size_t i = 0; i < wave.count; i++)
             wave.events[i] = deliveries[wave.places[i]]->event;
         begin_spans(sender, &wave);
@@ -315,6 +355,8 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
         for (size_t i = 0; i < wave.count; i++)
             deliveries[wave.places[i]]->unanswered = wave.results[i].outcome ==
                                                      CONNECTOR_TIMEOUT;
+        suspects_judge(&sender->suspects, wave.events, wave.results,
+                       wave.count);
         judge(sender, &wave);
         end_spans(sender, &wave);
         count_wave(sender, &wave, clock_monotonic() - began);
@@ -330,6 +372,14 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
         }
         wave.count = left;
     }
+}
+
+int sender_doubts(const struct sender *sender, const struct delivery *delivery)
+{
+    if (delivery->result.outcome != CONNECTOR_OUTAGE ||
+        delivery->result.doubt == CONNECTOR_DOUBT_NONE)
+        return 0;
+    return suspects_failures(&sender->suspects, delivery->event.id);
 }
 
 /* --- outages -------------------------------------------------------------- */
@@ -368,6 +418,9 @@ enum status sender_record(struct sender *sender, struct diag *diag)
 
     if (sender->observed == HEALTH_UNKNOWN)
         return STATUS_OK;
+    if (sender->blamed)
+        backoff_reset(&sender->backoff);
+    sender->blamed = false;
     if (sender->observed == HEALTH_DOWN) {
         int64_t delay = backoff_next(&sender->backoff);
 
@@ -390,6 +443,15 @@ enum status sender_record(struct sender *sender, struct diag *diag)
     sender->observed = HEALTH_UNKNOWN;
     sender->retry_after_us = 0;
     return STATUS_OK;
+}
+
+enum status sender_record_stall(struct sender *sender, const char *error,
+                                struct diag *diag)
+{
+    if (sender->recorded == HEALTH_DOWN && error == NULL)
+        return STATUS_OK;
+    return publisher_state_outage(
+        sender->options.outbox, sender_publisher(sender)->name, error, 0, diag);
 }
 
 void sender_pause(struct sender *sender, bool paused)

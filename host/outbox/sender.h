@@ -84,9 +84,18 @@ void sender_stop(struct sender *sender, int64_t until);
 void sender_send(struct sender *sender, struct delivery *const *deliveries,
                  size_t count, struct arena *arena);
 
+/** Called by a job: how often the delivery has met an outage that it may have
+ * caused itself; 0 if its last result is another. */
+int sender_doubts(const struct sender *sender, const struct delivery *delivery);
+
 /** After a job: logs and stores an outage or its end, and pauses a publisher
  * that is gone. It runs its own transaction and can be repeated. */
 enum status sender_record(struct sender *sender, struct diag *diag) MUST_CHECK;
+
+/** Shows in `status` why the source cannot be read or updated; NULL ends that.
+ * It runs its own transaction. */
+enum status sender_record_stall(struct sender *sender, const char *error,
+                                struct diag *diag) MUST_CHECK;
 
 void sender_pause(struct sender *sender, bool paused);
 

@@ -194,6 +194,45 @@ dialect.each(function(database)
         assert.same({ a = "a1 a2" }, sink:accepted())
       end)
 
+      local function given_up() return count "status = 'parked'" + app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE failure_count = 2" end
+
+      it("gives up on a message that is forbidden while others are sent", function()
+        declare(consumer)
+        sink:answer { a1 = 403 }
+        say "a1 b1 c1 b2"
+        run()
+        assert.same({ { b = "b1 b2", c = "c1" }, 1 }, { sink:accepted(), given_up() })
+      end)
+
+      for _, status in ipairs { 403, 502 } do
+        it(("gets past many messages that always get %d #slow"):format(status), function()
+          declare(consumer)
+          local names, answers = {}, {}
+          for index = 1, 20 do
+            names[index] = ("x"):rep(index) .. 1
+            answers[names[index]] = status
+          end
+          sink:answer(answers)
+          say(table.concat(names, " "))
+          app:start("run", "--workers", "0")
+          sink:wait(20)
+          say "b1 b2"
+          process.wait_until(function() return sink:accepted().b == "b1 b2" end, 90, "the other key")
+          process.wait_until(function() return given_up() == 20 end, 90, "the failures")
+        end)
+      end
+
+      it("gives up on nothing when a permission is withdrawn in the middle of a batch #slow", function()
+        declare(consumer)
+        sink:answer { ["*"] = 403, a1 = 204, b1 = 204 }
+        say "a1 b1 c1 d1 e1 a2 b2"
+        app:start("run", "--workers", "0")
+        sink:wait(25)
+        assert.equal(0, count "attempts > 1" + app:count "CONSUMER_UNDELIVERED_MESSAGES")
+        sink:answer {}
+        process.wait_until(function() return sink:accepted().b == "b1 b2" and sink:accepted().e end, 60, "the end")
+      end)
+
       it("is paused by an operator or by 410", function()
         declare(consumer)
         sink:answer { ["*"] = 410 }
