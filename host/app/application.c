@@ -72,6 +72,8 @@ enum status application_script(struct application *app, struct text bundle,
         .log = &app->log,
     };
 
+    options.inputs.calls_services = settings->http_allow != NULL &&
+                                    settings->http_allow[0] != NULL;
     return script_open(&options, script, diag);
 }
 

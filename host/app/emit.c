@@ -14,6 +14,18 @@ static const struct event_type *typed_type(const struct application *app,
                : NULL;
 }
 
+/* A synchronous listener's idempotency keys derive from the event's id, so it
+ * must survive a rollback. */
+static void pin_id(struct application *app, struct append_event *event)
+{
+    if (event->has_id || app->settings->http_allow == NULL ||
+        !typed_has_listener(script_event_types(app->script),
+                            typed_type(app, event), DELIVERY_SYNC))
+        return;
+    event->id = uuid_v7(&app->ids, clock_now(&app->clock));
+    event->has_id = true;
+}
+
 enum status emit_prepare(struct application *app, struct append_event *events,
                          size_t count, size_t *bad, struct diag *diag)
 {
@@ -22,6 +34,7 @@ enum status emit_prepare(struct application *app, struct append_event *events,
     for (size_t i = 0; status == STATUS_OK && app->script != NULL && i < count;
          i++) {
         if (typed_type(app, &events[i]) != NULL) {
+            pin_id(app, &events[i]);
             status = typed_events_prepare(app, app->script, diag);
             continue;
         }

@@ -1,12 +1,20 @@
 #include "job/job_batch.h"
 
 #include "job/job_claim.h"
+#include "job/job_lock.h"
 #include "telemetry/span.h"
+
+#include <stdlib.h>
 
 #define HANDLERS_US                                                            \
     (CLOCK_SECOND / 20) /* a transaction starts no job after this time */
-#define CONFLICTS_ALONE 3
-#define CONFLICTS_MAX   13
+#define STEP_US      (CLOCK_SECOND / 2) /* nor a step another transaction */
+#define LONG_WAIT_US (CLOCK_SECOND / 5) /* for a lock, in vain */
+#define WARY_US      (2 * CLOCK_SECOND) /* of short waits after a long one */
+#define LOSSES_ALONE 3
+#define LOSSES_MAX   13
+
+#define CONFIRMED "; requests that had succeeded: "
 
 struct pass {
     struct job_batch *batch;
@@ -15,21 +23,73 @@ struct pass {
     struct unit *units;
     bool *done;
     size_t count;
+    int64_t until; /* monotonic; the end of the step */
+    bool *decided; /* the step has settled some job */
     struct failure failure;
     bool explained; /* `failure` says why the transaction failed */
 };
 
-static void fail(const struct pass *p, struct task *task)
+/* By the job's earlier attempts, according to its last error. */
+static int confirmed_before(const struct job *job)
 {
-    task->state = TASK_FAILED;
-    task->permanent = p->failure.permanent;
-    task->job.error = arena_string(p->batch->env->arena,
-                                   text_of(p->failure.reason));
+    const char *note = job->error != NULL ? strstr(job->error, CONFIRMED)
+                                          : NULL;
+
+    return note != NULL ? (int)strtol(note + strlen(CONFIRMED), NULL, 10) : 0;
 }
 
-static bool is_ready(const struct task *task)
+static void fail(const struct pass *p, struct task *task)
 {
+    int confirmed = journal_confirmed(&task->journal);
+    struct buffer error = BUFFER_EMPTY;
+
+    if (confirmed < confirmed_before(&task->job))
+        confirmed = confirmed_before(&task->job);
+    buffer_append_string(&error, p->failure.reason);
+    if (confirmed > 0)
+        buffer_printf(&error, CONFIRMED "%d", confirmed);
+    *p->decided = true;
+    task->state = TASK_FAILED;
+    task->permanent = p->failure.permanent;
+    task->job.error = arena_string(p->batch->env->arena, buffer_text(&error));
+    buffer_free(&error);
+}
+
+/* A retry may skip a call on purpose, so this is no failure. */
+static void complete(const struct pass *p, struct task *task)
+{
+    int before = confirmed_before(&task->job);
+
+    task->state = TASK_GONE;
+    if (before > journal_confirmed(&task->journal))
+        log_write(
+            p->batch->log, LOG_WARN,
+            &(struct log_about){.consumer = task->job.listener, .every = true},
+            "job %s completed without repeating all %d requests that "
+            "succeeded in an earlier attempt; their results may not be "
+            "recorded",
+            typed_store_id(p->batch->env->arena, &task->job.id).data, before);
+}
+
+bool job_batch_is_ready(const struct task *task)
+{
+    if (task->state == TASK_LOCKED)
+        return clock_monotonic() >= task->resume_at;
     return task->state == TASK_OPEN && !journal_waits(&task->journal);
+}
+
+static bool may_run(const struct pass *p, const struct task *task)
+{
+    return job_batch_is_ready(task) &&
+           (task->journal.count > 0 || p->batch->room > 0);
+}
+
+/* A job is often locked with many others, and each wait delays the rest. */
+static enum db_wait lock_wait(const struct pass *p)
+{
+    if (clock_monotonic() < *p->batch->wary_until)
+        return DB_WAIT_LEAST;
+    return p->count > 1 ? DB_WAIT_YIELD : DB_WAIT_BRIEF;
 }
 
 static enum status acknowledge(const struct pass *p, struct diag *diag)
@@ -39,12 +99,19 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
     int64_t now = 0;
     enum status status = job_store_now(env, &now, diag);
 
-    for (size_t i = 0; i < p->count; i++)
-        job_set(job_add(&jobs, &p->tasks[i]->job, env->arena), JOB_DONE, now);
+    for (size_t i = 0; i < p->count; i++) {
+        struct job *job = job_add(&jobs, &p->tasks[i]->job, env->arena);
+
+        job_set(job, JOB_DONE, now);
+        if (job_lock_waits(job) > 0)
+            job->error = NULL;
+    }
     if (status == STATUS_OK)
         status = db_begin(env->db, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE_IF_OWNED, &jobs, diag);
+    if (status == STATUS_OK)
+        status = db_lock_wait(env->db, lock_wait(p), diag);
     return status == STATUS_OK ? db_flush(env->db, NULL, diag) : status;
 }
 
@@ -61,8 +128,9 @@ static enum status run_handler(struct pass *p, size_t i,
         span_continue(&span, batch->tracer, SPAN_CONSUMER,
                       traceparent_get(message->metadata)))
         message->span = span.traceparent;
-    listener_set_scope(batch->listener,
-                       journal_begin(&task->journal, &task->job.id));
+    listener_set_scope(
+        batch->listener,
+        journal_begin(&task->journal, &task->job.id, p->count == 1));
     status = p->applier.ops->apply(p->applier.self, batch->env->db, i, verdict,
                                    &p->failure, diag);
     message->span = NULL;
@@ -92,18 +160,24 @@ static enum status run_handlers(struct pass *p, struct diag *diag)
                                                p->count, 0, diag);
 
     memset(p->done, 0, p->count * sizeof(*p->done));
-    for (size_t i = 0; status == STATUS_OK && i < p->count &&
-                       (i == 0 || clock_monotonic() < until);
+    for (size_t i = 0;
+         status == STATUS_OK && i < p->count &&
+         (i == 0 || (clock_monotonic() < until && !batch->isolates));
          i++) {
         struct task *task = p->tasks[i];
         bool fresh = task->journal.count == 0;
         enum apply_verdict verdict = APPLY_DONE;
 
-        if (!is_ready(task) || (fresh && batch->room <= 0))
+        if (!may_run(p, task))
             continue;
+        task->state = TASK_OPEN;
         status = run_handler(p, i, &verdict, diag);
-        batch->started += fresh;
-        batch->room -= fresh && task->journal.suspended;
+        batch->started += !task->started;
+        task->started = true;
+        batch->room -= fresh && task->journal.suspended &&
+                       task->journal.count > 0;
+        batch->blocked |= task->journal.blocks;
+        batch->isolates |= task->journal.blocks;
         if (status != STATUS_OK)
             return status;
         p->explained = verdict == APPLY_STUCK;
@@ -136,13 +210,16 @@ static enum status commit(struct pass *p, struct diag *diag)
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE, &others, diag);
     if (status == STATUS_OK && p->batch->declaration->delivery.ordered)
+        status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
+    if (status == STATUS_OK && p->batch->declaration->delivery.ordered)
         status = job_claim_pass_keys(env, &done, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     for (size_t i = 0; status == STATUS_OK && i < p->count; i++) {
         p->batch->completed += p->done[i];
+        *p->decided = true;
         if (p->done[i])
-            p->tasks[i]->state = TASK_GONE;
+            complete(p, p->tasks[i]);
     }
     return status;
 }
@@ -174,35 +251,66 @@ static enum status run_halves(const struct pass *p, struct diag *diag)
     return status == STATUS_OK ? run(&half, diag) : status;
 }
 
-static enum status run(struct pass *p, struct diag *diag)
+static void postpone(const struct pass *p, struct task *task)
 {
-    struct task *first = p->tasks[0];
-    struct db *db = p->batch->env->db;
-    enum status status;
+    const char *cause = strchr(p->failure.reason, ' ') + 1;
+    int64_t delay = job_lock_postpone(&task->job, cause, p->batch->env->arena);
 
-    if (p->count > 1 && first->conflicts >= CONFLICTS_ALONE)
-        return run_halves(p, diag);
-    status = acknowledge(p, diag);
-    if (status != STATUS_OK) {
-        db_rollback(db);
-        return status;
-    }
+    *p->decided = true;
+    task->state = TASK_LOCKED;
+    task->resume_at = clock_monotonic() + delay;
+    if (delay == 0)
+        fail(p, task);
+}
+
+/* One transaction. *blamed: one of its jobs caused the returned error. */
+static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
+{
+    struct db *db = p->batch->env->db;
+    enum status status = acknowledge(p, diag);
+    bool began = status == STATUS_OK;
+
     p->explained = false;
-    status = run_handlers(p, diag);
+    if (began)
+        status = run_handlers(p, diag);
     if (status == STATUS_OK)
         status = commit(p, diag);
-    if (status != STATUS_OK && !p->explained)
+    if (began && status != STATUS_OK && !p->explained)
         explain(p, status, diag);
     db_rollback(db);
-    p->applier.ops->end(p->applier.self);
-    if ((status == STATUS_CONFLICT || status == STATUS_LOST) &&
-        ++first->conflicts >= CONFLICTS_MAX)
-        fail(p, first);
-    if (!applier_is_fault(status))
-        return status;
-    if (p->count > 1)
+    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL); /* sends nothing now */
+    if (began)
+        p->applier.ops->end(p->applier.self);
+    if (began && status == STATUS_LOST && ++p->tasks[0]->losses >= LOSSES_MAX)
+        fail(p, p->tasks[0]);
+    *blamed = began && (status == STATUS_CONFLICT || applier_is_fault(status));
+    return status;
+}
+
+static enum status run(struct pass *p, struct diag *diag)
+{
+    struct job_batch *batch = p->batch;
+    struct task *first = p->tasks[0];
+    int64_t began = clock_monotonic();
+    bool blamed;
+    enum status status;
+
+    if ((*p->decided && began >= p->until) ||
+        (p->count == 1 && !may_run(p, first)))
+        return STATUS_OK;
+    if (p->count > 1 && (batch->isolates || first->losses >= LOSSES_ALONE))
         return run_halves(p, diag);
-    if (!first->journal.suspended)
+    status = transact(p, &blamed, diag);
+    if (status != STATUS_OK && !blamed)
+        return status;
+    if (status == STATUS_CONFLICT && began >= *batch->wary_until &&
+        clock_monotonic() - began >= LONG_WAIT_US)
+        *batch->wary_until = clock_monotonic() + WARY_US;
+    if (p->count > 1)
+        return blamed || batch->isolates ? run_halves(p, diag) : STATUS_OK;
+    if (status == STATUS_CONFLICT && first->state == TASK_OPEN)
+        postpone(p, first);
+    else if (blamed && first->state == TASK_OPEN && !first->journal.suspended)
         fail(p, first);
     return STATUS_OK;
 }
@@ -211,8 +319,11 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
                           size_t count, struct diag *diag)
 {
     struct arena *arena = batch->env->arena;
+    bool decided = false;
     struct pass p = {
         .batch = batch,
+        .until = clock_monotonic() + STEP_US,
+        .decided = &decided,
         .applier = listener_applier(batch->listener),
         .tasks = arena_alloc(arena, count * sizeof(void *)),
         .units = arena_alloc(arena, count * sizeof(*p.units)),
@@ -224,7 +335,7 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
 
     for (size_t i = 0; i < count; i++) {
         p.tasks[ready.count] = &tasks[i];
-        if (is_ready(&tasks[i]))
+        if (job_batch_is_ready(&tasks[i]))
             job_add(&ready, &tasks[i].job, arena);
     }
     status = job_store_events(batch->env, &ready, &events, diag);

@@ -6,6 +6,10 @@
  * as long as the handlers take. A job that does not complete is set back to
  * running before the commit. A batch whose failure cannot be attributed is
  * halved.
+ *
+ * A batch holds the locks of many jobs in no particular order, so it must not
+ * wait for another transaction. It is halved instead, and the job that needs
+ * the lock is postponed (job_lock.h).
  */
 #ifndef HOST_JOB_JOB_BATCH_H
 #define HOST_JOB_JOB_BATCH_H
@@ -17,6 +21,7 @@
 enum task_state {
     TASK_OPEN,   /* not run yet, or suspended */
     TASK_FAILED, /* job.error has yet to be recorded */
+    TASK_LOCKED, /* postponed until `resume_at` */
     TASK_GONE,   /* completed, recorded or lost */
 };
 
@@ -25,7 +30,9 @@ struct task {
     struct job job;
     enum task_state state;
     bool permanent;
-    int conflicts;
+    bool started;
+    int losses;        /* of the connection */
+    int64_t resume_at; /* monotonic */
     struct journal journal;
 };
 
@@ -33,12 +40,19 @@ struct job_batch {
     const struct typed_env *env;
     const struct declaration *declaration;
     struct listener *listener;
+    const struct log *log;
     struct tracer *tracer; /* may be NULL */
     int64_t time_limit;    /* of queued statements */
     int64_t room;          /* how many more jobs may be suspended */
+    bool isolates;         /* a handler blocks: one transaction per job */
+    int64_t *wary_until;   /* monotonic; locks were held too long recently */
     /* results */
     size_t started, completed;
+    bool blocked; /* a handler has reached a blocking call */
 };
+
+/** Whether the task's handler can run now. */
+bool job_batch_is_ready(const struct task *task);
 
 /** Runs open tasks that are not waiting. CONFLICT may mean that a claim is
  * lost. */

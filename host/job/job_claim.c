@@ -12,6 +12,10 @@
     "crash: the worker stopped responding during this attempt, and its lease " \
     "expired"
 
+/* A renamed listener keeps hosts with its former name from claiming, by storing
+ * an expiry as that name's next start. This offset tells the two apart. */
+#define SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
+
 struct ordering {
     struct jobs *jobs;
     struct map places;
@@ -75,6 +79,42 @@ enum status job_claim_pass_keys(const struct typed_env *env,
     return status;
 }
 
+static bool is_exclusive(const struct delivery_rule *rule)
+{
+    return rule->ordered || rule->concurrency > 0;
+}
+
+enum status job_claim_supersede(const struct typed_env *env,
+                                const struct declaration *listener,
+                                int64_t until, struct diag *diag)
+{
+    const struct delivery_rule *rule = &listener->delivery;
+    enum status status;
+
+    if (!is_exclusive(rule) || rule->nformer == 0)
+        return STATUS_OK;
+    status = db_begin(env->db, diag);
+    for (size_t i = 0; status == STATUS_OK && i < rule->nformer; i++)
+        status = job_store_set_rate(env, rule->former[i].data,
+                                    until + SUPERSEDED_US, diag);
+    return job_store_end(env, status, diag);
+}
+
+/* The limits must also count the jobs that outdated hosts have just emitted. */
+static enum status adopt_former(const struct typed_env *env,
+                                const struct declaration *listener,
+                                struct diag *diag)
+{
+    const struct delivery_rule *rule = &listener->delivery;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0;
+         status == STATUS_OK && is_exclusive(rule) && i < rule->nformer; i++)
+        status = job_store_change(env, SQL_JOB_RENAME, listener->name,
+                                  rule->former[i].data, diag);
+    return status;
+}
+
 static enum status apply_limits(const struct typed_env *env,
                                 struct job_claim *claim, int64_t *now,
                                 struct diag *diag)
@@ -88,6 +128,12 @@ static enum status apply_limits(const struct typed_env *env,
                                 diag);
     if (status == STATUS_OK)
         status = job_store_now(env, now, diag);
+    if (claim->rate_at > *now + SUPERSEDED_US) {
+        claim->rate_at -= SUPERSEDED_US;
+        claim->limit = 0;
+        claim->superseded = true;
+        return status;
+    }
     if (status == STATUS_OK && rule->concurrency > 0) {
         status = job_store_count(env, claim->listener->name, JOB_RUNNING,
                                  &running, diag);
@@ -170,6 +216,8 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
+        status = adopt_former(env, d, diag);
+    if (status == STATUS_OK)
         status = apply_limits(env, claim, &now, diag);
     if (status == STATUS_OK && claim->limit > 0)
         status = job_store_take(env, d->name, JOB_PENDING, CLOCK_MAX,
@@ -182,7 +230,8 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
         choose(env, claim, &window, now);
         status = job_store_write(env, JOB_UPDATE, &claim->changed, diag);
     }
-    if (status == STATUS_OK && d->delivery.interval_us > 0)
+    if (status == STATUS_OK && d->delivery.interval_us > 0 &&
+        !claim->superseded)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);
     return job_store_end(env, status, diag);
 }

@@ -14,11 +14,18 @@ struct job_claim {
     /* results, in env->arena */
     struct jobs changed; /* the running ones are claimed */
     int64_t rate_at;     /* the earliest next start */
+    bool superseded;     /* a host runs the listener under a newer name */
 };
 
 /** Claims the oldest pending jobs that the listener's rules allow. */
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag) MUST_CHECK;
+
+/** Stops the claims under the listener's former names until that time, if it
+ * has `ordered` or `concurrency`. */
+enum status job_claim_supersede(const struct typed_env *env,
+                                const struct declaration *listener,
+                                int64_t until, struct diag *diag) MUST_CHECK;
 
 /** Requeues a batch of due jobs with the status JOB_DELAYED or JOB_RUNNING. */
 enum status job_claim_requeue(const struct typed_env *env,

@@ -4,10 +4,15 @@
 #include "base/memory.h"
 #include "job/job_batch.h"
 #include "job/job_claim.h"
+#include "job/job_lock.h"
 #include "sql_statements.h"
+
+/* The database's clock is only estimated. */
+#define POSTPONED_GRACE_US (CLOCK_SECOND / 4)
 
 #define BATCH_MAX       1000
 #define WAITING_DEFAULT 10
+#define QUIET_WAITS     5 /* for a lock; about a second and a half */
 
 struct job_lane {
     struct job_lane_options options;
@@ -19,6 +24,9 @@ struct job_lane {
     size_t count;
     int64_t limit; /* of the next claim */
     int64_t rate_at;
+    bool isolates;
+    int64_t wary_until;
+    int64_t postponed_until; /* monotonic; of the last job, or 0 */
 };
 
 static int64_t least(int64_t a, int64_t b)
@@ -76,6 +84,16 @@ static void compact(struct job_lane *lane)
     arena_reset(&lane->spare);
 }
 
+static void report_lock(struct job_lane *lane, const struct job *job)
+{
+    if (job_lock_waits(job) > QUIET_WAITS)
+        log_write(
+            lane->options.log, LOG_WARN,
+            &(struct log_about){.consumer = job->listener, .alike = "lock"},
+            "job %s for %s waits for another transaction: %s",
+            typed_store_id(&lane->arena, &job->id).data, job->type, job->error);
+}
+
 static void report(struct job_lane *lane, const struct jobs *changed,
                    struct job_progress *progress)
 {
@@ -88,6 +106,10 @@ static void report(struct job_lane *lane, const struct jobs *changed,
         progress->worked = true;
         if (!last && job->status != JOB_DELAYED)
             continue;
+        if (!last && job_lock_waits(job) > 0) {
+            report_lock(lane, job);
+            continue;
+        }
         progress->failed++;
         failure_recorded(&failure,
                          text_of(job->error != NULL ? job->error : ""));
@@ -130,7 +152,11 @@ static struct job next_row(const struct job_lane *lane, const struct task *task,
         job_set(&job, JOB_RUNNING, now + lane->options.lease_us);
     } else {
         job.attempted_at = --job.attempts > 0 ? job.attempted_at : 0;
-        job_set(&job, JOB_PENDING, 0);
+        if (task->state == TASK_LOCKED)
+            job_set(&job, JOB_DELAYED,
+                    now + task->resume_at - clock_monotonic());
+        else
+            job_set(&job, JOB_PENDING, 0);
     }
     return job;
 }
@@ -163,6 +189,9 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
         return status;
     for (size_t i = 0; i < rows.count; i++) {
         lane->tasks[i].job = rows.items[i];
+        if (lane->tasks[i].state == TASK_LOCKED &&
+            lane->tasks[i].resume_at > lane->postponed_until)
+            lane->postponed_until = lane->tasks[i].resume_at;
         if (rows.items[i].status != JOB_RUNNING)
             lane->tasks[i].state = TASK_GONE;
     }
@@ -270,16 +299,20 @@ static enum status run_claimed(struct job_lane *lane,
     struct job_batch batch = {.env = &lane->env,
                               .declaration = d,
                               .listener = lane->listener,
+                              .log = lane->options.log,
                               .tracer = lane->options.tracer,
                               .time_limit = lane->options.listener.time_limit,
-                              .room = waiting_max(lane)};
+                              .room = waiting_max(lane),
+                              .isolates = lane->isolates,
+                              .wary_until = &lane->wary_until};
     enum status status;
 
     if (lane->count == 0)
         return STATUS_OK;
     for (size_t i = 0; i < lane->count; i++) {
         batch.room -= lane->tasks[i].journal.count > 0;
-        progress->worked |= !journal_waits(&lane->tasks[i].journal);
+        progress->worked |= lane->tasks[i].state == TASK_FAILED ||
+                            job_batch_is_ready(&lane->tasks[i]);
     }
     attempt_slot_consumer(
         lane->options.slot,
@@ -291,6 +324,8 @@ static enum status run_claimed(struct job_lane *lane,
             .retry = d->policy.retry});
     status = job_batch_run(&batch, lane->tasks, lane->count, diag);
     progress->completed += (int64_t)batch.completed;
+    if (batch.started > 0)
+        lane->isolates = batch.blocked;
     if (batch.started > 0)
         lane->limit = batch.room < waiting_max(lane)
                           ? waiting_max(lane)
@@ -307,6 +342,8 @@ enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
     /* Its own leases are renewed before expired ones are recovered. */
     enum status status = run_claimed(lane, progress, diag);
 
+    if (clock_monotonic() > lane->postponed_until + POSTPONED_GRACE_US)
+        lane->postponed_until = 0;
     if (status == STATUS_OK && head != NULL)
         status = take_due(lane, head, progress, diag);
     if (status == STATUS_OK && head != NULL)
@@ -323,14 +360,29 @@ enum status job_lane_release(struct job_lane *lane, struct diag *diag)
 {
     struct job_progress unused = {.worked = false};
 
-    for (size_t i = 0; i < lane->count; i++)
-        journal_clear(&lane->tasks[i].journal);
+    for (size_t i = 0; i < lane->count; i++) {
+        struct task *task = &lane->tasks[i];
+
+        if (task->journal.count > 0 && task->state != TASK_FAILED)
+            log_write(lane->options.log, LOG_WARN,
+                      &(struct log_about){.consumer = task->job.listener,
+                                          .alike = "interrupted"},
+                      "job %s was interrupted after it sent a request; it will "
+                      "run again with the same idempotency keys",
+                      typed_store_id(&lane->arena, &task->job.id).data);
+        journal_clear(&task->journal);
+    }
     return lane->count > 0 ? settle(lane, &unused, diag) : STATUS_OK;
 }
 
 bool job_lane_has_jobs(const struct job_lane *lane)
 {
     return lane->count > 0;
+}
+
+bool job_lane_awaits_lock(const struct job_lane *lane)
+{
+    return lane->postponed_until != 0;
 }
 
 int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
@@ -344,5 +396,9 @@ int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
     for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
         if (times[i] > now)
             due = least(due, times[i]);
+    for (size_t i = 0; i < lane->count; i++)
+        if (lane->tasks[i].state == TASK_LOCKED)
+            due = least(due,
+                        now + lane->tasks[i].resume_at - clock_monotonic());
     return due;
 }

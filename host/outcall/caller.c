@@ -1,6 +1,7 @@
 #include "outcall/caller.h"
 
 #include "base/memory.h"
+#include "consumer/run/retry_turn.h"
 #include "consumer/run/step.h"
 #include "outcall/journal.h"
 #include "outcall/rate.h"
@@ -8,6 +9,9 @@
 /* Responses for a message that does not come up in so many batches are dropped.
  */
 #define AGE_MAX 100
+
+/* After a blocking call, this many messages get a transaction each. */
+#define ISOLATED_MESSAGES 32
 
 struct entry {
     struct uuid message;
@@ -26,6 +30,10 @@ struct caller {
     struct entry *running;
     struct journal fresh; /* of a run without an entry */
     size_t admitted;      /* units of this step */
+    size_t messages;      /* that those units belong to */
+    int64_t position;     /* of the last admitted unit */
+    int isolated;         /* messages left to run alone */
+    bool needs_isolation; /* the last admitted unit does */
     bool closed;          /* the rest of the batch is left out */
     bool suspended;
     int64_t rate_at, delay;
@@ -51,11 +59,15 @@ static bool admit(void *self, const struct unit *unit)
     if (c->running != NULL && c->running->failed_attempt != 0 &&
         c->running->failed_attempt != unit->attempt)
         journal_clear(&c->running->journal);
+    if (unit->message->position < c->position) /* the batch is repeated */
+        c->messages = 0;
+    c->messages += c->messages == 0 || unit->message->position != c->position;
+    c->position = unit->message->position;
     c->admitted++;
     listener_set_scope(
         c->listener,
         journal_begin(c->running != NULL ? &c->running->journal : &c->fresh,
-                      NULL));
+                      NULL, c->isolated > 0));
     return true;
 }
 
@@ -65,7 +77,7 @@ static void judge(void *self, const struct unit *unit,
     struct caller *c = self;
     struct entry *e = c->running;
 
-    if (e == NULL && c->fresh.count > 0) {
+    if (e == NULL && c->fresh.reached > 0) {
         c->entries = mem_grow(c->entries, c->count + 1, sizeof(*e));
         e = &c->entries[c->count++];
         *e = (struct entry){.message = unit->message->id, .journal = c->fresh};
@@ -79,12 +91,15 @@ static void judge(void *self, const struct unit *unit,
                                 ? unit->attempt
                                 : 0;
         c->suspended |= e->journal.suspended;
+        c->needs_isolation = journal_needs_isolation(&e->journal);
+        if (e->journal.blocks && c->isolated > 0)
+            c->isolated = ISOLATED_MESSAGES;
     }
     if (!c->suspended)
         return;
     /* A failure is recorded by the pass that commits. Until then, nothing may
      * overtake it. */
-    c->closed = *verdict == APPLY_STUCK ||
+    c->closed = c->needs_isolation || *verdict == APPLY_STUCK ||
                 (*verdict == APPLY_FAILED &&
                  (e == NULL || !e->journal.suspended));
     *verdict = APPLY_DONE;
@@ -143,18 +158,26 @@ int64_t caller_delay(const struct caller *c)
     return c->delay;
 }
 
-/* Shortens the next page to what the rate allows. */
+static void limit_batch(struct consumer *consumer, size_t limit)
+{
+    consumer_limit_batch(consumer, limit);
+    consumer->retries.one_by_one = 1;
+}
+
+/* Shortens the next batch to what the rate allows. */
 static bool may_start(struct caller *c, struct consumer *consumer, int64_t mark)
 {
     int64_t now = consumer_time(consumer->env);
     size_t allowed = (size_t)rate_allowance(&c->rate_at, c->rule->interval_us,
                                             now);
 
-    c->delay = allowed == 0 && consumer_is_behind(consumer, mark)
+    c->delay = allowed == 0 && (consumer_is_behind(consumer, mark) ||
+                                (consumer_runs(consumer) &&
+                                 retry_turn_is_due(consumer)))
                    ? c->rate_at - now
                    : 0;
     if (allowed > 0)
-        consumer_limit_batch(consumer, allowed);
+        limit_batch(consumer, allowed);
     return allowed > 0;
 }
 
@@ -172,17 +195,26 @@ enum status caller_step(struct caller *c, struct consumer *consumer,
     if (c->rule->interval_us > 0 && !c->suspended &&
         !may_start(c, consumer, mark->mark))
         return STATUS_OK;
-    c->admitted = 0;
-    c->closed = c->suspended = false;
+    c->admitted = c->messages = 0;
+    c->closed = c->suspended = c->needs_isolation = false;
+    if (c->isolated > 0) {
+        consumer->batch.one_by_one += consumer->batch.one_by_one == 0;
+        consumer->retries.one_by_one += consumer->retries.one_by_one == 0;
+        consumer->batch.per_unit = true;
+    }
     status = step_consumer(consumer, mark, worked, diag);
     if (status == STATUS_BUSY && c->suspended) {
         /* The batch must commit before it takes further messages. */
-        consumer_limit_batch(consumer, c->admitted);
+        if (c->needs_isolation && c->messages == 1)
+            c->isolated = ISOLATED_MESSAGES;
+        limit_batch(consumer,
+                    c->messages - (c->needs_isolation && c->messages > 1));
         *worked = true;
         return STATUS_OK;
     }
     if (status == STATUS_OK && c->admitted > 0) {
         c->rate_at += (int64_t)c->admitted * c->rule->interval_us;
+        c->isolated -= c->isolated > 0;
         forget(c, false);
     }
     return status;

@@ -5,6 +5,10 @@
  * and undone like a failed one. When the response has arrived, the handler
  * runs again from the start, and the journal answers the calls that it has
  * already made.
+ *
+ * A call after a write blocks instead, because its request may depend on the
+ * write. Such a run needs a transaction of its own, so that no other handler's
+ * failure can roll the write back.
  */
 #ifndef HOST_OUTCALL_JOURNAL_H
 #define HOST_OUTCALL_JOURNAL_H
@@ -12,14 +16,15 @@
 #include "model/effect/effects.h"
 #include "outcall/http_client.h"
 
-#define JOURNAL_CALLS_MAX 100
-
 /** Starts as zero. */
 struct journal {
     struct journal_call *calls;
     size_t count;
     size_t next;    /* the number of calls in the current run */
+    size_t reached; /* the most calls that any run has reached */
     bool suspended; /* the last run ended in a new call */
+    bool alone;     /* the current run has its own transaction */
+    bool blocks;    /* a run has reached a blocking call */
     int64_t *times; /* results of ctx:now() */
     size_t ntimes, next_time;
 };
@@ -39,13 +44,24 @@ int64_t journal_now(struct journal *journal, int64_t now);
 /** The Retry-After of the last call in microseconds, or 0. */
 int64_t journal_retry_after(const struct journal *journal, int64_t now);
 
+/** Whether the last run stopped before a blocking call, and must run alone. */
+bool journal_needs_isolation(const struct journal *journal);
+
+/** After a complete run: describes a call that only an earlier run made, and
+ * sets *has_effect unless all such calls only read. False: there is none. */
+bool journal_unused(const struct journal *journal, bool *has_effect, char *out,
+                    size_t size);
+
+/** The number of calls with an effect that the service has confirmed. */
+int journal_confirmed(const struct journal *journal);
+
 /** Prepares a run; pass the result to listener_set_scope. */
 struct effects_scope journal_begin(struct journal *journal,
-                                   const struct uuid *delivery_id);
+                                   const struct uuid *delivery_id, bool alone);
 
 /** Finds or starts the next call; the journal owns *transfer. Unless `blocks`
- * is set, a new call sets journal->suspended. INVALID or LIMIT: the call is
- * refused. REFUSED: it differs from the previous run's. */
+ * is set and the run is alone, a new call sets journal->suspended. INVALID: the
+ * call is refused. REFUSED: it differs from the previous run's. */
 enum status journal_call(struct journal *journal, struct http_client *client,
                          const struct http_request *request, bool blocks,
                          struct http_transfer **transfer,

@@ -102,6 +102,23 @@ dialect.each(function(database)
     assert.matches("^http: .*changed while the handler waited", rig.host:jobs()[1].last_error)
   end)
 
+  it("says why a response has no json", function()
+    start [[listen("a", {}, function(_, ctx, n)
+      local response = ctx:http { url = "https://mail.test", path = { n }, json = {} }
+      if n == "c" then return ctx:emit("Seen", { response.json_error }) end
+      local json = response.json
+      ctx:emit("Seen", { json.id })
+    end)]]
+    rig.host:mock_http("https://", { body = "<html>" })
+    rig.host:mock_http("https://mail.test/a", { body = '{"id":1,"text":"\\ud83d"}' })
+    rig.say "a b c"
+    rig:run()
+    local failed = rig.host:jobs()
+    assert.matches("not usable JSON: body.text: half of a surrogate pair", failed[1].last_error)
+    assert.matches("not usable JSON: body: .* at byte 0", failed[2].last_error)
+    assert.matches("at byte 0", rig.host:emitted("Seen")[1].payload[1])
+  end)
+
   it("sends nothing to other hosts, or with a malformed request", function()
     start [[listen("a", { delivery = "sync" }, function(_, ctx, n) ctx:http(moontide.json.decode(n)) end)]]
     for request, message in pairs {

@@ -72,6 +72,22 @@ dialect.each(function(database)
     assert.same({ 6, 6 }, { #sink:requests(), app:count "ledger" })
   end)
 
+  it("keeps the order of a key while a host still runs a listener's former name #slow", function()
+    app:configure(CONFIG .. LONG_LEASE .. "reload = { watch = false },")
+    declare 'listen("before", { ordered = true }, call)'
+    local old = http.serve(app)
+    declare 'listen("after", { ordered = true, renamed_from = "before" }, call)'
+    app:start("run", "--workers", "0")
+    say "a1"
+    sink:wait(1)
+    assert.equal(200, old:post("/v1/emit", '[{"type":"Said","key":"a","payload":{"n":"a2"}}]').code)
+    wait_for(1, "MOONTIDE_JOBS WHERE status = 'held' AND listener = 'after'")
+    assert.equal(1, #sink:requests())
+    sink:answer {}
+    wait_for(2, "ledger")
+    old:stop()
+  end)
+
   it("renews a lease, and repeats the call with the same key after a crash", function()
     declare 'listen("mail", {}, call)'
     say "a"

@@ -1,11 +1,13 @@
 #include "model/effect/effects.h"
 
+#include "base/map.h"
 #include "base/memory.h"
 #include "consumer/store/deadline.h"
 #include "model/typed/typed_emit.h"
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdio.h>
 
 #define SYNC_DEPTH_MAX 16
 
@@ -22,6 +24,7 @@ struct effects {
     struct aggregates *aggregates; /* opened by the first command */
     struct typed_event *typed;
     size_t ntyped, typed_capacity, call_typed;
+    struct map pinned; /* emits of the running call, per type and key */
     struct effects_scope scope;
 };
 
@@ -43,6 +46,7 @@ void effects_free(struct effects *effects)
     mem_free(effects->events);
     mem_free(effects->messages);
     mem_free(effects->typed);
+    map_free(&effects->pinned);
     mem_free(effects);
 }
 
@@ -74,6 +78,8 @@ void effects_call_begin(struct effects *effects)
     effects->call = effects->count;
     effects->call_messages = effects->nmessages;
     effects->call_typed = effects->ntyped;
+    if (effects->pinned.count > 0)
+        map_clear(&effects->pinned);
 }
 
 void effects_call_undo(struct effects *effects)
@@ -145,6 +151,38 @@ enum status effects_make_typed(struct effects *effects,
                            effects->options.payload_limit, event, diag);
 }
 
+/* Counting per type and key keeps the ids when a retry skips another emit. */
+enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
+                           struct typed_event *event, struct diag *diag)
+{
+    const struct typed_env *env = &effects->options.typed;
+    struct typed_event stored = {.type = event->type};
+    struct uuid series = uuid_v5(emitter, event->message.type);
+    struct text name;
+    char number[24];
+    int64_t count;
+    bool first;
+    enum status status;
+
+    if (event->message.key.data != NULL)
+        series = uuid_v5(&series, event->message.key);
+    name = arena_copy(&effects->arena, uuid_bytes(&series));
+    count = map_put(&effects->pinned, name, 0, &first) + 1;
+    map_set(&effects->pinned, name, count);
+    snprintf(number, sizeof(number), "%" PRId64, count);
+    stored.message.id = uuid_v5(&series, text_of(number));
+    if (typed_is_stored(env->types, event->type)) {
+        for (size_t i = 0; i < effects->ntyped; i++)
+            if (uuid_equal(&effects->typed[i].message.id, &stored.message.id))
+                return STATUS_OK;
+        status = typed_store_load(env, &stored, 1, diag);
+        if (status != STATUS_OK || stored.rows->count > 0)
+            return status;
+    }
+    event->message.id = stored.message.id;
+    return STATUS_OK;
+}
+
 static enum status run_listeners(struct effects *effects,
                                  struct handler_sql *sql,
                                  const struct message *message,
@@ -172,7 +210,8 @@ static enum status run_listeners(struct effects *effects,
         if (call.declaration->delivery.mode != DELIVERY_SYNC ||
             !declaration_reads(call.declaration, message->type))
             continue;
-        effects->scope = (struct effects_scope){.depth = outer.depth + 1};
+        effects->scope = (struct effects_scope){.journal = outer.journal,
+                                                .depth = outer.depth + 1};
         status = handler->ops->apply(handler->code, &call, failure, diag);
     }
     effects->scope = outer;

@@ -47,6 +47,12 @@ enum status effects_make_typed(struct effects *effects,
                                struct typed_event *event,
                                struct diag *diag) MUST_CHECK;
 
+/** Gives a new event an id that is the same in every attempt of `emitter`, a
+ * delivery id, unless an event with that id is already stored. */
+enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
+                           struct typed_event *event,
+                           struct diag *diag) MUST_CHECK;
+
 /** Keeps a typed event for storing, and runs its synchronous listeners as part
  * of the running call. FAILED with *failure, or REFUSED: that call must be
  * undone. */

@@ -111,9 +111,10 @@ bool handler_sql_call_wrote(const struct handler_sql *sql)
     return sql->call_wrote;
 }
 
-void handler_sql_note_effect(struct handler_sql *sql)
+enum status handler_sql_note_effect(struct handler_sql *sql, struct diag *diag)
 {
     sql->call_wrote = true;
+    return db_lock_wait(sql->db, DB_WAIT_USUAL, diag);
 }
 
 bool handler_sql_call_undo(struct handler_sql *sql)

@@ -98,8 +98,10 @@ bool handler_sql_call_ran(const struct handler_sql *sql);
 /** Whether it has sent a statement that writes or locks, as far as the text
  * shows. */
 bool handler_sql_call_wrote(const struct handler_sql *sql);
-/** Counts an effect outside the database as such a statement. */
-void handler_sql_note_effect(struct handler_sql *sql);
+/** Counts an effect outside the database as such a statement. A rollback is
+ * costly from now on, so the transaction waits for locks as long as usual. */
+enum status handler_sql_note_effect(struct handler_sql *sql,
+                                    struct diag *diag) MUST_CHECK;
 /**
  * Moves all statements to the connection's queue, tagged with their index in
  * the batch.

@@ -2,6 +2,7 @@
 
 #include "app/typed_events.h"
 #include "base/memory.h"
+#include "job/job_claim.h"
 #include "job/job_lane.h"
 #include "job/job_upkeep.h"
 #include "outcall/caller.h"
@@ -168,8 +169,12 @@ static enum status upkeep(struct host *host, int64_t now, bool *more,
         struct deferred *d = &jobs->listeners[i];
 
         d->error.status = STATUS_OK;
-        status = job_upkeep_listener(&jobs->env, d->declaration, &jobs->heads,
-                                     &d->cursor, diag);
+        status = job_claim_supersede(
+            &jobs->env, d->declaration,
+            now + 2 * UPKEEP_US + host->app->settings->lease_duration_us, diag);
+        if (status == STATUS_OK)
+            status = job_upkeep_listener(&jobs->env, d->declaration,
+                                         &jobs->heads, &d->cursor, diag);
     }
     if (status == STATUS_OK)
         status = expire(jobs, host->app->settings, now, more, diag);
@@ -301,6 +306,10 @@ bool host_jobs_is_idle(const struct host *host)
             (caller_is_suspended(caller) || caller_delay(caller) > 0))
             return false;
     }
+    for (size_t i = 0; host->jobs != NULL && i < host->jobs->count; i++)
+        if (host->jobs->listeners[i].error.status == STATUS_OK &&
+            job_lane_awaits_lock(host->jobs->listeners[i].lane))
+            return false;
     return listener_with(host->jobs, JOB_PENDING) == NULL &&
            listener_with(host->jobs, JOB_RUNNING) == NULL;
 }

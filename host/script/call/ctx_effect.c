@@ -170,6 +170,24 @@ static int raise_failed(struct handler_code *code, lua_State *L,
     return lua_call_raise_host(L, diag);
 }
 
+/* A synchronous listener's idempotency keys derive from the event's id. */
+static enum status pin_id(struct handler_code *code, lua_State *L,
+                          struct typed_event *event, struct diag *diag)
+{
+    struct uuid emitter;
+
+    if (!code->state->inputs.calls_services ||
+        !typed_has_listener(&code->set->event_types, event->type,
+                            DELIVERY_SYNC))
+        return STATUS_OK;
+    ctx_effect_push_delivery_id(code, L);
+    (void)uuid_parse(text_of(lua_tostring(L, -1)), &emitter);
+    lua_pop(L, 1);
+    if (code->call->key.data != NULL) /* one message can reach several sagas */
+        emitter = uuid_v5(&emitter, code->call->key);
+    return effects_pin_id(code->call->effects, &emitter, event, diag);
+}
+
 static int emit_typed(struct handler_code *code, lua_State *L,
                       const struct append_event *from)
 {
@@ -181,6 +199,9 @@ static int emit_typed(struct handler_code *code, lua_State *L,
 
     if (effects_make_typed(effects, from, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
+    status = from->has_id ? STATUS_OK : pin_id(code, L, &event, &diag);
+    if (status != STATUS_OK)
+        return lua_call_raise_host(L, &diag);
     status = effects_deliver(effects, code->call->sql, &event, &failure, &diag);
     limits_spent(L);
     if (status != STATUS_FAILED)

@@ -18,6 +18,7 @@
 #define ANCHORS       3 /* stack index of a table that keeps strings alive */
 #define TIMEOUT_MAX_S 3600
 #define QUERY_MAX     100
+#define CALLS_MAX     100
 
 struct journal *ctx_http_journal(const struct handler_code *code)
 {
@@ -316,14 +317,14 @@ void ctx_http_push_headers(lua_State *L, struct text lines)
     }
 }
 
-static int push_response(lua_State *L, const char *method,
-                         struct http_transfer *transfer)
+static int push_response(struct handler_code *code, lua_State *L,
+                         const char *method, struct http_transfer *transfer)
 {
     const struct http_response *response = http_transfer_response(transfer,
                                                                   true);
     const struct text body = buffer_text(&response->body);
     bool ok = response->status / 100 == 2;
-    struct diag ignored;
+    struct diag diag;
 
     if (response->error[0] != '\0')
         return luaL_error(L, "ctx:http: %s to %s failed: %s", method,
@@ -340,9 +341,32 @@ static int push_response(lua_State *L, const char *method,
     lua_setfield(L, -2, "headers");
     lua_pushlstring(L, body.data, body.len);
     lua_setfield(L, -2, "body");
-    if (json_codec_decode(L, body, "body", &ignored) == STATUS_OK)
+    code->json_error[0] = '\0';
+    if (json_codec_decode(L, body, "body", &diag) == STATUS_OK) {
         lua_setfield(L, -2, "json");
+        return 1;
+    }
+    text_clean(text_of(body.len > 0 ? diag.message : "the body is empty"),
+               code->json_error, sizeof(code->json_error));
+    lua_pushstring(L, code->json_error);
+    lua_setfield(L, -2, "json_error");
     return 1;
+}
+
+void ctx_http_explain(const struct handler_code *code, struct failure *failure)
+{
+    static const char NIL[] = "a nil value";
+    const struct failure plain = *failure;
+    const char *text = strstr(plain.reason, "attempt to index");
+    const char *nil = text != NULL ? strstr(text, NIL) : NULL;
+
+    if (code->json_error[0] == '\0' || nil == NULL ||
+        strncmp(plain.reason, "error: ", 7) != 0)
+        return;
+    failure_set(failure, plain.permanent, "error",
+                "%.*snil; the last response is not usable JSON: %s%s",
+                (int)(nil - plain.reason) - 7, plain.reason + 7,
+                code->json_error, nil + strlen(NIL));
 }
 
 /* --- the call ------------------------------------------------------------- */
@@ -364,6 +388,40 @@ static int fail_attempt(struct handler_code *code, lua_State *L,
     snprintf(code->fault.class, sizeof(code->fault.class), "http");
     diag->status = STATUS_PERMANENT;
     return lua_call_raise_host(L, diag);
+}
+
+int ctx_http_finish(struct handler_code *code, lua_State *L)
+{
+    const struct journal *journal = ctx_http_journal(code);
+    const struct handler_call *call = code->call;
+    char unused[384], id[UUID_TEXT_LEN + 1];
+    struct diag diag;
+    bool has_effect;
+
+    if (journal == NULL || code->state->host_failed ||
+        effects_scope(call->effects)->depth > 0)
+        return 0;
+    if (journal->suspended)
+        return suspend(L);
+    if (!journal_unused(journal, &has_effect, unused, sizeof(unused)))
+        return 0;
+    diag_set(&diag, STATUS_PERMANENT,
+             "ctx:http: %s was sent, but the handler's next run ended without "
+             "using the result, probably because a row changed%s",
+             unused,
+             has_effect ? "; check what the service did before you retry" : "");
+    /* A retry would skip the call too, and then succeed without a record. */
+    if (has_effect) {
+        code->fault.permanent = true;
+        return fail_attempt(code, L, &diag);
+    }
+    uuid_format(&call->message->id, id);
+    log_write(code->log, LOG_WARN,
+              &(struct log_about){.consumer = call->declaration->name,
+                                  .message_id = id,
+                                  .alike = "unused response"},
+              "%s", diag.message);
+    return 0;
 }
 
 int ctx_http(lua_State *L)
@@ -393,19 +451,26 @@ int ctx_http(lua_State *L)
     ctx_option_check(L, OPTIONS, "http", names);
     scope = effects_scope(code->call->effects);
     client = effects_http(code->call->effects);
+    if (journal != NULL && journal->suspended)
+        return suspend(L);
+    if (scope->depth == 0 && scope->calls >= CALLS_MAX)
+        return luaL_error(L,
+                          "ctx:http: a handler may make at most %d calls; emit "
+                          "an event for each instead",
+                          CALLS_MAX);
     take_request(code, L, client, ++scope->calls, &request);
     limits_check(L);
     /* The request may depend on the result of a write, which a second run would
      * not repeat. */
-    blocks = journal == NULL || handler_sql_call_wrote(code->call->sql);
+    blocks = journal == NULL || scope->depth > 0 ||
+             handler_sql_call_wrote(code->call->sql);
     left = limits_of(L)->deadline - clock_monotonic();
     if (blocks && request.timeout_us > left)
         request.timeout_us = left > 0 ? left : 0;
     if (journal == NULL) {
-        handler_sql_note_effect(
-            code->call->sql); /* the emitter must not run again */
         journal = &code->unscoped;
         journal_clear(journal);
+        journal->alone = true;
     }
     if (journal_call(journal, client, &request, blocks, &transfer, &diag) !=
         STATUS_OK)
@@ -414,9 +479,11 @@ int ctx_http(lua_State *L)
                    : luaL_error(L, "%s", diag.message);
     if (journal->suspended)
         return suspend(L);
+    if (blocks && handler_sql_note_effect(code->call->sql, &diag) != STATUS_OK)
+        return lua_call_raise_host(L, &diag);
     attempt_slot_wait(code->slot, true);
     http_transfer_response(transfer, true);
     attempt_slot_wait(code->slot, false);
     limits_spent(L);
-    return push_response(L, request.method, transfer);
+    return push_response(code, L, request.method, transfer);
 }

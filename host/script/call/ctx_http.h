@@ -8,6 +8,13 @@
 
 int ctx_http(lua_State *L);
 
+/** Call when a handler has returned. Raises if the run left the response to a
+ * request with an effect unused. */
+int ctx_http_finish(struct handler_code *code, lua_State *L);
+
+/** Adds to an error about a nil value why the last response had no `json`. */
+void ctx_http_explain(const struct handler_code *code, struct failure *failure);
+
 /** The journal of the running listener, or NULL. */
 struct journal *ctx_http_journal(const struct handler_code *code);
 

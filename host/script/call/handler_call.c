@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "script/call/aggregate_call.h"
 #include "script/call/ctx.h"
+#include "script/call/ctx_http.h"
 #include "script/call/event.h"
 #include "script/call/event_check.h"
 #include "script/call/handler_keys.h"
@@ -180,7 +181,7 @@ static int enter_apply(lua_State *L)
     handler_parts_each(L, job, true,
                        job->call->mapped != NULL ? publish_call_map
                                                  : apply_part);
-    return 0;
+    return job->failed ? 0 : ctx_http_finish(job->code, L);
 }
 
 static enum status
@@ -201,11 +202,18 @@ handler_apply_state(void *self, const struct handler_call *call, size_t slot,
 static enum status handler_apply(void *self, const struct handler_call *call,
                                  struct failure *failure, struct diag *diag)
 {
+    struct handler_code *code = self;
     struct handler_job job = {.call = call, .failure = failure};
+    enum status status;
 
-    if (handler_run_fails_as_asked(self, call, failure))
+    if (handler_run_fails_as_asked(code, call, failure))
         return STATUS_FAILED;
-    return handler_run(self, ENTRY_APPLY, &job, diag);
+    status = handler_run(code, ENTRY_APPLY, &job, diag);
+    if (status == STATUS_FAILED)
+        ctx_http_explain(code, failure);
+    if (code->call == NULL)
+        code->json_error[0] = '\0';
+    return status;
 }
 
 static int enter_reset(lua_State *L)

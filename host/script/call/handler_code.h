@@ -74,6 +74,7 @@ struct handler_code {
     struct buffer scratch; /* of ctx.log */
     struct sql_texts texts;
     struct journal unscoped; /* the last HTTP call of a synchronous listener */
+    char json_error[200];    /* of the running handler's last response, or "" */
     struct handler_failure_asked *asked;
     size_t nasked;
 };

@@ -5,6 +5,7 @@
 #include "script/call/handler_slots.h"
 #include "script/call/returned.h"
 #include "script/value/value.h"
+#include "script/vm/key_order.h"
 #include "script/vm/lua_call.h"
 
 #include <stdio.h>
@@ -417,6 +418,10 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
     code->part = 0;
     code->fault = (struct handler_fault){.where = ""};
     script_state_seed(code->state, seed_of(job->call->message));
+    if (frame.call == NULL)
+        key_order_set(code->state,
+                      job->call->declaration->kind == DECLARATION_LISTENER ||
+                          job->call->declaration->kind == DECLARATION_SAGA);
     lua_rawgeti(code->L, LUA_REGISTRYINDEX, code->entries[entry]);
     lua_pushlightuserdata(code->L, job);
     /* inside of a call it is still the outer one's attempt */

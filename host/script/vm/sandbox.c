@@ -2,6 +2,7 @@
 
 #include "script/vm/guarded.h"
 #include "script/vm/installed.h"
+#include "script/vm/key_order.h"
 #include "script/vm/lock.h"
 #include "script/vm/pattern.h"
 #include "script/vm/require.h"
@@ -283,6 +284,8 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     hidden = lua_gettop(L);
     open_libraries(L);
     guarded_replace_tostring(L);
+    if (state->inputs.calls_services)
+        key_order_install(L);
     if (jit)
         open_compiler(L);
     lua_newtable(L);

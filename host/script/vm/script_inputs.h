@@ -9,9 +9,10 @@
 
 /** States borrow the members, and each may be NULL. Lists end with NULL. */
 struct script_inputs {
-    char **modules; /* installed modules that scripts may require */
-    char *config;   /* a Lua chunk that returns the `app` table */
-    char **secrets; /* masked in messages; see base/secrets.h */
+    char **modules;      /* installed modules that scripts may require */
+    char *config;        /* a Lua chunk that returns the `app` table */
+    char **secrets;      /* masked in messages; see base/secrets.h */
+    bool calls_services; /* http.allow is set: reruns must be reproducible */
     /** Asks a spec about a mocked module. The reply lives until the next call,
      * and is TEXT_NONE on failure. */
     struct text (*mock)(void *arg, struct text request);

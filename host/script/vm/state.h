@@ -45,6 +45,9 @@ struct script_state {
     int hidden_ref;     /* what the libraries registered, never visible */
     int modules_ref;    /* name -> module of require */
     int native_ref;     /* C functions for the modules in lua/moontide */
+    /* owned by key_order.c */
+    int key_order_ref; /* 0: not installed */
+    bool keys_sorted;
     /* owned by lua_call.c */
     int error_ref;         /* message handler */
     int runner_ref;        /* runs the C function of lua_call_run */

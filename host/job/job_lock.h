@@ -1,0 +1,19 @@
+/*
+ * Job lock -- postpones a job whose transaction met another one's lock, at no
+ * cost to its attempts. The count of waits is kept in the job's error, so that
+ * any worker can continue it.
+ */
+#ifndef HOST_JOB_JOB_LOCK_H
+#define HOST_JOB_JOB_LOCK_H
+
+#include "model/typed/job_store.h"
+
+/** How often in a row the job was postponed. */
+int job_lock_waits(const struct job *job);
+
+/** Counts a wait and returns its microseconds, or 0 if the job has waited so
+ * long that its attempt fails. */
+int64_t job_lock_postpone(struct job *job, const char *cause,
+                          struct arena *arena);
+
+#endif

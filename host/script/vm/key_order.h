@@ -1,0 +1,17 @@
+/*
+ * Key order -- replaces `pairs` and `next` with versions that can visit keys in
+ * sorted order. LuaJIT's own order differs between runs and processes, which
+ * would move the idempotency keys of HTTP calls to other requests.
+ */
+#ifndef HOST_SCRIPT_VM_KEY_ORDER_H
+#define HOST_SCRIPT_VM_KEY_ORDER_H
+
+#include "script/vm/state.h"
+
+/** Replaces the two globals and turns sorting on. May raise. */
+void key_order_install(lua_State *L);
+
+/** Turns sorting on or off, if it is installed. Never raises. */
+void key_order_set(struct script_state *state, bool sorted);
+
+#endif
