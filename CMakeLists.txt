@@ -197,6 +197,8 @@ if(MOONTIDE_FUZZ)
     target_link_libraries(${FUZZ_NAME} PRIVATE ${BELOW})
     target_link_options(${FUZZ_NAME} PRIVATE -fsanitize=fuzzer)
   endforeach()
+  target_sources(nats_protocol_fuzz PRIVATE
+    host/connector/module/nats_protocol.c)
 endif()
 
 # An installation works under any prefix, because the program embeds its SQL and Lua. These files

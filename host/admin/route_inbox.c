@@ -25,7 +25,7 @@ static void run(const struct op_context *context,
                                   &request->response, &request->code, &diag);
     if (request->failure == STATUS_OK)
         return;
-    if (request->code < 500) {
+    if (request->code < 500 || request->failure == STATUS_STOPPED) {
         admin_problem(request, request->code, "%s", diag.message);
         return;
     }
@@ -42,9 +42,11 @@ static const struct op_param params[] = {
 };
 
 static const struct op_param signature[] = {
-    OP_PARAM_REQUIRED("webhook-id", "the id of the message"),
-    OP_PARAM_REQUIRED("webhook-timestamp", "seconds since 1970"),
-    OP_PARAM_REQUIRED("webhook-signature", "a Standard Webhooks signature"),
+    {.name = "webhook-id", .doc = "the id of the message"},
+    {.name = "webhook-timestamp", .doc = "seconds since 1970"},
+    {.name = "webhook-signature",
+     .doc = "a Standard Webhooks signature; an inbox with another `signature` "
+            "requires that service's headers instead"},
     {.name = NULL},
 };
 
@@ -57,6 +59,7 @@ const struct admin_route admin_inbox_routes[] = {
      .path = "/inbox/{name}",
      .op = &op,
      .body_schema = "{}",
+     .ignores_query = true,
      .headers = signature,
      .task = {run, ADMIN_LANE_INBOX, false}},
     {.path = NULL},

@@ -158,7 +158,9 @@ static enum status bind_url(struct admin_request *request, struct diag *diag)
         status = op_set(&request->call, arena_string(arena, name),
                         unescape(arena, value), diag);
     }
-    for (size_t i = 0; status == STATUS_OK && i < request->query.count; i++) {
+    for (size_t i = 0; status == STATUS_OK && !request->route->ignores_query &&
+                       i < request->query.count;
+         i++) {
         const struct admin_field *field = &request->query.items[i];
 
         status = op_set(&request->call,

@@ -40,6 +40,7 @@ struct application {
     struct topics topics;      /* the store, capture and read model topics */
     struct outbox outbox;      /* with db */
     struct hlc hlc;            /* of the outbox */
+    int64_t inbox_sources;     /* see struct inbox_env */
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     /** Set by the testing kit: replaces every destination. */

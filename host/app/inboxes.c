@@ -2,20 +2,21 @@
 
 #include "app/optional_tables.h"
 #include "app/tries.h"
+#include "base/backoff.h"
 #include "base/json_member.h"
 #include "connector/webhook.h"
 #include "inbox/inbox_reader.h"
+#include "inbox/inbox_source.h"
 
 #define INBOX_TABLES                                                           \
     (TABLE_BIT(TABLE_INBOX) | TABLE_BIT(TABLE_INBOX_STATE) |                   \
      TABLE_BIT(TABLE_INBOX_LETTERS) | TABLE_BIT(TABLE_INBOX_PARTS))
 
 static enum status call_map(void *self, const char *inbox,
-                            const struct wire_message *message,
-                            const struct cloudevent *decoded,
-                            struct buffer *out, struct diag *diag)
+                            const struct inbox_input *input, struct buffer *out,
+                            struct diag *diag)
 {
-    return script_inbox_map(self, inbox, message, decoded, out, diag);
+    return script_inbox_map(self, inbox, input, out, diag);
 }
 
 static enum status call_check(void *self, struct append_event *event,
@@ -40,6 +41,7 @@ struct inbox_env inboxes_env(struct application *app)
         .log = &app->log,
         .telemetry = app->telemetry,
         .code = {call_map, call_check, app->script},
+        .sources = &app->inbox_sources,
     };
 }
 
@@ -56,8 +58,8 @@ enum status inboxes_check(const struct application *app,
         enum status status;
 
         if (inbox->secret != NULL)
-            status = connector_settings_secret(settings, inbox->secret, &secret,
-                                               diag);
+            status = connector_settings_secret(settings, inbox->secret,
+                                               inbox->signature, &secret, diag);
         else
             status = inbox_reader_connect(settings, inbox, &connector, diag);
         connector_close(connector);
@@ -79,6 +81,13 @@ enum status inboxes_prepare(struct application *app,
     if (status != STATUS_OK)
         return diag_wrap(diag, "inbox \"%s\"",
                          script_inboxes(script)->items[0].name);
+    status = optional_tables_require(app, INBOX_SOURCE_TABLES, diag);
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    log_write(&app->log, LOG_WARN, NULL,
+              "inboxes cannot be paused, and do not notice messages that a "
+              "broker deletes between two runs: %s",
+              diag->message);
     return STATUS_OK;
 }
 
@@ -108,6 +117,8 @@ static enum status respond(const struct inbox_item *item, struct buffer *json,
     bool first = true;
 
     *http_status = item->outcome == INBOX_REFUSED ? 400 : 200;
+    if (item->by_database) /* the sender must not see this reason */
+        *http_status = 503;
     if (item->outcome == INBOX_REFUSED)
         return diag_set(diag, STATUS_INVALID, "%s", item->reason);
     buffer_append_char(json, '{');
@@ -130,7 +141,9 @@ enum status inbox_post(struct application *app, const char *name,
         .count = 1,
         .arena = &arena,
     };
+    const struct inbox_env env = inboxes_env(app);
     const char *secret;
+    bool paused = false;
     enum status status;
 
     *http_status = 404;
@@ -138,15 +151,21 @@ enum status inbox_post(struct application *app, const char *name,
         return diag_set(diag, STATUS_FAILED, "there is no such HTTP inbox");
     *http_status = 503;
     status = connector_settings_secret(&app->settings->connectors,
-                                       batch.inbox->secret, &secret, diag);
+                                       batch.inbox->secret,
+                                       batch.inbox->signature, &secret, diag);
     if (status != STATUS_OK)
         return status;
-    status = webhook_verify(secret, request, clock_now(NULL), diag);
+    status = webhook_verify(webhook_scheme(batch.inbox->signature), secret,
+                            request, clock_now(NULL), diag);
     if (status != STATUS_OK) {
         *http_status = 401;
         return status;
     }
-    status = inboxes_accept(app, &batch, diag);
+    status = inbox_source_paused(&env, name, &paused, diag);
+    if (status == STATUS_OK && paused)
+        return diag_set(diag, STATUS_STOPPED, "the inbox is paused");
+    if (status == STATUS_OK)
+        status = inboxes_accept(app, &batch, diag);
     if (status == STATUS_OK)
         status = respond(batch.items, json, http_status, diag);
     arena_free(&arena);

@@ -57,6 +57,8 @@ static void print_letter(FILE *out, const struct inbox_letter *letter,
         output_field(out, width, "header", buffer_text(&line));
         buffer_free(&line);
     }
+    if (message->tombstone)
+        output_field(out, width, "tombstone", TEXT_LITERAL("yes"));
     output_field(out, width, "body", message->body);
 }
 
@@ -75,6 +77,11 @@ static void print_changed(struct cli *cli, const struct op_inbox_result *result)
     buffer_free(&line);
 }
 
+static bool names_inbox(const struct cli *cli)
+{
+    return operator_is(cli, "pause") || operator_is(cli, "resume");
+}
+
 static void print_result(struct cli *cli, const struct op_call *call)
 {
     const struct op_inbox_result *result = call->data;
@@ -83,6 +90,10 @@ static void print_result(struct cli *cli, const struct op_call *call)
         print_list(cli, &result->letters, clock_now(call->env.clock));
     else if (operator_is(cli, "show"))
         print_letter(cli->out, result->letters.items, &result->message);
+    else if (!cli->quiet && names_inbox(cli))
+        fprintf(cli->out, "inbox '%s' is %s%s\n", op_text(call, "inbox"),
+                result->changed ? "" : "already ",
+                operator_is(cli, "pause") ? "paused" : "running");
     else if (!cli->quiet)
         print_changed(cli, result);
 }
@@ -90,6 +101,8 @@ static void print_result(struct cli *cli, const struct op_call *call)
 enum status cli_inbox(struct cli *cli, struct diag *diag)
 {
     static const char *const positional[] = {"id", NULL};
+    static const char *const inbox[] = {"inbox", NULL};
 
-    return operator_run(cli, positional, print_result, diag);
+    return operator_run(cli, names_inbox(cli) ? inbox : positional,
+                        print_result, diag);
 }

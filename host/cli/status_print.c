@@ -360,9 +360,9 @@ static void print_compactions(FILE *out, bool color,
 static void print_inboxes(FILE *out, bool color,
                           const struct status_report *report)
 {
-    static const char *const headings[] = {"inbox",      "from",     ">stored",
-                                           ">duplicate", ">expired", ">ignored",
-                                           ">refused",   ">dead",    NULL};
+    static const char *const headings[] = {
+        "inbox",    "from",  ">stored", ">duplicate", ">expired", ">ignored",
+        ">refused", ">dead", ">lag",    "state",      NULL};
     struct output_table table;
 
     if (report->ninboxes == 0)
@@ -377,6 +377,13 @@ static void print_inboxes(FILE *out, bool color,
         for (int outcome = 0; outcome < INBOX_OUTCOMES; outcome++)
             output_cell_int64(&table, inbox->counts[outcome]);
         output_cell_int64(&table, inbox->dead_letters);
+        if (inbox->source.lag >= 0)
+            output_cell_int64(&table, inbox->source.lag);
+        else
+            output_cell_string(&table, "-");
+        output_cell_string(&table, inbox->source.paused_at != 0 ? "paused"
+                                   : inbox->error != NULL       ? "unavailable"
+                                                                : "active");
     }
     output_table_end(&table, out);
 }

@@ -130,8 +130,8 @@ static const char *const deadlines_words[] = {"list",  "show",   "fire",
 static const char *const dead_letters_words[] = {"list",   "show",   "retry",
                                                  "delete", "export", NULL};
 
-static const char *const inbox_words[] = {"list", "show", "retry", "delete",
-                                          NULL};
+static const char *const inbox_words[] = {"list",  "show",   "retry", "delete",
+                                          "pause", "resume", NULL};
 static const char *const jobs_words[] = {
     "list",   "show",  "counts", "events", "retry",     "delete",
     "replay", "pause", "resume", "check",  "migration", NULL};
@@ -325,12 +325,14 @@ const struct cli_subcommand cli_subcommands[] = {
      .ops = "outbox",
      .run = cli_outbox},
     {.name = "inbox",
-     .arguments = "[list|show|retry|delete] [ID]",
-     .doc = "manage the messages that inboxes refused",
+     .arguments = "[list|show|retry|delete] [ID] | pause|resume NAME",
+     .doc = "pause an inbox, or manage the messages that it refused",
      .details = "Lists the dead letters of inboxes in order of arrival. `show` "
                 "prints one with its headers and body. `retry` passes them "
                 "through their inbox again, with the current scripts and "
-                "settings. `retry` and `delete` need ID, --inbox or --all.",
+                "settings. `retry` and `delete` need ID, --inbox or --all. "
+                "`pause` stops an inbox on all hosts until `resume`; its "
+                "messages wait in the broker.",
      .options = no_options,
      .max_args = 2,
      .words = inbox_words,

@@ -10,6 +10,10 @@ struct connector {
     void *session; /* NULL: not connected */
     bool unacknowledged;
     bool drained;
+    int64_t read_through;
+    /* The backlog at `goal_at` (0: none) ends after `owed` more messages. */
+    int64_t goal_at, owed;
+    size_t received; /* messages of the last batch, without gaps */
 };
 
 static enum status choose_transport(struct connector *connector,
@@ -55,6 +59,7 @@ static void disconnect(struct connector *connector)
     mem_free(connector->session);
     connector->session = NULL;
     connector->unacknowledged = false;
+    connector->goal_at = 0;
 }
 
 void connector_close(struct connector *connector)
@@ -161,19 +166,22 @@ bool connector_shares_source(const struct connector *connector)
     return connector->transport->shares_source;
 }
 
-enum status connector_receive(struct connector *connector, size_t max,
-                              int64_t wait_us, struct arena *arena,
-                              struct wire_message *messages, size_t *count,
+enum status connector_receive(struct connector *connector,
+                              struct connector_batch *batch, int64_t wait_us,
                               struct diag *diag)
 {
     struct transport_receipt receipt = {
-        .messages = messages,
-        .max = max,
-        .arena = arena,
+        .messages = batch->messages,
+        .max = batch->max,
+        .arena = batch->arena,
+        .has_stored = batch->has_stored,
+        .stored = batch->stored,
+        .stored_count = batch->stored_count,
     };
+    int64_t began = clock_monotonic();
 
-    *count = 0;
-    connector->drained = false;
+    batch->count = batch->mark_count = 0;
+    batch->has_stored = batch->wants_marks = connector->drained = false;
     /* A new session starts with the unacknowledged messages. */
     if (connector->unacknowledged)
         disconnect(connector);
@@ -183,10 +191,54 @@ enum status connector_receive(struct connector *connector, size_t max,
     if (connector->transport->receive(connector->session, &receipt, diag) !=
         STATUS_OK)
         return fail(connector, diag);
-    *count = receipt.count;
+    if (receipt.restart) {
+        disconnect(connector);
+        return STATUS_OK;
+    }
+    batch->count = receipt.count;
+    batch->marks = receipt.marks;
+    batch->mark_count = receipt.mark_count;
+    batch->wants_marks = receipt.wants_marks;
+    connector->received = receipt.count - receipt.gaps;
     connector->unacknowledged = receipt.count > 0;
-    connector->drained = receipt.count == 0 && !receipt.catching_up;
+    connector->drained = receipt.count == 0 && !receipt.catching_up &&
+                         !receipt.wants_marks;
+    if (connector->drained && !connector_shares_source(connector)) {
+        connector->read_through = began;
+        connector->goal_at = 0;
+    }
     return STATUS_OK;
+}
+
+enum status connector_measure(struct connector *connector, int64_t *lag,
+                              struct diag *diag)
+{
+    struct transport_backlog backlog = {.lag = -1,
+                                        .reached = connector->owed <= 0};
+    int64_t began = clock_monotonic();
+
+    *lag = -1;
+    if (ensure_session(connector, INT64_MAX, diag) != STATUS_OK ||
+        connector->transport->measure(connector->session, &backlog, diag) !=
+            STATUS_OK)
+        return fail(connector, diag);
+    *lag = backlog.lag;
+    if (backlog.lag < 0)
+        return STATUS_OK;
+    if (backlog.reached && connector->goal_at != 0)
+        connector->read_through = connector->goal_at;
+    if (backlog.reached || connector->goal_at == 0) {
+        connector->goal_at = began;
+        connector->owed = backlog.lag + backlog.unseen;
+    }
+    if (backlog.lag + backlog.unseen == 0)
+        connector->read_through = connector->goal_at = began;
+    return STATUS_OK;
+}
+
+int64_t connector_read_through(const struct connector *connector)
+{
+    return connector->read_through;
 }
 
 bool connector_drained(const struct connector *connector)
@@ -202,6 +254,8 @@ enum status connector_acknowledge(struct connector *connector,
                                           clock_monotonic() + timeout_us,
                                           diag) != STATUS_OK)
         return fail(connector, diag);
+    if (connector->unacknowledged)
+        connector->owed -= (int64_t)connector->received;
     connector->unacknowledged = false;
     return STATUS_OK;
 }

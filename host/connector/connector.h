@@ -85,20 +85,57 @@ void connector_publish(struct connector *connector,
 bool connector_shares_source(const struct connector *connector);
 
 /**
+ * How far one partition of a source has been read. The inbox stores it with the
+ * messages, because a broker's own record ends with its topic or stream. The
+ * meaning of `next` and `proof` depends on the transport.
+ */
+struct connector_mark {
+    int32_t partition;
+    int64_t epoch; /* how often the source was found to be recreated */
+    int64_t next;
+    int64_t proof;  /* recognizes the source, or its last message; 0: none */
+    char entry[48]; /* Redis: the id of the last entry */
+    bool moved;     /* stored when the inbox had a different `from` */
+};
+
+struct connector_batch {
+    struct wire_message *messages; /* the caller's, with room for `max` */
+    size_t max;
+    struct arena *arena;
+    /** The answer to `wants_marks`; valid for one call. */
+    bool has_stored;
+    const struct connector_mark *stored;
+    size_t stored_count;
+    /* results */
+    size_t count;
+    struct connector_mark *marks; /* store them before acknowledging */
+    size_t mark_count;
+    bool wants_marks; /* call again with the stored marks */
+};
+
+/**
  * Waits up to `wait_us` for a message, then returns up to `max` in the source's
- * order, with their bytes in `arena`. *count is 0 when none came. Connecting
+ * order, with their bytes in `arena`. `count` is 0 when none came. Connecting
  * may take CONNECTOR_CONNECT_US longer. Messages that an earlier reader or call
  * left unacknowledged come first. UNAVAILABLE: back off and call it again.
  */
-enum status connector_receive(struct connector *connector, size_t max,
-                              int64_t wait_us, struct arena *arena,
-                              struct wire_message *messages, size_t *count,
+enum status connector_receive(struct connector *connector,
+                              struct connector_batch *batch, int64_t wait_us,
                               struct diag *diag) MUST_CHECK;
 #define CONNECTOR_CONNECT_US INT64_C(5000000)
 
 /** Whether the last connector_receive found the source empty. An empty batch
  * alone does not prove that while a reader joins its group or recovers. */
 bool connector_drained(const struct connector *connector);
+
+/** Counts the messages that all readers have yet to acknowledge; -1: the broker
+ * cannot tell. It receives nothing. Call it with no batch outstanding. */
+enum status connector_measure(struct connector *connector, int64_t *lag,
+                              struct diag *diag) MUST_CHECK;
+
+/** A value of clock_monotonic. Every message that the source held at that time
+ * is acknowledged. 0: unknown. Receiving and measuring advance it. */
+int64_t connector_read_through(const struct connector *connector);
 
 /** Acknowledges the whole batch of the last connector_receive. UNAVAILABLE:
  * the batch may be delivered again. */

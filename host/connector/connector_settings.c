@@ -13,14 +13,15 @@ connector_settings_broker(const struct connector_settings *settings,
 }
 
 enum status connector_settings_secret(const struct connector_settings *settings,
-                                      const char *name, const char **secret,
-                                      struct diag *diag)
+                                      const char *name, const char *signature,
+                                      const char **secret, struct diag *diag)
 {
     for (size_t i = 0; i < settings->secret_count; i++) {
         if (strcmp(settings->secrets[i].name, name) != 0)
             continue;
         *secret = settings->secrets[i].value;
-        if (webhook_check_secret(*secret, diag) != STATUS_OK)
+        if (webhook_check_secret(webhook_scheme(signature), *secret, diag) !=
+            STATUS_OK)
             return diag_wrap(diag, "secrets.%s", name);
         return STATUS_OK;
     }

@@ -33,9 +33,11 @@ struct connector_broker *
 connector_settings_broker(const struct connector_settings *settings,
                           const char *name);
 
-/** Finds a webhook secret by name. CONFIG: it is not set or is malformed. */
+/** Finds a webhook secret by name. CONFIG: it is not set, or is malformed for
+ * this `signature` (see webhook_scheme). */
 enum status connector_settings_secret(const struct connector_settings *settings,
-                                      const char *name, const char **secret,
+                                      const char *name, const char *signature,
+                                      const char **secret,
                                       struct diag *diag) MUST_CHECK;
 
 #endif

@@ -14,7 +14,7 @@ static const struct broker_kind {
 } KINDS[] = {
     {"kafka", "kafka+ssl", "librdkafka1", 9092, 9093, true},
     {"amqp", "amqps", "librabbitmq4", 5672, 5671, false},
-    {"nats", "tls", "libnats3.4", 4222, 4222, true},
+    {"nats", "tls", "libssl3", 4222, 4222, true},
     {"redis", "rediss", "libhiredis0.14", 6379, 6379, false},
 };
 
@@ -150,8 +150,8 @@ static enum status resolve_http(struct endpoint *endpoint,
         endpoint->destination = keep(endpoint, target->address);
     endpoint->tls = strncmp(endpoint->destination, "https:", 6) == 0;
     if (target->secret != NULL &&
-        connector_settings_secret(settings, target->secret, &secret, diag) !=
-            STATUS_OK)
+        connector_settings_secret(settings, target->secret, NULL, &secret,
+                                  diag) != STATUS_OK)
         return STATUS_CONFIG;
     endpoint->secret = keep(endpoint, secret);
     /* No default here: it would send one site's credentials to every site. */

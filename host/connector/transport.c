@@ -1,5 +1,10 @@
 #include "connector/transport.h"
 
+#include "base/buffer.h"
+#include "base/hash.h"
+#include "base/map.h"
+
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 
@@ -61,12 +66,11 @@ static struct text keep(struct transport_receipt *receipt, struct text text)
 }
 
 void transport_add_message(struct transport_receipt *receipt, struct text key,
-                           struct text body, struct text position)
+                           struct text body)
 {
     receipt->messages[receipt->count++] = (struct wire_message){
         .key = arena_copy(receipt->arena, key),
         .body = keep(receipt, body),
-        .position = arena_copy(receipt->arena, position),
     };
 }
 
@@ -81,6 +85,112 @@ void transport_add_header(struct transport_receipt *receipt, struct text name,
     headers[message->header_count].name = keep(receipt, name);
     headers[message->header_count++].value = keep(receipt, value);
     message->headers = headers;
+}
+
+void transport_drop_overridden(struct transport_receipt *receipt)
+{
+    struct wire_message *message = &receipt->messages[receipt->count - 1];
+    struct wire_header *headers = (struct wire_header *)message->headers;
+    size_t first = message->header_count;
+    struct map seen = MAP_EMPTY;
+
+    if (message->header_count < 2)
+        return;
+    for (size_t i = message->header_count; i-- > 0;) {
+        bool added;
+
+        map_put(&seen, headers[i].name, 0, &added);
+        if (added)
+            headers[--first] = headers[i];
+    }
+    map_free(&seen);
+    message->header_count -= first;
+    memmove(headers, headers + first, message->header_count * sizeof(*headers));
+}
+
+static void set_position(struct transport_receipt *receipt,
+                         const struct connector_mark *mark, struct buffer *text)
+{
+    if (mark->epoch > 0)
+        buffer_printf(text, "@%" PRId64, mark->epoch);
+    receipt->messages[receipt->count - 1].position = arena_copy(
+        receipt->arena, buffer_text(text));
+    buffer_free(text);
+}
+
+void transport_add_position(struct transport_receipt *receipt,
+                            const struct connector_mark *mark,
+                            const char *format, ...)
+{
+    struct buffer text = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&text, format, args);
+    va_end(args);
+    set_position(receipt, mark, &text);
+}
+
+void transport_add_gap(struct transport_receipt *receipt,
+                       const struct connector_mark *mark, int64_t count,
+                       bool exact, const char *format, ...)
+{
+    struct buffer place = BUFFER_EMPTY, text = BUFFER_EMPTY;
+    va_list args;
+
+    va_start(args, format);
+    buffer_vprintf(&place, format, args);
+    va_end(args);
+    buffer_printf(
+        &text, "the broker deleted %s%" PRId64 " unread message%s (%s)",
+        exact ? "" : "up to ", count, count == 1 ? "" : "s", place.data);
+    transport_add_message(receipt, TEXT_NONE, TEXT_NONE);
+    receipt->messages[receipt->count - 1].gap = keep(receipt,
+                                                     buffer_text(&text));
+    receipt->gaps++;
+    set_position(receipt, mark, &place);
+    buffer_free(&text);
+}
+
+int64_t transport_proof(const struct transport_receipt *receipt, int64_t salt)
+{
+    const struct wire_message *message = &receipt->messages[receipt->count - 1];
+    uint64_t hash = (uint64_t)salt * 31 + hash_fnv1a64(message->key);
+
+    hash = hash * 31 + hash_fnv1a64(message->body);
+    for (size_t i = 0; i < message->header_count; i++)
+        hash = hash * 31 + hash_fnv1a64(message->headers[i].value);
+    return (int64_t)(hash >> 2) + 1;
+}
+
+bool transport_has_marks(struct transport_receipt *receipt)
+{
+    receipt->wants_marks = !receipt->has_stored;
+    return receipt->has_stored;
+}
+
+const struct connector_mark *
+transport_stored_mark(const struct transport_receipt *receipt,
+                      int32_t partition)
+{
+    for (size_t i = 0; i < receipt->stored_count; i++)
+        if (receipt->stored[i].partition == partition)
+            return &receipt->stored[i];
+    return NULL;
+}
+
+void transport_mark(struct transport_receipt *receipt,
+                    const struct connector_mark *mark)
+{
+    size_t i = 0;
+
+    while (i < receipt->mark_count &&
+           receipt->marks[i].partition != mark->partition)
+        i++;
+    if (i == receipt->mark_count)
+        receipt->marks = arena_grow(receipt->arena, receipt->marks,
+                                    receipt->mark_count++, sizeof(*mark));
+    receipt->marks[i] = *mark;
 }
 
 static bool is_known(const char *name, const char *const *known)

@@ -32,7 +32,22 @@ struct transport_receipt {
     int64_t deadline; /* for the first message */
     struct arena *arena;
     size_t bytes;
+    size_t gaps;      /* among the messages */
     bool catching_up; /* an empty batch does not mean an empty source */
+    bool restart;     /* discard the batch and reconnect, without an error */
+    /* See struct connector_batch. */
+    bool has_stored, wants_marks;
+    const struct connector_mark *stored;
+    struct connector_mark *marks;
+    size_t stored_count, mark_count;
+};
+
+struct transport_backlog {
+    int64_t lag;    /* starts as -1, which means unknown */
+    int64_t unseen; /* at most this many more may be on their way */
+    /** Whether the backlog is done that was measured when this was last true. A
+     * transport sets it if the source is shared; otherwise it is counted. */
+    bool reached;
 };
 
 struct transport {
@@ -52,6 +67,9 @@ struct transport {
     enum status (*receive)(void *session, struct transport_receipt *,
                            struct diag *);
     enum status (*acknowledge)(void *session, int64_t deadline, struct diag *);
+    /** A session that only measures must not take messages from the source. */
+    enum status (*measure)(void *session, struct transport_backlog *,
+                           struct diag *);
 };
 
 extern const struct transport transport_http, transport_stdout;
@@ -75,9 +93,37 @@ bool transport_has_room(const struct transport_receipt *receipt);
 
 /** Adds a message, or a header of the last message. Both copy their texts. */
 void transport_add_message(struct transport_receipt *receipt, struct text key,
-                           struct text body, struct text position);
+                           struct text body);
 void transport_add_header(struct transport_receipt *receipt, struct text name,
                           struct text value);
+
+/** Of the last message's headers with exactly one name, keeps only the last. */
+void transport_drop_overridden(struct transport_receipt *receipt);
+
+/** Sets the last message's position. The epoch of `mark` is appended unless it
+ * is 0, so that a recreated source does not repeat the positions of the old. */
+void transport_add_position(struct transport_receipt *receipt,
+                            const struct connector_mark *mark,
+                            const char *format, ...) PRINTF_LIKE(3, 4);
+
+/** Adds a message that stands for `count` deleted ones; the format says where
+ * they were. Unless `exact`, the count is an upper limit. */
+void transport_add_gap(struct transport_receipt *receipt,
+                       const struct connector_mark *mark, int64_t count,
+                       bool exact, const char *format, ...) PRINTF_LIKE(5, 6);
+
+/** A positive hash of the last message's content and `salt`. */
+int64_t transport_proof(const struct transport_receipt *receipt, int64_t salt);
+
+/** Whether the stored marks are here. If not, the next call gets them. */
+bool transport_has_marks(struct transport_receipt *receipt);
+/** NULL if the partition has no stored mark. */
+const struct connector_mark *
+transport_stored_mark(const struct transport_receipt *receipt,
+                      int32_t partition);
+/** Has the mark stored with this batch. */
+void transport_mark(struct transport_receipt *receipt,
+                    const struct connector_mark *mark);
 
 /** CONFIG: an option is not in `known`, which ends with NULL. A name that ends
  * with a dot stands for every option with that prefix. */

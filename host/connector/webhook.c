@@ -3,6 +3,7 @@
 #include "base/clock.h"
 
 #include <sodium.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #define PREFIX      "whsec_"
@@ -42,11 +43,28 @@ static bool begin_hmac(struct text secret, crypto_auth_hmacsha256_state *state)
     return good;
 }
 
-enum status webhook_check_secret(const char *secret, struct diag *diag)
+enum webhook_scheme webhook_scheme(const char *name)
+{
+    static const char *const names[] = {"standard", "svix", "github", "stripe",
+                                        "shopify"};
+    enum webhook_scheme scheme = WEBHOOK_SHOPIFY;
+
+    while (scheme != WEBHOOK_STANDARD &&
+           (name == NULL || strcmp(name, names[scheme]) != 0))
+        scheme--;
+    return scheme;
+}
+
+enum status webhook_check_secret(enum webhook_scheme scheme, const char *secret,
+                                 struct diag *diag)
 {
     struct text rest = text_of(secret), word = next_word(&rest);
     crypto_auth_hmacsha256_state state;
 
+    if (scheme != WEBHOOK_STANDARD && scheme != WEBHOOK_SVIX)
+        return word.len > 0
+                   ? STATUS_OK
+                   : diag_set(diag, STATUS_CONFIG, "the secret is empty");
     do {
         if (!begin_hmac(word, &state))
             return diag_set(diag, STATUS_CONFIG,
@@ -56,6 +74,17 @@ enum status webhook_check_secret(const char *secret, struct diag *diag)
                             KEY_MIN, KEY_MAX);
     } while ((word = next_word(&rest)).len > 0);
     return STATUS_OK;
+}
+
+static void finish_hmac(crypto_auth_hmacsha256_state *state,
+                        const struct text *parts, size_t count,
+                        unsigned char mac[crypto_auth_hmacsha256_BYTES])
+{
+    for (size_t i = 0; i < count; i++)
+        if (parts[i].len > 0)
+            crypto_auth_hmacsha256_update(
+                state, (const unsigned char *)parts[i].data, parts[i].len);
+    crypto_auth_hmacsha256_final(state, mac);
 }
 
 void webhook_sign(const char *secret, struct text id, struct text timestamp,
@@ -70,11 +99,7 @@ void webhook_sign(const char *secret, struct text id, struct text timestamp,
         unsigned char mac[crypto_auth_hmacsha256_BYTES];
         char text[2 * sizeof(mac)];
 
-        for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
-            if (parts[i].len > 0)
-                crypto_auth_hmacsha256_update(
-                    &state, (const unsigned char *)parts[i].data, parts[i].len);
-        crypto_auth_hmacsha256_final(&state, mac);
+        finish_hmac(&state, parts, sizeof(parts) / sizeof(parts[0]), mac);
         sodium_bin2base64(text, sizeof(text), mac, sizeof(mac), BASE64);
         buffer_printf(out, "%sv1,%s", space, text);
     }
@@ -101,33 +126,141 @@ static bool lists(struct text signatures, struct text expected)
     return false;
 }
 
-enum status webhook_verify(const char *secret,
-                           const struct wire_message *request, int64_t now_us,
-                           struct diag *diag)
+static enum status too_old(const char *header, struct diag *diag)
 {
-    struct text id = wire_header(request, "webhook-id");
-    struct text timestamp = wire_header(request, "webhook-timestamp");
-    struct text signatures = wire_header(request, "webhook-signature");
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s must be within %d seconds of the current Unix time",
+                    header, TOLERANCE_S);
+}
+
+static enum status mismatch(const char *header, struct diag *diag)
+{
+    return diag_set(diag, STATUS_REFUSED, "%s does not match; check the secret",
+                    header);
+}
+
+/* Svix can also be set to use the standard's names. */
+static const char *const *header_names(enum webhook_scheme scheme,
+                                       const struct wire_message *request)
+{
+    static const char *const names[2][3] = {
+        {"webhook-id", "webhook-timestamp", "webhook-signature"},
+        {"svix-id", "svix-timestamp", "svix-signature"}};
+
+    return names[scheme == WEBHOOK_SVIX &&
+                 (wire_header(request, names[1][0]).data != NULL ||
+                  wire_header(request, names[0][0]).data == NULL)];
+}
+
+struct text webhook_id(enum webhook_scheme scheme,
+                       const struct wire_message *request)
+{
+    return wire_header(request, header_names(scheme, request)[0]);
+}
+
+static enum status verify_standard(const char *const *names, const char *secret,
+                                   const struct wire_message *request,
+                                   int64_t now_us, struct diag *diag)
+{
+    struct text id = wire_header(request, names[0]);
+    struct text timestamp = wire_header(request, names[1]);
+    struct text signatures = wire_header(request, names[2]);
     struct buffer expected = BUFFER_EMPTY;
     struct text rest, word;
     bool good = false;
 
     if (id.len == 0 || timestamp.len == 0 || signatures.len == 0)
         return diag_set(diag, STATUS_REFUSED,
-                        "the headers webhook-id, webhook-timestamp and "
-                        "webhook-signature are required");
+                        "the headers %s, %s and %s are required", names[0],
+                        names[1], names[2]);
     if (!is_recent(timestamp, now_us))
-        return diag_set(diag, STATUS_REFUSED,
-                        "webhook-timestamp must be within %d seconds of the "
-                        "current Unix time",
-                        TOLERANCE_S);
+        return too_old(names[1], diag);
     webhook_sign(secret, id, timestamp, request->body, &expected);
     rest = buffer_text(&expected);
     while (!good && (word = next_word(&rest)).len > 0)
         good = lists(signatures, word);
     buffer_free(&expected);
-    if (!good)
-        return diag_set(diag, STATUS_REFUSED,
-                        "webhook-signature does not match; check the secret");
-    return STATUS_OK;
+    return good ? STATUS_OK : mismatch(names[2], diag);
+}
+
+/* The services use the text of a secret as the key. A timestamp, if there is
+ * one, precedes the body. */
+static bool is_signed(enum webhook_scheme scheme, struct text key,
+                      struct text timestamp, struct text body,
+                      struct text signatures)
+{
+    const struct text parts[] = {timestamp, {".", timestamp.len > 0}, body};
+    unsigned char mac[crypto_auth_hmacsha256_BYTES];
+    char hex[2 * sizeof(mac) + 1], text[sizeof("sha256=") + sizeof(hex)];
+    crypto_auth_hmacsha256_state state;
+
+    crypto_auth_hmacsha256_init(&state, (const unsigned char *)key.data,
+                                key.len);
+    finish_hmac(&state, parts, sizeof(parts) / sizeof(parts[0]), mac);
+    if (scheme == WEBHOOK_SHOPIFY)
+        sodium_bin2base64(text, sizeof(text), mac, sizeof(mac), BASE64);
+    else
+        (void)snprintf(text, sizeof(text), "%s=%s",
+                       scheme == WEBHOOK_GITHUB ? "sha256" : "v1",
+                       sodium_bin2hex(hex, sizeof(hex), mac, sizeof(mac)));
+    return lists(signatures, text_of(text));
+}
+
+/* Stripe-Signature is "t=TIME,v1=HEX[,v1=HEX...]". Returns the time, and writes
+ * the items as words. */
+static struct text split_stripe(struct text header, struct buffer *words)
+{
+    struct text rest, word;
+
+    for (size_t i = 0; i < header.len; i++)
+        buffer_append(words, header.data[i] == ',' ? " " : header.data + i, 1);
+    for (rest = buffer_text(words); (word = next_word(&rest)).len > 0;)
+        if (word.len > 2 && memcmp(word.data, "t=", 2) == 0)
+            return (struct text){word.data + 2, word.len - 2};
+    return TEXT_NONE;
+}
+
+static enum status verify_service(enum webhook_scheme scheme,
+                                  const char *secret,
+                                  const struct wire_message *request,
+                                  int64_t now_us, struct diag *diag)
+{
+    static const char *const names[] = {
+        [WEBHOOK_GITHUB] = "X-Hub-Signature-256",
+        [WEBHOOK_STRIPE] = "Stripe-Signature",
+        [WEBHOOK_SHOPIFY] = "X-Shopify-Hmac-Sha256"};
+    struct text signatures = wire_header(request, names[scheme]);
+    struct text rest = text_of(secret), timestamp = TEXT_NONE, key;
+    struct buffer words = BUFFER_EMPTY;
+    bool good = false, recent = true;
+
+    if (signatures.len == 0)
+        return diag_set(diag, STATUS_REFUSED, "the header %s is required",
+                        names[scheme]);
+    /* Users choose GitHub's secret, and one word of a phrase is not a key. */
+    if (scheme == WEBHOOK_GITHUB)
+        return is_signed(scheme, rest, TEXT_NONE, request->body, signatures)
+                   ? STATUS_OK
+                   : mismatch(names[scheme], diag);
+    if (scheme == WEBHOOK_STRIPE) {
+        timestamp = split_stripe(signatures, &words);
+        signatures = buffer_text(&words);
+        recent = timestamp.len > 0 && is_recent(timestamp, now_us);
+    }
+    while (!good && (key = next_word(&rest)).len > 0)
+        good = is_signed(scheme, key, timestamp, request->body, signatures);
+    buffer_free(&words);
+    if (!recent)
+        return too_old("the time in Stripe-Signature", diag);
+    return good ? STATUS_OK : mismatch(names[scheme], diag);
+}
+
+enum status webhook_verify(enum webhook_scheme scheme, const char *secret,
+                           const struct wire_message *request, int64_t now_us,
+                           struct diag *diag)
+{
+    if (scheme == WEBHOOK_STANDARD || scheme == WEBHOOK_SVIX)
+        return verify_standard(header_names(scheme, request), secret, request,
+                               now_us, diag);
+    return verify_service(scheme, secret, request, now_us, diag);
 }

@@ -4,12 +4,15 @@
 #include "consumer/store/deadline.h"
 #include "inbox/inbox_decode.h"
 #include "inbox/inbox_letter.h"
+#include "inbox/inbox_source.h"
 #include "inbox/inbox_state.h"
 #include "sql_statements.h"
 #include "telemetry/span.h"
 
 /* Consumers on the same worker wait while a batch is decoded. */
 #define DECODE_US (CLOCK_SECOND / 4)
+/* Compressed bodies can be far larger than the batch that was received. */
+#define DECODE_BYTES ((size_t)32 << 20)
 
 enum { COLUMN_COUNT = 6, LOOKUP_COLUMNS = 2 };
 
@@ -35,6 +38,8 @@ struct storing {
     size_t nreceipts;
     size_t *receipt_of; /* by item */
     struct span *spans; /* by item; NULL: tracing is off */
+    size_t decoded;     /* items; the batch may take fewer */
+    bool trial;         /* roll back instead of committing */
 };
 
 const char *inbox_outcome_word(enum inbox_outcome outcome)
@@ -179,9 +184,113 @@ static enum status store(struct storing *s, struct diag *diag)
         status = write_receipts(s, DB_UPSERT, diag);
     if (status == STATUS_OK)
         status = write_events(s, diag);
+    if (status == STATUS_OK && s->batch->taken == s->batch->count)
+        status = inbox_source_queue_marks(s->env, s->batch, diag);
     if (status == STATUS_OK)
         status = inbox_state_count(s->env, s->batch, s->now_us, diag);
-    return status == STATUS_OK ? db_commit(s->env->db, NULL, diag) : status;
+    if (status != STATUS_OK)
+        return status;
+    return s->trial ? db_flush(s->env->db, NULL, diag)
+                    : db_commit(s->env->db, NULL, diag);
+}
+
+/* One transaction. After a failure, the items are as they were before. */
+static enum status attempt(struct storing *s, struct diag *diag)
+{
+    struct inbox_item *items = s->batch->items;
+    enum status status = db_begin(s->env->db, diag);
+
+    s->nreceipts = 0;
+    if (status == STATUS_OK)
+        status = store(s, diag);
+    if (status == STATUS_OK && !s->trial)
+        return STATUS_OK;
+    db_rollback(s->env->db);
+    for (size_t i = 0; i < s->batch->taken; i++)
+        if (items[i].outcome == INBOX_DUPLICATE ||
+            items[i].outcome == INBOX_EXPIRED)
+            items[i].outcome = INBOX_STORED;
+    return status;
+}
+
+static bool may_depend_on_content(enum status status)
+{
+    return status == STATUS_PERMANENT || status == STATUS_UNIQUE ||
+           status == STATUS_INVALID || status == STATUS_LIMIT;
+}
+
+/* Tries an empty event in place of the batch's first message, and rolls it
+ * back. A constraint may require a known type or key, so the trial can borrow
+ * those. */
+static bool accepts_other(const struct storing *s, bool borrow)
+{
+    const struct append_event *refused = &s->batch->items[0].event;
+    struct inbox_item item = {
+        .id = uuid_v7(s->env->append.ids, clock_now(s->env->clock)),
+        .attributes.id = TEXT_LITERAL("trial"),
+        .event = *refused,
+        .expires_at = INT64_MAX,
+    };
+    struct inbox_batch batch = *s->batch;
+    struct storing trial = *s;
+    struct diag ignored;
+
+    item.event.id = item.id;
+    item.event.payload = item.event.metadata = TEXT_LITERAL("{}");
+    item.event.has_occurred_at = false;
+    if (!borrow) {
+        item.event.type = item.attributes.id;
+        *(s->batch->inbox->aggregate != NULL
+              ? &item.event.aggregate_id
+              : &item.event.key) = item.attributes.id;
+    }
+    batch.items = &item;
+    batch.retried = NULL;
+    trial.batch = &batch;
+    trial.trial = true;
+    return attempt(&trial, &ignored) == STATUS_OK;
+}
+
+/* The database's encoding may be the reason for the refusal. */
+static const char *ascii_reason(struct arena *arena, const char *reason)
+{
+    char *copy = arena_alloc(arena, INBOX_REASON_SIZE);
+
+    text_clean(text_of(reason), copy, INBOX_REASON_SIZE);
+    for (char *c = copy; *c != '\0'; c++)
+        if ((unsigned char)*c >= 0x80)
+            *c = '?';
+    return copy;
+}
+
+/* Halves a refused batch until a part is stored or one message remains. That
+ * message is at fault only if the database accepts another one meanwhile. */
+static enum status store_or_isolate(struct storing *s, struct diag *diag)
+{
+    struct inbox_batch *batch = s->batch;
+    struct inbox_item *item = batch->items;
+    enum status status = attempt(s, diag);
+
+    while (may_depend_on_content(status) && batch->taken > 1) {
+        batch->taken /= 2;
+        status = attempt(s, diag);
+    }
+    if (!may_depend_on_content(status) || item->outcome == INBOX_IGNORED)
+        return status;
+    if (item->outcome == INBOX_STORED) {
+        if (!accepts_other(s, false) && !accepts_other(s, true))
+            return status;
+        /* An outage may just have ended, or another host stored the message. */
+        status = attempt(s, diag);
+        if (!may_depend_on_content(status))
+            return status;
+        diag_wrap(diag, "the database refused the event");
+        item->outcome = INBOX_REFUSED;
+        item->reason = diag->message;
+        item->by_database = true;
+    }
+    item->reason = ascii_reason(batch->arena, item->reason);
+    return attempt(s, diag);
 }
 
 static void begin_spans(struct storing *s)
@@ -203,11 +312,12 @@ static void begin_spans(struct storing *s)
     }
 }
 
-static void end_spans(struct storing *s, const char *error)
+static void end_spans(struct storing *s, const char *failure)
 {
     const struct inbox_declaration *inbox = s->batch->inbox;
 
-    for (size_t i = 0; s->spans != NULL && i < s->batch->taken; i++) {
+    for (size_t i = 0; s->spans != NULL && i < s->decoded; i++) {
+        const char *error = i < s->batch->taken ? failure : "not attempted";
         const struct inbox_item *item = &s->batch->items[i];
         const struct span_message message = {"receive", inbox->from,
                                              inbox->name, item->attributes.id,
@@ -242,15 +352,13 @@ enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
     do {
         inbox_decode(env, batch->inbox, &batch->messages[batch->taken],
                      batch->arena, &batch->items[batch->taken]);
-    } while (++batch->taken < batch->count && clock_monotonic() < until);
+    } while (++batch->taken < batch->count && clock_monotonic() < until &&
+             batch->arena->used < DECODE_BYTES);
+    s.decoded = batch->taken;
     begin_spans(&s);
     status = deadline_clock(env->db, env->clock, &s.now_us, diag);
     if (status == STATUS_OK)
-        status = db_begin(env->db, diag);
-    if (status == STATUS_OK)
-        status = store(&s, diag);
-    if (status != STATUS_OK)
-        db_rollback(env->db);
+        status = store_or_isolate(&s, diag);
     end_spans(&s, status != STATUS_OK ? diag->message : NULL);
     /* Another host stored the same message; the next attempt finds it. */
     if (status == STATUS_UNIQUE)

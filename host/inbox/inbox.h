@@ -5,7 +5,7 @@
 #define HOST_INBOX_INBOX_H
 
 #include "base/log.h"
-#include "connector/cloudevent.h"
+#include "connector/connector.h"
 #include "model/inbox_declaration.h"
 #include "outbox/hlc.h"
 #include "telemetry/telemetry.h"
@@ -16,8 +16,7 @@ struct inbox_code {
     /** Appends the result of `map` as a JSON object, or nothing to ignore the
      * message. */
     enum status (*map)(void *self, const char *inbox,
-                       const struct wire_message *message,
-                       const struct cloudevent *decoded, struct buffer *out,
+                       const struct inbox_input *input, struct buffer *out,
                        struct diag *diag);
     /** Checks the event against the declared types and aggregates. */
     enum status (*check)(void *self, struct append_event *event,
@@ -38,6 +37,7 @@ struct inbox_env {
     const struct log *log;
     struct telemetry telemetry;
     struct inbox_code code;
+    int64_t *sources; /* inbox_source_usable keeps its answer here */
 };
 
 enum inbox_outcome {
@@ -51,10 +51,13 @@ enum inbox_outcome {
 
 const char *inbox_outcome_word(enum inbox_outcome outcome);
 
+#define INBOX_REASON_SIZE 1000
+
 struct inbox_item {
     const struct wire_message *message;
     enum inbox_outcome outcome;
     const char *reason; /* REFUSED only */
+    bool by_database;   /* the reason quotes the database */
     /* unless REFUSED or IGNORED */
     struct uuid id; /* of its row in INBOX */
     struct cloudevent attributes;
@@ -68,15 +71,20 @@ struct inbox_batch {
     size_t count;
     const struct uuid *retried; /* their dead letters; NULL: they are new */
     struct arena *arena;        /* holds the results */
+    /** Stored with the last message. */
+    const struct connector_mark *marks;
+    size_t mark_count;
     /* results */
     struct inbox_item *items;
-    size_t taken; /* at least 1; below `count` if `map` is slow */
+    size_t taken; /* at least 1; fewer than `count` if `map` is slow, or if the
+                   * database refuses one of the messages */
 };
 
 /**
  * Stores the first `taken` messages in one transaction of its own. Refused
- * messages become dead letters, except in an HTTP inbox. The statuses are the
- * database's, and the call can be repeated after any of them.
+ * messages become dead letters, except in an HTTP inbox. That includes a
+ * message that the database refuses while it accepts others. The statuses are
+ * the database's, and the call can be repeated after any of them.
  */
 enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
                          struct diag *diag) MUST_CHECK;

@@ -1,14 +1,15 @@
 #include "inbox/inbox_decode.h"
 
-#include "base/encoding.h"
 #include "base/json_member.h"
+#include "inbox/inbox_body.h"
+#include "inbox/inbox_webhook.h"
 #include "model/outgoing.h"
 
 #include <inttypes.h>
 #include <limits.h>
 
-#define ID_BYTES_MAX 1000
-#define REASON_SIZE  1000
+#define ID_BYTES_MAX   1000
+#define ENVELOPE_BYTES 65536 /* that a body may have besides its payload */
 
 struct decoding {
     const struct inbox_env *env;
@@ -16,7 +17,8 @@ struct decoding {
     struct inbox_item *item;
     struct arena *arena;
     struct buffer out, scratch;
-    struct wire_message unmarked; /* without a byte order mark */
+    struct wire_message unmarked; /* decompressed, without a byte order mark */
+    struct inbox_input input;
 };
 
 struct uuid inbox_decode_namespace(const char *inbox)
@@ -27,31 +29,6 @@ struct uuid inbox_decode_namespace(const char *inbox)
 static bool is(struct text text, const char *word)
 {
     return text_equal(text, text_of(word));
-}
-
-/* A webhook's identity comes from the signed parts only. Otherwise a replay
- * with a changed header would count as a new message. */
-static enum status read_signed(struct decoding *d, struct diag *diag)
-{
-    const struct wire_message *message = &d->unmarked;
-    const struct wire_header id = {TEXT_LITERAL("webhook-id"),
-                                   wire_header(message, "webhook-id")};
-    const struct wire_message covered = {
-        .headers = &id, .header_count = 1, .body = message->body};
-    struct cloudevent *attributes = &d->item->attributes, trusted;
-    enum status status = cloudevent_decode(&covered, d->arena, &trusted, diag);
-
-    if (trusted.type.data != NULL) { /* the body is an envelope */
-        if (trusted.traceparent.data == NULL)
-            trusted.traceparent = attributes->traceparent;
-        *attributes = trusted;
-    }
-    attributes->id = trusted.id;
-    attributes->source = trusted.source;
-    attributes->resend = trusted.resend;
-    if (attributes->type.data == NULL) /* as Standard Webhooks suggests */
-        attributes->type = outgoing_member(d->arena, message->body, "type");
-    return status;
 }
 
 static enum status take_mapped(struct decoding *d, struct text name,
@@ -96,8 +73,8 @@ static enum status apply_map(struct decoding *d, struct diag *diag)
     struct json_members members;
     struct json_value value;
     struct text name;
-    enum status status = code->map(code->self, d->inbox->name, d->item->message,
-                                   &d->item->attributes, &d->out, diag);
+    enum status status = code->map(code->self, d->inbox->name, &d->input,
+                                   &d->out, diag);
 
     if (status != STATUS_OK)
         return diag_wrap(diag, "map failed");
@@ -114,6 +91,36 @@ static enum status apply_map(struct decoding *d, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status open_body(struct decoding *d, struct diag *diag)
+{
+    struct text *body = &d->unmarked.body;
+
+    if (inbox_body_is_gzip(*body)) {
+        if (inbox_body_decompress(
+                *body, (size_t)d->env->append.payload_limit + ENVELOPE_BYTES,
+                d->arena, body, diag) != STATUS_OK)
+            d->input.body_error = arena_string(d->arena,
+                                               text_of(diag->message));
+        else
+            d->input.decompressed = *body;
+    }
+    *body = inbox_body_unmarked(*body);
+    return d->input.body_error == NULL || d->inbox->maps ? STATUS_OK
+                                                         : STATUS_INVALID;
+}
+
+/* The other sources of an id do not count, so that ids cannot get mixed. */
+static enum status read_id_header(struct decoding *d, struct diag *diag)
+{
+    struct text id = wire_header(&d->unmarked, d->inbox->id_header);
+
+    d->item->attributes.id = id.len > 0 ? id : TEXT_NONE;
+    if (id.len > 0 && !text_utf8_valid(id))
+        return diag_set(diag, STATUS_INVALID, "the header %s is not UTF-8",
+                        d->inbox->id_header);
+    return STATUS_OK;
+}
+
 static enum status read_attributes(struct decoding *d, struct diag *diag)
 {
     const struct wire_message *message = &d->unmarked;
@@ -121,7 +128,10 @@ static enum status read_attributes(struct decoding *d, struct diag *diag)
     enum status status = cloudevent_decode(message, d->arena, a, diag);
 
     if (status == STATUS_OK && d->inbox->secret != NULL)
-        status = read_signed(d, diag);
+        status = inbox_webhook_read(d->inbox->signature, message, d->arena, a,
+                                    diag);
+    if (status == STATUS_OK && d->inbox->id_header != NULL)
+        status = read_id_header(d, diag);
     if (a->key.data == NULL)
         a->key = a->subject;
     if (!d->inbox->maps)
@@ -160,7 +170,10 @@ static enum status identify(struct decoding *d, struct diag *diag)
     char resend[24];
 
     if (a->id.len == 0)
-        return missing("id", "ce-id or event-id", diag);
+        return missing("id",
+                       d->inbox->id_header != NULL ? d->inbox->id_header
+                                                   : "ce-id or event-id",
+                       diag);
     if (!fits(a->id) || !fits(a->source))
         return diag_set(diag, STATUS_INVALID,
                         "the id and the source must each have at most %d "
@@ -217,7 +230,7 @@ static struct text merge_metadata(struct decoding *d)
     struct json_members members = outgoing_members(a->metadata);
     struct json_value value;
     struct text name;
-    bool first = true;
+    bool first = true, tombstone = d->item->message->tombstone;
 
     buffer_clear(&d->out);
     buffer_append_char(&d->out, '{');
@@ -225,6 +238,7 @@ static struct text merge_metadata(struct decoding *d)
     while (json_members_next(&members, &d->scratch, &name, &value)) {
         if (is_of_delivery(name))
             continue;
+        tombstone = tombstone && !is(name, "tombstone");
         for (size_t i = 0; i < count; i++)
             if (is(name, added[i].name))
                 added[i].value = TEXT_NONE;
@@ -236,6 +250,8 @@ static struct text merge_metadata(struct decoding *d)
     for (size_t i = 0; i < count; i++)
         if (added[i].value.data != NULL)
             json_member_text(&d->out, &first, added[i].name, added[i].value);
+    if (tombstone)
+        json_member_bool(&d->out, &first, "tombstone", true);
     if (a->resend > 0)
         json_member_int64(&d->out, &first, "resend", a->resend);
     if (a->hlc > 0)
@@ -256,6 +272,8 @@ static enum status build_event(struct decoding *d, struct diag *diag)
     struct append_event *event = &d->item->event;
     int64_t revision = 0;
 
+    if (d->input.body_error != NULL && a->payload.data == d->unmarked.body.data)
+        return diag_set(diag, STATUS_INVALID, "%s", d->input.body_error);
     if (a->type.len == 0)
         return missing("type", "ce-type or event-type", diag);
     if (a->metadata.data != NULL && !is_json(a->metadata, JSON_OBJECT))
@@ -286,8 +304,14 @@ static enum status build_event(struct decoding *d, struct diag *diag)
 
 static enum status decode(struct decoding *d, struct diag *diag)
 {
-    enum status status = read_attributes(d, diag);
+    struct text gap = d->item->message->gap;
+    enum status status;
 
+    if (gap.data != NULL)
+        return diag_set(diag, STATUS_INVALID, TEXT_FORMAT, TEXT_ARGS(gap));
+    status = open_body(d, diag);
+    if (status == STATUS_OK)
+        status = read_attributes(d, diag);
     if (status != STATUS_OK || d->item->outcome == INBOX_IGNORED)
         return status;
     status = identify(d, diag);
@@ -306,21 +330,22 @@ void inbox_decode(const struct inbox_env *env,
                   const struct wire_message *message, struct arena *arena,
                   struct inbox_item *item)
 {
-    struct decoding d = {env,          inbox,        item,    arena,
-                         BUFFER_EMPTY, BUFFER_EMPTY, *message};
-    const size_t mark = strlen(ENCODING_BOM);
+    struct decoding d = {
+        .env = env,
+        .inbox = inbox,
+        .item = item,
+        .arena = arena,
+        .unmarked = *message,
+        .input = {.message = message, .decoded = &item->attributes},
+    };
     char *reason = NULL;
     struct diag diag;
 
     *item = (struct inbox_item){.message = message, .expires_at = INT64_MAX};
-    if (message->body.len >= mark &&
-        memcmp(message->body.data, ENCODING_BOM, mark) == 0)
-        d.unmarked.body = (struct text){message->body.data + mark,
-                                        message->body.len - mark};
     if (decode(&d, &diag) != STATUS_OK) {
         item->outcome = INBOX_REFUSED;
-        reason = arena_alloc(arena, REASON_SIZE);
-        text_clean(text_of(diag.message), reason, REASON_SIZE);
+        reason = arena_alloc(arena, INBOX_REASON_SIZE);
+        text_clean(text_of(diag.message), reason, INBOX_REASON_SIZE);
     }
     item->reason = reason;
     buffer_free(&d.out);

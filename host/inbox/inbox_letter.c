@@ -49,6 +49,10 @@ static struct parts split(const struct inbox_batch *batch,
                           .digest = inbox_decode_namespace(batch->inbox->name)};
     struct text rest = or_empty(message->body);
 
+    if (message->gap.data != NULL) /* first, where `status` looks for it */
+        add_part(&parts, "gap", TEXT_NONE, message->gap);
+    if (message->tombstone)
+        add_part(&parts, "tombstone", TEXT_NONE, TEXT_NONE);
     if (message->position.data != NULL)
         add_part(&parts, "position", TEXT_NONE, message->position);
     if (message->key.data != NULL)
@@ -190,6 +194,10 @@ static enum status on_part(void *arg, struct db_rows *row, struct diag *diag)
         j->out->key = arena_copy(j->arena, content);
     } else if (text_equal(kind, TEXT_LITERAL("position"))) {
         j->out->position = arena_copy(j->arena, content);
+    } else if (text_equal(kind, TEXT_LITERAL("gap"))) {
+        j->out->gap = arena_copy(j->arena, content);
+    } else if (text_equal(kind, TEXT_LITERAL("tombstone"))) {
+        j->out->tombstone = true;
     } else {
         j->headers = arena_grow(j->arena, j->headers, j->out->header_count,
                                 sizeof(*j->headers));

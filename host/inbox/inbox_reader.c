@@ -3,35 +3,27 @@
 #include "base/backoff.h"
 #include "base/memory.h"
 #include "connector/connector_thread.h"
+#include "inbox/inbox_fetch.h"
 #include "inbox/inbox_state.h"
 
-#include <stdatomic.h>
-
-#define BUSY_WAIT_US   (CLOCK_SECOND / 20)
-#define IDLE_WAIT_US   (CLOCK_SECOND / 2)
-#define ACKNOWLEDGE_US (10 * CLOCK_SECOND)
 #define RETRY_FIRST_US (CLOCK_SECOND / 10)
 #define RETRY_MAX_US   (5 * CLOCK_SECOND)
-
-/* Owned by the thread while it is busy. */
-struct fetch {
-    struct connector *connector;
-    struct arena arena;
-    struct wire_message *messages;
-    size_t capacity, count;
-    bool drained;
-    enum status status;
-    struct diag diag;
-    atomic_bool stop;
-};
+#define PAUSED_POLL_US (CLOCK_SECOND / 2)
 
 struct inbox_reader {
     struct inbox_reader_options options;
     struct connector_thread *thread;
-    struct fetch fetch;
+    struct inbox_fetch fetch;
+    bool started;  /* a fetch has used the connector */
     bool fetched;  /* a fetch was started, and its result is not stored yet */
     size_t stored; /* messages of that fetch */
     struct arena arena;
+    /* Read from the database for the connector, or kept only here if the
+     * database has no table for them. */
+    struct arena mark_arena;
+    struct connector_mark *marks;
+    size_t mark_count;
+    bool paused;
     bool shared;
     struct leases leases;
     int64_t generation; /* of the lease that the connector was opened under */
@@ -52,28 +44,6 @@ enum status inbox_reader_connect(const struct connector_settings *connectors,
     return connector_open(connectors, &target, out, diag);
 }
 
-/* Returns only with news, so that a quiet source does not wake the host. */
-static void run_fetch(void *data)
-{
-    struct fetch *f = data;
-
-    f->status = f->count == 0 ? STATUS_OK
-                              : connector_acknowledge(f->connector,
-                                                      ACKNOWLEDGE_US, &f->diag);
-    f->count = 0;
-    while (f->status == STATUS_OK && f->count == 0 && !atomic_load(&f->stop)) {
-        arena_reset(&f->arena);
-        f->status = connector_receive(
-            f->connector, f->capacity, f->drained ? IDLE_WAIT_US : BUSY_WAIT_US,
-            &f->arena, f->messages, &f->count, &f->diag);
-        if (!f->drained && connector_drained(f->connector))
-            break;
-    }
-    f->drained = f->status == STATUS_OK && f->count == 0;
-    if (f->status != STATUS_OK)
-        f->count = 0;
-}
-
 static void disconnect(struct inbox_reader *r)
 {
     if (r->fetched) {
@@ -84,8 +54,12 @@ static void disconnect(struct inbox_reader *r)
     }
     connector_close(r->fetch.connector);
     r->fetch.connector = NULL;
-    r->fetch.count = 0;
+    r->fetch.batch.count = r->mark_count = 0;
+    r->fetch.batch.wants_marks = r->fetch.batch.has_stored = false;
+    r->fetch.read_through = r->fetch.measured_at = r->fetch.reported_at = 0;
     r->fetched = r->drained = r->fetch.drained = r->reported = false;
+    r->started = false;
+    r->marks = NULL;
     r->error[0] = '\0';
 }
 
@@ -97,8 +71,11 @@ enum status inbox_reader_open(const struct inbox_reader_options *options,
         options->connectors, options->inbox, &r->fetch.connector, diag);
 
     r->options = *options;
-    r->fetch.capacity = options->batch;
-    r->fetch.messages = mem_alloc(options->batch * sizeof(*r->fetch.messages));
+    r->fetch.batch = (struct connector_batch){
+        .messages = mem_alloc(options->batch * sizeof(struct wire_message)),
+        .max = options->batch,
+        .arena = &r->fetch.arena,
+    };
     r->backoff = backoff_make(RETRY_FIRST_US, RETRY_MAX_US);
     r->generation = LEASE_NONE;
     leases_init(&r->leases, options->partitions);
@@ -121,7 +98,8 @@ void inbox_reader_close(struct inbox_reader *r)
     leases_free(&r->leases);
     arena_free(&r->arena);
     arena_free(&r->fetch.arena);
-    mem_free(r->fetch.messages);
+    arena_free(&r->mark_arena);
+    mem_free(r->fetch.batch.messages);
     mem_free(r);
 }
 
@@ -174,18 +152,83 @@ static void set_error(struct inbox_reader *r, const char *error)
                                          &ignored) == STATUS_OK;
 }
 
-static enum status store(struct inbox_reader *r, struct diag *diag)
+static enum status check_paused(struct inbox_reader *r, struct diag *diag)
 {
+    const char *name = r->options.inbox->name;
+    bool paused = false;
+    enum status status = inbox_source_paused(r->options.env, name, &paused,
+                                             diag);
+
+    if (status != STATUS_OK || paused == r->paused)
+        return status;
+    /* This returns the unacknowledged messages to the broker. */
+    disconnect(r);
+    r->paused = paused;
+    log_write(r->options.env->log, LOG_INFO, NULL, "inbox '%s' is %s", name,
+              paused ? "paused" : "resumed");
+    return STATUS_OK;
+}
+
+static enum status give_marks(struct inbox_reader *r, bool usable,
+                              struct diag *diag)
+{
+    struct connector_batch *batch = &r->fetch.batch;
+    enum status status = STATUS_OK;
+
+    if (usable) {
+        arena_reset(&r->mark_arena);
+        status = inbox_source_read_marks(r->options.env, r->options.inbox,
+                                         &r->mark_arena, &r->marks,
+                                         &r->mark_count, diag);
+    }
+    batch->has_stored = status == STATUS_OK;
+    batch->stored = r->marks;
+    batch->stored_count = r->mark_count;
+    return status;
+}
+
+static void remember_marks(struct inbox_reader *r)
+{
+    const struct inbox_declaration *inbox = r->options.inbox;
+
+    for (size_t i = 0; i < r->fetch.batch.mark_count; i++) {
+        const struct connector_mark *mark = &r->fetch.batch.marks[i];
+        size_t at = 0;
+
+        while (at < r->mark_count && r->marks[at].partition != mark->partition)
+            at++;
+        if (at == r->mark_count)
+            r->marks = arena_grow(&r->mark_arena, r->marks, r->mark_count++,
+                                  sizeof(*mark));
+        if (mark->epoch > r->marks[at].epoch && !r->marks[at].moved)
+            log_write(
+                r->options.env->log, LOG_WARN,
+                &(struct log_about){.alike = inbox->name},
+                "inbox '%s' found that %s was recreated and reads it from "
+                "the start; unread messages of the old one are lost",
+                inbox->name, inbox->from);
+        r->marks[at] = *mark;
+    }
+}
+
+static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
+{
+    const struct connector_batch *fetched = &r->fetch.batch;
     struct inbox_batch batch = {
         .inbox = r->options.inbox,
-        .messages = r->fetch.messages + r->stored,
-        .count = r->fetch.count - r->stored,
+        .messages = fetched->messages + r->stored,
+        .count = fetched->count - r->stored,
+        .marks = fetched->marks,
+        .mark_count = usable ? fetched->mark_count : 0,
         .arena = &r->arena,
     };
-    enum status status;
+    enum status status = STATUS_OK;
 
     arena_reset(&r->arena);
-    status = inbox_accept(r->options.env, &batch, diag);
+    if (batch.count > 0)
+        status = inbox_accept(r->options.env, &batch, diag);
+    else if (batch.mark_count > 0)
+        status = inbox_source_store_marks(r->options.env, &batch, diag);
     if (status != STATUS_OK)
         return status;
     r->stored += batch.taken;
@@ -198,27 +241,79 @@ static enum status store(struct inbox_reader *r, struct diag *diag)
     return STATUS_OK;
 }
 
+/* Does the database's part of a fetch, or some of it. */
+static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
+{
+    struct inbox_fetch *f = &r->fetch;
+    bool usable = false;
+    enum status status = inbox_source_usable(r->options.env, &usable, diag);
+
+    if (status == STATUS_OK && inbox_fetch_lag_is_due(f)) {
+        if (usable)
+            status = inbox_source_report(r->options.env, r->options.inbox->name,
+                                         f->lag, diag);
+        f->reported_lag = f->lag;
+        f->reported_at = status == STATUS_OK ? clock_monotonic() : 0;
+    }
+    if (status == STATUS_OK)
+        status = store(r, usable, diag);
+    if (status != STATUS_OK || r->stored < f->batch.count)
+        return status;
+    remember_marks(r);
+    return f->batch.wants_marks ? give_marks(r, usable, diag) : STATUS_OK;
+}
+
 static enum status settle(struct inbox_reader *r, bool *worked,
                           struct diag *diag)
 {
+    const struct connector_batch *batch = &r->fetch.batch;
     enum status status = STATUS_OK;
 
-    r->drained = r->fetch.drained;
     if (r->fetch.status != STATUS_OK) {
-        r->fetched = false;
+        r->fetched = r->drained = r->fetch.drained = false;
         set_error(r, r->fetch.diag.message);
         return STATUS_OK;
     }
-    if (r->stored < r->fetch.count) {
-        status = store(r, diag);
-        *worked |= status == STATUS_OK;
-    }
+    r->drained = r->fetch.drained;
+    if (batch->count > 0)
+        status = check_paused(r, diag);
+    if (!r->fetched)
+        return status;
+    if (status == STATUS_OK)
+        status = use_fetch(r, diag);
+    *worked |= status == STATUS_OK && batch->count > 0;
     if (status != STATUS_OK && backoff_helps(status))
         return status;
-    set_error(r, status != STATUS_OK ? diag->message : NULL);
-    r->fetched = r->stored < r->fetch.count;
+    /* Other news does not show yet that an outage is over. */
+    if (status != STATUS_OK || batch->count > 0 || r->drained || r->paused)
+        set_error(r, status != STATUS_OK ? diag->message : NULL);
+    r->fetched = status != STATUS_OK || r->stored < batch->count;
+    if (r->paused && status == STATUS_OK)
+        r->retry_at = clock_monotonic() + PAUSED_POLL_US;
     /* The next fetch returns soon, for another attempt to clear the error. */
     r->fetch.drained &= r->reported;
+    return STATUS_OK;
+}
+
+static enum status start_fetch(struct inbox_reader *r, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (r->paused || !r->started || r->error[0] != '\0')
+        status = check_paused(r, diag);
+    if (status != STATUS_OK && backoff_helps(status))
+        return status;
+    if (status == STATUS_OK && r->fetch.connector == NULL)
+        status = inbox_reader_connect(r->options.connectors, r->options.inbox,
+                                      &r->fetch.connector, diag);
+    if (status != STATUS_OK) {
+        set_error(r, diag->message);
+        return STATUS_OK;
+    }
+    r->started = r->fetched = true;
+    r->stored = 0;
+    r->fetch.paused = r->paused;
+    connector_thread_start(r->thread, inbox_fetch_run, &r->fetch);
     return STATUS_OK;
 }
 
@@ -235,26 +330,22 @@ enum status inbox_reader_step(struct inbox_reader *r, bool *worked,
         status = settle(r, worked, diag);
     if (r->fetched || inbox_reader_delay(r) > 0)
         return status;
-    if (r->fetch.connector == NULL &&
-        inbox_reader_connect(r->options.connectors, r->options.inbox,
-                             &r->fetch.connector, diag) != STATUS_OK) {
-        set_error(r, diag->message);
-        return STATUS_OK;
-    }
-    r->fetched = true;
-    r->stored = 0;
-    connector_thread_start(r->thread, run_fetch, &r->fetch);
-    return STATUS_OK;
+    return start_fetch(r, diag);
+}
+
+int64_t inbox_reader_read_through(const struct inbox_reader *r)
+{
+    return r->fetch.read_through;
 }
 
 bool inbox_reader_is_idle(const struct inbox_reader *r)
 {
-    return !may_read(r) || r->drained || r->error[0] != '\0';
+    return !may_read(r) || r->drained || r->paused || r->error[0] != '\0';
 }
 
 enum status inbox_reader_report(const struct inbox_reader *r, struct diag *diag)
 {
-    if (r->error[0] == '\0')
+    if (r->error[0] == '\0' || r->paused)
         return STATUS_OK;
     return diag_set(diag, STATUS_BUSY, "inbox '%s' cannot receive: %s",
                     r->options.inbox->name, r->error);

@@ -49,7 +49,13 @@ int64_t inbox_reader_delay(struct inbox_reader *reader);
 enum status inbox_reader_step(struct inbox_reader *reader, bool *worked,
                               struct diag *diag) MUST_CHECK;
 
-/** Whether the source is empty, failing, or read by another instance. */
+/** A value of clock_monotonic. Every message that the broker held at that time
+ * is stored, on Kafka in all partitions of the group. 0: unknown. It advances
+ * without a wake-up, but not during a pause or an outage. */
+int64_t inbox_reader_read_through(const struct inbox_reader *reader);
+
+/** Whether the source is empty, paused, failing, or read by another instance.
+ */
 bool inbox_reader_is_idle(const struct inbox_reader *reader);
 
 /** BUSY if the last attempt failed. */

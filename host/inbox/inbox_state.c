@@ -71,12 +71,31 @@ static enum status on_state(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status on_gaps(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct reading *reading = arg;
+
+    (void)diag;
+    reading->state->gaps = db_get_int64(row, 0);
+    if (!db_is_null(row, 1))
+        reading->state->gap = arena_string(reading->arena, db_get_text(row, 1));
+    return STATUS_OK;
+}
+
 enum status inbox_state_read(const struct inbox_env *env, struct arena *arena,
                              struct inbox_state *state, struct diag *diag)
 {
     const struct db_value param = db_string(state->name);
+    struct reading reading = {arena, state};
+    enum status status = db_rows_each(
+        env->db, catalog_sql(env->catalog, SQL_INBOX_STATE_READ), &param, 1,
+        on_state, &reading, diag);
 
-    return db_rows_each(env->db,
-                        catalog_sql(env->catalog, SQL_INBOX_STATE_READ), &param,
-                        1, on_state, &(struct reading){arena, state}, diag);
+    if (status == STATUS_OK && state->dead_letters > 0)
+        status = db_rows_each(env->db,
+                              catalog_sql(env->catalog, SQL_INBOX_GAPS_READ),
+                              &param, 1, on_gaps, &reading, diag);
+    if (status == STATUS_OK)
+        status = inbox_source_read(env, state->name, &state->source, diag);
+    return status;
 }

@@ -4,12 +4,15 @@
 #ifndef HOST_INBOX_INBOX_STATE_H
 #define HOST_INBOX_INBOX_STATE_H
 
-#include "inbox/inbox.h"
+#include "inbox/inbox_source.h"
 
 struct inbox_state {
     const char *name, *from;
     int64_t counts[INBOX_OUTCOMES];
     int64_t dead_letters;
+    int64_t gaps;    /* the dead letters that stand for deleted messages */
+    const char *gap; /* describes one of them */
+    struct inbox_source source;
     int64_t received_at; /* of the last message; 0: none */
     const char *error;   /* why it cannot receive; NULL: no error */
 };

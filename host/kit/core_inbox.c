@@ -7,7 +7,14 @@
 
 #include <lauxlib.h>
 
-enum { ARG_NAME = 2, ARG_BODY, ARG_KEY, ARG_POSITION, ARG_HEADERS };
+enum {
+    ARG_NAME = 2,
+    ARG_BODY,
+    ARG_KEY,
+    ARG_POSITION,
+    ARG_TOMBSTONE,
+    ARG_HEADERS
+};
 
 static struct text text_at(lua_State *L, int index)
 {
@@ -17,15 +24,18 @@ static struct text text_at(lua_State *L, int index)
     return text;
 }
 
-/* host:deliver(inbox, body, key, position, header, value, ...) -> JSON */
+/* host:deliver(inbox, body, key, position, tombstone, header, value, ...)
+ * -> JSON */
 static int method_deliver(lua_State *L)
 {
     struct application *app = &core_module_host(L, 1)->app;
     const char *name = luaL_checkstring(L, ARG_NAME);
     int top = lua_gettop(L);
-    struct wire_message message = {.body = text_at(L, ARG_BODY),
-                                   .key = text_at(L, ARG_KEY),
-                                   .position = text_at(L, ARG_POSITION)};
+    struct wire_message message = {
+        .body = text_at(L, ARG_BODY),
+        .key = text_at(L, ARG_KEY),
+        .position = text_at(L, ARG_POSITION),
+        .tombstone = lua_toboolean(L, ARG_TOMBSTONE)};
     struct wire_header *headers = lua_newuserdata(L, (size_t)top *
                                                          sizeof(*headers));
     struct buffer *out = core_module_scratch(L);

@@ -4,8 +4,10 @@
 #ifndef HOST_MODEL_INBOX_DECLARATION_H
 #define HOST_MODEL_INBOX_DECLARATION_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "base/text.h"
+
+struct cloudevent;   /* connector/cloudevent.h */
+struct wire_message; /* connector/wire.h */
 
 /** Owned by the script. Optional strings are NULL. */
 struct inbox_declaration {
@@ -17,8 +19,18 @@ struct inbox_declaration {
     const char *secret;    /* set for HTTP, and only then */
     const char *aggregate; /* NULL: events are captured */
     const char *reply_to;  /* for messages without a reply address */
+    const char *id_header; /* NULL: the usual headers */
+    const char *signature; /* HTTP: the scheme; NULL: Standard Webhooks */
     bool maps;
     int map; /* the function, for the script */
+};
+
+/** What `map` receives. */
+struct inbox_input {
+    const struct wire_message *message;
+    const struct cloudevent *decoded;
+    struct text decompressed; /* TEXT_NONE unless the body is gzip */
+    const char *body_error;   /* why it cannot be decompressed, or NULL */
 };
 
 struct inbox_declarations {

@@ -1,8 +1,10 @@
 #include "ops/op_inbox.h"
 
 #include "app/inboxes.h"
+#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/json_member.h"
+#include "inbox/inbox_source.h"
 #include "schema/schema.h"
 
 #include <inttypes.h>
@@ -33,6 +35,11 @@ static const struct op_param change_params[] = {
     ID_PARAM(false),
     INBOX_PARAM,
     {.name = "all", .type = OP_FLAG, .doc = "select all dead letters"},
+    {.name = NULL},
+};
+
+static const struct op_param pause_params[] = {
+    {.name = "inbox", .argument = "NAME", .required = true, .doc = "the inbox"},
     {.name = NULL},
 };
 
@@ -135,6 +142,9 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     write_bytes(call, false, "position", message->position);
     write_bytes(call, false, "key", message->key);
     write_bytes(call, false, "body", message->body);
+    buffer_printf(&call->json, ",\"gap\":%s,\"tombstone\":%s",
+                  message->gap.data != NULL ? "true" : "false",
+                  message->tombstone ? "true" : "false");
     buffer_append_string(&call->json, ",\"headers\":[");
     for (size_t i = 0; i < message->header_count; i++) {
         buffer_append_string(&call->json, i > 0 ? ",{" : "{");
@@ -261,6 +271,47 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
     return change(call, delete_page, diag);
 }
 
+static enum status set_paused(struct op_call *call, bool paused,
+                              struct diag *diag)
+{
+    struct application *app = call->context.app;
+    const struct inbox_env env = inboxes_env(app);
+    const char *name = op_text(call, "inbox");
+    struct op_inbox_result *result = op_data(call, sizeof(*result));
+    struct inbox_source source;
+    int64_t now_us = 0;
+    enum status status;
+
+    call->missing = app->script != NULL &&
+                    inbox_declaration_find(script_inboxes(app->script), name) ==
+                        NULL;
+    if (call->missing)
+        return diag_set(
+            diag, STATUS_USAGE,
+            "no inbox is called '%.255s'; `moontide status` lists them", name);
+    status = optional_tables_require(app, INBOX_SOURCE_TABLES, diag);
+    if (status == STATUS_OK)
+        status = inbox_source_read(&env, name, &source, diag);
+    if (status == STATUS_OK && paused)
+        status = application_clock(app, &now_us, diag);
+    if (status != STATUS_OK)
+        return status;
+    result->changed = (source.paused_at != 0) != paused;
+    buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", result->changed);
+    return result->changed ? inbox_source_pause(&env, name, now_us, diag)
+                           : STATUS_OK;
+}
+
+static enum status run_pause(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, true, diag);
+}
+
+static enum status run_resume(struct op_call *call, struct diag *diag)
+{
+    return set_paused(call, false, diag);
+}
+
 const struct op op_inbox[] = {
     {.name = "inbox.list",
      .doc = "List the dead letters of inboxes in order of arrival",
@@ -282,5 +333,15 @@ const struct op op_inbox[] = {
      .needs = OP_WRITES | OP_STOPPABLE,
      .check = check_change,
      .run = run_delete},
+    {.name = "inbox.pause",
+     .doc = "Stop receiving into an inbox",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_pause},
+    {.name = "inbox.resume",
+     .doc = "Continue receiving into an inbox",
+     .params = pause_params,
+     .needs = OP_WRITES | OP_DECLARATIONS,
+     .run = run_resume},
     {.name = NULL},
 };

@@ -1,5 +1,5 @@
 /*
- * Operations on the dead letters of inboxes. call->data is a struct
+ * Operations on inboxes and their dead letters. call->data is a struct
  * op_inbox_result.
  */
 #ifndef HOST_OPS_OP_INBOX_H
@@ -11,7 +11,7 @@
 struct op_inbox_result {
     struct inbox_letters letters; /* list, show */
     struct wire_message message;  /* show */
-    int64_t changed;              /* retry, delete */
+    int64_t changed;              /* retry, delete, pause, resume */
     int64_t refused;              /* retry */
 };
 

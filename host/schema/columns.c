@@ -110,6 +110,10 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
                            "ignored_count", "refused_count"},
     [TABLE_INBOX_LETTERS] = {"id", "arrival", "inbox_name", "reason",
                              "body_size", "received_at"},
+    [TABLE_INBOX_SOURCES] = {"inbox_name", "paused_at", "lag_count",
+                             "measured_at"},
+    [TABLE_INBOX_MARKS] = {"inbox_name", "partition_no", "address", "epoch",
+                           "next_offset", "proof", "entry_id"},
     [TABLE_INBOX_PARTS] = {"letter_id", "part_no", "kind", "name", "content"},
     [TABLE_SCHEMA_VERSION] = {"id", "version", "installed_at", "upgraded_at"},
 };

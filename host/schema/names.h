@@ -71,7 +71,10 @@
     X(JOB_LISTENERS, "job_listeners_table", "MOONTIDE_JOB_LISTENERS",          \
       "messaging")                                                             \
     X(TYPED_TYPES, "typed_types_table", "MOONTIDE_TYPED_TYPES", "messaging")   \
-    X(REBUILDS, "rebuilds_table", "MOONTIDE_REBUILDS", "cqrs")
+    X(REBUILDS, "rebuilds_table", "MOONTIDE_REBUILDS", "cqrs")                 \
+    X(INBOX_SOURCES, "inbox_sources_table", "MOONTIDE_INBOX_SOURCES",          \
+      "messaging")                                                             \
+    X(INBOX_MARKS, "inbox_marks_table", "MOONTIDE_INBOX_MARKS", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

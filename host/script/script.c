@@ -483,12 +483,11 @@ const struct inbox_declarations *script_inboxes(const struct script *script)
 }
 
 enum status script_inbox_map(struct script *script, const char *inbox,
-                             const struct wire_message *message,
-                             const struct cloudevent *decoded,
+                             const struct inbox_input *input,
                              struct buffer *out, struct diag *diag)
 {
     handler_call_recover(script->code);
-    return inbox_call_map(script->code, inbox, message, decoded, out, diag);
+    return inbox_call_map(script->code, inbox, input, out, diag);
 }
 
 enum status script_inbox_check(struct script *script,

@@ -104,8 +104,7 @@ const struct inbox_declarations *script_inboxes(const struct script *script);
 
 /** Calls the `map` of an inbox; see script/call/inbox_call.h. */
 enum status script_inbox_map(struct script *script, const char *inbox,
-                             const struct wire_message *message,
-                             const struct cloudevent *decoded,
+                             const struct inbox_input *input,
                              struct buffer *out, struct diag *diag) MUST_CHECK;
 
 /** Like script_check_events. A declared aggregate must also apply the type. */

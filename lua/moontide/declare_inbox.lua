@@ -4,7 +4,8 @@ local take = require "moontide.declare_take"
 local fail = take.fail
 
 local SCHEMES = { "amqp", "http", "kafka", "nats", "redis" }
-local NAMES = { "aggregate", "broker", "group", "reply_to", "secret" }
+local NAMES = { "aggregate", "broker", "group", "id_header", "reply_to", "secret", "signature" }
+local SIGNATURES = { "github", "shopify", "standard", "stripe", "svix" }
 
 ---@param d table
 ---@param source string the part of `from` after the scheme
@@ -15,6 +16,10 @@ local function check_http(d, source)
     fail(d, "secret is missing; it names the entry of `secrets` that senders sign their requests with")
   elseif d.broker or d.group then
     fail(d, "broker and group do not apply to an HTTP inbox")
+  elseif d.id_header then
+    fail(d, "id_header does not apply to an HTTP inbox, because the signature does not cover that header")
+  elseif d.signature and not take.contains(SIGNATURES, d.signature) then
+    fail(d, 'signature has the unknown scheme "%s"%s', d.signature, take.hint(d.signature, SIGNATURES))
   end
 end
 
@@ -38,8 +43,8 @@ return function(d, spec)
     check_http(d, source)
   elseif not source:find "%S" or source:find "^//" then
     fail(d, 'from must look like "%s:payment-replies"; the URL belongs in the setting `brokers`', scheme)
-  elseif d.secret then
-    fail(d, "secret applies only to an HTTP inbox")
+  elseif d.secret or d.signature then
+    fail(d, "%s applies only to an HTTP inbox", d.secret and "secret" or "signature")
   end
   d.from, d.map = spec.from, take.a_function(d, spec, "map")
   d.group = d.group or ("moontide-" .. d.name)

@@ -1,11 +1,14 @@
 -- The rules that every broker connector follows. Returns the state of the current spec:
--- server, sender, app, topic and address.
+-- server, sender, app, inbox, topic and address.
 local busted = require "busted"
 local assert = require "luassert"
 local broker = require "spec.support.broker"
 local process = require "spec.support.process"
+local receiver = require "spec.broker.receiver"
 local receiving = require "spec.broker.contract_inbox"
+local source = require "spec.broker.contract_source"
 local sender = require "spec.broker.sender"
+local varied = require "spec.broker.contract_varied"
 
 local it = busted.it
 
@@ -36,6 +39,22 @@ local function publishing(t, traits)
     t.sender:run()
     assert.same({ a = "a1 a2 a3", b = "b1 b2" }, sender.by_key(t.server:read(t.topic)))
     assert.equal("published 1", t.sender:rows()[1])
+  end)
+
+  it("trusts only tls_ca, accepts a certificate for an address, and limits the handshake #slow", function()
+    local front = t.server:tls_front(t.app)
+    local function run(url, ca, env)
+      t.app:configure(t.server:config(url, ("tls_ca = %q"):format(ca)))
+      return t.app:moontide("run", "--until-idle", { env = env })
+    end
+    t.sender:say "a1"
+    local refused = run(t.server.tls_url, front.ca, { SSL_CERT_FILE = t.server.tls_ca })
+    assert.equal(75, refused.code)
+    assert.matches("SSL", refused.err)
+    assert.matches("[Tt]ime", run(front.frozen_url, front.ca).err)
+    assert.same({ "pending 0" }, t.sender:rows())
+    assert.equal(0, run(front.url, front.ca).code)
+    assert.same({ "published 1" }, t.sender:rows())
   end)
 
   if traits.oversize then
@@ -74,7 +93,7 @@ local function publishing(t, traits)
 end
 
 return function(name, traits)
-  local t = {}
+  local t = { name = name }
   busted.lazy_setup(function() t.server = broker.start(name) end)
   busted.lazy_teardown(function() t.server:stop() end)
   busted.before_each(function()
@@ -83,9 +102,12 @@ return function(name, traits)
     t.sender = sender.new(t.server:config())
     t.sender:declare(t.address)
     t.app = t.sender.app
+    t.inbox = receiver.new(t)
   end)
   busted.after_each(function() t.app:close() end)
   publishing(t, traits)
   receiving(t, traits)
+  source(t, traits)
+  varied(t, traits)
   return t
 end

@@ -38,6 +38,14 @@ describe("a MongoDB outbox #conda", function()
   end)
   after_each(function() app:close() end)
 
+  it("sends doubles with the digits that the application wrote", function()
+    insert [[doc("a1", payload={"n": "a1",
+      "x": [19.99, -0.1, 1e300, 5.0, 0.1 + 0.2, 2**60, '"0.10000000000000000555']})]]
+    out:run()
+    assert.equal('{"n":"a1","x":[19.99,-0.1,1e+300,5.0,0.30000000000000004,1152921504606846976,'
+      .. '"\\"0.10000000000000000555"]}', (sink:requests()[1].body:gsub(" ", "")))
+  end)
+
   it("sends its route in stamp order, and never lowers the clock mark", function()
     declare(('to = { order = "out" }, checkpoint = "%s.marks"'):format(collection))
     insert [[doc("a3", hlc=2**53 + 1), doc("a2", hlc=2**53, _id="text"), doc("a1", _id={"x": 1}, attempts=None),

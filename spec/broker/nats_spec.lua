@@ -1,4 +1,6 @@
 local contract = require "spec.broker.contract"
+local folder = require "spec.support.folder"
+local process = require "spec.support.process"
 
 describe("NATS JetStream", function()
   local t = contract("nats", { oversize = 200000, missing = "no JetStream stream" })
@@ -11,5 +13,37 @@ describe("NATS JetStream", function()
       assert.equal(step[2], #t.server:read(t.topic))
       t.app:exec("sqlite3", "moontide.db", "UPDATE OUTBOX SET status = 'pending'")
     end
+  end)
+
+  it("reads empty headers, and a header named Status, as ordinary ones", function()
+    local empty, status = t.inbox.message(1), t.inbox.message(2, "")
+    empty.headers.a, empty.headers.z, status.headers.Status = "", "", "503"
+    t.server:send(t.topic, { empty, status, t.inbox.message(3) })
+    t.inbox:declare 'map = function(message) return { payload = { message.headers.a or message.headers.status } } end'
+    t.inbox:run()
+    assert.equal('[""] ["503"] {}', t.inbox:payloads())
+  end)
+
+  it("reports no gap for messages of other subjects #slow", function()
+    local other = t.inbox.message(2)
+    other.suffix = ".other"
+    t.server:send(t.topic, { t.inbox.message(1), other, t.inbox.message(3) })
+    t.inbox:declare()
+    t.inbox:run()
+    t.server:trim(t.topic, 3)
+    t.inbox:run()
+    assert.same({ "1 3", 0 }, { t.inbox:payloads(), t.inbox:state().gaps })
+  end)
+
+  it("logs in with a credentials file, and skips a server that is down #slow", function()
+    local server = t.app:launch("/usr/bin/python3", folder.source "spec/broker/nats_operator.py")
+    process.wait_until(function() return server:err():find "Server is ready" end, 60,
+      function() return server:err() end)
+    local url = "nats://127.0.0.1:" .. server:out():gsub("(%d+) (%d+)\n", "%1,127.0.0.1:%2")
+    t.sender:say "a1"
+    t.app:configure(t.server:config(url, 'credentials = "user.creds"'))
+    assert.matches("no JetStream stream", t.sender:run(75).err)
+    t.app:configure(t.server:config((url:gsub("[%d.:]+,", "")), 'credentials = "forged.creds"'))
+    assert.matches("Authorization Violation", t.sender:run(75).err)
   end)
 end)

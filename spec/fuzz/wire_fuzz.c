@@ -61,9 +61,22 @@ static void resolve(const char *rest)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    static const char *const names[8] = {
-        "ce-id",        "ce_type",    "ce-time",           "ce_hlc",
-        "content-type", "webhook-id", "webhook-timestamp", "webhook-signature"};
+    static const char *const names[16] = {"ce-id",
+                                          "ce_type",
+                                          "ce-time",
+                                          "ce_hlc",
+                                          "content-type",
+                                          "webhook-id",
+                                          "webhook-timestamp",
+                                          "webhook-signature",
+                                          "svix-id",
+                                          "svix-timestamp",
+                                          "svix-signature",
+                                          "stripe-signature",
+                                          "x-hub-signature-256",
+                                          "x-shopify-hmac-sha256",
+                                          "ce_source",
+                                          "event-id"};
     struct text rest = {(const char *)data, size}, line;
     struct arena arena = ARENA_EMPTY;
     struct wire_header headers[HEADERS_MAX];
@@ -75,15 +88,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     while (message.header_count < HEADERS_MAX &&
            (line = next_line(&rest, &arena)).len > 0)
         headers[message.header_count++] = (struct wire_header){
-            text_of(names[line.data[0] & 7]), {line.data + 1, line.len - 1}};
+            text_of(names[line.data[0] & 15]), {line.data + 1, line.len - 1}};
     if (cloudevent_decode(&message, &arena, &event, &diag) == STATUS_OK) {
         round_trip(&event, CLOUDEVENT_STRUCTURED, &arena);
         round_trip(&event, CLOUDEVENT_HEADERS, &arena);
         round_trip(&event, CLOUDEVENT_RAW, &arena);
     }
-    if (webhook_verify("whsec_b2xkb2xkb2xkb2xkb2xkb2xk", &message, 0, &diag) ==
-        STATUS_OK)
-        abort();
+    for (enum webhook_scheme scheme = 0; scheme <= WEBHOOK_SHOPIFY; scheme++)
+        if (webhook_verify(scheme, "whsec_b2xkb2xkb2xkb2xkb2xkb2xk", &message,
+                           0, &diag) == STATUS_OK)
+            abort();
     resolve(message.body.data);
     arena_free(&arena);
     return 0;

@@ -1,5 +1,6 @@
 -- The rules of an inbox that do not depend on its broker.
 local dialect = require "spec.support.dialect"
+local folder = require "spec.support.folder"
 local kit = require "spec.support.kit"
 
 local ORDERS = [[return { moontide.inbox "in" { from = "kafka:in", aggregate = "order" },
@@ -32,6 +33,43 @@ dialect.each(function(database)
       assert.equal(4, #events)
       assert.equal("47ac675d-3174-50d0-8ab2-62c5beaa3b3e", events[1].id) -- computed with Python's uuid.uuid5
       assert.same({ inbox = "in", message_id = "c", message_source = "ab", resend = 2 }, events[4].metadata)
+    end)
+
+    it("takes the id only from id_header", function()
+      open(inbox 'id_header = "X-Request-Id"')
+      for _, case in ipairs { { "stored", "1" }, { "stored", "2" }, { "duplicate", "1" }, { "refused", "\255" } } do
+        assert.equal(case[1], (deliver { id = "same", type = "T", headers = { ["x-request-id"] = case[2] } }))
+      end
+      assert.matches("send the header X%-Request%-Id", select(2, deliver { id = "other", type = "T" }))
+    end)
+
+    it("decompresses a gzip body up to the payload limit", function()
+      local place = folder.new()
+      finally(function() place:close() end)
+      local function gzip(command) return place:shell(command).out end
+      local two_members = gzip "printf '[1,' | gzip; printf '2]' | gzip"
+      open(inbox 'map = function(m) return { metadata = { text = m.decompressed } } end')
+      assert.equal("stored", (deliver { id = "1", type = "T", body = two_members }))
+      local event = rig.host:emitted()[1]
+      assert.same({ { 1, 2 }, "[1,2]" }, { event.payload, event.metadata.text })
+      assert.matches("gzip body is damaged", select(2, deliver { id = "2", type = "T", body = two_members:sub(1, -3) }))
+      assert.matches("expands to more than",
+        select(2, deliver { id = "3", type = "T", body = gzip "head -c 20000000 /dev/zero | gzip -1" }))
+    end)
+
+    it("tells map why a body is not usable JSON, also in its error", function()
+      open(inbox 'map = function(m) return { payload = m.type == "Why" and m.payload_error or m.payload.n } end')
+      assert.matches("map failed: .*nil value.*; message.payload is nil: .*surrogate",
+        select(2, deliver { id = "1", type = "T", body = '{"n":1,"cut":"\\ud83d"}' }))
+      deliver { id = "2", type = "Why", body = "<xml/>" }
+      assert.matches("byte 0", rig.host:emitted()[1].payload)
+    end)
+
+    it("keeps a tombstone in its dead letter", function()
+      open(inbox 'map = function(m) assert(not m.tombstone, "deleted") end')
+      assert.equal("ignored", (deliver { body = "" }))
+      assert.equal("refused", (deliver { tombstone = true }))
+      assert.same({ changed = 0, refused = 1 }, rig.host:call("inbox.retry", { all = true }))
     end)
 
     it("keeps the payload's bytes and the sender's metadata", function()

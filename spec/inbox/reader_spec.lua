@@ -20,6 +20,9 @@ describe("the declaration of an inbox", function()
       [""] = "from", ['from = "kafak:x"'] = "kafka", ['from = "redis:"'] = "from", ['from = "http:"'] = "secret",
       ['from = "http:", secret = "s"'] = "secrets", ['from = "redis:x"'] = "brokers",
       ['from = "redis:x", map = 1'] = "map", ['from = "redis:x", reply_to = "p"'] = "publisher",
+      ['from = "http:", secret = "s", signature = "strpe"'] = "stripe",
+      ['from = "redis:x", signature = "svix"'] = "HTTP",
+      ['from = "http:", secret = "s", id_header = "x"'] = "id_header",
     } do
       declare(app, options)
       assert.matches("handlers/in.lua:1: .*" .. reason, app:fails(78, "check"))
@@ -99,6 +102,45 @@ dialect.each(function(database)
       await("stored", 3)
       local events = app:events("--topic", "event-capture")
       assert.same({ 1, 2, 3 }, { events[1].payload, events[2].payload, events[3].payload })
+    end)
+
+    local function refuse(condition)
+      if database.name ~= "sqlite" then
+        return app.db:execute(("ALTER TABLE EVENT_CAPTURE_RECORDS ADD CONSTRAINT picky CHECK (NOT (%s))")
+          :format(condition:gsub("@", "")))
+      end
+      app.db:execute(("CREATE TRIGGER picky BEFORE INSERT ON EVENT_CAPTURE_RECORDS WHEN %s"
+        .. " BEGIN SELECT RAISE(ABORT, 'picky'); END"):format(condition:gsub("@", "NEW.")))
+    end
+
+    it("stores a message that the database refuses as a dead letter, and its neighbours as events", function()
+      app:ok("run", "--until-idle")
+      refuse "CAST(@payload AS CHAR(20)) LIKE '%bad%'"
+      server:send(topic, { message("1", "1"), message("1", "1"), message("2", '"bad"'), message("3", "3") })
+      app:ok("run", "--until-idle")
+      local events, state = app:events("--topic", "event-capture"), status().inboxes[1]
+      assert.same({ 1, 3, 2, 1, 1 },
+        { events[1].payload, events[2].payload, state.stored, state.duplicate, state.refused })
+      assert.matches("the database refused the event: .*picky", app:json "inbox".dead_letters[1].reason)
+    end)
+
+    it("stores no dead letter while the database refuses every event", function()
+      app:ok("run", "--until-idle")
+      refuse "@payload IS NOT NULL"
+      server:send(topic, { message "1", message "2" })
+      assert.matches("picky", app:fails(75, "run", "--until-idle"))
+      assert.same({}, app:json "inbox".dead_letters)
+    end)
+
+    it("receives without the tables for pauses and marks #slow", function()
+      app:ok("run", "--until-idle")
+      app.db:execute "DROP TABLE MOONTIDE_INBOX_SOURCES"
+      app.db:execute "DROP TABLE MOONTIDE_INBOX_MARKS"
+      app:configure(server:config() .. "schema = { create = false }")
+      server:send(topic, { message "1" })
+      assert.matches("inboxes cannot be paused", app:expect(0, "run", "--until-idle").err)
+      assert.same({ 1, false }, { status().inboxes[1].stored, status().inboxes[1].paused })
+      assert.matches("schema upgrade", app:fails(78, "inbox", "pause", "in"))
     end)
 
     it("acknowledges nothing while the database refuses the batch", function()

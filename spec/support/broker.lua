@@ -12,6 +12,7 @@
 -- Otherwise the file gets its own, which it can crash without disturbing others.
 local folder = require "spec.support.folder"
 local json = require("moontide").json
+local process = require "spec.support.process"
 
 local broker = {}
 
@@ -90,6 +91,16 @@ function Broker:config(url, options)
   return ("brokers = { %s = { url = %q, options = { %s } } },"):format(self.scheme, url or self.url, options or "")
 end
 
+--- tls_front(app): relays to the broker with a certificate for 127.0.0.1, until `app` closes.
+--- Fields: url, ca, and frozen_url, which never completes a handshake.
+function Broker:tls_front(app)
+  local front = app:launch(PYTHON, folder.source "spec/support/tls_front.py", self.url)
+  process.wait_until(function() return front:out():find "\n" end, 60, function() return front:err() end)
+  local port, frozen = front:out():match "(%d+) (%d+)"
+  local base = self.tls_url:match "^.-//" .. (self.url:match "//(.*@)" or "") .. "127.0.0.1:"
+  return { url = base .. port, frozen_url = base .. frozen, ca = app:file "front.pem" }
+end
+
 local function client(self, input, ...)
   return broker.python(self.place, { folder.source "spec/support/broker_client.py", self.url, ... }, input)
 end
@@ -106,6 +117,8 @@ function Broker:topic(name, max_bytes)
   return name
 end
 
+function Broker:delete(topic) client(self, nil, "delete", topic) end
+function Broker:trim(topic, count) client(self, nil, "trim", topic, count) end
 function Broker:send(topic, messages) client(self, messages, "send", topic) end
 function Broker:read(topic) return client(self, nil, "read", topic) end
 

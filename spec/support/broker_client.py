@@ -1,17 +1,25 @@
 """Talks to a test broker through a client that is not Moontide's.
 
     broker_client.py URL create TOPIC [MAX_BYTES]
+    broker_client.py URL delete TOPIC
+    broker_client.py URL trim TOPIC COUNT  deletes the first COUNT messages (Kafka: of partition 0)
     broker_client.py URL send TOPIC < messages
     broker_client.py URL read TOPIC > messages
 
 Messages are a JSON array of {headers, body, key}. Reading does not consume them.
+A message to send may have `hex` in place of `body`, `gzip`, and `repeated`: headers that precede
+those of the same name. On Kafka it may have a `partition`, and no body at all; on NATS a `suffix`
+for the subject; on Redis an `entry` id. A RabbitMQ queue whose name ends with -stream, -quorum,
+-single or -capped (a small stream) is created as that kind.
 """
 import asyncio
+import gzip
 import json
 import socket
 import struct
 import subprocess
 import sys
+import tempfile
 
 
 def run(*command, stdin=""):
@@ -23,28 +31,57 @@ def pairs(flat):
     return dict(zip(flat[::2], flat[1::2]))
 
 
+def body_of(message):
+    body = bytes.fromhex(message["hex"]) if "hex" in message else message["body"].encode()
+    return gzip.compress(body) if message.get("gzip") else body
+
+
+def headers_of(message):
+    return [*message.get("repeated", {}).items(), *message["headers"].items()]
+
+
+def kafka_text(value):
+    return struct.pack(">h", len(value)) + value.encode()
+
+
 class Kafka:
     def __init__(self, url, topic):
         self.address, self.topic = url.split("//")[1], topic
         self.kcat = ["kcat", "-q", "-m", "60", "-b", self.address, "-t", topic]
 
-    def create(self, max_bytes):
-        # kcat cannot configure a topic, so this is a CreateTopics request, version 2.
-        def text(value):
-            return struct.pack(">h", len(value)) + value.encode()
-        request = (struct.pack(">hhihi", 19, 2, 1, -1, 1) + text(self.topic)
-                   + struct.pack(">ihii", 3, 1, 0, 1) + text("max.message.bytes")
-                   + text(str(max_bytes)) + struct.pack(">i?", 60000, False))
+    def administer(self, key, version, arguments, before_error=0):
+        # kcat cannot manage topics. Each of these requests starts with a list of topics.
+        name = kafka_text(self.topic)
+        request = struct.pack(">hhihi", key, version, 1, -1, 1) + name + arguments
         with socket.create_connection(tuple(self.address.split(":"))) as link:
             link.sendall(struct.pack(">i", len(request)) + request)
-            reply = link.makefile("rb").read(20 + len(self.topic))
+            reply = link.makefile("rb").read(16 + len(name) + before_error + 2)
         assert reply.endswith(b"\0\0"), reply
+
+    def create(self, max_bytes):
+        self.administer(19, 2, struct.pack(">ihii", 3, 1, 0, 1) + kafka_text("max.message.bytes")
+                        + kafka_text(str(max_bytes)) + struct.pack(">i?", 60000, False))
+
+    def delete(self):
+        self.administer(20, 1, struct.pack(">i", 60000))
+
+    def trim(self, count):
+        self.administer(21, 1, struct.pack(">iiqi", 1, 0, count, 60000), before_error=16)
 
     def send(self, messages):
         for message in messages:
-            headers = [f"-H{name}={value}" for name, value in message["headers"].items()]
-            run(*self.kcat, "-P", "-X", "partitioner=murmur2", "-D", "\x1e",
-                "-k", message.get("key", "k"), *headers, stdin=message["body"])
+            command = [*self.kcat, "-P", "-X", "partitioner=murmur2",
+                       "-p", str(message.get("partition", -1)),
+                       *(f"-H{name}={value}" for name, value in headers_of(message))]
+            key = message.get("key", "k")
+            if "body" not in message and "hex" not in message:
+                run(*command, "-Z", "-K", "\x1e", stdin=key + "\x1e")
+            elif not body_of(message):
+                run(*command, "-K", "\x1e", stdin=key + "\x1e")
+            else:
+                with tempfile.NamedTemporaryFile(buffering=0) as file:
+                    file.write(body_of(message))
+                    run(*command, "-k", key, file.name)
 
     def read(self):
         lines = run(*self.kcat, "-C", "-e", "-J", "-X", "fetch.wait.max.ms=10").split("\n")
@@ -60,15 +97,24 @@ class Amqp:
         self.channel = pika.BlockingConnection(pika.URLParameters(url)).channel()
 
     def create(self, max_bytes):
-        self.channel.queue_declare(self.queue, durable=True)
+        arguments = {"stream": {"x-queue-type": "stream"},
+                     "capped": {"x-queue-type": "stream", "x-max-length-bytes": 100000,
+                                "x-stream-max-segment-size-bytes": 20000},
+                     "quorum": {"x-queue-type": "quorum"},
+                     "single": {"x-single-active-consumer": True}}
+        self.channel.queue_declare(self.queue, durable=True,
+                                   arguments=arguments.get(self.queue.partition("-")[2]))
         self.channel.queue_bind(self.queue, "amq.topic", self.queue + ".#")
+
+    def delete(self):
+        self.channel.queue_delete(self.queue)
 
     def send(self, messages):
         self.channel.confirm_delivery()
         for message in messages:
             properties = self.properties(headers=message["headers"], delivery_mode=2,
                                          **message.get("properties", {}))
-            self.channel.basic_publish("", self.queue, message["body"], properties, True)
+            self.channel.basic_publish("", self.queue, body_of(message), properties, True)
 
     def read(self):
         messages = []
@@ -95,10 +141,16 @@ class Nats:
         self.call(lambda js: js.add_stream(
             name=self.topic, subjects=[self.topic, self.topic + ".>"], max_msg_size=max_bytes))
 
+    def delete(self):
+        self.call(lambda js: js.delete_stream(self.topic))
+
+    def trim(self, count):
+        self.call(lambda js: js.purge_stream(self.topic, seq=count + 1))
+
     def send(self, messages):
         async def work(js):
             for message in messages:
-                await js.publish(self.topic, message["body"].encode(),
+                await js.publish(self.topic + message.get("suffix", ""), body_of(message),
                                  headers=message["headers"] or None)
         self.call(work)
 
@@ -117,10 +169,19 @@ class Redis:
     def create(self, max_bytes):
         run(*self.cli, "XADD", self.stream, "MAXLEN", "0", "*", "data", "")
 
+    def delete(self):
+        run(*self.cli, "DEL", self.stream)
+
+    def trim(self, count):
+        length = int(run(*self.cli, "XLEN", self.stream))
+        run(*self.cli, "XTRIM", self.stream, "MAXLEN", str(length - count))
+
     def send(self, messages):
         for message in messages:
-            fields = [word for pair in message["headers"].items() for word in pair]
-            run(*self.cli, "-x", "XADD", self.stream, "*", *fields, "data", stdin=message["body"])
+            fields = [word for pair in headers_of(message) for word in pair]
+            subprocess.run([*self.cli, "-x", "XADD", self.stream, message.get("entry", "*"),
+                            *fields, "data"], input=body_of(message), capture_output=True,
+                           check=True)
 
     def read(self):
         entries = json.loads(run(*self.cli, "XRANGE", self.stream, "-", "+"))
@@ -128,11 +189,15 @@ class Redis:
                 for fields in (pairs(flat) for _, flat in entries)]
 
 
-def main(url, action, topic, max_bytes="1000000"):
+def main(url, action, topic, number="1000000"):
     kinds = {"kafka": Kafka, "amqp": Amqp, "nats": Nats, "redis": Redis}
     client = kinds[url.split(":")[0]](url, topic)
     if action == "create":
-        client.create(int(max_bytes))
+        client.create(int(number))
+    elif action == "delete":
+        client.delete()
+    elif action == "trim":
+        client.trim(int(number))
     elif action == "send":
         client.send(json.load(sys.stdin))
     else:

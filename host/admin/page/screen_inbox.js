@@ -30,8 +30,11 @@ export async function inbox({ query, status }) {
       "Duplicates": (i) => count(i.duplicate),
       "Refused": (i) => count(i.refused),
       "Dead letters": (i) => count(i.dead_letters),
+      "Lag": (i) => i.lag === null ? "" : count(i.lag),
       "Last message": (i) => time(i.received_at),
       "Error": (i) => errorText(i.error),
+      "Actions": ({ name: inbox, paused }) =>
+        paused ? action("Resume", "inbox/resume", { inbox }) : action("Pause", "inbox/pause", { inbox }),
     }) ?? empty("No inboxes", "Declare one with moontide.inbox.")),
     filters("inbox", query, { inbox: ["", ...status.inboxes.map((i) => i.name)] }),
     panel("Dead letters", [table(letters, (m) => m.id, {

@@ -20,7 +20,7 @@ declare namespace Api {
     }[];
     inboxes: {
       name: string; from: string | null; stored: number; duplicate: number; refused: number; dead_letters: number;
-      received_at: string | null; error: string | null;
+      received_at: string | null; error: string | null; paused: boolean; lag: number | null;
     }[];
     jobs: {
       listener: string; pending: number; running: number; failed: number; blocked: number; oldest_at: string | null;

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 
 #define PROPERTIES_BYTES 1024 /* of a header frame, besides the headers */
+#define UNROUTABLE                                                             \
+    "the message is unroutable; declare the queue or bind one to the exchange"
 
 /* The messages that await a confirmation, by delivery tag. */
 struct confirms {
@@ -53,6 +55,20 @@ static int send_one(struct rabbit *rabbit, const struct transport_send *send,
                               bytes_of(wire->body));
 }
 
+/* Such a header would close the channel, and so fail the whole batch. */
+static bool has_illegal_header(const struct wire_message *wire)
+{
+    for (size_t i = 0; i < wire->header_count; i++) {
+        struct text name = wire->headers[i].name;
+
+        if (name.len > RABBIT_SHORT_MAX ||
+            text_equal(name, TEXT_LITERAL("CC")) ||
+            text_equal(name, TEXT_LITERAL("BCC")))
+            return true;
+    }
+    return false;
+}
+
 static void confirm(const struct confirms *confirms, uint64_t tag,
                     bool multiple, enum connector_outcome outcome)
 {
@@ -64,6 +80,52 @@ static void confirm(const struct confirms *confirms, uint64_t tag,
         transport_settle(confirms->batch,
                          &confirms->batch->sends[confirms->index[i]], outcome,
                          "RabbitMQ refused the message; the queue may be full");
+}
+
+static struct text returned_header(const amqp_basic_properties_t *properties,
+                                   const char *name)
+{
+    const amqp_table_t *table = &properties->headers;
+    int count = properties->_flags & AMQP_BASIC_HEADERS_FLAG
+                    ? table->num_entries
+                    : 0;
+
+    for (int i = 0; i < count; i++)
+        if (text_equal(rabbit_text(table->entries[i].key), text_of(name)) &&
+            table->entries[i].value.kind == AMQP_FIELD_KIND_UTF8)
+            return rabbit_text(table->entries[i].value.value.bytes);
+    return TEXT_NONE;
+}
+
+static bool is_returned(const amqp_basic_properties_t *properties,
+                        const struct transport_send *send)
+{
+    static const char *const names[] = {"ce-id", "ce-source", "ce-type",
+                                        "ce-partitionkey"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+        if (!text_equal(returned_header(properties, names[i]),
+                        wire_header(&send->wire, names[i])))
+            return false;
+    return true;
+}
+
+/* A return precedes its message's ack and has no tag. A headers exchange can
+ * route some messages of a batch and return others. */
+static enum status take_return(struct rabbit *rabbit,
+                               struct transport_batch *batch, struct diag *diag)
+{
+    amqp_frame_t head;
+    enum status status = rabbit_frame(rabbit, AMQP_FRAME_HEADER, &head, diag);
+    size_t before = batch->unsettled;
+
+    for (size_t i = 0; status == STATUS_OK && i < batch->count; i++)
+        if (is_returned(head.payload.properties.decoded, &batch->sends[i]))
+            transport_settle(batch, &batch->sends[i], CONNECTOR_OUTAGE,
+                             UNROUTABLE);
+    if (status == STATUS_OK && batch->unsettled == before)
+        return diag_set(diag, STATUS_UNAVAILABLE, UNROUTABLE);
+    return status;
 }
 
 static enum status await_confirm(struct rabbit *rabbit,
@@ -80,10 +142,8 @@ static enum status await_confirm(struct rabbit *rabbit,
         confirm(confirms, ack->delivery_tag, ack->multiple, CONNECTOR_SENT);
     else if (method.id == AMQP_BASIC_NACK_METHOD)
         confirm(confirms, nack->delivery_tag, nack->multiple, CONNECTOR_OUTAGE);
-    else if (method.id == AMQP_BASIC_RETURN_METHOD) /* precedes its ack */
-        return diag_set(diag, STATUS_UNAVAILABLE,
-                        "the message is unroutable; declare the queue or bind "
-                        "one to the exchange");
+    else if (method.id == AMQP_BASIC_RETURN_METHOD)
+        return take_return(rabbit, confirms->batch, diag);
     else if (status == STATUS_OK && ms == 0)
         return transport_timeout(diag);
     return status;
@@ -125,6 +185,12 @@ enum status rabbit_publish(void *session, struct transport_batch *batch,
             transport_settle(
                 batch, send, CONNECTOR_OVERSIZE,
                 "the headers exceed an AMQP frame; reduce the metadata");
+            continue;
+        }
+        if (has_illegal_header(&send->wire)) {
+            transport_settle(batch, send, CONNECTOR_REJECTED,
+                             "RabbitMQ reserves the headers CC and BCC, and "
+                             "a header's name has at most 255 bytes");
             continue;
         }
         status = rabbit_status(rabbit, send_one(rabbit, send, batch->arena),

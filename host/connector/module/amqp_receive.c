@@ -3,47 +3,11 @@
 #include "base/buffer.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
-#define PREFETCH 1000
-
-static enum status declare(struct rabbit *rabbit, bool passive,
-                           struct diag *diag)
-{
-    const amqp_queue_declare_ok_t *queue = amqp_queue_declare(
-        rabbit->connection, RABBIT_CHANNEL,
-        amqp_cstring_bytes(rabbit->endpoint->destination), passive,
-        1 /* durable */, 0, 0, amqp_empty_table);
-
-    if (queue != NULL)
-        rabbit->backlog = queue->message_count;
-    return rabbit_last_reply(rabbit, diag);
-}
-
-enum status rabbit_consume(struct rabbit *rabbit, struct diag *diag)
-{
-    amqp_connection_state_t connection = rabbit->connection;
-    /* Declaring an existing queue fails unless all its arguments match. */
-    enum status status = declare(rabbit, true, diag);
-
-    if (status == STATUS_REFUSED &&
-        strncmp(diag->message, "NOT_FOUND", 9) == 0) {
-        amqp_send_method(connection, RABBIT_CHANNEL,
-                         AMQP_CHANNEL_CLOSE_OK_METHOD,
-                         &(amqp_channel_close_ok_t){0});
-        if (amqp_channel_open(connection, RABBIT_CHANNEL) != NULL)
-            status = declare(rabbit, false, diag);
-    }
-    if (status != STATUS_OK)
-        return status;
-    /* An exclusive consumer cannot overtake the messages that the previous
-     * reader's connection still holds. */
-    if (amqp_basic_qos(connection, RABBIT_CHANNEL, 0, PREFETCH, 0) != NULL)
-        amqp_basic_consume(connection, RABBIT_CHANNEL,
-                           amqp_cstring_bytes(rabbit->endpoint->destination),
-                           amqp_empty_bytes, 0, 0, 1 /* exclusive */,
-                           amqp_empty_table);
-    return rabbit_last_reply(rabbit, diag);
-}
+/* A stream does not say when it has nothing more to deliver. */
+#define STREAM_QUIET_US CLOCK_SECOND
+#define STREAM_CHECK_US (3 * CLOCK_SECOND)
 
 /* Returns false for tables, arrays and other values without a text form. */
 static bool format_value(const amqp_field_value_t *field, struct buffer *out)
@@ -93,6 +57,8 @@ static void take_headers(const amqp_basic_properties_t *p,
         const amqp_bytes_t *value;
     } properties[] = {
         {AMQP_BASIC_CONTENT_TYPE_FLAG, "content-type", &p->content_type},
+        {AMQP_BASIC_CONTENT_ENCODING_FLAG, "content-encoding",
+         &p->content_encoding},
         {AMQP_BASIC_MESSAGE_ID_FLAG, "message-id", &p->message_id},
         {AMQP_BASIC_TYPE_FLAG, "type", &p->type},
         {AMQP_BASIC_CORRELATION_ID_FLAG, "correlation-id", &p->correlation_id},
@@ -120,16 +86,6 @@ static void take_headers(const amqp_basic_properties_t *p,
                                  rabbit_text(*properties[i].value));
 }
 
-static enum status next_frame(struct rabbit *rabbit, uint8_t type,
-                              amqp_frame_t *frame, struct diag *diag)
-{
-    int code = amqp_simple_wait_frame(rabbit->connection, frame);
-
-    if (code == AMQP_STATUS_OK && frame->frame_type != type)
-        code = AMQP_STATUS_UNEXPECTED_STATE;
-    return rabbit_status(rabbit, code, diag);
-}
-
 /* amqp_read_message fails on a header with an empty name, and one such message
  * would block the queue. */
 static enum status take(struct rabbit *rabbit,
@@ -138,18 +94,17 @@ static enum status take(struct rabbit *rabbit,
 {
     struct buffer body = BUFFER_EMPTY;
     amqp_frame_t head, part;
-    enum status status = next_frame(rabbit, AMQP_FRAME_HEADER, &head, diag);
+    enum status status = rabbit_frame(rabbit, AMQP_FRAME_HEADER, &head, diag);
 
     while (status == STATUS_OK &&
            body.len < head.payload.properties.body_size) {
-        status = next_frame(rabbit, AMQP_FRAME_BODY, &part, diag);
+        status = rabbit_frame(rabbit, AMQP_FRAME_BODY, &part, diag);
         if (status == STATUS_OK)
             buffer_append_text(&body, rabbit_text(part.payload.body_fragment));
     }
     if (status == STATUS_OK) {
         rabbit->tag = delivery->delivery_tag;
-        transport_add_message(receipt, TEXT_NONE, buffer_text(&body),
-                              TEXT_NONE);
+        transport_add_message(receipt, TEXT_NONE, buffer_text(&body));
         take_headers(head.payload.properties.decoded, receipt);
         transport_add_header(receipt, TEXT_LITERAL("routing-key"),
                              rabbit_text(delivery->routing_key));
@@ -158,32 +113,140 @@ static enum status take(struct rabbit *rabbit,
     return status;
 }
 
-enum status rabbit_receive(void *session, struct transport_receipt *receipt,
-                           struct diag *diag)
+/* The stream is not the one that was marked. Reading all of it loses nothing,
+ * because the inbox recognizes duplicates. */
+static void rewind_stream(struct rabbit *rabbit,
+                          struct transport_receipt *receipt)
 {
-    struct rabbit *rabbit = session;
+    struct connector_mark *mark = &rabbit->stream.mark;
+
+    *mark = (struct connector_mark){.epoch = mark->epoch + 1};
+    transport_mark(receipt, mark);
+    receipt->count = 0;
+    rabbit->stream.phase = RABBIT_STALE;
+}
+
+/* Decides about the last message of the receipt, which came from a stream. */
+static void follow_stream(struct rabbit *rabbit,
+                          struct transport_receipt *receipt)
+{
+    struct rabbit_stream *stream = &rabbit->stream;
+    struct wire_message message = receipt->messages[receipt->count - 1];
+    int64_t next = stream->mark.next, proof = transport_proof(receipt, 0);
+    int64_t offset = -1;
+
+    /* The broker appends its header, and a forwarded message may have one too.
+     */
+    for (size_t i = 0; i < message.header_count; i++)
+        if (text_equal(message.headers[i].name,
+                       TEXT_LITERAL("x-stream-offset")))
+            offset = strtoll(message.headers[i].value.data, NULL, 10);
+    stream->heard_at = clock_monotonic();
+    if (offset < 0) { /* an older server ignores the offset of other queues */
+        rabbit->is_stream = false;
+    } else if (stream->phase == RABBIT_UNCHECKED && offset < next) {
+        receipt->count--;
+        stream->phase = RABBIT_CHECKED;
+        if (offset != next - 1 || proof != stream->mark.proof)
+            rewind_stream(rabbit, receipt);
+    } else if (stream->phase == RABBIT_READING && offset != next) {
+        /* Only a new subscription shows whether the offsets were deleted. */
+        receipt->count--;
+        stream->phase = RABBIT_STALE;
+    } else if (stream->phase == RABBIT_UNCHECKED && offset > next) {
+        receipt->count--;
+        transport_add_gap(receipt, &stream->mark, offset - next, false,
+                          "offsets %" PRId64 " to %" PRId64, next, offset - 1);
+        stream->mark.next = offset;
+        transport_mark(receipt, &stream->mark);
+        stream->phase = RABBIT_STALE;
+    } else {
+        stream->phase = RABBIT_READING;
+        stream->mark.next = offset + 1;
+        stream->mark.proof = proof;
+        transport_mark(receipt, &stream->mark);
+    }
+}
+
+static enum status resume(struct rabbit *rabbit,
+                          const struct transport_receipt *receipt,
+                          struct diag *diag)
+{
+    const struct connector_mark *stored = transport_stored_mark(receipt, 0);
+
+    if (stored != NULL && !stored->moved)
+        rabbit->stream.mark = *stored;
+    rabbit->stream.phase = rabbit->stream.mark.next > 0 ? RABBIT_UNCHECKED
+                                                        : RABBIT_CHECKED;
+    return rabbit_consume(rabbit, diag);
+}
+
+static enum status read_batch(struct rabbit *rabbit,
+                              struct transport_receipt *receipt,
+                              struct diag *diag)
+{
     enum status status = STATUS_OK;
 
-    rabbit->deadline = receipt->deadline + CONNECTOR_CONNECT_US;
-    while (status == STATUS_OK && transport_has_room(receipt)) {
+    while (status == STATUS_OK && transport_has_room(receipt) &&
+           rabbit->stream.phase != RABBIT_STALE) {
         int ms = receipt->count > 0
                      ? 0
                      : transport_slice_ms(rabbit->endpoint, receipt->deadline);
         amqp_method_t method;
 
         status = rabbit_next(rabbit, ms, &method, diag);
-        if (method.id == AMQP_BASIC_DELIVER_METHOD)
+        if (method.id == AMQP_BASIC_DELIVER_METHOD) {
             status = take(rabbit, method.decoded, receipt, diag);
-        else if (method.id == AMQP_BASIC_CANCEL_METHOD)
+            if (status == STATUS_OK && rabbit->is_stream)
+                follow_stream(rabbit, receipt);
+        } else if (method.id == AMQP_BASIC_CANCEL_METHOD) {
             status = diag_set(diag, STATUS_UNAVAILABLE,
                               "the queue was deleted or became unavailable");
-        else if (ms == 0)
+        } else if (ms == 0) {
             break;
+        }
     }
-    /* Deliveries are pushed, so silence alone does not prove an empty queue. */
-    receipt->catching_up = rabbit->backlog > 0;
-    if (status == STATUS_OK && receipt->count == 0 && receipt->catching_up)
-        status = declare(rabbit, true, diag);
+    return status;
+}
+
+/* Deliveries are pushed, so silence alone does not prove an empty queue. */
+static enum status check_silence(struct rabbit *rabbit,
+                                 struct transport_receipt *receipt,
+                                 struct diag *diag)
+{
+    const struct rabbit_stream *stream = &rabbit->stream;
+    int64_t silence = clock_monotonic() - stream->heard_at;
+
+    if (!rabbit->is_stream) {
+        receipt->catching_up = rabbit->backlog > 0;
+        return receipt->catching_up ? rabbit_count(rabbit, diag) : STATUS_OK;
+    }
+    /* A subscription beyond the end of a shorter stream delivers nothing. */
+    if (stream->phase == RABBIT_UNCHECKED && silence > STREAM_CHECK_US)
+        rewind_stream(rabbit, receipt);
+    receipt->catching_up = silence < STREAM_QUIET_US ||
+                           stream->phase == RABBIT_UNCHECKED ||
+                           stream->phase == RABBIT_STALE;
+    return STATUS_OK;
+}
+
+enum status rabbit_receive(void *session, struct transport_receipt *receipt,
+                           struct diag *diag)
+{
+    struct rabbit *rabbit = session;
+    enum status status = STATUS_OK;
+
+    receipt->restart = rabbit->stream.phase == RABBIT_STALE;
+    if (receipt->restart ||
+        (!rabbit->consuming && !transport_has_marks(receipt)))
+        return STATUS_OK;
+    rabbit->deadline = receipt->deadline + CONNECTOR_CONNECT_US;
+    if (!rabbit->consuming)
+        status = resume(rabbit, receipt, diag);
+    if (status == STATUS_OK)
+        status = read_batch(rabbit, receipt, diag);
+    if (status == STATUS_OK && receipt->count == 0)
+        status = check_silence(rabbit, receipt, diag);
     rabbit->deadline = 0;
     return status;
 }

@@ -5,19 +5,24 @@
 #include <amqp_ssl_socket.h>
 #include <amqp_tcp_socket.h>
 #include <fcntl.h>
-#include <openssl/ssl.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #define HEARTBEAT_S 10
 #define CLOSE_US    (CLOCK_SECOND / 4)
+/* RabbitMQ sends headers in one frame, even above the negotiated limit. It adds
+ * to them when it dead-letters, and other protocols do not limit them. */
+#define READ_FRAME_MAX (128 << 20)
 
-enum status rabbit_status(const struct rabbit *rabbit, int code,
-                          struct diag *diag)
+enum status rabbit_status(struct rabbit *rabbit, int code, struct diag *diag)
 {
     if (code == AMQP_STATUS_OK)
         return STATUS_OK;
+    /* After an error in a frame, another read can crash the library. */
+    rabbit->usable = false;
+    if (rabbit->trust.failure != NULL)
+        return tls_trust_error(&rabbit->trust, diag);
     if (clock_monotonic() >= rabbit->deadline)
         return transport_timeout(diag);
     return diag_set(diag, STATUS_UNAVAILABLE, "%s", amqp_error_string2(code));
@@ -37,7 +42,7 @@ static enum status check_closed(amqp_method_t method, struct diag *diag)
                     TEXT_ARGS(rabbit_text(reason)));
 }
 
-enum status rabbit_reply(const struct rabbit *rabbit, amqp_rpc_reply_t reply,
+enum status rabbit_reply(struct rabbit *rabbit, amqp_rpc_reply_t reply,
                          struct diag *diag)
 {
     if (reply.reply_type == AMQP_RESPONSE_NORMAL)
@@ -49,7 +54,7 @@ enum status rabbit_reply(const struct rabbit *rabbit, amqp_rpc_reply_t reply,
     return diag_set(diag, STATUS_UNAVAILABLE, "unexpected reply");
 }
 
-enum status rabbit_last_reply(const struct rabbit *rabbit, struct diag *diag)
+enum status rabbit_last_reply(struct rabbit *rabbit, struct diag *diag)
 {
     return rabbit_reply(rabbit, amqp_get_rpc_reply(rabbit->connection), diag);
 }
@@ -78,6 +83,16 @@ enum status rabbit_next(struct rabbit *rabbit, int wait_ms,
     return check_closed(*method, diag);
 }
 
+enum status rabbit_frame(struct rabbit *rabbit, uint8_t type,
+                         amqp_frame_t *frame, struct diag *diag)
+{
+    int code = amqp_simple_wait_frame(rabbit->connection, frame);
+
+    if (code == AMQP_STATUS_OK && frame->frame_type != type)
+        code = AMQP_STATUS_UNEXPECTED_STATE;
+    return rabbit_status(rabbit, code, diag);
+}
+
 static void *watch(void *session)
 {
     struct rabbit *rabbit = session;
@@ -92,42 +107,19 @@ static void *watch(void *session)
     return NULL;
 }
 
-static int configure_tls(amqp_socket_t *socket, const struct endpoint *e)
+static enum status configure_tls(struct rabbit *rabbit, amqp_socket_t *socket,
+                                 struct diag *diag)
 {
-    int code = AMQP_STATUS_OK;
-
+    /* The library's own check of the host does not accept addresses. */
     amqp_ssl_socket_set_verify_peer(socket, 1);
-    amqp_ssl_socket_set_verify_hostname(socket, 1);
-    if (e->tls_ca != NULL)
-        code = amqp_ssl_socket_set_cacert(socket, e->tls_ca);
-    else
-        SSL_CTX_set_default_verify_paths(amqp_ssl_socket_get_context(socket));
-    if (code == AMQP_STATUS_OK && e->tls_cert != NULL)
-        code = amqp_ssl_socket_set_key(socket, e->tls_cert, e->tls_key);
-    return code;
+    amqp_ssl_socket_set_verify_hostname(socket, 0);
+    rabbit->trust.host = rabbit->endpoint->host;
+    return tls_trust_apply(&rabbit->trust, amqp_ssl_socket_get_context(socket),
+                           rabbit->endpoint, diag);
 }
 
-static int open_socket(struct rabbit *rabbit)
+static int start_watchdog(struct rabbit *rabbit, amqp_socket_t *socket)
 {
-    const struct endpoint *e = rabbit->endpoint;
-    struct timeval wait = interval(transport_left_ms(e, rabbit->deadline));
-    amqp_socket_t *socket;
-    int code;
-
-    rabbit->connection = amqp_new_connection();
-    if (rabbit->connection == NULL)
-        return AMQP_STATUS_NO_MEMORY;
-    /* OpenSSL initializes itself, and the database drivers share it. */
-    amqp_set_initialize_ssl_library(0);
-    socket = e->tls ? amqp_ssl_socket_new(rabbit->connection)
-                    : amqp_tcp_socket_new(rabbit->connection);
-    if (socket == NULL)
-        return AMQP_STATUS_NO_MEMORY;
-    code = e->tls ? configure_tls(socket, e) : AMQP_STATUS_OK;
-    if (code == AMQP_STATUS_OK)
-        code = amqp_socket_open_noblock(socket, e->host, e->port, &wait);
-    if (code != AMQP_STATUS_OK)
-        return code;
     rabbit->watched = fcntl(amqp_socket_get_sockfd(socket), F_DUPFD_CLOEXEC, 0);
     if (rabbit->watched >= 0 &&
         pthread_create(&rabbit->watchdog, NULL, watch, rabbit) != 0) {
@@ -135,6 +127,37 @@ static int open_socket(struct rabbit *rabbit)
         rabbit->watched = -1;
     }
     return rabbit->watched >= 0 ? AMQP_STATUS_OK : AMQP_STATUS_NO_MEMORY;
+}
+
+static enum status open_socket(struct rabbit *rabbit, struct diag *diag)
+{
+    const struct endpoint *e = rabbit->endpoint;
+    struct timeval wait = interval(transport_left_ms(e, rabbit->deadline));
+    amqp_socket_t *socket = NULL;
+    int code;
+
+    /* OpenSSL initializes itself, and the database drivers share it. */
+    amqp_set_initialize_ssl_library(0);
+    rabbit->connection = amqp_new_connection();
+    if (rabbit->connection != NULL)
+        socket = e->tls ? amqp_ssl_socket_new(rabbit->connection)
+                        : amqp_tcp_socket_new(rabbit->connection);
+    if (socket == NULL)
+        return rabbit_status(rabbit, AMQP_STATUS_NO_MEMORY, diag);
+    if (e->tls && configure_tls(rabbit, socket, diag) != STATUS_OK)
+        return STATUS_UNAVAILABLE;
+    code = amqp_socket_open_noblock(socket, e->host, e->port, &wait);
+    if (code == AMQP_STATUS_OK)
+        code = start_watchdog(rabbit, socket);
+    return rabbit_status(rabbit, code, diag);
+}
+
+/* This changes only the library's limit. The memory is used only if such a
+ * frame arrives. */
+static int accept_large_frames(amqp_connection_state_t connection)
+{
+    return amqp_tune_connection(connection, amqp_get_channel_max(connection),
+                                READ_FRAME_MAX, amqp_get_heartbeat(connection));
 }
 
 static amqp_rpc_reply_t log_in(struct rabbit *rabbit)
@@ -165,14 +188,18 @@ static enum status rabbit_connect(void *session,
     rabbit->endpoint = endpoint;
     rabbit->watched = -1;
     rabbit->deadline = deadline;
-    if (rabbit_status(rabbit, open_socket(rabbit), diag) != STATUS_OK ||
+    if (open_socket(rabbit, diag) != STATUS_OK ||
         rabbit_reply(rabbit, log_in(rabbit), diag) != STATUS_OK)
         return diag_wrap(diag, "cannot connect");
-    rabbit->logged_in = true;
+    rabbit->usable = true;
+    if (endpoint->group != NULL &&
+        rabbit_status(rabbit, accept_large_frames(rabbit->connection), diag) !=
+            STATUS_OK)
+        return STATUS_UNAVAILABLE;
     if (amqp_channel_open(rabbit->connection, RABBIT_CHANNEL) == NULL)
         return rabbit_last_reply(rabbit, diag);
     if (endpoint->group != NULL)
-        return rabbit_consume(rabbit, diag);
+        return rabbit_open_queue(rabbit, diag);
     amqp_confirm_select(rabbit->connection, RABBIT_CHANNEL);
     return rabbit_last_reply(rabbit, diag);
 }
@@ -182,7 +209,7 @@ static void rabbit_close(void *session)
     struct rabbit *rabbit = session;
 
     rabbit->deadline = clock_monotonic() + CLOSE_US;
-    if (rabbit->logged_in)
+    if (rabbit->usable)
         amqp_connection_close(rabbit->connection, AMQP_REPLY_SUCCESS);
     if (rabbit->watched >= 0) {
         shutdown(rabbit->watched, SHUT_RDWR);
@@ -214,5 +241,6 @@ static const struct transport TRANSPORT = {
     .publish = rabbit_publish,
     .receive = rabbit_receive,
     .acknowledge = rabbit_acknowledge,
+    .measure = rabbit_measure,
 };
 MODULE_EXPORT(TRANSPORT);

@@ -5,6 +5,7 @@
 #ifndef HOST_CONNECTOR_MODULE_AMQP_SESSION_H
 #define HOST_CONNECTOR_MODULE_AMQP_SESSION_H
 
+#include "connector/module/tls_trust.h"
 #include "connector/transport.h"
 
 #include <amqp.h>
@@ -13,12 +14,29 @@
 #define RABBIT_CHANNEL   1
 #define RABBIT_SHORT_MAX 255 /* bytes of a name or a property */
 
+/* A stream keeps no offset for its readers. The mark's `next` is the offset to
+ * read, and its proof is that of the message before it. */
+struct rabbit_stream {
+    struct connector_mark mark;
+    enum {
+        RABBIT_UNCHECKED, /* the message before `next` has not arrived yet */
+        RABBIT_CHECKED,   /* offsets that the next message skips were unused */
+        RABBIT_READING,
+        RABBIT_STALE, /* subscribe again once the mark is stored */
+    } phase;
+    int64_t heard_at; /* of the last delivery, or of the subscription */
+};
+
 struct rabbit {
     const struct endpoint *endpoint;
     amqp_connection_state_t connection;
-    bool logged_in;
-    uint64_t tag;     /* of the last message published or received */
-    uint32_t backlog; /* messages that the queue held at the last check */
+    struct tls_trust trust;
+    bool usable; /* logged in, and the library has reported no error */
+    bool consuming, is_stream;
+    struct rabbit_stream stream;
+    uint64_t tag;       /* of the last message published or received */
+    uint32_t backlog;   /* messages that the queue held at the last check */
+    uint32_t consumers; /* of the queue, at the last check */
     /* librabbitmq's writes have no timeout, and a broker that is short of
      * memory stops reading. A watchdog shuts the socket down instead. */
     pthread_t watchdog;
@@ -27,22 +45,34 @@ struct rabbit {
 };
 
 /** Reports a library status. BUSY after the deadline, else UNAVAILABLE. */
-enum status rabbit_status(const struct rabbit *rabbit, int code,
-                          struct diag *diag);
+enum status rabbit_status(struct rabbit *rabbit, int code, struct diag *diag);
 /** The same for a reply; REFUSED: the server sent an error. */
-enum status rabbit_reply(const struct rabbit *rabbit, amqp_rpc_reply_t reply,
+enum status rabbit_reply(struct rabbit *rabbit, amqp_rpc_reply_t reply,
                          struct diag *diag);
 /** rabbit_reply for the last synchronous method. */
-enum status rabbit_last_reply(const struct rabbit *rabbit, struct diag *diag);
+enum status rabbit_last_reply(struct rabbit *rabbit, struct diag *diag);
 
 /** Waits for a method; its id is 0 when none came. REFUSED: the server closed
  * the channel or the connection. */
 enum status rabbit_next(struct rabbit *rabbit, int wait_ms,
                         amqp_method_t *method, struct diag *diag);
 
+/** Waits for the next part of a message, which must have this frame type. */
+enum status rabbit_frame(struct rabbit *rabbit, uint8_t type,
+                         amqp_frame_t *frame, struct diag *diag);
+
 enum status rabbit_publish(void *session, struct transport_batch *batch,
                            struct diag *diag);
+
+/** Creates the queue if it is missing. */
+enum status rabbit_open_queue(struct rabbit *rabbit, struct diag *diag);
+/** Updates `backlog` and `consumers`. */
+enum status rabbit_count(struct rabbit *rabbit, struct diag *diag);
+/** Subscribes to the queue. A stream starts at the message before its mark. */
 enum status rabbit_consume(struct rabbit *rabbit, struct diag *diag);
+enum status rabbit_measure(void *session, struct transport_backlog *backlog,
+                           struct diag *diag);
+
 enum status rabbit_receive(void *session, struct transport_receipt *receipt,
                            struct diag *diag);
 enum status rabbit_acknowledge(void *session, int64_t deadline,

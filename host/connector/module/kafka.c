@@ -51,6 +51,7 @@ static enum status configure(rd_kafka_conf_t *conf, const struct endpoint *e,
         {"ssl.certificate.location", e->tls_cert},
         {"ssl.key.location", e->tls_key},
         {"ssl.endpoint.identification.algorithm", "https"},
+        {"socket.connection.setup.timeout.ms", "5000"},
         {"socket.nagle.disable", "true"},
         {"socket.keepalive.enable", "true"},
         {"topic.metadata.propagation.max.ms", "3000"},
@@ -59,16 +60,20 @@ static enum status configure(rd_kafka_conf_t *conf, const struct endpoint *e,
         {"group.id", e->group},
         {"enable.auto.commit", "false"},
         {"enable.partition.eof", "true"},
-        {"auto.offset.reset", "earliest"},
         {"session.timeout.ms", "10000"},
         {"heartbeat.interval.ms", "1000"},
         {"queued.min.messages", "30000"},
         {"queued.max.messages.kbytes", "16384"},
     };
 
-    if (apply(conf, e, defaults, COUNT(defaults), diag) != STATUS_OK)
+    /* The client would skip deleted records silently. kafka_group.c applies
+     * the user's value of this option instead. */
+    const struct connector_pair reset = {"auto.offset.reset", "error"};
+
+    if (apply(conf, e, defaults, COUNT(defaults), diag) != STATUS_OK ||
+        apply(conf, e, e->options, e->option_count, diag) != STATUS_OK)
         return STATUS_CONFIG;
-    return apply(conf, e, e->options, e->option_count, diag);
+    return apply(conf, e, &reset, 1, diag);
 }
 
 static enum status kafka_check(const struct endpoint *endpoint,
@@ -100,7 +105,8 @@ static void on_error(rd_kafka_t *client, int error, const char *reason,
 {
     struct kafka *kafka = session;
 
-    (void)client;
+    if (client != kafka->client)
+        return;
     if (error == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN)
         kafka->suspect = true;
     else
@@ -129,6 +135,18 @@ enum status kafka_health(struct kafka *kafka, int64_t deadline,
     return STATUS_OK;
 }
 
+static enum status open_probe(struct kafka *kafka, struct diag *diag)
+{
+    rd_kafka_conf_t *conf = rd_kafka_conf_dup(rd_kafka_conf(kafka->client));
+
+    kafka->probe = rd_kafka_new(RD_KAFKA_CONSUMER, conf, kafka->error,
+                                sizeof(kafka->error));
+    if (kafka->probe != NULL)
+        return STATUS_OK;
+    rd_kafka_conf_destroy(conf);
+    return diag_set(diag, STATUS_CONFIG, "%s", kafka->error);
+}
+
 static enum status kafka_connect(void *session, const struct endpoint *endpoint,
                                  int64_t deadline, struct diag *diag)
 {
@@ -153,10 +171,10 @@ static enum status kafka_connect(void *session, const struct endpoint *endpoint,
         rd_kafka_conf_destroy(conf);
         return diag_set(diag, STATUS_CONFIG, "%s", kafka->error);
     }
-    if (consumer)
-        return kafka_subscribe(kafka, diag);
-    kafka->topic = rd_kafka_topic_new(kafka->client, endpoint->destination,
-                                      NULL);
+    if (consumer && open_probe(kafka, diag) != STATUS_OK)
+        return STATUS_CONFIG;
+    kafka->topic = rd_kafka_topic_new(consumer ? kafka->probe : kafka->client,
+                                      endpoint->destination, NULL);
     if (kafka->topic == NULL)
         return diag_set(diag, STATUS_CONFIG, "%s",
                         rd_kafka_err2str(rd_kafka_last_error()));
@@ -169,10 +187,14 @@ static void kafka_close(void *session)
 
     if (kafka->client == NULL)
         return;
-    if (kafka->endpoint->group != NULL)
+    if (kafka->subscribed)
         kafka_leave_group(kafka);
     if (kafka->topic != NULL)
         rd_kafka_topic_destroy(kafka->topic);
+    kafka_drop_list(&kafka->goal);
+    if (kafka->probe != NULL)
+        rd_kafka_destroy_flags(kafka->probe,
+                               RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
     rd_kafka_destroy_flags(kafka->client, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
 }
 
@@ -186,5 +208,6 @@ static const struct transport TRANSPORT = {
     .publish = kafka_publish,
     .receive = kafka_receive,
     .acknowledge = kafka_acknowledge,
+    .measure = kafka_measure,
 };
 MODULE_EXPORT(TRANSPORT);

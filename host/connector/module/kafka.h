@@ -8,6 +8,19 @@
 
 #include <librdkafka/rdkafka.h>
 
+/* An assigned partition. The mark's `next` is an offset, and its proof is that
+ * of the record before it. */
+struct kafka_partition {
+    struct connector_mark mark;
+    int64_t low, committed; /* when it was assigned; committed < 0: none */
+    int64_t position;       /* the offset that is expected next */
+    bool checking; /* the record before the mark shows if the topic is the same
+                    */
+    int64_t gap_from; /* < 0: none; otherwise a gap up to `low` is unreported */
+    bool at_end;
+    bool has_commit; /* so a missing offset means that the topic was deleted */
+};
+
 struct kafka {
     const struct endpoint *endpoint;
     rd_kafka_t *client;
@@ -18,7 +31,16 @@ struct kafka {
     struct transport_batch *batch; /* NULL outside kafka_publish */
     bool alone;                    /* only one message is in flight */
     /* Consumer: */
-    rd_kafka_topic_partition_list_t *unread; /* assigned, not read to the end */
+    bool subscribed, assigned, leaving;
+    bool stale; /* the positions are wrong, so the session must end */
+    rd_kafka_topic_partition_list_t *offered; /* by the group, not yet taken */
+    int64_t offered_at;
+    struct kafka_partition *partitions;
+    size_t partition_count;
+    int64_t confirmed_at;
+    /* Asks for offsets, which would wait behind the fetches of `client`. */
+    rd_kafka_t *probe;
+    rd_kafka_topic_partition_list_t *goal; /* see transport_backlog.reached */
     rd_kafka_topic_partition_list_t *offsets; /* to commit */
 };
 
@@ -34,11 +56,41 @@ enum status kafka_publish(void *session, struct transport_batch *batch,
 void kafka_on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t event,
                         rd_kafka_topic_partition_list_t *partitions,
                         void *session);
+/** NULL if the partition is not assigned. */
+struct kafka_partition *kafka_partition(const struct kafka *kafka, int32_t id);
+/** Takes the offered partitions, each at the offset where reading continues. */
+enum status kafka_take_offer(struct kafka *kafka,
+                             struct transport_receipt *receipt,
+                             struct diag *diag);
+/** Decides where a partition continues, and returns that offset. */
+int64_t kafka_continue(struct kafka *kafka, struct kafka_partition *partition,
+                       bool recreated);
+/** Includes the offset in the next commit. */
+void kafka_advance(struct kafka *kafka, int32_t partition, int64_t offset);
 enum status kafka_subscribe(struct kafka *kafka, struct diag *diag);
 void kafka_leave_group(struct kafka *kafka);
 enum status kafka_receive(void *session, struct transport_receipt *receipt,
                           struct diag *diag);
 enum status kafka_acknowledge(void *session, int64_t deadline,
                               struct diag *diag);
+
+/* kafka_offsets.c: questions to the broker. */
+
+struct kafka_survey {
+    rd_kafka_topic_partition_list_t *low, *high, *committed;
+};
+
+/** Reads the offsets of these partitions. Free the survey after a failure too.
+ */
+rd_kafka_resp_err_t
+kafka_survey(struct kafka *kafka,
+             const rd_kafka_topic_partition_list_t *partitions,
+             struct kafka_survey *out);
+void kafka_survey_free(struct kafka_survey *survey);
+/** Sets `stale` if the topic was deleted since a partition's last commit. */
+enum status kafka_confirm(struct kafka *kafka, struct diag *diag);
+enum status kafka_measure(void *session, struct transport_backlog *backlog,
+                          struct diag *diag);
+void kafka_drop_list(rd_kafka_topic_partition_list_t **list);
 
 #endif

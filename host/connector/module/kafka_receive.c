@@ -1,145 +1,160 @@
 #include "connector/module/kafka.h"
 
-static void drop_list(rd_kafka_topic_partition_list_t **list)
+#define SEEK_MS 5000
+
+/* Adds the record to the receipt and returns its proof. */
+static int64_t add_record(const rd_kafka_message_t *message,
+                          struct transport_receipt *receipt)
 {
-    if (*list != NULL)
-        rd_kafka_topic_partition_list_destroy(*list);
-    *list = NULL;
+    rd_kafka_headers_t *headers;
+    const char *name;
+    const void *value;
+    size_t len;
+
+    transport_add_message(receipt,
+                          (struct text){message->key, message->key_len},
+                          (struct text){message->payload, message->len});
+    receipt->messages[receipt->count - 1].tombstone = message->payload == NULL;
+    if (!rd_kafka_message_headers(message, &headers))
+        for (size_t i = 0;
+             !rd_kafka_header_get_all(headers, i, &name, &value, &len); i++)
+            transport_add_header(receipt, text_of(name),
+                                 (struct text){value, len});
+    /* A processor appends to the headers of its input; clients read the last.
+     */
+    transport_drop_overridden(receipt);
+    return transport_proof(receipt, rd_kafka_message_timestamp(message, NULL));
 }
 
-void kafka_on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t event,
-                        rd_kafka_topic_partition_list_t *partitions,
-                        void *session)
+/* `message` is the first answer to a fetch of the record before the mark. */
+static void check(struct kafka *kafka, struct kafka_partition *p,
+                  const rd_kafka_message_t *message,
+                  struct transport_receipt *receipt)
 {
-    bool assign = event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS;
-    const char *protocol = rd_kafka_rebalance_protocol(client);
-    struct kafka *kafka = session;
+    bool found = !message->err && message->offset == p->mark.next - 1;
+    /* Compaction may have removed the record, but not the group's offset. */
+    bool recreated = p->mark.proof != 0 && !p->has_commit;
+    int64_t from;
 
-    drop_list(&kafka->unread);
-    if (assign)
-        kafka->unread = rd_kafka_topic_partition_list_copy(partitions);
-    if (protocol == NULL || strcmp(protocol, "COOPERATIVE") != 0)
-        rd_kafka_assign(client, assign ? partitions : NULL);
-    else if (assign)
-        rd_kafka_error_destroy(rd_kafka_incremental_assign(client, partitions));
-    else
-        rd_kafka_error_destroy(
-            rd_kafka_incremental_unassign(client, partitions));
-}
+    if (found) {
+        int64_t proof = add_record(message, receipt);
 
-enum status kafka_subscribe(struct kafka *kafka, struct diag *diag)
-{
-    rd_kafka_topic_partition_list_t *topics = rd_kafka_topic_partition_list_new(
-        1);
-    rd_kafka_resp_err_t error;
-
-    rd_kafka_poll_set_consumer(kafka->client);
-    rd_kafka_topic_partition_list_add(topics, kafka->endpoint->destination,
-                                      RD_KAFKA_PARTITION_UA);
-    error = rd_kafka_subscribe(kafka->client, topics);
-    drop_list(&topics);
-    if (error)
-        return diag_set(diag, STATUS_UNAVAILABLE, "%s",
-                        rd_kafka_err2str(error));
-    return STATUS_OK;
-}
-
-/* Leaving spares the next reader the session timeout. rd_kafka_consumer_close
- * would wait for that timeout itself when the broker is down. */
-void kafka_leave_group(struct kafka *kafka)
-{
-    rd_kafka_queue_t *queue = rd_kafka_queue_new(kafka->client);
-    int64_t deadline = clock_monotonic() + CLOCK_SECOND;
-
-    rd_kafka_error_destroy(rd_kafka_consumer_close_queue(kafka->client, queue));
-    while (!rd_kafka_consumer_closed(kafka->client) &&
-           clock_monotonic() < deadline) {
-        rd_kafka_message_t *message = rd_kafka_consume_queue(queue, 10);
-
-        if (message != NULL)
-            rd_kafka_message_destroy(message);
+        receipt->count--;
+        recreated = p->mark.proof != 0 && p->mark.proof != proof;
+        if (p->mark.proof == 0) {
+            p->mark.proof = proof;
+            transport_mark(receipt, &p->mark);
+        }
     }
-    rd_kafka_queue_destroy(queue);
-    drop_list(&kafka->unread);
-    drop_list(&kafka->offsets);
-}
-
-static rd_kafka_topic_partition_t *entry(rd_kafka_topic_partition_list_t *list,
-                                         const char *topic, int32_t partition)
-{
-    rd_kafka_topic_partition_t *found = rd_kafka_topic_partition_list_find(
-        list, topic, partition);
-
-    return found != NULL
-               ? found
-               : rd_kafka_topic_partition_list_add(list, topic, partition);
+    from = kafka_continue(kafka, p, recreated);
+    if ((!found || from != message->offset + 1) &&
+        rd_kafka_seek(message->rkt, message->partition, from, SEEK_MS))
+        kafka->stale = true;
 }
 
 static void take(struct kafka *kafka, const rd_kafka_message_t *message,
                  struct transport_receipt *receipt)
 {
-    const char *topic = kafka->endpoint->destination, *name;
-    rd_kafka_headers_t *headers;
-    const void *value;
-    char position[300];
-    size_t len;
+    struct kafka_partition *p = kafka_partition(kafka, message->partition);
 
-    (void)snprintf(position, sizeof(position), "%s/%" PRId32 "/%" PRId64, topic,
-                   message->partition, message->offset);
-    transport_add_message(
-        receipt, (struct text){message->key, message->key_len},
-        (struct text){message->payload, message->len}, text_of(position));
-    entry(kafka->offsets, topic, message->partition)->offset = message->offset +
-                                                               1;
-    if (kafka->unread != NULL)
-        entry(kafka->unread, topic, message->partition);
-    if (rd_kafka_message_headers(message, &headers))
+    if (p == NULL)
         return;
-    for (size_t i = 0;
-         !rd_kafka_header_get_all(headers, i, &name, &value, &len); i++)
-        transport_add_header(receipt, text_of(name), (struct text){value, len});
+    if (p->checking) {
+        check(kafka, p, message, receipt);
+        return;
+    }
+    p->at_end = message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
+    if (!p->at_end) {
+        p->mark.proof = add_record(message, receipt);
+        p->mark.next = message->offset + 1;
+        transport_add_position(receipt, &p->mark, "%s/%" PRId32 "/%" PRId64,
+                               kafka->endpoint->destination, message->partition,
+                               message->offset);
+        transport_mark(receipt, &p->mark);
+    }
+    /* The end can lie after transaction markers, which are not a backlog. */
+    if (!p->at_end || message->offset > p->position) {
+        p->position = message->offset + !p->at_end;
+        kafka_advance(kafka, message->partition, p->position);
+    }
 }
 
-enum status kafka_receive(void *session, struct transport_receipt *receipt,
-                          struct diag *diag)
+static void add_gaps(struct kafka *kafka, struct transport_receipt *receipt)
 {
-    struct kafka *kafka = session;
-    const struct endpoint *endpoint = kafka->endpoint;
+    for (size_t i = 0; i < kafka->partition_count; i++) {
+        struct kafka_partition *p = &kafka->partitions[i];
+
+        if (p->gap_from < 0 || !transport_has_room(receipt))
+            continue;
+        transport_add_gap(receipt, &p->mark, p->low - p->gap_from, false,
+                          "%s, partition %" PRId32 ", offsets %" PRId64
+                          " to %" PRId64,
+                          kafka->endpoint->destination, p->mark.partition,
+                          p->gap_from, p->low - 1);
+        kafka_advance(kafka, p->mark.partition, p->low);
+        p->gap_from = -1;
+    }
+}
+
+static enum status read_batch(struct kafka *kafka,
+                              struct transport_receipt *receipt,
+                              struct diag *diag)
+{
     enum status status = STATUS_OK;
 
-    drop_list(&kafka->offsets);
-    kafka->offsets = rd_kafka_topic_partition_list_new(8);
-    while (status == STATUS_OK && transport_has_room(receipt)) {
+    add_gaps(kafka, receipt);
+    while (status == STATUS_OK && transport_has_room(receipt) &&
+           kafka->offered == NULL && !kafka->stale) {
         int ms = receipt->count > 0
                      ? 0
-                     : transport_slice_ms(endpoint, receipt->deadline);
+                     : transport_slice_ms(kafka->endpoint, receipt->deadline);
         rd_kafka_message_t *message = rd_kafka_consumer_poll(kafka->client, ms);
 
         if (message == NULL && ms == 0)
             break;
         if (message == NULL)
             continue;
-        if (!message->err)
+        if (!message->err || message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF)
             take(kafka, message, receipt);
-        else if (message->err != RD_KAFKA_RESP_ERR__PARTITION_EOF)
+        else if (message->err == RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET)
+            kafka->stale = true;
+        else
             status = diag_set(diag, STATUS_UNAVAILABLE, "%s",
                               rd_kafka_message_errstr(message));
-        else if (kafka->unread != NULL)
-            rd_kafka_topic_partition_list_del(
-                kafka->unread, endpoint->destination, message->partition);
         rd_kafka_message_destroy(message);
     }
-    receipt->catching_up = kafka->unread == NULL || kafka->unread->cnt > 0;
-    if (status == STATUS_OK && receipt->count == 0)
-        status = kafka_health(kafka, clock_monotonic() + CONNECTOR_CONNECT_US,
-                              diag);
     return status;
 }
 
-enum status kafka_acknowledge(void *session, int64_t deadline,
-                              struct diag *diag)
+enum status kafka_receive(void *session, struct transport_receipt *receipt,
+                          struct diag *diag)
 {
     struct kafka *kafka = session;
+    enum status status = STATUS_OK;
+
+    if (!kafka->subscribed)
+        status = kafka_subscribe(kafka, diag);
+    if (kafka->offered != NULL && transport_has_marks(receipt))
+        status = kafka_take_offer(kafka, receipt, diag);
+    if (status == STATUS_OK)
+        status = read_batch(kafka, receipt, diag);
+    if (status == STATUS_OK && receipt->count > 0)
+        status = kafka_confirm(kafka, diag);
+    if (status == STATUS_OK && receipt->count == 0)
+        status = kafka_health(kafka, clock_monotonic() + CONNECTOR_CONNECT_US,
+                              diag);
+    if (status == STATUS_OK && receipt->count == 0)
+        status = kafka_acknowledge(
+            kafka, clock_monotonic() + CONNECTOR_CONNECT_US, diag);
+    receipt->restart = kafka->stale;
+    receipt->catching_up = !kafka->assigned;
+    for (size_t i = 0; i < kafka->partition_count; i++)
+        receipt->catching_up |= !kafka->partitions[i].at_end;
+    return status;
+}
+
+static rd_kafka_resp_err_t commit(struct kafka *kafka, int64_t deadline)
+{
     rd_kafka_queue_t *queue = rd_kafka_queue_new(kafka->client);
     rd_kafka_resp_err_t error = rd_kafka_commit_queue(
         kafka->client, kafka->offsets, queue, NULL, NULL);
@@ -156,6 +171,32 @@ enum status kafka_acknowledge(void *session, int64_t deadline,
     }
     rd_kafka_event_destroy(answer);
     rd_kafka_queue_destroy(queue);
+    return error;
+}
+
+enum status kafka_acknowledge(void *session, int64_t deadline,
+                              struct diag *diag)
+{
+    struct kafka *kafka = session;
+    rd_kafka_resp_err_t error;
+
+    if (kafka->offsets->cnt == 0)
+        return STATUS_OK;
+    /* An offset of the old topic would skip records of a new one. */
+    if (kafka_confirm(kafka, diag) != STATUS_OK)
+        return STATUS_UNAVAILABLE;
+    if (kafka->stale)
+        return STATUS_OK;
+    error = commit(kafka, deadline);
+    while (kafka->offsets->cnt > 0) {
+        int last = kafka->offsets->cnt - 1;
+        struct kafka_partition *p = kafka_partition(
+            kafka, kafka->offsets->elems[last].partition);
+
+        if (p != NULL && !error)
+            p->has_commit = true;
+        rd_kafka_topic_partition_list_del_by_idx(kafka->offsets, last);
+    }
     /* During a rebalance, reconnecting would only start another one. The
      * partition's next owner reads the batch again. */
     if (!error || error == RD_KAFKA_RESP_ERR_REBALANCE_IN_PROGRESS ||

@@ -3,6 +3,9 @@
 #include "base/clock.h"
 #include "base/json.h"
 
+#include <ctype.h>
+#include <stdlib.h>
+
 static struct text row_id(const bson_t *document, struct arena *arena)
 {
     bson_t wrapper = BSON_INITIALIZER;
@@ -36,9 +39,46 @@ bson_t *mongodb_document_filter(const struct text *ids, size_t count)
     return filter;
 }
 
-/* libbson converts only whole documents, so the value gets a wrapper. */
+/* Appends the fewest digits that are read back as the same double. */
+static void write_double(double value, struct buffer *out)
+{
+    char text[32];
+
+    for (int digits = 15; digits <= 17; digits++) {
+        (void)snprintf(text, sizeof(text), "%.*g", digits, value);
+        if (strtod(text, NULL) == value)
+            break;
+    }
+    buffer_printf(out, "%s%s", text, strpbrk(text, ".e") == NULL ? ".0" : "");
+}
+
+/* libbson prints 20 digits, which turns 19.99 into 19.989999999999998437. */
+static struct text shorten_doubles(struct text json, struct arena *arena)
+{
+    struct buffer out = BUFFER_EMPTY;
+    const char *at = json.data, *end = text_end(json);
+
+    while (at < end) {
+        struct text token = {at, 1};
+
+        if (*at == '"' || isdigit((unsigned char)*at))
+            token = json_first((struct text){at, (size_t)(end - at)}).raw;
+        if (isdigit((unsigned char)*at) && strspn(at, "0123456789") < token.len)
+            write_double(strtod(at, NULL), &out);
+        else
+            buffer_append_text(&out, token);
+        at += token.len;
+    }
+    json = arena_copy(arena, buffer_text(&out));
+    buffer_free(&out);
+    return json;
+}
+
+/* libbson converts only whole documents, so the value gets a wrapper. Ids and
+ * keys keep libbson's digits, because receivers have stored them. */
 static struct text as_json(const bson_iter_t *field, struct arena *arena)
 {
+    bool is_payload = strcmp(bson_iter_key(field), "payload") == 0;
     bson_t wrapper = BSON_INITIALIZER;
     struct text text = TEXT_NONE;
     size_t len, before = strlen("{ \"v\" : "), after = strlen(" }");
@@ -47,8 +87,9 @@ static struct text as_json(const bson_iter_t *field, struct arena *arena)
     bson_append_iter(&wrapper, "v", 1, field);
     json = bson_as_relaxed_extended_json(&wrapper, &len);
     if (json != NULL && len > before + after)
-        text = arena_copy(arena,
-                          (struct text){json + before, len - before - after});
+        text = (struct text){json + before, len - before - after};
+    text = text.data != NULL && is_payload ? shorten_doubles(text, arena)
+                                           : arena_copy(arena, text);
     bson_free(json);
     bson_destroy(&wrapper);
     return text;

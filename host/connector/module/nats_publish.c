@@ -1,148 +1,147 @@
 /*
- * A JetStream publish is a request whose reply confirms storage. Reading the
- * replies here, instead of in the library's callbacks, keeps a batch on one
- * thread.
+ * A JetStream publish is a request whose reply confirms storage.
  */
 #include "connector/module/nats_session.h"
 
-#include "base/json.h"
-
 #include <inttypes.h>
 
-#define HEADERS_TOO_LARGE 10097 /* a JetStream error code */
+#define NO_RESPONDERS 503
+/* JetStream's error codes */
+#define MESSAGE_TOO_LARGE 10054
+#define HEADERS_TOO_LARGE 10097
 
-enum status jetstream_listen(struct jetstream *js, struct diag *diag)
+static bool contains(struct text text, const char *bytes)
 {
-    natsStatus code = natsInbox_Create(&js->inbox);
-    struct buffer subject = BUFFER_EMPTY;
-
-    if (code == NATS_OK) {
-        buffer_printf(&subject, "%s.*", js->inbox);
-        code = natsConnection_SubscribeSync(&js->subscription, js->connection,
-                                            subject.data);
-    }
-    buffer_free(&subject);
-    return jetstream_status(code, diag);
+    for (; text.len > 0 && *bytes != '\0'; bytes++)
+        if (memchr(text.data, *bytes, text.len) != NULL)
+            return true;
+    return false;
 }
 
-static natsStatus send_one(struct jetstream *js,
-                           const struct transport_send *send)
+/* Returns false if a header would break the lines of the protocol. */
+static bool write_headers(const struct transport_send *send,
+                          const char *subject, struct buffer *out)
 {
     const struct wire_message *wire = &send->wire;
-    const char *subject = js->endpoint->destination;
-    struct buffer text = BUFFER_EMPTY;
-    natsMsg *message = NULL;
-    natsStatus code;
 
-    buffer_printf(&text, "%s.%" PRIu64, js->inbox, js->sent++);
-    code = natsMsg_Create(&message, subject, text.data, wire->body.data,
-                          (int)wire->body.len);
-    for (size_t i = 0; code == NATS_OK && i < wire->header_count; i++) {
-        const char *name = wire->headers[i].name.data;
+    buffer_clear(out);
+    buffer_append_string(out, "NATS/1.0\r\n");
+    for (size_t i = 0; i < wire->header_count; i++) {
+        struct text name = wire->headers[i].name;
 
-        code = natsMsgHeader_Set(
-            message,
-            strcmp(name, "content-type") == 0 ? "ce-datacontenttype" : name,
-            wire->headers[i].value.data);
+        if (contains(name, ": \t\r\n") ||
+            contains(wire->headers[i].value, "\r\n"))
+            return false;
+        if (text_equal(name, TEXT_LITERAL("content-type")))
+            name = TEXT_LITERAL("ce-datacontenttype");
+        buffer_printf(out, TEXT_FORMAT ": " TEXT_FORMAT "\r\n", TEXT_ARGS(name),
+                      TEXT_ARGS(wire->headers[i].value));
     }
     /* A stream deduplicates across all its subjects and senders. */
-    buffer_clear(&text);
-    buffer_printf(&text, TEXT_FORMAT " %" PRId64 " " TEXT_FORMAT " %s",
-                  TEXT_ARGS(wire_header(wire, "ce-id")), send->event->resend,
-                  TEXT_ARGS(wire_header(wire, "ce-source")), subject);
-    if (code == NATS_OK)
-        code = natsMsgHeader_Set(message, "Nats-Msg-Id", text.data);
-    if (code == NATS_OK)
-        code = natsConnection_PublishMsg(js->connection, message);
-    natsMsg_Destroy(message);
-    buffer_free(&text);
-    return code;
+    if (wire_header(wire, "Nats-Msg-Id").data == NULL)
+        buffer_printf(
+            out,
+            "Nats-Msg-Id: " TEXT_FORMAT " %" PRId64 " " TEXT_FORMAT " %s\r\n",
+            TEXT_ARGS(wire_header(wire, "ce-id")), send->event->resend,
+            TEXT_ARGS(wire_header(wire, "ce-source")), subject);
+    buffer_append_string(out, "\r\n");
+    return true;
 }
 
-static struct json_value member(struct json_value object, const char *name)
+/* Uses one token per message, so that a token identifies its message. */
+static void queue_all(struct nats_link *link, struct transport_batch *batch)
 {
-    struct json_value value, found = {.kind = JSON_NULL};
-    struct buffer scratch = BUFFER_EMPTY;
-    struct json_members members;
-    struct text key;
+    const char *subject = link->endpoint->destination;
+    struct buffer headers = BUFFER_EMPTY;
 
-    if (object.kind != JSON_OBJECT)
-        return found;
-    members = json_members_of(object);
-    while (json_members_next(&members, &scratch, &key, &value))
-        if (text_equal(key, text_of(name)))
-            found = value;
-    buffer_free(&scratch);
-    return found;
+    for (size_t i = 0; i < batch->count; i++) {
+        struct transport_send *send = &batch->sends[i];
+
+        if (!write_headers(send, subject, &headers))
+            transport_settle(batch, send, CONNECTOR_REJECTED,
+                             "a NATS header cannot contain a line break, and "
+                             "its name cannot contain a colon or a space");
+        else if ((int64_t)(headers.len + send->wire.body.len) >
+                 link->max_payload)
+            transport_settle(
+                batch, send, CONNECTOR_OVERSIZE,
+                "the message exceeds the NATS server's max_payload");
+        if (send->settled)
+            link->token++;
+        else
+            nats_link_queue(link, text_of(subject), buffer_text(&headers),
+                            send->wire.body, true);
+    }
+    buffer_free(&headers);
 }
 
 /* Ordinary subscribers of the subject may reply too; they confirm nothing. */
-static void take_reply(struct transport_batch *batch, uint64_t first,
-                       const natsMsg *reply)
+static void take_reply(struct transport_batch *batch,
+                       struct transport_send *send, struct text body)
 {
-    const char *dot = strrchr(natsMsg_GetSubject(reply), '.');
-    uint64_t index = dot != NULL ? strtoull(dot + 1, NULL, 10) - first
-                                 : UINT64_MAX;
-    struct text body = jetstream_body(reply);
-    struct json_value error, number;
+    struct json_value reply, error;
     int64_t code;
 
-    if (index >= batch->count || json_check(body, NULL, NULL) != STATUS_OK)
+    if (json_check(body, NULL, NULL) != STATUS_OK)
         return;
-    error = member(json_first(body), "error");
-    number = member(error, "err_code");
-    if (number.kind == JSON_NUMBER && json_decode_int64(number, &code)) {
-        bool oversize = code == JSStreamMessageExceedsMaximumErr ||
-                        code == HEADERS_TOO_LARGE;
-
-        transport_settle(batch, &batch->sends[index],
-                         oversize ? CONNECTOR_OVERSIZE : CONNECTOR_OUTAGE,
+    reply = json_first(body);
+    error = nats_link_member(reply, "error");
+    code = nats_link_integer(error, "err_code");
+    if (code != 0)
+        transport_settle(batch, send,
+                         code == MESSAGE_TOO_LARGE || code == HEADERS_TOO_LARGE
+                             ? CONNECTOR_OVERSIZE
+                             : CONNECTOR_OUTAGE,
                          arena_string(batch->arena, error.raw));
-    } else if (error.kind == JSON_NULL &&
-               member(json_first(body), "stream").kind == JSON_STRING) {
-        transport_settle(batch, &batch->sends[index], CONNECTOR_SENT, NULL);
-    }
+    else if (error.kind == JSON_NULL &&
+             nats_link_member(reply, "stream").kind == JSON_STRING)
+        transport_settle(batch, send, CONNECTOR_SENT, NULL);
+}
+
+/* An idle publisher answers no pings, so the server closes its connection after
+ * some minutes. That is not an outage. */
+static enum status revive(struct nats_link *link, int64_t deadline,
+                          struct diag *diag)
+{
+    const struct endpoint *endpoint = link->endpoint;
+    int64_t limit = clock_monotonic() + CONNECTOR_CONNECT_US;
+    struct nats_frame late;
+    enum status status;
+
+    while ((status = nats_link_read(link, 0, &late, diag)) == STATUS_OK)
+        continue;
+    if (status == STATUS_BUSY)
+        return STATUS_OK;
+    nats_link_close(link);
+    status = nats_link_open(link, endpoint, deadline < limit ? deadline : limit,
+                            diag);
+    return status == STATUS_OK ? STATUS_OK : STATUS_UNAVAILABLE;
 }
 
 enum status jetstream_publish(void *session, struct transport_batch *batch,
                               struct diag *diag)
 {
-    struct jetstream *js = session;
-    uint64_t first = js->sent;
-    const char *reason;
-    natsStatus code;
+    struct nats_link *link = &((struct jetstream *)session)->link;
+    enum status status = revive(link, batch->deadline, diag);
+    int64_t first = link->token + 1;
 
-    for (size_t i = 0; i < batch->count; i++) {
-        if (transport_left_ms(js->endpoint, batch->deadline) == 0)
-            return transport_timeout(diag);
-        code = send_one(js, &batch->sends[i]);
-        if (code == NATS_MAX_PAYLOAD)
-            transport_settle(
-                batch, &batch->sends[i], CONNECTOR_OVERSIZE,
-                "the message exceeds the NATS server's max_payload");
-        else if (code != NATS_OK)
-            return jetstream_status(code, diag);
-    }
-    while (batch->unsettled > 0) {
-        int ms = transport_slice_ms(js->endpoint, batch->deadline);
-        natsMsg *reply = NULL;
+    if (status != STATUS_OK)
+        return status;
+    queue_all(link, batch);
+    status = nats_link_flush(link, batch->deadline, diag);
+    while (status == STATUS_OK && batch->unsettled > 0) {
+        struct nats_frame reply;
+        int64_t token;
 
-        code = natsSubscription_NextMsg(&reply, js->subscription, ms);
-        if (code == NATS_OK && natsMsg_IsNoResponders(reply))
-            code = NATS_NO_RESPONDERS;
-        if (code == NATS_OK)
-            take_reply(batch, first, reply);
-        natsMsg_Destroy(reply);
-        if (code == NATS_NO_RESPONDERS)
+        status = nats_link_read(link, batch->deadline, &reply, diag);
+        token = status == STATUS_OK ? nats_link_token(link, &reply) : 0;
+        if (token < first || token > link->token)
+            continue;
+        if (nats_protocol_status(reply.headers) == NO_RESPONDERS)
             return diag_set(
                 diag, STATUS_UNAVAILABLE,
                 "no JetStream stream stores this subject; create one");
-        if (code == NATS_TIMEOUT &&
-            natsConnection_GetLastError(js->connection, &reason) ==
-                NATS_NOT_PERMITTED)
-            return jetstream_status(NATS_NOT_PERMITTED, diag);
-        if (code != NATS_OK && (code != NATS_TIMEOUT || ms == 0))
-            return jetstream_status(code, diag);
+        take_reply(batch, &batch->sends[token - first], reply.body);
     }
-    return STATUS_OK;
+    return status;
 }

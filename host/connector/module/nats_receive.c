@@ -3,78 +3,28 @@
  * newer ones meanwhile. To keep the order, a reader holds messages back until
  * it has every unacknowledged one. It checks that after connecting, and when
  * the delivery count shows that a message went to another reader.
+ *
+ * The mark's `next` is the first sequence number that has not been accounted
+ * for, and its proof identifies the stream.
  */
 #include "connector/module/nats_session.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 
-#define ACK_WAIT_NS INT64_C(3000000000)
-#define FETCH_MS    250
+#define FETCH_US     (CLOCK_SECOND / 4)
+#define IDLE_MARK_US (5 * CLOCK_SECOND)
 
-static natsStatus synchronize(struct jetstream *js)
-{
-    jsConsumerInfo *info = NULL;
-    natsStatus code = js_GetConsumerInfo(
-        &info, js->context, js->streams->List[0], js->durable.data, NULL, NULL);
-    size_t done = 0;
-
-    if (code != NATS_OK)
-        return code;
-    /* Messages that another reader has acknowledged must not be counted. */
-    while (done < js->held_count &&
-           js->held[done].sequence <= info->AckFloor.Stream)
-        natsMsg_Destroy(js->held[done++].message);
-    js->held_count -= done;
-    memmove(js->held, js->held + done, js->held_count * sizeof(*js->held));
-    js->recovering = (size_t)info->NumAckPending > js->held_count;
-    js->delivered = info->Delivered.Consumer;
-    js->waiting = info->NumPending;
-    jsConsumerInfo_Destroy(info);
-    return NATS_OK;
-}
-
-enum status jetstream_subscribe(struct jetstream *js, struct diag *diag)
-{
-    natsStatus code = natsConnection_JetStream(&js->context, js->connection,
-                                               NULL);
-    jsOptions filter;
-    jsSubOptions options;
-
-    jsOptions_Init(&filter);
-    filter.Stream.Info.SubjectsFilter = js->endpoint->destination;
-    if (code == NATS_OK)
-        code = js_StreamNames(&js->streams, js->context, &filter, NULL);
-    if (code == NATS_NOT_FOUND || (code == NATS_OK && js->streams->Count != 1))
-        return diag_set(diag, STATUS_UNAVAILABLE,
-                        "exactly one JetStream stream must store this subject");
-    if (code != NATS_OK)
-        return jetstream_status(code, diag);
-    for (const char *c = js->endpoint->group; *c != '\0'; c++) {
-        if (isalnum((unsigned char)*c) || *c == '-')
-            buffer_append_char(&js->durable, *c);
-        else
-            buffer_printf(&js->durable, "_%02x", (unsigned char)*c);
-    }
-    jsSubOptions_Init(&options);
-    options.Stream = js->streams->List[0];
-    options.Config.AckPolicy = js_AckExplicit;
-    options.Config.AckWait = ACK_WAIT_NS;
-    options.Config.MaxAckPending = JETSTREAM_WINDOW;
-    code = js_PullSubscribe(&js->subscription, js->context,
-                            js->endpoint->destination, js->durable.data, NULL,
-                            &options, NULL);
-    return jetstream_status(code == NATS_OK ? synchronize(js) : code, diag);
-}
-
-/* Takes *message, or leaves a message there for the caller to destroy. */
-static void hold(struct jetstream *js, natsMsg **message, uint64_t sequence)
+static void hold(struct jetstream *js, const struct nats_frame *frame,
+                 const struct nats_delivery *delivery)
 {
     size_t at = js->held_count;
 
-    while (at > 0 && js->held[at - 1].sequence > sequence)
+    js->recovering |= delivery->number != js->consumer.deliveries + 1;
+    js->consumer.deliveries = delivery->number;
+    js->consumer.waiting = delivery->waiting;
+    while (at > 0 && js->held[at - 1].sequence > delivery->sequence)
         at--;
-    if (at > 0 && js->held[at - 1].sequence == sequence)
+    if (at > 0 && js->held[at - 1].sequence == delivery->sequence)
         return;
     if (js->held_count == JETSTREAM_WINDOW) {
         js->recovering = true;
@@ -82,115 +32,292 @@ static void hold(struct jetstream *js, natsMsg **message, uint64_t sequence)
     }
     memmove(js->held + at + 1, js->held + at,
             (js->held_count++ - at) * sizeof(*js->held));
-    js->held[at] = (struct jetstream_held){*message, sequence};
-    *message = NULL;
+    js->held[at] = (struct jetstream_held){BUFFER_EMPTY, delivery->sequence};
+    buffer_append_text(&js->held[at].frame, frame->raw);
 }
 
-static natsStatus fetch(struct jetstream *js, size_t count)
+static struct nats_frame held_frame(const struct jetstream *js, size_t index)
 {
-    natsMsgList list = {NULL, 0};
-    natsStatus code = natsSubscription_Fetch(&list, js->subscription,
-                                             (int)count, FETCH_MS, NULL);
+    return nats_protocol_frame(buffer_text(&js->held[index].frame));
+}
 
-    for (int i = 0; code == NATS_OK && i < list.Count; i++) {
-        jsMsgMetaData *about = NULL;
+static void drop_held(struct jetstream *js, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        buffer_free(&js->held[i].frame);
+    js->held_count -= count;
+    memmove(js->held, js->held + count, js->held_count * sizeof(*js->held));
+}
 
-        code = natsMsg_GetMetaData(&about, list.Msgs[i]);
-        if (code != NATS_OK)
-            break;
-        if (about->Sequence.Consumer != js->delivered + 1)
-            js->recovering = true;
-        js->delivered = about->Sequence.Consumer;
-        js->waiting = about->NumPending;
-        hold(js, &list.Msgs[i], about->Sequence.Stream);
-        jsMsgMetaData_Destroy(about);
+/* Reads one message. *token is -1 for a delivery, which is held. */
+static enum status read_one(struct jetstream *js, int64_t deadline,
+                            struct nats_frame *frame, int64_t *token,
+                            struct diag *diag)
+{
+    enum status status = nats_link_read(&js->link, deadline, frame, diag);
+    struct nats_delivery delivery;
+
+    *token = 0;
+    if (status != STATUS_OK)
+        return status;
+    *token = nats_link_token(&js->link, frame);
+    if (nats_protocol_delivery(frame->reply, &delivery)) {
+        hold(js, frame, &delivery);
+        *token = -1;
     }
-    natsMsgList_Destroy(&list);
-    return code == NATS_TIMEOUT ? NATS_OK : code;
+    return STATUS_OK;
+}
+
+enum status jetstream_await(struct jetstream *js, int64_t token,
+                            int64_t deadline, struct nats_frame *reply,
+                            struct diag *diag)
+{
+    enum status status = nats_link_flush(&js->link, deadline, diag);
+
+    for (int64_t seen = 0; status == STATUS_OK && seen != token;)
+        status = read_one(js, deadline, reply, &seen, diag);
+    return status;
+}
+
+/* The server ends a request that it cannot fill with a status message. A lost
+ * one does no harm: `synchronize` notices what went wrong. */
+static enum status fetch(struct jetstream *js, size_t count, struct diag *diag)
+{
+    struct buffer subject = BUFFER_EMPTY, body = BUFFER_EMPTY;
+    int64_t token, seen = 0;
+    enum status status;
+
+    buffer_printf(&subject, "$JS.API.CONSUMER.MSG.NEXT.%s.%s", js->stream.data,
+                  js->durable.data);
+    buffer_printf(&body, "{\"batch\":%zu,\"expires\":%" PRId64 "}", count,
+                  (int64_t)FETCH_US * 1000);
+    token = nats_link_queue(&js->link, buffer_text(&subject), TEXT_NONE,
+                            buffer_text(&body), true);
+    buffer_free(&subject);
+    buffer_free(&body);
+    status = nats_link_flush(&js->link,
+                             clock_monotonic() + CONNECTOR_CONNECT_US, diag);
+    while (status == STATUS_OK && count > 0 && seen != token) {
+        struct nats_frame frame;
+
+        status = read_one(js, clock_monotonic() + 4 * FETCH_US, &frame, &seen,
+                          diag);
+        if (status == STATUS_BUSY)
+            return STATUS_OK;
+        count -= seen < 0;
+    }
+    return status;
 }
 
 /* A fetch waits until it is full, so it asks only for messages that exist. */
-static natsStatus fetch_batch(struct jetstream *js, size_t max)
+static enum status fetch_batch(struct jetstream *js, size_t max,
+                               struct diag *diag)
 {
-    natsStatus code = fetch(js, 1);
+    enum status status = fetch(js, 1, diag);
     size_t more;
 
-    if (code != NATS_OK || js->held_count == 0)
-        return code;
-    more = TRANSPORT_RECEIPT_BYTES /
-           (jetstream_body(js->held[0].message).len + 1);
+    if (status != STATUS_OK || js->held_count == 0)
+        return status;
+    more = TRANSPORT_RECEIPT_BYTES / js->held[0].frame.len;
     if (max > JETSTREAM_WINDOW)
         max = JETSTREAM_WINDOW;
     if (more >= max)
         more = max - 1;
-    if (more > js->waiting)
-        more = js->waiting;
-    return more > 0 ? fetch(js, more) : NATS_OK;
+    if (more > (size_t)js->consumer.waiting)
+        more = (size_t)js->consumer.waiting;
+    return more > 0 ? fetch(js, more, diag) : STATUS_OK;
 }
 
-static void give(const struct jetstream_held *held,
-                 struct transport_receipt *receipt)
+static enum status synchronize(struct jetstream *js, struct diag *diag)
 {
-    const char **names = NULL, *value;
-    char position[24];
-    int count = 0;
+    int64_t deliveries = js->consumer.deliveries;
+    enum status status = jetstream_read_consumer(js, &js->consumer, diag);
+    size_t done = 0;
 
-    (void)snprintf(position, sizeof(position), "%" PRIu64, held->sequence);
-    transport_add_message(receipt, TEXT_NONE, jetstream_body(held->message),
-                          text_of(position));
-    transport_add_header(receipt, TEXT_LITERAL("nats-subject"),
-                         text_of(natsMsg_GetSubject(held->message)));
-    if (natsMsgHeader_Keys(held->message, &names, &count) != NATS_OK)
+    if (status != STATUS_OK)
+        return status;
+    /* Another reader may have moved the stored mark. */
+    if (js->recovering || deliveries != js->consumer.deliveries)
+        js->resumed = false;
+    /* Messages that another reader has acknowledged must not be counted. */
+    while (done < js->held_count &&
+           js->held[done].sequence <= js->consumer.floor)
+        done++;
+    drop_held(js, done);
+    js->recovering = (size_t)js->consumer.unacknowledged > js->held_count;
+    return STATUS_OK;
+}
+
+/* Accounts for the sequence numbers before `sequence`, which are gone. */
+static void skip_to(struct jetstream *js, int64_t sequence, bool lost,
+                    struct transport_receipt *receipt)
+{
+    if (sequence <= js->mark.next)
         return;
-    for (int i = 0; i < count; i++)
-        if (natsMsgHeader_Get(held->message, names[i], &value) == NATS_OK)
-            transport_add_header(receipt, text_of(names[i]), text_of(value));
-    free((void *)names);
+    if (lost)
+        transport_add_gap(receipt, &js->mark, sequence - js->mark.next,
+                          js->about.exclusive,
+                          "stream %s, sequence numbers %" PRId64 " to %" PRId64,
+                          js->stream.data, js->mark.next, sequence - 1);
+    js->mark.next = sequence;
+    transport_mark(receipt, &js->mark);
+}
+
+/* In a stream with other subjects, the deleted messages may all have been of
+ * those. They count as a gap only if this reader was `behind`. */
+static void skip_deleted(struct jetstream *js,
+                         struct transport_receipt *receipt)
+{
+    int64_t first = js->about.first;
+
+    if (js->held_count > 0 && js->held[0].sequence < first)
+        first = js->held[0].sequence;
+    skip_to(js, first,
+            js->about.exclusive || (js->about.by_limits && js->behind),
+            receipt);
+}
+
+static enum status resume(struct jetstream *js,
+                          struct transport_receipt *receipt, struct diag *diag)
+{
+    const struct connector_mark *stored = transport_stored_mark(receipt, 0);
+    enum status status = jetstream_read_stream(js, &js->about, diag);
+    struct connector_mark *mark = &js->mark;
+
+    if (status != STATUS_OK)
+        return status;
+    if (stored != NULL)
+        *mark = *stored;
+    /* A restored stream has a new time of creation, but keeps its consumers. */
+    if (stored != NULL && mark->proof != js->about.identity &&
+        (stored->moved || !js->consumer.has_history))
+        *mark = (struct connector_mark){.epoch = mark->epoch + 1,
+                                        .next = !stored->moved};
+    /* A purge raises the floor too, so it counts only without a better mark. */
+    if (js->about.first <= mark->next ||
+        (stored == NULL && mark->next == 0 && js->consumer.has_history))
+        skip_to(js, js->consumer.floor + 1, false, receipt);
+    if (mark->next == 0)
+        mark->next = js->about.first > 0 ? js->about.first : 1;
+    mark->proof = js->about.identity;
+    js->behind = js->resumed = true;
+    skip_deleted(js, receipt);
+    transport_mark(receipt, mark);
+    return STATUS_OK;
+}
+
+/* This also detects a consumer that was deleted. */
+static enum status check_idle(struct jetstream *js,
+                              struct transport_receipt *receipt,
+                              struct diag *diag)
+{
+    enum status status = jetstream_read_stream(js, &js->about, diag);
+
+    if (status == STATUS_OK)
+        status = synchronize(js, diag);
+    if (status != STATUS_OK || !js->resumed || js->recovering ||
+        js->held_count > 0 || js->consumer.waiting > 0)
+        return status;
+    if (js->about.exclusive || js->behind)
+        skip_deleted(js, receipt);
+    js->behind = false;
+    if (!js->about.exclusive &&
+        clock_monotonic() - js->marked_at > IDLE_MARK_US) {
+        js->marked_at = clock_monotonic();
+        skip_to(js, js->about.last + 1, false, receipt);
+    }
+    return STATUS_OK;
+}
+
+static void give(struct jetstream *js, struct transport_receipt *receipt)
+{
+    struct nats_frame frame = held_frame(js, js->given);
+    int64_t sequence = js->held[js->given++].sequence;
+    struct wire_header header;
+
+    transport_add_message(receipt, TEXT_NONE, frame.body);
+    transport_add_position(receipt, &js->mark, "%" PRId64, sequence);
+    transport_add_header(receipt, TEXT_LITERAL("nats-subject"), frame.subject);
+    while (nats_protocol_header(&frame.headers, &header))
+        transport_add_header(receipt, header.name, header.value);
+    skip_to(js, sequence + 1, false, receipt);
+}
+
+static enum status give_batch(struct jetstream *js,
+                              struct transport_receipt *receipt,
+                              struct diag *diag)
+{
+    if (js->behind && !js->about.exclusive &&
+        js->held[0].sequence > js->mark.next) {
+        if (jetstream_read_stream(js, &js->about, diag) != STATUS_OK)
+            return STATUS_UNAVAILABLE;
+        skip_deleted(js, receipt);
+    }
+    while (!js->recovering && js->given < js->held_count &&
+           transport_has_room(receipt)) {
+        skip_to(js, js->held[js->given].sequence, js->about.exclusive, receipt);
+        if (transport_has_room(receipt))
+            give(js, receipt);
+    }
+    js->behind = js->consumer.waiting > 0;
+    return STATUS_OK;
 }
 
 enum status jetstream_receive(void *session, struct transport_receipt *receipt,
                               struct diag *diag)
 {
     struct jetstream *js = session;
-    natsStatus code = NATS_OK;
+    enum status status = STATUS_OK;
     bool late = false;
 
-    while (code == NATS_OK && !late &&
-           (js->recovering || js->held_count == 0)) {
-        code = js->recovering ? fetch(js, JETSTREAM_WINDOW)
-                              : fetch_batch(js, receipt->max);
-        late = transport_left_ms(js->endpoint, receipt->deadline) == 0;
-        /* When idle, this also detects a consumer that was deleted. */
-        if (code == NATS_OK &&
-            (js->recovering || (late && js->held_count == 0)))
-            code = synchronize(js);
-    }
     js->given = 0;
-    while (!js->recovering && js->given < js->held_count &&
-           transport_has_room(receipt))
-        give(&js->held[js->given++], receipt);
-    receipt->catching_up = js->recovering || js->waiting > 0;
-    return jetstream_status(code, diag);
+    receipt->catching_up = true;
+    while (status == STATUS_OK && js->recovering && !late) {
+        status = synchronize(js, diag);
+        if (status == STATUS_OK && js->recovering)
+            status = fetch(js, JETSTREAM_WINDOW, diag);
+        late = transport_left_ms(js->link.endpoint, receipt->deadline) == 0;
+    }
+    if (status != STATUS_OK || js->recovering)
+        return status;
+    if (!js->resumed)
+        return transport_has_marks(receipt) ? resume(js, receipt, diag)
+                                            : STATUS_OK;
+    while (status == STATUS_OK && js->held_count == 0 && !late) {
+        status = fetch_batch(js, receipt->max, diag);
+        late = transport_left_ms(js->link.endpoint, receipt->deadline) == 0;
+    }
+    if (status == STATUS_OK && !js->recovering)
+        status = js->held_count > 0 ? give_batch(js, receipt, diag)
+                                    : check_idle(js, receipt, diag);
+    receipt->catching_up = js->recovering || !js->resumed ||
+                           js->held_count > 0 || js->consumer.waiting > 0;
+    return status;
 }
 
 enum status jetstream_acknowledge(void *session, int64_t deadline,
                                   struct diag *diag)
 {
     struct jetstream *js = session;
-    natsStatus code = NATS_OK;
-    jsOptions options;
+    struct nats_frame reply;
+    int64_t token = 0;
 
-    jsOptions_Init(&options);
-    options.Wait = transport_left_ms(js->endpoint, deadline) + 1L;
-    for (size_t i = 0; i < js->given; i++) {
-        natsMsg *message = js->held[i].message;
+    for (size_t i = 0; i < js->given; i++)
+        token = nats_link_queue(&js->link, held_frame(js, i).reply, TEXT_NONE,
+                                TEXT_LITERAL("+ACK"), i + 1 == js->given);
+    drop_held(js, js->given);
+    return jetstream_await(js, token, deadline, &reply, diag);
+}
 
-        if (code == NATS_OK)
-            code = i + 1 < js->given ? natsMsg_Ack(message, NULL)
-                                     : natsMsg_AckSync(message, &options, NULL);
-        natsMsg_Destroy(message);
-    }
-    js->held_count -= js->given;
-    memmove(js->held, js->held + js->given, js->held_count * sizeof(*js->held));
-    return jetstream_status(code, diag);
+void jetstream_release(struct jetstream *js)
+{
+    struct diag ignored;
+
+    if (js->held_count == 0)
+        return;
+    for (size_t i = 0; i < js->held_count; i++)
+        nats_link_queue(&js->link, held_frame(js, i).reply, TEXT_NONE,
+                        TEXT_LITERAL("-NAK"), false);
+    drop_held(js, js->held_count);
+    (void)nats_link_flush(&js->link, clock_monotonic() + FETCH_US, &ignored);
 }

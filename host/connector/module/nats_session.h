@@ -5,54 +5,72 @@
 #ifndef HOST_CONNECTOR_MODULE_NATS_SESSION_H
 #define HOST_CONNECTOR_MODULE_NATS_SESSION_H
 
-#include "base/buffer.h"
-#include "connector/transport.h"
-
-#include <nats/nats.h>
+#include "connector/module/nats_link.h"
 
 /** The most messages that a consumer may have unacknowledged. */
 #define JETSTREAM_WINDOW 1000
 
 struct jetstream_held {
-    natsMsg *message;
-    uint64_t sequence; /* in the stream */
+    struct buffer frame;
+    int64_t sequence; /* in the stream */
+};
+
+struct jetstream_stream {
+    int64_t first, last; /* sequence numbers */
+    int64_t identity;    /* a hash of the name and the time of creation */
+    bool exclusive; /* it holds only the inbox's subject, without compaction */
+    bool by_limits; /* acknowledgements of other consumers delete nothing */
+};
+
+struct jetstream_consumer {
+    int64_t deliveries, waiting, unacknowledged;
+    int64_t floor;    /* every message up to this sequence is acknowledged */
+    bool has_history; /* it has acknowledged a message */
 };
 
 struct jetstream {
-    const struct endpoint *endpoint;
-    natsConnection *connection;
-    natsSubscription *subscription; /* confirmations, or the consumer */
-    /* Publisher: */
-    natsInbox *inbox;
-    uint64_t sent; /* numbers the reply subjects */
+    struct nats_link link;
     /* Reader: */
-    jsCtx *context;
-    jsStreamNamesList *streams;                   /* has one entry */
-    struct buffer durable;                        /* the consumer's name */
+    struct buffer stream, durable;                /* names */
     struct jetstream_held held[JETSTREAM_WINDOW]; /* sorted by sequence */
     size_t held_count;
-    size_t given;       /* the first of `held` form the current batch */
-    uint64_t delivered; /* the consumer's count of deliveries */
-    uint64_t waiting;   /* messages that the server has not delivered yet */
-    bool recovering;    /* an unacknowledged message may be missing in `held` */
+    size_t given; /* the first of `held` form the current batch */
+    struct jetstream_consumer consumer;
+    bool recovering; /* an unacknowledged message may be missing in `held` */
+    bool resumed;    /* `mark` is current */
+    struct connector_mark mark;
+    struct jetstream_stream about;
+    bool behind;       /* messages were waiting after the last batch */
+    int64_t marked_at; /* when an idle reader last moved its mark */
 };
 
-/** Reports a library status: OK, BUSY for a timeout, or UNAVAILABLE. */
-enum status jetstream_status(natsStatus code, struct diag *diag);
-
-enum status jetstream_listen(struct jetstream *js, struct diag *diag);
 enum status jetstream_publish(void *session, struct transport_batch *batch,
                               struct diag *diag);
-enum status jetstream_subscribe(struct jetstream *js, struct diag *diag);
+
+/* nats_consumer.c: the JetStream API. */
+
+/** Finds the stream, and creates the consumer if it is missing. */
+enum status jetstream_subscribe(struct jetstream *js, int64_t deadline,
+                                struct diag *diag);
+enum status jetstream_read_stream(struct jetstream *js,
+                                  struct jetstream_stream *out,
+                                  struct diag *diag);
+enum status jetstream_read_consumer(struct jetstream *js,
+                                    struct jetstream_consumer *out,
+                                    struct diag *diag);
+
+/* nats_receive.c */
+
+/** Sends what is queued and waits for the reply with this token. Deliveries
+ * that arrive meanwhile are held. */
+enum status jetstream_await(struct jetstream *js, int64_t token,
+                            int64_t deadline, struct nats_frame *reply,
+                            struct diag *diag);
 enum status jetstream_receive(void *session, struct transport_receipt *receipt,
                               struct diag *diag);
 enum status jetstream_acknowledge(void *session, int64_t deadline,
                                   struct diag *diag);
-
-static inline struct text jetstream_body(const natsMsg *message)
-{
-    return (struct text){natsMsg_GetData(message),
-                         (size_t)natsMsg_GetDataLength(message)};
-}
+/** Frees the held messages, and asks the server to deliver them again. */
+void jetstream_release(struct jetstream *js);
 
 #endif

@@ -2,21 +2,12 @@
  * Redis streams. An entry has one field per header, and the body in `data`.
  */
 #include "connector/module.h"
-#include "connector/module/redis_link.h"
+#include "connector/module/redis_session.h"
 
 #include <limits.h>
 
-/* Every reader uses one name, and so inherits the pending entries. */
-#define CONSUMER    "moontide"
-#define FIRST_COUNT 16
-
-struct redis {
-    struct redis_link link;
-    struct arena arena;
-    struct text *ack; /* the XACK command for the last batch */
-    size_t ack_words;
-    size_t read_count; /* entries that fit a batch, judged by the last one */
-};
+/* proto-max-bulk-len and client-query-buffer-limit are at least 1 MiB. */
+#define ALWAYS_FITS ((size_t)1000000)
 
 static enum status redis_check(const struct endpoint *endpoint,
                                struct diag *diag)
@@ -42,7 +33,6 @@ static enum status redis_connect(void *session, const struct endpoint *e,
     struct redis_link *link = &redis->link;
     enum status status = redis_link_open(link, e, deadline, diag);
 
-    redis->read_count = FIRST_COUNT;
     if (status == STATUS_OK && e->username != NULL)
         status = redis_link_call(link, deadline, diag, "AUTH", e->username,
                                  e->password, NULL);
@@ -58,8 +48,13 @@ static enum status redis_connect(void *session, const struct endpoint *e,
         return status;
     status = redis_link_call(link, deadline, diag, "XGROUP", "CREATE",
                              e->destination, e->group, "0", "MKSTREAM", NULL);
-    if (status == STATUS_REFUSED &&
-        strncmp(link->reply->str, "BUSYGROUP", 9) == 0)
+    if (status != STATUS_REFUSED)
+        return status;
+    if (strncmp(link->reply->str, "BUSYGROUP", 9) == 0)
+        return STATUS_OK;
+    /* A full server refuses the command even if the group exists. */
+    if (redis_link_call(link, deadline, NULL, "XPENDING", e->destination,
+                        e->group, NULL) == STATUS_OK)
         return STATUS_OK;
     return status;
 }
@@ -98,140 +93,59 @@ static void queue_add(struct redis *redis, const struct wire_message *wire)
     arena_reset(&redis->arena);
 }
 
+static bool is_large(const struct transport_send *send)
+{
+    return send->wire.body.len + wire_header_bytes(&send->wire) > ALWAYS_FITS;
+}
+
+/* Redis closes the connection on an entry above one of its limits, so a large
+ * one goes alone, after the others. Only one of the limits has a reply. */
+static enum status publish_large(struct redis *redis,
+                                 struct transport_batch *batch,
+                                 struct transport_send *send, struct diag *diag)
+{
+    struct redis_link *link = &redis->link;
+    enum status status = redis_link_call(link, batch->deadline, diag, "PING",
+                                         NULL);
+
+    if (status != STATUS_OK && status != STATUS_REFUSED)
+        return status;
+    queue_add(redis, &send->wire);
+    status = redis_link_read(link, batch->deadline, diag);
+    if (status == STATUS_OK)
+        transport_settle(batch, send, CONNECTOR_SENT, NULL);
+    else if (status == STATUS_REFUSED &&
+             strstr(link->reply->str, "invalid bulk length") != NULL)
+        transport_settle(batch, send, CONNECTOR_OVERSIZE,
+                         "the message exceeds Redis's proto-max-bulk-len");
+    else if (status == STATUS_UNAVAILABLE)
+        transport_settle(batch, send, CONNECTOR_OUTAGE,
+                         "Redis closed the connection; the message may exceed "
+                         "its client-query-buffer-limit");
+    return status != STATUS_OK && send->settled ? STATUS_LIMIT : status;
+}
+
 static enum status redis_publish(void *session, struct transport_batch *batch,
                                  struct diag *diag)
 {
     struct redis *redis = session;
+    enum status status = STATUS_OK;
 
     for (size_t i = 0; i < batch->count; i++)
-        queue_add(redis, &batch->sends[i].wire);
-    /* Redis never refuses an entry for its content, so errors are outages. */
-    for (size_t i = 0; i < batch->count; i++) {
-        enum status status = redis_link_read(&redis->link, batch->deadline,
-                                             diag);
-
-        if (status != STATUS_OK)
-            return status;
-        transport_settle(batch, &batch->sends[i], CONNECTOR_SENT, NULL);
+        if (!is_large(&batch->sends[i]))
+            queue_add(redis, &batch->sends[i].wire);
+    /* Redis never refuses a small entry for its content. */
+    for (size_t i = 0; status == STATUS_OK && i < batch->count; i++) {
+        if (is_large(&batch->sends[i]))
+            continue;
+        status = redis_link_read(&redis->link, batch->deadline, diag);
+        if (status == STATUS_OK)
+            transport_settle(batch, &batch->sends[i], CONNECTOR_SENT, NULL);
     }
-    return STATUS_OK;
-}
-
-static const redisReply *element(const redisReply *reply, size_t index)
-{
-    return reply != NULL && index < reply->elements ? reply->element[index]
-                                                    : NULL;
-}
-
-static struct text element_text(const redisReply *reply, size_t index)
-{
-    reply = element(reply, index);
-    return reply != NULL ? (struct text){reply->str, reply->len} : TEXT_NONE;
-}
-
-static struct text field(const redisReply *fields, const char *name)
-{
-    for (size_t i = 0; element(fields, i) != NULL; i += 2)
-        if (text_equal(element_text(fields, i), text_of(name)))
-            return element_text(fields, i + 1);
-    return TEXT_NONE;
-}
-
-/* A pending entry that was trimmed has no fields. It is delivered empty, so
- * that the loss becomes a visible dead letter. */
-static void take_entries(struct redis *redis, const redisReply *reply,
-                         struct transport_receipt *receipt)
-{
-    const redisReply *entries = element(element(reply, 0), 1);
-
-    for (size_t i = 0; element(entries, i) != NULL && i < receipt->max; i++) {
-        const redisReply *fields = element(element(entries, i), 1);
-        struct text id = element_text(element(entries, i), 0);
-
-        transport_add_message(receipt, field(fields, "key"),
-                              field(fields, "data"), id);
-        for (size_t f = 0; element(fields, f) != NULL; f += 2)
-            if (!text_equal(element_text(fields, f), TEXT_LITERAL("data")))
-                transport_add_header(receipt, element_text(fields, f),
-                                     element_text(fields, f + 1));
-        redis->ack[redis->ack_words++] = arena_copy(&redis->arena, id);
-    }
-}
-
-/* Another reader can take entries while this one waits. New entries must not
- * overtake those, so they are used only if no older entry is pending. */
-static enum status take_new_entries(struct redis *redis,
-                                    struct transport_receipt *receipt,
-                                    struct diag *diag)
-{
-    const struct endpoint *e = redis->link.endpoint;
-    redisReply *reply = redis->link.reply;
-    const redisReply *first = element(element(element(reply, 0), 1), 0);
-    enum status status;
-
-    if (first == NULL)
-        return STATUS_OK;
-    redis->link.reply = NULL;
-    status = redis_link_call(&redis->link,
-                             receipt->deadline + CONNECTOR_CONNECT_US, diag,
-                             "XPENDING", e->destination, e->group, NULL);
-    if (status == STATUS_OK &&
-        text_equal(element_text(first, 0), element_text(redis->link.reply, 1)))
-        take_entries(redis, reply, receipt);
-    else
-        receipt->catching_up = true;
-    freeReplyObject(reply);
+    for (size_t i = 0; status == STATUS_OK && i < batch->count; i++)
+        if (is_large(&batch->sends[i]))
+            status = publish_large(redis, batch, &batch->sends[i], diag);
     return status;
-}
-
-static enum status redis_receive(void *session,
-                                 struct transport_receipt *receipt,
-                                 struct diag *diag)
-{
-    struct redis *redis = session;
-    const struct endpoint *e = redis->link.endpoint;
-    char count[24], wait[24];
-
-    arena_reset(&redis->arena);
-    redis->ack = arena_alloc(&redis->arena,
-                             (receipt->max + 3) * sizeof(*redis->ack));
-    redis->ack[0] = TEXT_LITERAL("XACK");
-    redis->ack[1] = text_of(e->destination);
-    redis->ack[2] = text_of(e->group);
-    redis->ack_words = 3;
-    (void)snprintf(count, sizeof(count), "%zu",
-                   receipt->max < redis->read_count ? receipt->max
-                                                    : redis->read_count);
-    (void)snprintf(wait, sizeof(wait), "%ld",
-                   transport_left_ms(e, receipt->deadline) + 1L);
-    /* Pending entries are checked every time, because a reader that has lost
-     * its lease may still have taken some. */
-    for (int pass = 0; pass < 2 && receipt->count == 0; pass++) {
-        enum status status = redis_link_call(
-            &redis->link, receipt->deadline + CONNECTOR_CONNECT_US, diag,
-            "XREADGROUP", "GROUP", e->group, CONSUMER, "COUNT", count, "BLOCK",
-            wait, "STREAMS", e->destination, pass == 0 ? "0" : ">", NULL);
-
-        if (status == STATUS_OK && pass == 0)
-            take_entries(redis, redis->link.reply, receipt);
-        else if (status == STATUS_OK)
-            status = take_new_entries(redis, receipt, diag);
-        if (status != STATUS_OK)
-            return status;
-    }
-    if (receipt->bytes > 0)
-        redis->read_count = 1 + TRANSPORT_RECEIPT_BYTES * receipt->count /
-                                    receipt->bytes;
-    return STATUS_OK;
-}
-
-static enum status redis_acknowledge(void *session, int64_t deadline,
-                                     struct diag *diag)
-{
-    struct redis *redis = session;
-
-    redis_link_queue(&redis->link, redis->ack, redis->ack_words);
-    return redis_link_read(&redis->link, deadline, diag);
 }
 
 static const struct transport TRANSPORT = {
@@ -243,5 +157,6 @@ static const struct transport TRANSPORT = {
     .publish = redis_publish,
     .receive = redis_receive,
     .acknowledge = redis_acknowledge,
+    .measure = redis_measure,
 };
 MODULE_EXPORT(TRANSPORT);

@@ -84,6 +84,9 @@ enum status redis_link_read(struct redis_link *link, int64_t deadline,
             status = stalled(link, code, POLLOUT, deadline, diag);
     }
     buffer_clear(&link->queued);
+    /* A server that closes the connection may have sent its reason first. */
+    if (status == STATUS_UNAVAILABLE)
+        status = STATUS_OK;
     while (status == STATUS_OK) {
         char bytes[16384];
         size_t n = 0;

@@ -31,10 +31,15 @@ enum status status_inbox_read(struct application *app,
 
         state->name = arena_string(arena, text_of(list->items[i].name));
         state->from = arena_string(arena, text_of(list->items[i].from));
+        state->source.lag = -1;
         if (exists)
             status = inbox_state_read(&env, arena, state, diag);
-        if (list->items[i].secret != NULL) /* left by a former broker source */
+        if (list->items[i].secret !=
+            NULL) { /* left by a former broker source */
             state->error = NULL;
+            state->source = (struct inbox_source){state->source.paused_at, -1,
+                                                  0};
+        }
     }
     return status;
 }
@@ -45,6 +50,7 @@ void status_inbox_problems(struct status_report *report)
 
     for (size_t i = 0; i < report->ninboxes; i++) {
         const struct inbox_state *state = &report->inboxes[i];
+        int64_t letters = state->dead_letters - state->gaps;
 
         if (state->error != NULL) {
             buffer_printf(&sentence, "inbox '%s' cannot receive: %s",
@@ -52,12 +58,20 @@ void status_inbox_problems(struct status_report *report)
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
         }
-        if (state->dead_letters > 0) {
+        if (state->gaps > 0) {
+            buffer_printf(&sentence,
+                          "inbox '%s' has %" PRId64
+                          " gap%s: %s; see moontide inbox",
+                          state->name, state->gaps,
+                          state->gaps == 1 ? "" : "s, for example", state->gap);
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+        }
+        if (letters > 0) {
             buffer_printf(&sentence,
                           "inbox '%s' has %" PRId64
                           " dead letter%s; see moontide inbox",
-                          state->name, state->dead_letters,
-                          state->dead_letters == 1 ? "" : "s");
+                          state->name, letters, letters == 1 ? "" : "s");
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
         }
@@ -81,6 +95,12 @@ void status_inbox_write(const struct status_report *report, struct buffer *out)
         json_member_time_or_null(out, &first, "received_at",
                                  state->received_at);
         json_member_string(out, &first, "error", state->error);
+        json_member_int64(out, &first, "gaps", state->gaps);
+        json_member_bool(out, &first, "paused", state->source.paused_at != 0);
+        json_member_int64_if(out, &first, "lag", state->source.lag >= 0,
+                             state->source.lag);
+        json_member_time_or_null(out, &first, "lag_at",
+                                 state->source.measured_at);
         buffer_append_char(out, '}');
     }
 }

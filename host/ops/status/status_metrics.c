@@ -156,6 +156,13 @@ static void write_inbox(struct exposition *e, const struct inbox_state *inbox)
           "Messages that wait for an operator");
     gauge(e, "inbox_unavailable", inbox->error != NULL,
           "1 if the inbox cannot receive");
+    gauge(e, "inbox_paused", inbox->source.paused_at != 0,
+          "1 if the inbox is paused");
+    gauge(e, "inbox_gaps", inbox->gaps,
+          "Ranges of messages that the broker deleted unread");
+    if (inbox->source.lag >= 0)
+        gauge(e, "inbox_lag", inbox->source.lag,
+              "Messages that wait in the broker");
 }
 
 static void write_jobs(struct exposition *e, const struct job_count *count)

@@ -11,10 +11,10 @@
 
 struct mapping {
     const struct inbox_declaration *inbox;
-    const struct wire_message *message;
-    const struct cloudevent *decoded;
+    const struct inbox_input *input;
     int64_t payload_limit;
     struct buffer *out;
+    struct diag payload_error; /* its status is OK if there is none */
 };
 
 static void set_text(lua_State *L, const char *name, struct text text)
@@ -27,13 +27,30 @@ static void set_text(lua_State *L, const char *name, struct text text)
 
 /* Leaves out what is not JSON, because `map` may read another format. */
 static void set_json(lua_State *L, const struct mapping *m, const char *name,
-                     struct text json)
+                     struct text json, struct diag *why)
 {
-    struct diag diag;
-
-    if (json.len > 0 && (int64_t)json.len <= m->payload_limit &&
-        json_codec_decode(L, json, name, &diag) == STATUS_OK)
+    if ((int64_t)json.len > m->payload_limit)
+        diag_set(why, STATUS_LIMIT,
+                 "the payload has %zu bytes, which exceeds limits.payload",
+                 json.len);
+    else if (json.len > 0 && json_codec_decode(L, json, name, why) == STATUS_OK)
         lua_setfield(L, -2, name);
+}
+
+/* A Redis entry arrives as its field `data` and one header per other field. */
+static void set_fields(lua_State *L, const struct wire_message *message)
+{
+    lua_newtable(L);
+    for (size_t i = 0; i < message->header_count; i++) {
+        const struct wire_header *header = &message->headers[i];
+
+        lua_pushlstring(L, header->name.data, header->name.len);
+        lua_pushlstring(L, header->value.data, header->value.len);
+        lua_rawset(L, -3);
+    }
+    if (message->body.len > 0)
+        set_text(L, "data", message->body);
+    lua_setfield(L, -2, "fields");
 }
 
 /* Backwards, so that the first of several headers with one name wins. */
@@ -56,21 +73,36 @@ static void push_headers(lua_State *L, const struct wire_message *message)
     }
 }
 
-static void push_message(lua_State *L, const struct mapping *m)
+static void push_message(lua_State *L, struct mapping *m)
 {
+    const struct wire_message *message = m->input->message;
+    const struct cloudevent *decoded = m->input->decoded;
+    struct diag ignored;
+
     lua_createtable(L, 0, 9);
-    push_headers(L, m->message);
+    push_headers(L, message);
     lua_setfield(L, -2, "headers");
-    lua_pushlstring(L, m->message->body.data, m->message->body.len);
+    lua_pushlstring(L, message->body.data, message->body.len);
     lua_setfield(L, -2, "body");
-    set_text(L, "position", m->message->position);
-    set_text(L, "key",
-             m->decoded->key.len > 0 ? m->decoded->key : m->message->key);
-    set_text(L, "id", m->decoded->id);
-    set_text(L, "source", m->decoded->source);
-    set_text(L, "type", m->decoded->type);
-    set_json(L, m, "payload", m->decoded->payload);
-    set_json(L, m, "metadata", m->decoded->metadata);
+    set_text(L, "decompressed", m->input->decompressed);
+    set_text(L, "position", message->position);
+    set_text(L, "key", decoded->key.len > 0 ? decoded->key : message->key);
+    set_text(L, "id", decoded->id);
+    set_text(L, "source", decoded->source);
+    set_text(L, "type", decoded->type);
+    set_json(L, m, "metadata", decoded->metadata, &ignored);
+    if (m->input->body_error != NULL)
+        diag_set(&m->payload_error, STATUS_INVALID, "%s", m->input->body_error);
+    else
+        set_json(L, m, "payload", decoded->payload, &m->payload_error);
+    if (m->payload_error.status != STATUS_OK)
+        set_text(L, "payload_error", text_of(m->payload_error.message));
+    if (strncmp(m->inbox->from, "redis:", 6) == 0)
+        set_fields(L, message);
+    if (message->tombstone) {
+        lua_pushboolean(L, true);
+        lua_setfield(L, -2, "tombstone");
+    }
 }
 
 static int enter_map(lua_State *L)
@@ -78,9 +110,11 @@ static int enter_map(lua_State *L)
     static const char *const fields[] = {"id",       "source",      "type",
                                          "key",      "revision",    "payload",
                                          "metadata", "occurred_at", NULL};
-    static const char *const raw[] = {"headers", "body", "position", NULL};
+    static const char *const raw[] = {
+        "headers",      "body",      "position",      "fields",
+        "decompressed", "tombstone", "payload_error", NULL};
     enum { MESSAGE = 2, RESULT };
-    const struct mapping *m = lua_touserdata(L, 1);
+    struct mapping *m = lua_touserdata(L, 1);
     const char *unknown;
     struct diag diag;
     char shown[128];
@@ -122,16 +156,23 @@ static enum status run(struct handler_code *code, lua_CFunction entry,
 }
 
 enum status inbox_call_map(struct handler_code *code, const char *inbox,
-                           const struct wire_message *message,
-                           const struct cloudevent *decoded, struct buffer *out,
+                           const struct inbox_input *input, struct buffer *out,
                            struct diag *diag)
 {
     struct mapping mapping = {
-        inbox_declaration_find(&code->set->inboxes, inbox), message, decoded,
-        code->payload, out};
+        .inbox = inbox_declaration_find(&code->set->inboxes, inbox),
+        .input = input,
+        .payload_limit = code->payload,
+        .out = out,
+    };
+    enum status status;
 
-    script_state_seed(code->state, hash_fnv1a64(message->body));
-    return run(code, enter_map, &mapping, diag);
+    script_state_seed(code->state, hash_fnv1a64(input->message->body));
+    status = run(code, enter_map, &mapping, diag);
+    if (status != STATUS_OK && mapping.payload_error.status != STATUS_OK)
+        diag_append(diag, "; message.payload is nil: %s",
+                    mapping.payload_error.message);
+    return status;
 }
 
 struct checking {

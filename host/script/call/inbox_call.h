@@ -11,8 +11,7 @@
 /** Appends the result of the inbox's `map` as a JSON object, or nothing if it
  * returned nothing. INVALID: the function failed or returned a wrong value. */
 enum status inbox_call_map(struct handler_code *code, const char *inbox,
-                           const struct wire_message *message,
-                           const struct cloudevent *decoded, struct buffer *out,
+                           const struct inbox_input *input, struct buffer *out,
                            struct diag *diag) MUST_CHECK;
 
 /** INVALID: the event's aggregate is declared and cannot apply its type. */

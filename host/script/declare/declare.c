@@ -566,6 +566,8 @@ static void take_inboxes(struct declare_build *b, int list)
             .secret = declare_text(b, "secret").data,
             .aggregate = declare_text(b, "aggregate").data,
             .reply_to = declare_text(b, "reply_to").data,
+            .id_header = declare_text(b, "id_header").data,
+            .signature = declare_text(b, "signature").data,
             .map = declare_function(b, "map"),
         };
         items[i].maps = items[i].map != LUA_NOREF;

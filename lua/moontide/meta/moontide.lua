@@ -413,6 +413,10 @@ function moontide.publisher(name) end
 ---@field headers table<string, string> with lower-case names
 ---@field body string
 ---@field position? string the place in the broker
+---@field payload_error? string why `payload` is nil although there is a body
+---@field decompressed? string the content of a gzip body
+---@field fields? table<string, string> the fields of a Redis entry
+---@field tombstone? true a Kafka record without a value
 
 ---@class moontide.InboxSpec
 ---@field from string "kafka:TOPIC", "amqp:QUEUE", "nats:SUBJECT", "redis:STREAM" or "http:"
@@ -420,7 +424,9 @@ function moontide.publisher(name) end
 ---@field map? fun(message: moontide.InboxMessage): moontide.InboxEvent?
 ---@field broker? string
 ---@field group? string
+---@field id_header? string the header that holds the message id
 ---@field secret? string
+---@field signature? "standard" | "svix" | "github" | "stripe" | "shopify" how the sender signs webhooks
 ---@field reply_to? string the publisher for replies to messages without a reply address
 
 --- Stores each received message once, as an event.

@@ -93,8 +93,8 @@ static bool verifies(const char *secret, const char *id, const char *body,
     const struct wire_message request = {
         .headers = headers, .header_count = 3, .body = text_of(body)};
 
-    return webhook_verify(secret, &request, SIGNED_AT + age_s * CLOCK_SECOND,
-                          NULL) == STATUS_OK;
+    return webhook_verify(WEBHOOK_STANDARD, secret, &request,
+                          SIGNED_AT + age_s * CLOCK_SECOND, NULL) == STATUS_OK;
 }
 
 static void accepts_only_recent_matching_signatures(void **state)
@@ -113,12 +113,63 @@ static void accepts_only_recent_matching_signatures(void **state)
     assert_false(verifies("", "m1", "{}", " ", 0));
 }
 
+#define BODY "{\"id\":\"evt_1\",\"type\":\"paid\",\"n\":\"é\"}"
+
+/* The signatures are from @octokit/webhooks-methods 6.0.0, @shopify/shopify-api
+ * 13.1.0, and the Python packages stripe 17.2.0 and svix 2.9.1. */
+static void accepts_what_the_services_sign(void **state)
+{
+    static const struct {
+        const char *scheme, *secret, *wrong, *header, *value;
+        bool expires;
+    } cases[] = {
+        {"github", "two words", "two", "x-hub-signature-256",
+         "sha256="
+         "e1e0f631bdbfc295f44e7a092cb430a2e0221ff466e0e248df4f7603e60a0ed0",
+         false},
+        {"shopify", "old shpss_0123", "old", "x-shopify-hmac-sha256",
+         "PsLrnyrX/Dag7abUHvFklvU/935eZRTLzNRvZvkT8lk=", false},
+        {"stripe", "old whsec_0123", "old", "stripe-signature",
+         "t=1700000000,v1=00,v1="
+         "bd4d88269eabde7a3837b63db8a608f9328370c5d6a227c6d3431c4fdfb27b19,v0="
+         "00",
+         true},
+        {"svix", "whsec_YWJjYWJjYWJjYWJjYWJjYWJjYWJjYWJj", OTHER,
+         "svix-signature",
+         "v1,arr+eP85xBsTULAkPUv+EWMAcyapDjtOtGKN1iPrPM8=", true},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        const struct wire_header headers[] = {
+            {text_of("svix-id"), text_of("msg_1")},
+            {text_of("svix-timestamp"), text_of("1700000000")},
+            {text_of(cases[i].header), text_of(cases[i].value)}};
+        struct wire_message m = {
+            .headers = headers, .header_count = 3, .body = text_of(BODY)};
+        enum webhook_scheme scheme = webhook_scheme(cases[i].scheme);
+        const char *secret = cases[i].secret;
+
+        assert_int_equal(STATUS_OK,
+                         webhook_verify(scheme, secret, &m, SIGNED_AT, NULL));
+        assert_int_equal(cases[i].expires ? STATUS_REFUSED : STATUS_OK,
+                         webhook_verify(scheme, secret, &m,
+                                        SIGNED_AT + 301 * CLOCK_SECOND, NULL));
+        assert_int_equal(STATUS_REFUSED, webhook_verify(scheme, cases[i].wrong,
+                                                        &m, SIGNED_AT, NULL));
+        m.body.len--;
+        assert_int_equal(STATUS_REFUSED,
+                         webhook_verify(scheme, secret, &m, SIGNED_AT, NULL));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reads_each_spelling),
         cmocka_unit_test(refuses_malformed_attributes),
         cmocka_unit_test(accepts_only_recent_matching_signatures),
+        cmocka_unit_test(accepts_what_the_services_sign),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

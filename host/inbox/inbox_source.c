@@ -1,0 +1,239 @@
+#include "inbox/inbox_source.h"
+
+#include "consumer/store/deadline.h"
+#include "schema/rights.h"
+#include "schema/schema.h"
+#include "sql_statements.h"
+
+#define RECHECK_US (5 * CLOCK_SECOND)
+#define USABLE     INT64_MAX /* otherwise *env->sources is when to ask again */
+
+enum { MARK_COLUMNS = 7 };
+
+static enum status may_use(const struct inbox_env *env, enum table_id table,
+                           unsigned rights, bool *out, struct diag *diag)
+{
+    const struct rights_wanted wanted = {env->names->table[table], rights};
+    enum status status = schema_has_table(env->db, env->names, table, out,
+                                          diag);
+
+    if (status == STATUS_OK && *out)
+        status = rights_check(env->db, &wanted, 1, diag);
+    *out = *out && status == STATUS_OK;
+    return status == STATUS_REFUSED ? STATUS_OK : status;
+}
+
+enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
+                                struct diag *diag)
+{
+    const unsigned rights = RIGHT_SELECT | RIGHT_INSERT | RIGHT_UPDATE;
+    enum status status;
+
+    *usable = *env->sources == USABLE;
+    if (clock_monotonic() < *env->sources)
+        return STATUS_OK;
+    status = may_use(env, TABLE_INBOX_SOURCES, rights, usable, diag);
+    if (status == STATUS_OK && *usable)
+        status = may_use(env, TABLE_INBOX_MARKS, rights, usable, diag);
+    if (status == STATUS_OK)
+        *env->sources = *usable ? USABLE : clock_monotonic() + RECHECK_US;
+    return status;
+}
+
+static enum status on_source(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct inbox_source *source = arg;
+
+    (void)diag;
+    if (!db_is_null(row, 0))
+        source->paused_at = db_get_timestamp(row, 0);
+    if (!db_is_null(row, 1))
+        source->lag = db_get_int64(row, 1);
+    if (!db_is_null(row, 2))
+        source->measured_at = db_get_timestamp(row, 2);
+    return STATUS_OK;
+}
+
+static enum status read_row(const struct inbox_env *env, const char *inbox,
+                            struct inbox_source *out, struct diag *diag)
+{
+    const struct db_value param = db_string(inbox);
+
+    return db_rows_each(env->db,
+                        catalog_sql(env->catalog, SQL_INBOX_SOURCE_READ),
+                        &param, 1, on_source, out, diag);
+}
+
+enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
+                              struct inbox_source *out, struct diag *diag)
+{
+    bool exists = false;
+    enum status status = schema_has_table(env->db, env->names,
+                                          TABLE_INBOX_SOURCES, &exists, diag);
+
+    *out = (struct inbox_source){.lag = -1};
+    if (status != STATUS_OK || !exists)
+        return status;
+    if (!db_in_transaction(env->db))
+        return read_row(env, inbox, out, diag);
+    /* A user who was set up before this table may lack the privilege, which
+     * cannot be checked inside a transaction. */
+    status = db_savepoint(env->db, diag);
+    if (status == STATUS_OK)
+        status = read_row(env, inbox, out, diag);
+    if (status == STATUS_PERMANENT)
+        return db_rollback_to(env->db, diag);
+    return status == STATUS_OK ? db_release(env->db, diag) : status;
+}
+
+enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
+                                bool *paused, struct diag *diag)
+{
+    struct inbox_source source = {.paused_at = 0};
+    bool usable = false;
+    enum status status = inbox_source_usable(env, &usable, diag);
+
+    if (status == STATUS_OK && usable)
+        status = read_row(env, inbox, &source, diag);
+    if (status == STATUS_OK)
+        *paused = source.paused_at != 0;
+    return status;
+}
+
+static enum status finish(const struct inbox_env *env, enum status status,
+                          struct diag *diag)
+{
+    if (status == STATUS_OK)
+        return db_commit(env->db, NULL, diag);
+    db_rollback(env->db);
+    return status;
+}
+
+static enum status write_row(const struct inbox_env *env,
+                             const struct db_column *columns,
+                             const struct db_value *row, size_t count,
+                             struct diag *diag)
+{
+    const struct db_table table = {env->names->table[TABLE_INBOX_SOURCES],
+                                   columns, count, DB_HOST};
+    enum status status = db_begin(env->db, diag);
+
+    if (status == STATUS_OK)
+        status = db_queue_bulk(env->db, DB_UPSERT, &table, row, 1, -1, diag);
+    return finish(env, status, diag);
+}
+
+enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
+                               int64_t paused_at, struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"inbox_name", DB_TEXT, DB_KEY}, {"paused_at", DB_TIMESTAMP, DB_SET}};
+    const struct db_value row[] = {
+        db_string(inbox), paused_at != 0 ? db_timestamp(paused_at) : db_null()};
+
+    return write_row(env, columns, row, 2, diag);
+}
+
+enum status inbox_source_report(const struct inbox_env *env, const char *inbox,
+                                int64_t lag, struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"inbox_name", DB_TEXT, DB_KEY},
+        {"lag_count", DB_INT64, DB_SET},
+        {"measured_at", DB_TIMESTAMP, DB_SET}};
+    int64_t now_us = 0;
+    enum status status = deadline_clock(env->db, env->clock, &now_us, diag);
+    const struct db_value row[] = {db_string(inbox),
+                                   lag >= 0 ? db_integer(lag) : db_null(),
+                                   db_timestamp(now_us)};
+
+    return status == STATUS_OK ? write_row(env, columns, row, 3, diag) : status;
+}
+
+struct reading {
+    const char *address;
+    struct arena *arena;
+    struct connector_mark *marks;
+    size_t count;
+};
+
+static enum status on_mark(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct reading *r = arg;
+    struct connector_mark *mark;
+
+    (void)diag;
+    r->marks = arena_grow(r->arena, r->marks, r->count, sizeof(*mark));
+    mark = &r->marks[r->count++];
+    mark->partition = (int32_t)db_get_int64(row, 0);
+    mark->moved = !text_equal(db_get_text(row, 1), text_of(r->address));
+    mark->epoch = db_get_int64(row, 2);
+    mark->next = db_get_int64(row, 3);
+    mark->proof = db_get_int64(row, 4);
+    text_clean(db_get_text(row, 5), mark->entry, sizeof(mark->entry));
+    return STATUS_OK;
+}
+
+enum status inbox_source_read_marks(const struct inbox_env *env,
+                                    const struct inbox_declaration *inbox,
+                                    struct arena *arena,
+                                    struct connector_mark **marks,
+                                    size_t *count, struct diag *diag)
+{
+    const struct db_value param = db_string(inbox->name);
+    struct reading reading = {.address = inbox->from, .arena = arena};
+    enum status status = db_rows_each(
+        env->db, catalog_sql(env->catalog, SQL_INBOX_MARKS_READ), &param, 1,
+        on_mark, &reading, diag);
+
+    *marks = reading.marks;
+    *count = reading.count;
+    return status;
+}
+
+enum status inbox_source_queue_marks(const struct inbox_env *env,
+                                     const struct inbox_batch *batch,
+                                     struct diag *diag)
+{
+    static const struct db_column columns[MARK_COLUMNS] = {
+        {"inbox_name", DB_TEXT, DB_KEY},   {"partition_no", DB_INT64, DB_KEY},
+        {"address", DB_TEXT, DB_SET},      {"epoch", DB_INT64, DB_SET},
+        {"next_offset", DB_INT64, DB_SET}, {"proof", DB_INT64, DB_SET},
+        {"entry_id", DB_TEXT, DB_SET},
+    };
+    struct db_table *table;
+    struct db_value *values;
+
+    if (batch->mark_count == 0)
+        return STATUS_OK;
+    table = arena_alloc(batch->arena, sizeof(*table));
+    *table = (struct db_table){env->names->table[TABLE_INBOX_MARKS], columns,
+                               MARK_COLUMNS, DB_HOST};
+    values = arena_alloc(batch->arena,
+                         batch->mark_count * MARK_COLUMNS * sizeof(*values));
+    for (size_t i = 0; i < batch->mark_count; i++) {
+        const struct connector_mark *mark = &batch->marks[i];
+        struct db_value *row = values + i * MARK_COLUMNS;
+
+        row[0] = db_string(batch->inbox->name);
+        row[1] = db_integer(mark->partition);
+        row[2] = db_string(batch->inbox->from);
+        row[3] = db_integer(mark->epoch);
+        row[4] = db_integer(mark->next);
+        row[5] = db_integer(mark->proof);
+        row[6] = db_string(mark->entry);
+    }
+    return db_queue_bulk(env->db, DB_UPSERT, table, values, batch->mark_count,
+                         -1, diag);
+}
+
+enum status inbox_source_store_marks(const struct inbox_env *env,
+                                     const struct inbox_batch *batch,
+                                     struct diag *diag)
+{
+    enum status status = db_begin(env->db, diag);
+
+    if (status == STATUS_OK)
+        status = inbox_source_queue_marks(env, batch, diag);
+    return finish(env, status, diag);
+}

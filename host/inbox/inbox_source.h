@@ -1,0 +1,59 @@
+/*
+ * Inbox source -- an inbox's pause, its lag, and the marks of its reader. The
+ * two tables are newer than the other inbox tables, and an inbox works without
+ * them.
+ */
+#ifndef HOST_INBOX_INBOX_SOURCE_H
+#define HOST_INBOX_INBOX_SOURCE_H
+
+#include "inbox/inbox.h"
+
+#define INBOX_SOURCE_TABLES                                                    \
+    (TABLE_BIT(TABLE_INBOX_SOURCES) | TABLE_BIT(TABLE_INBOX_MARKS))
+
+struct inbox_source {
+    int64_t paused_at;   /* 0: not paused */
+    int64_t lag;         /* -1: unknown */
+    int64_t measured_at; /* 0: never */
+};
+
+/** Whether the tables exist and may be written. Call it outside a transaction.
+ * The answer is cached: yes for good, and no for some seconds. */
+enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
+                                struct diag *diag) MUST_CHECK;
+
+/** Reads the inbox's row, if the table exists. Inside a transaction, a missing
+ * privilege counts as a missing table. */
+enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
+                              struct inbox_source *out,
+                              struct diag *diag) MUST_CHECK;
+/** The same for a host, which uses the cached answer about the tables. */
+enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
+                                bool *paused, struct diag *diag) MUST_CHECK;
+
+/* The remaining functions need the tables. */
+
+/** These two run a transaction of their own. A `paused_at` of 0 resumes. */
+enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
+                               int64_t paused_at, struct diag *diag) MUST_CHECK;
+enum status inbox_source_report(const struct inbox_env *env, const char *inbox,
+                                int64_t lag, struct diag *diag) MUST_CHECK;
+
+/** The marks are allocated in `arena`. */
+enum status inbox_source_read_marks(const struct inbox_env *env,
+                                    const struct inbox_declaration *inbox,
+                                    struct arena *arena,
+                                    struct connector_mark **marks,
+                                    size_t *count,
+                                    struct diag *diag) MUST_CHECK;
+/** Queues the batch's marks in the open transaction. */
+enum status inbox_source_queue_marks(const struct inbox_env *env,
+                                     const struct inbox_batch *batch,
+                                     struct diag *diag) MUST_CHECK;
+/** Stores the marks of a batch without messages, in a transaction of its own.
+ */
+enum status inbox_source_store_marks(const struct inbox_env *env,
+                                     const struct inbox_batch *batch,
+                                     struct diag *diag) MUST_CHECK;
+
+#endif
