@@ -11,7 +11,7 @@
 
 #define WHERE_SIZE 256
 
-/* One thing that the batch will send: a statement, or an upsert. */
+/* A statement or an upsert that the batch will send. */
 struct entry {
     const struct db_table *upsert; /* NULL for a plain statement */
     const struct db_sql *sql;

@@ -1,10 +1,11 @@
 /*
- * Handler SQL -- what ctx:query, execute, update and upsert do: statements of
- * one batch, queued and sent together, with an undo for the call that failed.
+ * Handler SQL -- implements ctx:query, execute, update and upsert. A batch's
+ * statements are queued and sent together, and those of a failed call can be
+ * undone.
  *
  * Calls are recorded in program order; model/sql/upsert_plan.h combines
- * consecutive upserts when they are sent. Script layer calls the
- * first group; model/projection/sql_projection.c the second.
+ * consecutive upserts when they are sent. The script layer calls the first
+ * group of functions, and model/projection/sql_projection.c the second.
  */
 #ifndef HOST_MODEL_SQL_HANDLER_SQL_H
 #define HOST_MODEL_SQL_HANDLER_SQL_H
@@ -49,9 +50,10 @@ enum status handler_sql_query(struct handler_sql *sql,
                               const struct db_value *params, size_t nparams,
                               struct db_rows **rows,
                               struct diag *diag) MUST_CHECK;
-/** `keys` and `values` are sorted by column name by the caller, so that the
- * same upsert always has the same shape. INVALID: bad name, key is NULL, no
- * key. */
+/**
+ * The caller sorts `keys` and `values` by column name, so that the same upsert
+ * always has the same shape. INVALID for a bad name, a NULL key or no key.
+ */
 /** Writes the caller's "script:line". Called only if the location is needed. */
 typedef void (*handler_where_fn)(void *arg, char *out, size_t size);
 enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
