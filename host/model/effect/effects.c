@@ -13,14 +13,14 @@
 
 struct effects {
     struct effects_options options;
-    struct arena arena; /* of the batch */
+    struct arena arena; /* reset for each batch */
     struct append_event *events;
     size_t count, capacity;
     size_t call; /* the first event of the running call */
     struct outgoing *messages;
     size_t nmessages, messages_capacity;
     size_t call_messages;          /* the first message of the running call */
-    int64_t staged_at;             /* the time of the last that were sent */
+    int64_t staged_at;             /* timestamp of the last staged messages */
     struct aggregates *aggregates; /* opened by the first command */
     struct typed_event *typed;
     size_t ntyped, typed_capacity, call_typed;
@@ -357,12 +357,12 @@ static enum status send_events(struct effects *effects, struct db *db,
                           effects->count, results, &bad, diag);
 }
 
-/* The database's clock is estimated between two looks at it, so it may seem to
- * step back by as much as an answer took; by more it was put right. */
+/* The database's clock is estimated between readings, so it may appear to step
+ * back by one round trip. A step larger than this is a real correction. */
 #define STEP_US (10 * CLOCK_SECOND)
 
-/* Relays judge by the database's clock what is due and what came first, and
- * hosts whose own are wrong stage for the same key. */
+/* Stamps messages with the database's clock. Relays use that clock for order
+ * and due times, and hosts with different clocks may stage for one key. */
 static enum status send_messages(struct effects *effects, struct db *db,
                                  struct diag *diag)
 {

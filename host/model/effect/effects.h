@@ -1,9 +1,11 @@
 /*
- * Effects -- what the handlers of listeners and sagas cause besides SQL:
- * captured events and messages to publish, kept until the batch ends and
- * written together in the processing transaction, with an undo for the call
- * that failed; and commands to aggregates, which run at once in that
- * transaction. The script layer calls the first group, the models the second.
+ * Effects -- what listener and saga handlers cause besides SQL. Captured events
+ * and published messages are buffered, so that a failed call can be undone, and
+ * are written at the end of the batch in its transaction. Commands to
+ * aggregates run immediately in that transaction.
+ *
+ * The script layer calls the first group of functions, and the models call the
+ * second.
  */
 #ifndef HOST_MODEL_EFFECT_EFFECTS_H
 #define HOST_MODEL_EFFECT_EFFECTS_H
@@ -61,14 +63,18 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             struct failure *failure,
                             struct diag *diag) MUST_CHECK;
 
-/** Keeps a copy of an event of the running call. INVALID: a field breaks its
- * rule (topic/capture.h). */
+/**
+ * Buffers a copy of an event for the current call. INVALID if a field is
+ * invalid (topic/capture.h).
+ */
 enum status effects_emit(struct effects *effects,
                          const struct append_event *event,
                          struct diag *diag) MUST_CHECK;
 
-/** Keeps a copy of a message of the running call. Without an id of its own it
- * gets one, and without a time the host's. LIMIT: a field breaks its rule. */
+/**
+ * Buffers a copy of a message for the current call. A missing id is generated,
+ * and a missing time is the host's. LIMIT if a field is invalid.
+ */
 enum status effects_publish(struct effects *effects,
                             const struct outgoing *message,
                             struct diag *diag) MUST_CHECK;
@@ -83,30 +89,32 @@ enum status effects_dispatch(struct effects *effects,
 /** The host's clock, microseconds. */
 int64_t effects_now(const struct effects *effects);
 
-/** All is borrowed and must outlive the effects. */
+/** Everything in `options` is borrowed and must outlive the effects. */
 struct effects *effects_new(const struct effects_options *options);
 void effects_free(struct effects *effects); /* NULL is allowed */
 void effects_batch_begin(struct effects *effects);
-/** Starts a call; what it causes can be undone until the next one. */
+/** Starts a call. Its effects can be undone until the next call starts. */
 void effects_call_begin(struct effects *effects);
 void effects_call_undo(struct effects *effects);
 
-/** How much the running call has caused so far. */
+/** The number of effects buffered so far. */
 struct effects_mark {
     size_t events;
     size_t messages;
     size_t typed;
 };
 struct effects_mark effects_mark(const struct effects *effects);
-/** Forgets what was caused since, in the same call. */
+/** Discards the effects buffered after `mark`, which must be from this call. */
 void effects_undo_to(struct effects *effects, struct effects_mark mark);
-/** What the call has emitted, to be checked and completed. */
+/** The events that the call emitted, for the caller to check and complete. */
 struct append_event *effects_call_events(struct effects *effects,
                                          size_t *count);
 /** Whether there is anything to write. */
 bool effects_any(const struct effects *effects);
-/** Writes everything. FAILED with *failure: some call's event or message is
- * refused; anything else is the database's. */
+/**
+ * Writes all buffered effects. FAILED with *failure if an event or message is
+ * refused. Any other failure is a database error.
+ */
 enum status effects_send(struct effects *effects, struct db *db,
                          struct failure *failure, struct diag *diag) MUST_CHECK;
 
