@@ -25,7 +25,7 @@ static void push_correlation(struct handler_code *code, lua_State *L)
     lua_pushlstring(L, scratch->data, scratch->len);
 }
 
-/* Sets a member that the script has not given. */
+/* Pops a value, and sets it as a metadata member unless the script gave one. */
 static void complete(lua_State *L, int metadata, const char *name)
 {
     lua_getfield(L, metadata, name);
@@ -36,7 +36,7 @@ static void complete(lua_State *L, int metadata, const char *name)
     lua_pop(L, 2);
 }
 
-/* The saga that causes it. */
+/* Adds the id and type of the emitting saga. */
 static void complete_saga(const struct handler_call *call, lua_State *L,
                           int metadata)
 {
@@ -48,8 +48,7 @@ static void complete_saga(const struct handler_call *call, lua_State *L,
     complete(L, metadata, "saga_type");
 }
 
-/* Pushes the metadata: a copy of what was given, and where the event comes
- * from. */
+/* Pushes a copy of the script's metadata, completed with the event's origin. */
 static void push_metadata(struct handler_code *code, lua_State *L, int options,
                           const char *method)
 {
@@ -135,7 +134,7 @@ static void take_revision(const struct handler_code *code, lua_State *L,
         luaL_error(L, "ctx:emit: this is %s", diag.message);
 }
 
-/* The failure of the call is to be of the command's kind. */
+/* Makes the call fail with the same class as the command. */
 static void keep_fault(lua_State *L, struct handler_fault *fault,
                        const struct failure *failure)
 {
@@ -151,8 +150,8 @@ static void keep_fault(lua_State *L, struct handler_fault *fault,
     fault->waits = failure != NULL && failure->waits;
 }
 
-/* What the command has written before it failed must not stay, whatever the
- * script does about the error. */
+/* Fails the call even if the script catches the error, because the failed
+ * command's writes must be rolled back. */
 static int raise_failed(struct handler_code *code, lua_State *L,
                         enum status status, const struct failure *failure,
                         struct diag *diag)
@@ -391,7 +390,7 @@ find_projection(const struct handler_code *code, lua_State *L, struct text name)
     return NULL;
 }
 
-/* The state in the first column of the open result, or nil. */
+/* Pushes the state in the first column of the open result, or nil. */
 static void push_state(struct handler_code *code, lua_State *L,
                        struct diag *diag)
 {
@@ -408,8 +407,7 @@ static void push_state(struct handler_code *code, lua_State *L,
         luaL_error(L, "ctx:read: %s", diag->message);
 }
 
-/* ctx:read(projection, key) -> state or nil: as it is committed, or as this
- * transaction has it */
+/* ctx:read(projection, key) -> state or nil, as this transaction sees it */
 int ctx_effect_read(lua_State *L)
 {
     struct handler_code *code = ctx_check(L, "read");
@@ -451,7 +449,7 @@ int ctx_effect_read(lua_State *L)
 
 /* --- delivery id --------------------------------------------------------- */
 
-/* Spreads the bits of a hash over all of it. */
+/* Mixes the bits of a hash. */
 static uint64_t spread(uint64_t h)
 {
     h = (h ^ h >> 32) * UINT64_C(0xd6e8feb86659fd93);
@@ -459,8 +457,8 @@ static uint64_t spread(uint64_t h)
     return h ^ h >> 32;
 }
 
-/* A version 8 UUID of the names, whose lengths come first so that no two run
- * into each other. */
+/* Derives a version 8 UUID from `name`, whose parts are prefixed with their
+ * lengths to keep them distinct. */
 static struct uuid id_of(struct buffer *name)
 {
     struct uuid id;

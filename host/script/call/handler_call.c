@@ -20,14 +20,15 @@
 
 #include <assert.h>
 
-/* Lua's way to tell that something failed, or an event, would be dropped. */
+/* A returned error (nil, "why") or event would otherwise be silently
+ * dropped. */
 #define RETURNS_NOTHING                                                        \
     "it must return nothing: use ctx for effects and error(\"why\") to fail"
 
 /* --- state -------------------------------------------------------------------
  */
 
-/* Puts what `initial` gives into the slot. */
+/* Fills the slot with the result of `initial`. */
 static void fill_initial(lua_State *L, struct handler_job *job)
 {
     handler_run_push_initial(L, job);
@@ -99,7 +100,7 @@ static void push_handler(lua_State *L, const struct handler_job *job)
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->handlers[at]);
 }
 
-/* Judges what the handler gave, which lies at the top. */
+/* Interprets the handler's results, which start at index `first`. */
 static int take_result(lua_State *L, struct handler_job *job, int first)
 {
     char where[LIMITS_TEXT_SIZE], shown[128];
@@ -137,7 +138,7 @@ static int apply_state_part(lua_State *L, struct handler_job *job)
 {
     int first = lua_gettop(L) + 1;
 
-    if (job->outcome == HANDLER_DELETED) { /* by the part before */
+    if (job->outcome == HANDLER_DELETED) { /* by the previous part */
         fill_initial(L, job);
         if (job->failed)
             return 0;
@@ -290,7 +291,7 @@ handler_state_encode(void *self, const struct handler_call *call, size_t slot,
     enum status status = handler_run(self, ENTRY_ENCODE, &job, NULL);
 
     if (status != STATUS_OK && json->data != NULL) {
-        json->len = from; /* a raise may have left a part */
+        json->len = from; /* an error may have left partial text */
         json->data[from] = '\0';
     }
     return status;
@@ -299,7 +300,7 @@ handler_state_encode(void *self, const struct handler_call *call, size_t slot,
 /* --- on_error ----------------------------------------------------------------
  */
 
-/* What on_error learns of the failure. */
+/* Pushes the description of the failure that on_error receives. */
 static void push_failure(lua_State *L, const struct handler_job *job)
 {
     const char *reason = job->happened->reason;
@@ -361,8 +362,7 @@ static enum status handler_on_error(void *self, const struct handler_call *call,
     return status;
 }
 
-/* --- life -------------------------------------------------------------------
- */
+/* --- lifecycle ------------------------------------------------------------ */
 
 static int forget_slots(lua_State *L)
 {
@@ -387,12 +387,12 @@ static void handler_batch_end(void *self)
 
     sql_text_trim(&code->texts);
     code->renew_failed = false;
-    /* without memory the old states stay until the next batch's end */
+    /* if memory runs out, the old states stay until the next batch ends */
     if (lua_call_run(code->state, forget_slots, code, &failure) != LUA_CALL_OK)
         return;
 }
 
-/* Outside of a call: a payload's fields are checked in Lua. */
+/* Must run outside a handler call, because checking a payload enters Lua. */
 static enum status check_events(void *self, struct append_event *events,
                                 size_t count, struct failure *failure)
 {

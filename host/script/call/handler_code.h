@@ -1,7 +1,7 @@
 /*
- * Handler code -- what the files behind model/handler.h share: the Lua state,
- * the call that runs, and what must be given back when it ends. Only
- * script/call/handler_call.c makes one.
+ * Handler code -- the state shared by the files that implement model/handler.h:
+ * the Lua state, the running call, and the resources to release when it ends.
+ * Only script/call/handler_call.c creates one.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_CODE_H
 #define HOST_SCRIPT_CALL_HANDLER_CODE_H
@@ -15,24 +15,24 @@
 #include "script/call/handler_call.h"
 #include "script/call/sql_text.h"
 
-#define HANDLER_CODE_PARAMETERS 256 /* of one statement */
+#define HANDLER_CODE_PARAMETERS 256 /* per statement */
 
-/** A failure that a test has asked for (script_fail_next). */
+/** A failure that a test has requested (script_fail_next). */
 struct handler_failure_asked {
     const char *consumer, *type; /* copies */
     int times;
 };
 
-/** The first statement or command that has failed inside of a call. */
+/** The first statement or command that failed during a call. */
 struct handler_fault {
-    char where[LIMITS_TEXT_SIZE]; /* "" none */
-    char class[16];               /* of a command that failed; "" none did */
-    bool permanent, waits;        /* as that of the command's failure */
+    char where[LIMITS_TEXT_SIZE]; /* empty if none failed */
+    char class[16];               /* the failed command's class, or empty */
+    bool permanent, waits;        /* copied from the command's failure */
 };
 
 struct handler_code {
     struct script_state *state;
-    lua_State *L; /* main thread; of a call inside of a call: its thread */
+    lua_State *L; /* the main thread, or the thread of a nested call */
     const struct declare_set *set;
     const struct log *log;
     int64_t payload;
@@ -40,38 +40,39 @@ struct handler_code {
     void *owner;
     bool renew_failed; /* not tried again until the batch ends */
 
-    /* registry references, made once */
+    /* registry references, created once */
     int entries[12]; /* C functions of handler_call.c */
     int event_metatable;
-    int *contexts;       /* ctx of each declaration */
-    int slots;           /* states of the batch by slot + 1 */
-    int aggregate_slots; /* the same of aggregates: a command may run inside of
-                            a handler */
-    int command_metatable; /* of the ctx of commands */
-    int saga_metatable;    /* of the sagas in slots */
-    struct map *types;     /* of each declaration: type -> handler */
-    /* "file:line" of each declaration's functions: handlers by type, one for
-     * each enum handler_entry, commands, deadlines */
+    int *contexts; /* ctx of each declaration */
+    int slots;     /* the batch's states, indexed by slot + 1 */
+    /* aggregates' states; separate, because a command may run inside a
+     * handler */
+    int aggregate_slots;
+    int command_metatable; /* for the ctx of commands */
+    int saga_metatable;    /* for saga objects */
+    struct map *types;     /* per declaration: type -> handler */
+    /* "file:line" of each declaration's functions, in this order: handlers by
+     * type, one per enum handler_entry, commands, deadlines */
     const char ***wheres;
-    struct arena arena;        /* of these */
-    struct attempt_slot *slot; /* told of each call; may be NULL */
+    struct arena arena;        /* holds those strings */
+    struct attempt_slot *slot; /* records each call; may be NULL */
 
-    /* the call that runs; NULL in between */
+    /* the running call; NULL between calls */
     const struct handler_call *call;
-    const void *event;         /* address of its event and of its ctx: what a */
-    int part;                  /* of its message, from 1; 0: it is whole */
-    const void *context;       /* script kept of another call differs */
-    struct handler_saga *saga; /* what a saga's function is asked to do; NULL */
-    const void *saga_object;   /* address of the saga it sees */
+    const void *event;         /* address of its event, to detect a stale one */
+    int part;                  /* part of its message, from 1; 0: not split */
+    const void *context;       /* address of its ctx, to detect a stale one */
+    struct handler_saga *saga; /* the request to a saga function, or NULL */
+    const void *saga_object;   /* address of its saga object */
     bool decode_failed;        /* its payload or metadata could not be read */
-    /* its message is of an older revision of this type, and no step splits
-     * it; NULL: it is read as it is stored */
+    /* the event type, if the message needs an upcast without a split; NULL if
+     * it is read as stored */
     const struct event_type *older;
     struct handler_fault fault;
     struct db_rows *rows; /* open while rows are read */
 
     struct db_value parameters[HANDLER_CODE_PARAMETERS];
-    struct buffer scratch; /* of ctx.log */
+    struct buffer scratch; /* used by ctx.log */
     struct sql_texts texts;
     struct journal unscoped; /* the last HTTP call of a synchronous listener */
     char json_error[200];    /* of the running handler's last response, or "" */
@@ -90,8 +91,10 @@ static inline int64_t handler_code_find(const struct handler_code *code,
     return at != MAP_ABSENT ? at : map_get(types, DECLARATION_ANY_TYPE);
 }
 
-/** Closes an open result: after every protected call, for a raise may have
- * left it. */
+/**
+ * Closes any open result. Call it after every protected call, because an error
+ * may have left one open.
+ */
 static inline void handler_code_close_rows(struct handler_code *code)
 {
     db_rows_close(code->rows);

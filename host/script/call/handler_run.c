@@ -10,7 +10,6 @@
 
 #include <stdio.h>
 
-/* "handlers/x.lua:12" of the function at the stack's index. */
 void handler_run_where(lua_State *L, int index, char *out, size_t size)
 {
     lua_Debug info;
@@ -31,7 +30,7 @@ static bool has_where(const char *message)
     return digits > 0 && colon[1 + digits] == ':';
 }
 
-/* The failure of a raise, in the models' words. */
+/* Converts a raised error to the models' struct failure. */
 static enum status report(const struct handler_code *code,
                           const struct lua_failure *from,
                           struct failure *failure, struct diag *diag)
@@ -75,7 +74,8 @@ int handler_run_slots(const struct handler_job *job)
                : job->code->slots;
 }
 
-/* Place of the job's command: model/aggregate/aggregate.c asks for no other. */
+/* Index of the job's command, which model/aggregate/aggregate.c has
+ * validated. */
 static size_t command_of(const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
@@ -131,8 +131,8 @@ void handler_run_push_initial(lua_State *L, struct handler_job *job)
     lua_settop(L, top);
 }
 
-/* Whether an entry is about the handler of the message's type, and not about
- * a function of the declaration's own. */
+/* Whether an entry belongs to the handler for the message's type, rather than
+ * to a declaration-wide function. */
 static bool is_by_type(enum handler_entry entry)
 {
     return entry == ENTRY_DECODE || entry == ENTRY_APPLY_STATE ||
@@ -207,7 +207,7 @@ static bool is_of_deadline(const struct handler_job *job)
     return job->saga != NULL && handler_saga_of_deadline(job->saga);
 }
 
-/* Place of a saga's function that is not of an event, behind those of
+/* Index of a saga's non-event function, counted from the end of the
  * commands. */
 static size_t own_of_saga(const struct declaration *d,
                           const struct handler_saga *saga)
@@ -222,7 +222,7 @@ static size_t own_of_saga(const struct declaration *d,
     }
 }
 
-/* Where the function begins that an entry is about. */
+/* The location of the function that an entry belongs to. */
 static const char *where_of(const struct handler_job *job,
                             enum handler_entry entry)
 {
@@ -242,8 +242,8 @@ static const char *where_of(const struct handler_job *job,
                                                    : (size_t)at];
 }
 
-/* A reason that names no line gets the one where its function begins; but no
- * function is to blame for what waits for another script. */
+/* Adds the function's location to a reason that has none. A message that waits
+ * for a newer script gets none, because no function is at fault. */
 static void add_where(const struct handler_job *job, enum handler_entry entry)
 {
     char class[32];
@@ -259,7 +259,7 @@ static void add_where(const struct handler_job *job, enum handler_entry entry)
                 where_of(job, entry), text + 2);
 }
 
-/* The same message gives the same numbers, whenever it is applied. */
+/* A message always gets the same random numbers, whenever it is applied. */
 static uint64_t seed_of(const struct message *message)
 {
     uint64_t seed;
@@ -275,8 +275,8 @@ static bool reads_event(enum handler_entry entry)
            entry == ENTRY_SAGA || entry == ENTRY_SAGA_PARTS;
 }
 
-/* What the script's event types say of the message. FAILED: it is of a
- * revision that cannot be read. */
+/* Looks up the message's event type and prepares its upcast. FAILED if the
+ * revision cannot be read. */
 static enum status judge(struct handler_code *code, enum handler_entry entry,
                          struct handler_job *job)
 {
@@ -299,7 +299,7 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
     case EVENT_OLDER:
         if (type->ninto == 0)
             code->older = type;
-        else if (entry != ENTRY_ON_ERROR) /* it sees what is stored */
+        else if (entry != ENTRY_ON_ERROR) /* on_error sees the stored event */
             job->splits = type;
         return STATUS_OK;
     default:
@@ -325,7 +325,7 @@ static enum attempt_kind kind_of(enum handler_entry entry)
     }
 }
 
-/* Says whose attempt it is, should this be the last that is heard of us. */
+/* Records the attempt in the slot, in case the process dies during the call. */
 static void set_slot(const struct handler_job *job, enum handler_entry entry)
 {
     const struct handler_call *call = job->call;
@@ -342,7 +342,7 @@ static void set_slot(const struct handler_job *job, enum handler_entry entry)
         });
 }
 
-/* What a call inside of a call must find again when it ends. */
+/* State that a nested call must restore when it ends. */
 struct frame {
     const struct handler_call *call;
     const void *event, *context, *saga_object;
@@ -392,7 +392,6 @@ static void frame_restore(struct handler_code *code, const struct frame *frame)
     limits_of(code->L)->caller = frame->caller;
 }
 
-/* Runs one of the entry functions on the job. */
 enum status handler_run(struct handler_code *code, enum handler_entry entry,
                         struct handler_job *job, struct diag *diag)
 {
@@ -424,7 +423,7 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
                           job->call->declaration->kind == DECLARATION_SAGA);
     lua_rawgeti(code->L, LUA_REGISTRYINDEX, code->entries[entry]);
     lua_pushlightuserdata(code->L, job);
-    /* inside of a call it is still the outer one's attempt */
+    /* a nested call belongs to the outer call's attempt */
     reported = code->slot != NULL && frame.call == NULL;
     if (reported)
         set_slot(job, entry);
@@ -471,7 +470,6 @@ bool handler_run_fails_as_asked(struct handler_code *code,
     return false;
 }
 
-/* Ends an entry with a failure of its own making. */
 int handler_run_fail(struct handler_job *job)
 {
     job->failed = true;
