@@ -6,8 +6,7 @@
 #include "outcall/journal.h"
 #include "outcall/rate.h"
 
-/* Responses for a message that does not come up in so many batches are dropped.
- */
+/* A message's responses are dropped if it is absent for this many batches. */
 #define AGE_MAX 100
 
 /* After a blocking call, this many messages get a transaction each. */
