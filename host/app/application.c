@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
+#include "app/old_rows.h"
 #include "app/publishing.h"
 #include "app/side_by_side.h"
 #include "app/typed_events.h"
@@ -206,6 +207,25 @@ static bool has_shape_of(const struct script *former,
     return false;
 }
 
+static enum status prepare_tables(struct application *app,
+                                  const struct script *script,
+                                  const struct script *former,
+                                  const struct declaration *declaration,
+                                  struct diag *diag)
+{
+    if (declaration_is_projection(declaration)) {
+        bool renamed;
+        enum status status = old_rows_check(app, script, declaration, &renamed,
+                                            diag);
+
+        if (status != STATUS_OK || renamed || has_shape_of(former, declaration))
+            return status;
+    }
+    if (declaration->kind == DECLARATION_PROJECTION)
+        return prepare_query_table(app, declaration, diag);
+    return declared_table_script(app, declaration, diag);
+}
+
 enum status application_tables(struct application *app,
                                const struct script *script,
                                const struct script *former, struct diag *diag)
@@ -226,13 +246,7 @@ enum status application_tables(struct application *app,
     for (size_t i = 0; i < count; i++) {
         const struct declaration *declaration = &declarations[i];
 
-        if (declaration_is_projection(declaration) &&
-            has_shape_of(former, declaration))
-            continue;
-        if (declaration->kind == DECLARATION_PROJECTION)
-            status = prepare_query_table(app, declaration, diag);
-        else
-            status = declared_table_script(app, declaration, diag);
+        status = prepare_tables(app, script, former, declaration, diag);
         if (status != STATUS_OK)
             return diag_wrap(diag, "%s:%d", declaration->file,
                              declaration->line);

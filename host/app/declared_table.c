@@ -106,13 +106,32 @@ enum status declared_table_fault(struct application *app,
                                                             : status;
 }
 
-enum status declared_table_drop(struct application *app,
-                                const struct declaration *declaration,
-                                struct diag *diag)
+enum status declared_table_change(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct query_table_change *change,
+                                  struct diag *diag)
 {
     const struct query_table table = table_of(declaration);
-    enum status status = query_table_drop(app->db, &app->settings->names,
-                                          &table, diag);
+    enum status status;
+
+    change->db = app->db;
+    change->catalog = app->catalog;
+    change->table = &table;
+    status = query_table_change(change, diag);
+    change->table = NULL;
+    mem_free((void *)table.fields);
+    return status;
+}
+
+enum status declared_table_check_columns(struct application *app,
+                                         const struct declaration *declaration,
+                                         struct diag *diag)
+{
+    const struct query_table table = table_of(declaration);
+    enum status status = query_table_change_check_columns(
+        &(struct query_table_change){
+            .db = app->db, .catalog = app->catalog, .table = &table},
+        diag);
 
     mem_free((void *)table.fields);
     return status;
@@ -127,32 +146,41 @@ static bool would_run(const struct consumer_row *row)
             row->halt_reason != HALT_MISSING_HISTORY);
 }
 
-enum status declared_table_on_change(struct application *app,
-                                     const struct declaration *declaration,
-                                     bool *recreate, struct diag *diag)
+enum status declared_table_read_change(struct application *app,
+                                       const struct declaration *declaration,
+                                       struct fingerprint_change *change,
+                                       bool *runs, struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION,
                                        declaration->name};
+    struct consumer_row row = {.exists = false};
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    db_rollback(app->db);
+    *change = fingerprint_compare(registry_fingerprint(&row),
+                                  &declaration->fingerprint);
+    *runs = row.exists && would_run(&row);
+    return status;
+}
+
+enum status declared_table_on_change(struct application *app,
+                                     const struct declaration *declaration,
+                                     bool *rebuilds, struct diag *diag)
+{
     struct fingerprint_change change;
-    struct consumer_row row;
+    bool runs;
     enum status status;
 
-    *recreate = false;
+    *rebuilds = false;
     if (!declaration->rebuild_on_change || !app->settings->schema_create ||
         declaration->kind != DECLARATION_PROJECTION)
         return STATUS_OK;
-    status = db_begin_read(app->db, diag);
-    if (status != STATUS_OK)
+    status = declared_table_read_change(app, declaration, &change, &runs, diag);
+    if (status != STATUS_OK || !runs || !change.part[FINGERPRINT_SHAPE])
         return status;
-    status = registry_read(app->db, app->catalog, &name, &row, diag);
-    db_rollback(app->db);
-    if (status != STATUS_OK || !row.exists || !would_run(&row))
-        return status;
-    change = fingerprint_compare(registry_fingerprint(&row),
-                                 &declaration->fingerprint);
-    if (!change.part[FINGERPRINT_SHAPE])
-        return STATUS_OK;
-    return declared_table_unfit(app, declaration, recreate, diag);
+    return declared_table_unfit(app, declaration, rebuilds, diag);
 }
 
 enum status declared_table_script(struct application *app,

@@ -1,16 +1,15 @@
 /*
- * Declared table -- the tables of a declaration. A projection's query table is
- * created and checked at startup, and a rebuild recreates it if its shape has
- * changed. An SQL projection creates its tables with its own SQL, which leaves
- * existing ones alone.
+ * Declared table -- the tables of a declaration. A keyed projection's query
+ * table is created and checked at startup, and altered by a rebuild. A SQL
+ * projection's own script creates its missing tables.
  */
 #ifndef HOST_APP_DECLARED_TABLE_H
 #define HOST_APP_DECLARED_TABLE_H
 
 #include "app/application.h"
-#include "schema/query_table.h"
+#include "schema/query_table_change.h"
 
-/** Creates or checks the table; see query_table_prepare. */
+/** Creates or checks the query table; see query_table_prepare. */
 enum status declared_table_prepare(struct application *app,
                                    const struct declaration *declaration,
                                    struct diag *diag) MUST_CHECK;
@@ -20,47 +19,51 @@ enum status declared_table_create(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether a rebuild must recreate the table. CONFIG if that cannot fix it. */
+/** Whether a rebuild must create or alter it. CONFIG if it is no query table.
+ */
 enum status declared_table_unfit(struct application *app,
                                  const struct declaration *declaration,
                                  bool *unfit, struct diag *diag) MUST_CHECK;
 
-/**
- * OK if the table exists as declared, otherwise CONFIG with the difference. If
- * the table is absent, sets *missing and leaves the message to the caller.
- */
+/** CONFIG unless it fits. If it is *missing, the caller writes the message. */
 enum status declared_table_fault(struct application *app,
                                  const struct declaration *declaration,
                                  bool *missing, struct diag *diag) MUST_CHECK;
 
-/** Drops the table if its shape differs from the declaration. */
-enum status declared_table_drop(struct application *app,
-                                const struct declaration *declaration,
-                                struct diag *diag) MUST_CHECK;
+/** Runs query_table_change. The caller sets only `force` and `trial`. */
+enum status declared_table_change(struct application *app,
+                                  const struct declaration *declaration,
+                                  struct query_table_change *change,
+                                  struct diag *diag) MUST_CHECK;
 
-/**
- * Whether startup recreates the table automatically. That requires on_change =
- * "rebuild", a shape that differs from the stored one, and nothing else that
- * keeps the consumer from running.
+/** Runs query_table_change_check_columns. */
+enum status declared_table_check_columns(struct application *app,
+                                         const struct declaration *declaration,
+                                         struct diag *diag) MUST_CHECK;
+
+/** Compares the stored declaration, in a transaction of its own. *runs is false
+ * if the projection is new or waits for an operator. */
+enum status declared_table_read_change(struct application *app,
+                                       const struct declaration *declaration,
+                                       struct fingerprint_change *change,
+                                       bool *runs,
+                                       struct diag *diag) MUST_CHECK;
+
+/** Whether on_change = "rebuild" makes the next start change the query table.
  */
 enum status declared_table_on_change(struct application *app,
                                      const struct declaration *declaration,
-                                     bool *recreate,
+                                     bool *rebuilds,
                                      struct diag *diag) MUST_CHECK;
 
-/**
- * Runs the SQL of `tables` if schema.create is on. CONFIG, naming the file and
- * the error, if it cannot be run.
- */
+/** Runs the `tables` script if schema.create is on. CONFIG names the file and
+ * the error. */
 enum status declared_table_script(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/**
- * Returns true if `status` reports a missing table that has now been created,
- * so that the caller may retry. Otherwise `status` and `diag` are unchanged,
- * unless creating the table failed.
- */
+/** True if `status` was FAILED because of a missing table, which now exists.
+ * Otherwise `status` and `diag` change only if creating the table failed. */
 bool declared_table_made(struct application *app,
                          const struct declaration *declaration,
                          enum status *status, struct diag *diag);

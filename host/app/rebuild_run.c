@@ -7,6 +7,7 @@
 #include "consumer/run/rebuild.h"
 #include "consumer/run/rebuild_key.h"
 #include "consumer/run/start.h"
+#include "schema/table_definition.h"
 #include "sql_statements.h"
 
 /* How long a rebuild retries after conflicts with other transactions. */
@@ -38,61 +39,134 @@ static enum status check(const struct declaration *declaration,
     return STATUS_OK;
 }
 
-/* With schema.create off, the table may not be dropped or created. */
-static enum status refuse_table(struct application *app,
-                                const struct declaration *declaration,
-                                struct diag *diag)
+static enum status check_sql_tables(struct application *app,
+                                    const struct declaration *d,
+                                    struct diag *diag)
 {
-    enum status status = declared_table_prepare(app, declaration, diag);
+    struct fingerprint_change change;
+    bool runs;
+    enum status status = declared_table_read_change(app, d, &change, &runs,
+                                                    diag);
 
-    if (status != STATUS_CONFIG)
+    if (status == STATUS_OK)
+        status = table_definition_check(app->db, d->tables_sql,
+                                        change.part[FINGERPRINT_SHAPE] &&
+                                            app->settings->schema_create,
+                                        diag);
+    if (status != STATUS_REFUSED)
         return status;
-    if (diag != NULL)
-        diag->status = STATUS_REFUSED;
-    return STATUS_REFUSED;
+    diag_wrap(diag, "sql_projection '%s' cannot be rebuilt", d->name);
+    return diag_append(
+        diag,
+        "; %s only creates missing tables, so alter or drop this one first",
+        d->tables_file);
 }
 
-static enum status rebuild_with_table(struct application *app,
-                                      struct declared_consumer *declared,
-                                      struct rebuild_report *report,
-                                      struct diag *diag)
+static enum status try_table(struct application *app,
+                             const struct declaration *d, bool force,
+                             struct diag *diag)
 {
-    const struct declaration *declaration = declared->declaration;
-    struct consumer *c = &declared->consumer;
-    enum status status = STATUS_OK;
+    struct query_table_change change = {.force = force, .trial = true};
+    enum status status = db_begin_schema(app->db, diag);
 
-    if (!app->settings->schema_create)
-        status = refuse_table(app, declaration, diag);
     if (status == STATUS_OK)
-        status = rebuild_hold(c, &report->asked, diag);
-    if (status == STATUS_OK)
-        status = declared_table_drop(app, declaration, diag);
-    if (status == STATUS_OK)
-        status = rebuild_reset_held(c, &report->reset, diag);
-    if (status == STATUS_OK)
-        status = declared_table_prepare(app, declaration, diag);
+        status = declared_table_change(app, d, &change, diag);
+    db_rollback(app->db);
+    /* A table that is in use is no reason to refuse: the change waits for it.
+     */
+    return status == STATUS_CONFLICT ? STATUS_OK : status;
+}
+
+/* With schema.create off, the startup error has the manual steps. */
+static enum status refuse_table(struct application *app,
+                                const struct declaration *d, struct diag *diag)
+{
+    enum status status = declared_table_prepare(app, d, diag);
+
+    if (status == STATUS_CONFIG)
+        status = diag->status = STATUS_REFUSED;
     return status;
 }
 
-enum status rebuild_changed(struct application *app,
-                            struct declared_consumer *declared,
-                            struct rebuild_report *report, struct diag *diag)
+static enum status check_start(struct application *app,
+                               const struct declaration *d, bool force,
+                               bool trial, bool *unfit, struct diag *diag)
 {
-    const struct declaration *declaration = declared->declaration;
-    struct consumer *c = &declared->consumer;
-    bool unfit;
-    enum status status = declared_table_unfit(app, declaration, &unfit, diag);
+    enum status status = declared_table_unfit(app, d, unfit, diag);
 
-    if (status == STATUS_OK && unfit) {
-        status = rebuild_with_table(app, declared, report, diag);
-    } else if (status == STATUS_OK) {
-        status = rebuild_reset_changed(c, &report->reset, diag);
-        report->asked = report->reset;
-    }
-    if (status == STATUS_OK && !report->reset.changed)
-        return diag_set(diag, STATUS_CONFLICT,
-                        "the state of %s '%s' was changed concurrently",
-                        c->name.type, c->name.name);
+    if (status == STATUS_OK && *unfit && !app->settings->schema_create)
+        status = refuse_table(app, d, diag);
+    if (status == STATUS_OK && !force && !d->passes_gaps)
+        status = rebuild_check_history(app->db, app->catalog, d->name,
+                                       d->sources, d->nsources, diag);
+    if (status == STATUS_OK && !force && d->tables_file != NULL)
+        status = check_sql_tables(app, d, diag);
+    return status == STATUS_OK && *unfit && trial
+               ? try_table(app, d, force, diag)
+               : status;
+}
+
+enum status rebuild_run_check(struct application *app,
+                              const struct declaration *declaration,
+                              struct diag *diag)
+{
+    bool unfit;
+
+    return check_start(app, declaration, false, true, &unfit, diag);
+}
+
+struct table_task {
+    struct application *app;
+    const struct declaration *declaration;
+    struct query_table_change change;
+};
+
+static enum status change_table(void *arg, bool *changed, struct diag *diag)
+{
+    struct table_task *task = arg;
+    enum status status = declared_table_change(task->app, task->declaration,
+                                               &task->change, diag);
+
+    *changed = task->change.done != NULL;
+    return status;
+}
+
+static enum status start(struct application *app,
+                         struct declared_consumer *declared,
+                         struct rebuild_terms terms,
+                         struct rebuild_report *report, struct diag *diag)
+{
+    const struct declaration *d = declared->declaration;
+    struct table_task task = {app, d, {.force = terms.force}};
+    bool trial = (db_abilities(app->db) & DB_CAN_UNDO_DDL) == 0, unfit;
+    enum status status = check_start(app, d, terms.force, trial, &unfit, diag);
+
+    if (status == STATUS_OK)
+        status = declared_table_script(app, d, diag);
+    if (status != STATUS_OK)
+        return status;
+    terms.change_table = unfit ? change_table : NULL;
+    terms.arg = &task;
+    status = rebuild_start(&declared->consumer, &terms, &report->result, diag);
+    report->table = task.change.done;
+    return status;
+}
+
+enum status rebuild_run_on_change(struct application *app,
+                                  struct declared_consumer *declared,
+                                  struct diag *diag)
+{
+    struct rebuild_report report = {.applied = 0};
+    enum status status = start(app, declared,
+                               (struct rebuild_terms){.only_if_changed = true},
+                               &report, diag);
+
+    if (status == STATUS_OK && report.result.changed)
+        log_write(&app->log, LOG_INFO,
+                  &(struct log_about){.consumer = declared->declaration->name},
+                  "is being rebuilt because of on_change: its table had a "
+                  "different shape and was %s",
+                  report.table != NULL ? report.table : "altered");
     return status;
 }
 
@@ -101,35 +175,24 @@ static enum status run_once(struct application *app,
                             const struct rebuild_order *order,
                             struct rebuild_report *report, struct diag *diag)
 {
+    const struct rebuild_terms terms = {.restart = order->restart,
+                                        .force = order->force};
     struct consumer *c = &declared->consumer;
     struct failure failure;
-    bool unfit;
     enum status status;
 
     *report = (struct rebuild_report){.applied = 0};
-    if (order->cancel)
-        return rebuild_cancel(c, &report->asked, diag);
-    status = declared_table_unfit(app, declared->declaration, &unfit, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (order->key == NULL && (unfit || rebuild_is_changed(c))) {
-        status = declared_table_script(app, declared->declaration, diag);
-        return status == STATUS_OK
-                   ? rebuild_changed(app, declared, report, diag)
-                   : status;
-    }
-    if (unfit) /* creates the table or describes the mismatch */
+    if (!order->cancel && order->key == NULL)
+        return start(app, declared, terms, report, diag);
+    status = start_open(c, diag);
+    if (status == STATUS_OK && order->cancel)
+        return rebuild_cancel(c, &report->result, diag);
+    if (status == STATUS_OK)
         status = declared_table_prepare(app, declared->declaration, diag);
     if (status != STATUS_OK)
         return status;
-    if (order->key != NULL)
-        return rebuild_key(c, text_of(order->key), &report->applied, &failure,
-                           diag);
-    status = rebuild_ask(c, order->restart, &report->asked, diag);
-    if (status == STATUS_OK &&
-        (report->asked.changed || report->asked.was == CONSUMER_REBUILDING))
-        status = rebuild_reset(c, &report->reset, diag);
-    return status;
+    return rebuild_key(c, text_of(order->key), &report->applied, &failure,
+                       diag);
 }
 
 enum status rebuild_run(struct application *app,
@@ -140,7 +203,6 @@ enum status rebuild_run(struct application *app,
     const struct declaration *declaration;
     struct declared_consumer *declared;
     int64_t end = clock_monotonic() + TRY_FOR_US;
-    bool made = false; /* a missing table was created */
     enum status status = declared_consumer_find(app, order->consumer,
                                                 &declaration, diag);
 
@@ -158,16 +220,7 @@ enum status rebuild_run(struct application *app,
             sources_link(&declared->consumer, &declared[i].consumer, NULL);
     }
     while (status == STATUS_OK) {
-        if (order->key == NULL && !order->cancel)
-            status = sources_subscribe(&declared->consumer, diag);
-        if (status == STATUS_OK)
-            status = start_open(&declared->consumer, diag);
-        if (status == STATUS_OK)
-            status = run_once(app, declared, order, report, diag);
-        if (!made && declared_table_made(app, declaration, &status, diag)) {
-            made = true;
-            continue;
-        }
+        status = run_once(app, declared, order, report, diag);
         if (status != STATUS_CONFLICT || clock_monotonic() >= end)
             break;
         status = STATUS_OK;
@@ -195,6 +248,29 @@ static enum status read_hosts(struct application *app,
 
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
                         params, 2, take_hosts, hosts, diag);
+}
+
+static enum status take_failures(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct rebuild_progress *progress = arg;
+
+    (void)diag;
+    progress->failed = db_get_int64(row, 0);
+    progress->dead = db_get_int64(row, 1);
+    return STATUS_OK;
+}
+
+enum status rebuild_progress_failures(struct application *app,
+                                      const char *consumer_id,
+                                      struct rebuild_progress *progress,
+                                      struct diag *diag)
+{
+    const struct db_value id = db_string(consumer_id);
+
+    return db_rows_each(app->db,
+                        catalog_sql(app->catalog, SQL_UNDELIVERED_FAILURES),
+                        &id, 1, take_failures, progress, diag);
 }
 
 enum status rebuild_progress_read(struct application *app, const char *consumer,
@@ -226,6 +302,8 @@ enum status rebuild_progress_read(struct application *app, const char *consumer,
         };
         if (progress->replaying || progress->state == CONSUMER_REBUILDING)
             status = read_hosts(app, &c->name, &progress->hosts, diag);
+        else
+            status = rebuild_progress_failures(app, c->row.id, progress, diag);
     }
     declared_consumer_free(&declared);
     return status;

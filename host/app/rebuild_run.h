@@ -1,6 +1,6 @@
 /*
- * Rebuild run -- a rebuild for `moontide rebuild` and the testing kit. It finds
- * the declared consumer, checks that it can be rebuilt, and rebuilds it.
+ * Rebuild run -- a rebuild for `moontide rebuild`, the testing kit and
+ * on_change. Every check comes before the first change.
  */
 #ifndef HOST_APP_REBUILD_RUN_H
 #define HOST_APP_REBUILD_RUN_H
@@ -10,65 +10,61 @@
 #include "consumer/run/rebuild.h"
 
 struct rebuild_order {
-    const char *consumer;
-    const char *key; /* NULL: all keys */
+    const char *consumer; /* its name */
+    const char *key;      /* NULL: all keys */
     bool cancel;
-    bool restart; /* restart a replay that is in progress */
+    bool restart; /* even during a replay */
+    bool force;   /* even if history, or the users' objects, are lost */
     bool side_by_side, rollback, finish;
     int64_t keep_us; /* how long the previous table is kept */
 };
 
 struct rebuild_report {
-    struct rebuild_result asked; /* what the request changed */
-    struct rebuild_result reset; /* what the reset changed */
-    int64_t applied;             /* messages applied for `key` */
-    bool side_by_side;           /* then only asked.changed and phase are set */
+    struct rebuild_result result;
+    const char *table; /* see query_table_change.done */
+    int64_t applied;   /* messages of the one key */
+    bool side_by_side; /* then only result.changed and phase are set */
     const char *phase;
 };
 
-/**
- * The application needs its database, tables and scripts.
- *
- * REFUSED, with advice: the consumer is not declared or cannot be rebuilt, such
- * as an SQL projection without `reset`. FAILED: `reset` failed, or a handler
- * did while rebuilding one key. No data has changed then. If `reset` failed and
- * the declaration is unchanged, the consumer stays REBUILDING, and the next
- * rebuild tries again.
- */
+/** The application needs its database and scripts. REFUSED says what prevents
+ * the rebuild. FAILED: `reset` failed, or a handler for one key. In both cases
+ * nothing has changed. */
 enum status rebuild_run(struct application *app,
                         const struct rebuild_order *order,
                         struct rebuild_report *report,
                         struct diag *diag) MUST_CHECK;
 
-/**
- * Rebuilds a consumer whose declaration or table has changed, in one
- * transaction. A query table with a different shape is dropped before that
- * transaction and created after it, while the consumer is halted. A crash in
- * between leaves it halted, possibly without a table, and the next rebuild
- * continues.
- *
- * REFUSED if the table does not match and schema.create is off. CONFLICT if
- * another process has just done the rebuild.
- */
-enum status rebuild_changed(struct application *app,
-                            struct declared_consumer *declared,
-                            struct rebuild_report *report,
-                            struct diag *diag) MUST_CHECK;
+/** REFUSED if an in-place rebuild without --force would be. Changes nothing. */
+enum status rebuild_run_check(struct application *app,
+                              const struct declaration *declaration,
+                              struct diag *diag) MUST_CHECK;
 
-/** The progress of a replay. */
+/** Changes the query table and starts the rebuild, unless another process has
+ * just done so. */
+enum status rebuild_run_on_change(struct application *app,
+                                  struct declared_consumer *declared,
+                                  struct diag *diag) MUST_CHECK;
+
 struct rebuild_progress {
     bool replaying;
     enum consumer_state state;
     int64_t done; /* position that every partition has passed */
     int64_t through;
-    int64_t since_us; /* time of the last state change, usually the reset */
-    int64_t hosts;    /* live instances that run it; set only during a replay */
+    int64_t since_us; /* of the last change of state, usually the reset */
+    int64_t hosts;    /* live instances that run it; only while it replays */
+    int64_t failed, dead; /* undelivered messages; only after the replay */
     char id[UUID_TEXT_LEN + 1]; /* side by side: of the newest version */
 };
 
-/** Reads the progress of a consumer's replay. */
 enum status rebuild_progress_read(struct application *app, const char *consumer,
                                   struct rebuild_progress *progress,
                                   struct diag *diag) MUST_CHECK;
+
+/** Sets only `failed` and `dead`. */
+enum status rebuild_progress_failures(struct application *app,
+                                      const char *consumer_id,
+                                      struct rebuild_progress *progress,
+                                      struct diag *diag) MUST_CHECK;
 
 #endif

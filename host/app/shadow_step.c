@@ -3,6 +3,7 @@
 #include "model/projection/read_model_sync.h"
 #include "schema/table_swap.h"
 #include "sql_statements.h"
+#include "topic/compaction.h"
 
 struct shadow shadow_step_of(const struct application *app,
                              const char *projection)
@@ -142,6 +143,10 @@ static enum status sync_batch(struct application *app, struct shadow *s,
     read_model_writer_init(&writer, s->projection, s->names, s->catalog,
                            app->settings->partitions, app->settings->notify);
     status = read_model_sync(s, &writer, &app->ids, now, diag);
+    if (status == STATUS_OK && s->synced_through == NULL &&
+        strcmp(s->live.fingerprint, s->row.fingerprint) != 0)
+        status = compaction_expire_tombstones(s->db, s->catalog, s->names,
+                                              s->projection, diag);
     if (status != STATUS_OK)
         return status;
     return enter(s, s->synced_through != NULL ? SHADOW_SYNCING : SHADOW_KEPT,

@@ -141,9 +141,10 @@ static enum status name_table(struct shadow *s, const struct declaration *d,
         s, longest <= TABLE_NAME_MAX ? d->table : hashed, &s->table, diag);
 }
 
-static enum status check_swap(struct shadow *s, struct diag *diag)
+static enum status check_swap(struct shadow *s, const char *incoming,
+                              struct diag *diag)
 {
-    struct table_swap swap = {s->db, s->catalog, s->live_table, s->table, NULL};
+    struct table_swap swap = {s->db, s->catalog, s->live_table, incoming, NULL};
     enum status status = shadow_step_table_name(s, NULL, &swap.retired, diag);
 
     if (status == STATUS_OK)
@@ -171,6 +172,31 @@ static enum status create_table(struct request *r, struct diag *diag)
                                : status;
 }
 
+/* Where DDL commits, a later refusal could not restore the second table of the
+ * previous rebuild. */
+static enum status probe_swap(struct request *r, struct diag *diag)
+{
+    struct shadow *s = &r->shadow;
+    struct declaration probe = *r->declaration;
+    struct diag ignored;
+    enum status status;
+
+    if (s->phase == SHADOW_NONE || (db_abilities(s->db) & DB_CAN_UNDO_DDL) != 0)
+        return STATUS_OK;
+    s->live_table = probe.table;
+    probe.table = DB_PROBE_TABLE;
+    status = table_swap_drop(s->db, DB_PROBE_TABLE, diag);
+    if (status == STATUS_OK)
+        status = declared_table_create(r->app, &probe, diag);
+    if (status == STATUS_OK)
+        status = check_swap(s, DB_PROBE_TABLE, diag);
+    if (status == STATUS_OK)
+        return table_swap_drop(s->db, DB_PROBE_TABLE, diag);
+    db_rollback(s->db);
+    (void)!table_swap_drop(s->db, DB_PROBE_TABLE, &ignored);
+    return status;
+}
+
 static enum status check_start(struct request *r, struct diag *diag)
 {
     const struct declaration *d = r->declaration;
@@ -194,7 +220,9 @@ static enum status check_start(struct request *r, struct diag *diag)
     if (!r->order->rollback) {
         for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
             status = check_source(r, d->sources[i], diag);
-        return status;
+        if (status == STATUS_OK && !r->order->force)
+            status = declared_table_check_columns(r->app, d, diag);
+        return status == STATUS_OK ? probe_swap(r, diag) : status;
     }
     if (s->phase != SHADOW_KEPT || !s->row.exists || s->replay_through > 0)
         return refuse(r,
@@ -208,6 +236,19 @@ static enum status check_start(struct request *r, struct diag *diag)
     return STATUS_OK;
 }
 
+/* A repeat must discard neither a replay nor the table for a rollback. */
+static bool is_repeat(const struct request *r)
+{
+    const struct shadow *s = &r->shadow;
+
+    if (r->order->restart)
+        return false;
+    if (is_building(s, r->declaration))
+        return s->rollback || !r->order->rollback;
+    return s->phase == SHADOW_KEPT && !r->order->rollback &&
+           verdict(&s->live, r->declaration) == FINGERPRINT_EQUAL;
+}
+
 /* A rollback is a rebuild that starts from the kept table and checkpoints. */
 static enum status start(struct request *r, struct diag *diag)
 {
@@ -216,16 +257,14 @@ static enum status start(struct request *r, struct diag *diag)
     int64_t epoch = shadow_next_epoch(s);
     enum status status;
 
-    if ((is_building(s, d) && !r->order->restart &&
-         (s->rollback || !r->order->rollback)) ||
-        (r->automatic && !asks_for_rebuild(s, d)))
+    if (is_repeat(r) || (r->automatic && !asks_for_rebuild(s, d)))
         return STATUS_OK;
     status = check_start(r, diag);
     if (status == STATUS_OK)
         status = r->order->rollback ? shadow_lock(s, diag)
                                     : create_table(r, diag);
     if (status == STATUS_OK)
-        status = check_swap(s, diag);
+        status = check_swap(s, s->table, diag);
     s->since_us = clock_now(&r->app->clock);
     for (size_t i = 0;
          status == STATUS_OK && !r->order->rollback && i < d->nsources; i++)
@@ -242,7 +281,7 @@ static enum status start(struct request *r, struct diag *diag)
     s->rollback = r->order->rollback;
     s->keep_us = r->order->keep_us;
     s->error = s->old_snapshots = NULL;
-    r->report->asked.changed = true;
+    r->report->result.changed = true;
     return status == STATUS_OK ? shadow_write(s, diag) : status;
 }
 
@@ -260,7 +299,7 @@ static enum status end(struct request *r, struct diag *diag)
                         "projection '%s' has not switched to its new table "
                         "yet; wait, or use --cancel",
                         s->projection);
-    r->report->asked.changed = s->phase != SHADOW_NONE;
+    r->report->result.changed = s->phase != SHADOW_NONE;
     return shadow_step_drop(s, diag);
 }
 
@@ -383,6 +422,18 @@ enum status side_by_side_progress(struct application *app, const char *consumer,
                           "the new version of projection '%s' is %s; see "
                           "`moontide status %s`",
                           consumer, consumer_state_word(s.row.state), s.name);
+    if (status == STATUS_OK && s.live.exists &&
+        (!building || s.replay_through == 0))
+        status = rebuild_progress_failures(app, building ? s.row.id : s.live.id,
+                                           progress, diag);
+    /* Only an operator can end the wait for a dead letter. */
+    if (status == STATUS_OK && building && progress->dead > 0 &&
+        s.unapplied > 0)
+        status = diag_set(
+            diag, STATUS_FAILED,
+            "projection '%s' cannot switch tables: its new version has dead "
+            "letters; see `moontide status %s`",
+            consumer, s.name);
     (void)snprintf(progress->id, sizeof(progress->id), "%s",
                    building ? s.row.id : s.live.id);
     shadow_free(&s);
@@ -425,7 +476,7 @@ static enum status on_change(struct application *app,
     if (status == STATUS_OK && asks_for_rebuild(&r.shadow, d) &&
         !is_building(&r.shadow, d))
         status = run(&r, diag);
-    if (status == STATUS_OK && report.asked.changed)
+    if (status == STATUS_OK && report.result.changed)
         log_write(&app->log, LOG_INFO, &(struct log_about){.consumer = d->name},
                   "is being rebuilt side by side because of on_change");
     shadow_free(&r.shadow);

@@ -15,13 +15,19 @@
 #define WAIT_TIMEOUT_US (5 * CLOCK_SECOND)
 
 static const char *side_by_side_sentence(const struct rebuild_order *order,
-                                         bool changed)
+                                         const struct rebuild_report *report)
 {
+    bool changed = report->result.changed;
+
     if (order->cancel)
         return "keeps its table; the side-by-side rebuild was cancelled";
     if (order->finish)
         return changed ? "no longer keeps its previous table"
                        : "keeps no previous table: nothing changed";
+    if (!changed && strcmp(report->phase, shadow_phase_word(SHADOW_KEPT)) == 0)
+        return "was already rebuilt with these scripts: nothing changed; use "
+               "--restart to "
+               "rebuild it again, which drops the previous table";
     if (!changed)
         return "is already being rebuilt side by side: nothing changed";
     return order->rollback ? "will return to its previous table, on a host "
@@ -36,8 +42,7 @@ static void print_sentence(struct buffer *out,
 {
     buffer_printf(out, "projection '%s' ", order->consumer);
     if (report->side_by_side)
-        buffer_append_string(
-            out, side_by_side_sentence(order, report->asked.changed));
+        buffer_append_string(out, side_by_side_sentence(order, report));
     else if (order->key != NULL && report->applied == 0)
         buffer_printf(
             out, "has no messages with the key '%s', so there is no read model",
@@ -46,24 +51,23 @@ static void print_sentence(struct buffer *out,
         buffer_printf(out, "rebuilt '%s' from %" PRId64 " %s", order->key,
                       report->applied,
                       report->applied == 1 ? "message" : "messages");
-    else if (order->cancel && report->asked.changed)
+    else if (order->cancel && report->result.changed)
         buffer_append_string(out,
                              "continues unchanged; the rebuild was cancelled");
-    else if (order->cancel || !report->reset.changed)
-        buffer_printf(out, "%s: nothing changed",
-                      report->asked.unchanged != NULL
-                          ? report->asked.unchanged
-                          : "was just reset by another process");
-    else if (report->reset.replay_through == CHECKPOINT_NONE)
+    else if (!report->result.changed)
+        buffer_printf(out, "%s: nothing changed", report->result.unchanged);
+    else if (report->result.replay_through == CHECKPOINT_NONE)
         buffer_printf(out,
                       "had read nothing: there is nothing to replay (epoch "
                       "%" PRId64 ")",
-                      report->reset.epoch);
+                      report->result.epoch);
     else
         buffer_printf(out,
                       "is reset and will replay up to position %" PRId64
                       " (epoch %" PRId64 ") on a host that runs these scripts",
-                      report->reset.replay_through, report->reset.epoch);
+                      report->result.replay_through, report->result.epoch);
+    if (report->table != NULL)
+        buffer_printf(out, "; its table was %s", report->table);
 }
 
 static void print_result(struct cli *cli, const struct op_call *call)
@@ -186,7 +190,7 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
         status = read_progress(cli, app, consumer, &now, diag);
         if (status == STATUS_CONFLICT)
             status = STATUS_OK;
-        if (!now.replaying && now.state != CONSUMER_REBUILDING)
+        else if (!now.replaying && now.state != CONSUMER_REBUILDING)
             break;
         if (status == STATUS_OK &&
             (now.state == CONSUMER_HALTED || now.state == CONSUMER_PAUSED))
@@ -203,6 +207,14 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
         nanosleep(&pause, NULL);
     }
     progress_end(&shown);
+    if (status == STATUS_OK && !*stop && now.failed > 0)
+        return diag_set(
+            diag, STATUS_FAILED,
+            "the replay of projection '%s' has ended, but %" PRId64
+            " %s failed, so "
+            "its data is incomplete; see `moontide dead-letters --consumer %s`",
+            consumer, now.failed,
+            now.failed == 1 ? "message has" : "messages have", consumer);
     if (status == STATUS_OK && !*stop && !cli->quiet && !cli->json)
         fprintf(cli->out,
                 "projection '%s' is rebuilt: its replay is complete\n",

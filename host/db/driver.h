@@ -136,6 +136,9 @@ struct db_driver {
     enum status (*create_table)(struct db_session *session,
                                 const struct db_shape *shape,
                                 struct diag *diag);
+    enum status (*alter_table)(struct db_session *session,
+                               const struct db_alteration *alteration,
+                               struct diag *diag);
     enum status (*describe_table)(struct db_session *session, const char *name,
                                   struct arena *arena, struct db_shape *shape,
                                   bool *exists, struct diag *diag);

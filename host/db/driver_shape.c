@@ -62,13 +62,14 @@ enum status driver_shape_complete(const struct db_driver *driver,
     enum status status = driver->describe_table(session, shape->name, &arena,
                                                 &actual, &exists, diag);
 
-    for (size_t i = 0;
-         status == STATUS_OK && i < shape->ncolumns && i < actual.ncolumns;
-         i++) {
+    for (size_t i = 0; status == STATUS_OK && i < shape->ncolumns; i++) {
         const struct db_shape_column *column = &shape->columns[i];
+        const struct db_shape_column *found = db_shape_find(&actual,
+                                                            column->name);
 
-        if (column->primary || !(column->indexed || column->unique) ||
-            actual.columns[i].indexed)
+        if (found == NULL || column->primary ||
+            !(column->indexed || column->unique) ||
+            (column->unique ? found->unique : found->indexed))
             continue;
         /* A fixed name could belong to a renamed copy of this table. */
         buffer_printf(&text, "CREATE %sINDEX idx_%.32s_%" PRIx64 "_%zu ON ",
@@ -83,6 +84,54 @@ enum status driver_shape_complete(const struct db_driver *driver,
         status = driver->script(session, buffer_text(&text), DB_HOST, diag);
     buffer_free(&text);
     arena_free(&arena);
+    return status;
+}
+
+void driver_shape_print_steps(const struct db_driver *driver, const char *table,
+                              const struct db_column_change *change,
+                              struct buffer *out)
+{
+    if (change->drop_index != NULL)
+        buffer_printf(out, "DROP INDEX \"%s\";\n", change->drop_index);
+    if (!change->clear || change->retype)
+        return;
+    buffer_append_string(out, "UPDATE ");
+    driver->print_name(table, out);
+    buffer_append_string(out, " SET ");
+    driver->print_name(change->column.name, out);
+    buffer_append_string(out, " = NULL;\n");
+}
+
+enum status driver_shape_add_indexes(const struct db_driver *driver,
+                                     struct db_session *session,
+                                     const struct db_alteration *alteration,
+                                     struct diag *diag)
+{
+    const char *table = alteration->actual->name;
+    struct buffer text = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < alteration->count; i++) {
+        const struct db_column_change *change = &alteration->changes[i];
+
+        if (change->add_index == NULL)
+            continue;
+        buffer_clear(&text);
+        buffer_printf(&text, "CREATE %sINDEX IF NOT EXISTS ",
+                      change->column.unique ? "UNIQUE " : "");
+        driver->print_name(change->add_index, &text);
+        buffer_append_string(&text, " ON ");
+        driver->print_name(table, &text);
+        buffer_append_string(&text, " (");
+        driver->print_name(change->column.name, &text);
+        buffer_append_char(&text, ')');
+        status = driver->script(session, buffer_text(&text), DB_HOST, diag);
+        if (status == STATUS_OK)
+            status = driver_shape_complete(
+                driver, session, &(struct db_shape){table, &change->column, 1},
+                diag);
+    }
+    buffer_free(&text);
     return status;
 }
 

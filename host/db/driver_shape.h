@@ -33,6 +33,18 @@ enum status driver_shape_complete(const struct db_driver *driver,
                                   const struct db_shape *shape,
                                   struct diag *diag) MUST_CHECK;
 
+/** Appends the statements for `drop_index` and `clear`, in standard SQL. */
+void driver_shape_print_steps(const struct db_driver *driver, const char *table,
+                              const struct db_column_change *change,
+                              struct buffer *out);
+
+/** Creates the indexes of an alteration, if index names are unique per schema.
+ */
+enum status driver_shape_add_indexes(const struct db_driver *driver,
+                                     struct db_session *session,
+                                     const struct db_alteration *alteration,
+                                     struct diag *diag) MUST_CHECK;
+
 /* State for reading a table's description. */
 struct driver_shape {
     struct db_session *session;

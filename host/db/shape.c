@@ -18,6 +18,31 @@ enum status db_create_table(struct db *db, const struct db_shape *shape,
     return db_core_settle(db, status, diag);
 }
 
+enum status db_alter_table(struct db *db,
+                           const struct db_alteration *alteration,
+                           struct diag *diag)
+{
+    enum status status;
+
+    diag = db_core_diag(db, diag);
+    status = db_core_prepare(db, diag);
+    if (status != STATUS_OK)
+        return status;
+    queue_skip(&db->queue);
+    traits_expire(db);
+    status = db->driver->alter_table(db->session, alteration, diag);
+    return db_core_settle(db, status, diag);
+}
+
+const struct db_shape_column *db_shape_find(const struct db_shape *shape,
+                                            const char *name)
+{
+    for (size_t i = 0; i < shape->ncolumns; i++)
+        if (strcasecmp(shape->columns[i].name, name) == 0)
+            return &shape->columns[i];
+    return NULL;
+}
+
 enum status db_describe_table(struct db *db, const char *name,
                               struct arena *arena, struct db_shape *shape,
                               bool *exists, struct diag *diag)

@@ -48,6 +48,36 @@ struct db_shape {
     size_t ncolumns;
 };
 
+/* The change to one column. A new or retyped column is NULL in every row. */
+struct db_column_change {
+    struct db_shape_column column; /* as it must be afterwards */
+    bool add, retype;
+    bool clear;             /* sets every value to NULL */
+    const char *drop_index; /* or NULL */
+    const char *add_index;  /* or NULL */
+};
+
+struct db_alteration {
+    const struct db_shape *actual;
+    const struct db_column_change *changes;
+    size_t count;
+    bool trial; /* without DB_CAN_UNDO_DDL: alters an empty copy instead */
+};
+
+/* A table for trials. It exists only inside db_begin_schema, or after a crash.
+ */
+#define DB_PROBE_TABLE "mt_probe"
+
+/** Alters a table inside db_begin_schema. Without DB_CAN_UNDO_DDL it is one
+ * statement, so a failure changes nothing. */
+enum status db_alter_table(struct db *db,
+                           const struct db_alteration *alteration,
+                           struct diag *diag) MUST_CHECK;
+
+/** The column of this name, in either case, or NULL. */
+const struct db_shape_column *db_shape_find(const struct db_shape *shape,
+                                            const char *name);
+
 /** Creates the table and its indexes; it must not exist. */
 enum status db_create_table(struct db *db, const struct db_shape *shape,
                             struct diag *diag) MUST_CHECK;

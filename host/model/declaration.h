@@ -107,6 +107,8 @@ struct declaration {
     bool own_key;           /* a key function replaces the message's key */
     /* the configuration supplies what the declaration omits */
     struct failure_policy policy;
+    const struct text *renamed_from; /* former names of a projection */
+    size_t nrenamed_from;
     /* keyed projections */
     const char *table;      /* query table */
     const char *live_table; /* only in a shadow: the table it will replace */

@@ -58,6 +58,9 @@ static const struct op_param rebuild_params[] = {
     {.name = "restart",
      .type = OP_FLAG,
      .doc = "start again even if a replay is in progress"},
+    {.name = "force",
+     .type = OP_FLAG,
+     .doc = "even if history was deleted, or objects on the table are lost"},
     {.name = "side_by_side",
      .type = OP_FLAG,
      .doc = "fill a second table, then switch to it"},
@@ -204,6 +207,12 @@ static enum status check_rebuild(struct op_call *call, struct diag *diag)
             diag, STATUS_USAGE,
             "use only one of --key, --cancel, --rollback, --finish and "
             "--side-by-side; --restart can accompany only --side-by-side");
+    if (op_flag(call, "force") &&
+        (key != NULL || op_flag(call, "cancel") || op_flag(call, "rollback") ||
+         op_flag(call, "finish")))
+        return diag_set(diag, STATUS_USAGE,
+                        "--force cannot be combined with --key, --cancel, "
+                        "--rollback or --finish");
     if (op_text(call, "keep") != NULL && !op_flag(call, "side_by_side") &&
         !op_flag(call, "rollback"))
         return diag_set(diag, STATUS_USAGE,
@@ -221,6 +230,7 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
         .key = op_text(call, "key"),
         .cancel = op_flag(call, "cancel"),
         .restart = op_flag(call, "restart"),
+        .force = op_flag(call, "force"),
         .side_by_side = op_flag(call, "side_by_side"),
         .rollback = op_flag(call, "rollback"),
         .finish = op_flag(call, "finish"),

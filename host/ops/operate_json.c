@@ -46,14 +46,12 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
                           const struct rebuild_report *report)
 {
     bool first = true;
-    bool whole = !order->cancel && order->key == NULL;
-    const struct rebuild_result *result = whole ? &report->reset
-                                                : &report->asked;
+    const struct rebuild_result *result = &report->result;
 
     buffer_append_char(out, '{');
     json_member_string(out, &first, "consumer", order->consumer);
     if (report->side_by_side) {
-        json_member_bool(out, &first, "changed", report->asked.changed);
+        json_member_bool(out, &first, "changed", result->changed);
         json_member_string(out, &first, "phase", report->phase);
         buffer_append_char(out, '}');
         return;
@@ -67,17 +65,16 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
     }
     json_member_bool(out, &first, "changed", result->changed);
     json_member_string(out, &first, "state_before",
-                       consumer_state_word(report->asked.was));
-    json_member_string(out, &first, "state",
-                       consumer_state_word(result->changed
-                                               ? CONSUMER_RUNNING
-                                               : report->asked.was));
-    if (!result->changed)
-        result = &report->asked;
+                       consumer_state_word(result->was));
+    json_member_string(
+        out, &first, "state",
+        consumer_state_word(result->changed ? CONSUMER_RUNNING : result->was));
     json_member_int64(out, &first, "epoch", result->epoch);
     if (result->replay_through != CHECKPOINT_NONE)
         json_member_int64(out, &first, "replay_through",
                           result->replay_through);
+    if (report->table != NULL)
+        json_member_string(out, &first, "table", report->table);
     buffer_append_char(out, '}');
 }
 

@@ -106,8 +106,7 @@ static enum status check_not_hosts(const struct query_table *table,
 
 /* --- the declared shape -------------------------------------------------- */
 
-/* The caller frees the columns. */
-static struct db_shape declared_shape(const struct query_table *table)
+struct db_shape query_table_shape(const struct query_table *table)
 {
     size_t ncolumns = QUERY_TABLE_HOST_COLUMNS + table->nfields;
     struct db_shape_column *columns = mem_grow(NULL, ncolumns,
@@ -243,7 +242,7 @@ static enum status create_table(struct db *db, const struct names *names,
 enum status query_table_create(struct db *db, const struct query_table *table,
                                struct diag *diag)
 {
-    struct db_shape wanted = declared_shape(table);
+    struct db_shape wanted = query_table_shape(table);
     enum status status = query_table_check(table, diag);
 
     if (status == STATUS_OK)
@@ -265,7 +264,7 @@ enum status query_table_prepare(struct db *db, const struct names *names,
         status = check_not_hosts(table, names, diag);
     if (status != STATUS_OK)
         return status;
-    wanted = declared_shape(table);
+    wanted = query_table_shape(table);
 
     status = db_begin_read(db, diag);
     if (status == STATUS_OK) {
@@ -301,7 +300,7 @@ enum status query_table_inspect(struct db *db, const struct names *names,
         status = db_begin_read(db, diag);
     if (status != STATUS_OK)
         return status;
-    wanted = declared_shape(table);
+    wanted = query_table_shape(table);
     status = check_table(db, names, table, &wanted, true, &exists, &wrong,
                          diag);
     db_rollback(db);
@@ -312,30 +311,5 @@ enum status query_table_inspect(struct db *db, const struct names *names,
         *state = QUERY_TABLE_WRONG;
     else
         *state = exists ? QUERY_TABLE_FITS : QUERY_TABLE_MISSING;
-    return status;
-}
-
-enum status query_table_drop(struct db *db, const struct names *names,
-                             const struct query_table *table, struct diag *diag)
-{
-    enum query_table_state state;
-    struct buffer drop = BUFFER_EMPTY;
-    enum status status = query_table_inspect(db, names, table, &state, diag);
-
-    if (status != STATUS_OK || state != QUERY_TABLE_WRONG)
-        return status;
-    buffer_append_string(&drop, "DROP TABLE ");
-    db_print_name(db, table->name, &drop);
-    status = db_begin_schema(db, diag);
-    if (status == STATUS_OK) {
-        status = db_script(db, buffer_text(&drop), DB_HOST, diag);
-        if (status == STATUS_OK)
-            status = db_commit(db, NULL, diag);
-        db_rollback(db);
-    }
-    if (status != STATUS_OK)
-        diag_wrap(diag, "projection \"%s\": cannot drop table \"%s\"",
-                  table->projection, table->name);
-    buffer_free(&drop);
     return status;
 }

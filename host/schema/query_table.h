@@ -2,8 +2,8 @@
  * Query table -- the table of one keyed projection: read_model_id, message_id,
  * state, and a column per declared field.
  *
- * An existing table is never altered, only checked. Each mismatch has its own
- * error, which names the table, the column, both shapes and the remedy.
+ * An existing table is only checked here. An error names the table, the column,
+ * both shapes and the remedy. A rebuild alters it (query_table_change.h).
  */
 #ifndef HOST_SCHEMA_QUERY_TABLE_H
 #define HOST_SCHEMA_QUERY_TABLE_H
@@ -51,11 +51,8 @@ enum status query_table_inspect(struct db *db, const struct names *names,
                                 enum query_table_state *state,
                                 struct diag *diag) MUST_CHECK;
 
-/** Drops the table if it is a query table of another shape. Its readers and
- * writers must have stopped. */
-enum status query_table_drop(struct db *db, const struct names *names,
-                             const struct query_table *table,
-                             struct diag *diag) MUST_CHECK;
+/** The declared shape. The caller frees its columns with mem_free. */
+struct db_shape query_table_shape(const struct query_table *table);
 
 /**
  * Checks the table, or creates a missing one if `create` is set, in its own

@@ -3,16 +3,6 @@
 #include "base/buffer.h"
 
 #include <stdio.h>
-#include <strings.h>
-
-static const struct db_shape_column *find_column(const struct db_shape *shape,
-                                                 const char *name)
-{
-    for (size_t i = 0; i < shape->ncolumns; i++)
-        if (strcasecmp(shape->columns[i].name, name) == 0)
-            return &shape->columns[i];
-    return NULL;
-}
 
 /* Returns the type that a column should have, by comparing it with a column
  * that fits nothing. */
@@ -79,7 +69,7 @@ static enum status wrong_shape(const struct query_table_fit *check,
     *check->wrong = true;
     if (check->create) {
         buffer_printf(&remedy,
-                      "run `moontide rebuild %s` to recreate the table and "
+                      "run `moontide rebuild %s` to update the table and "
                       "replay its events",
                       check->table->projection);
     } else {
@@ -108,8 +98,8 @@ static enum status no_query_table(const struct query_table_fit *check,
 static enum status check_type(const struct query_table_fit *check,
                               const struct db_shape_column *wanted)
 {
-    const struct db_shape_column *actual = find_column(check->actual,
-                                                       wanted->name);
+    const struct db_shape_column *actual = db_shape_find(check->actual,
+                                                         wanted->name);
     const char *should;
     char fault[256];
 
@@ -143,8 +133,8 @@ static bool is_own_key(const struct db_shape *shape,
 static enum status check_key(const struct query_table_fit *check)
 {
     const struct db_shape_column *wanted = &check->wanted->columns[0];
-    const struct db_shape_column *actual = find_column(check->actual,
-                                                       wanted->name);
+    const struct db_shape_column *actual = db_shape_find(check->actual,
+                                                         wanted->name);
     enum status status = check_type(check, wanted);
 
     if (status != STATUS_OK || is_own_key(check->actual, actual))
@@ -157,8 +147,8 @@ static enum status check_key(const struct query_table_fit *check)
 static enum status check_unique(const struct query_table_fit *check,
                                 const struct db_shape_column *wanted)
 {
-    const struct db_shape_column *actual = find_column(check->actual,
-                                                       wanted->name);
+    const struct db_shape_column *actual = db_shape_find(check->actual,
+                                                         wanted->name);
     char fault[256];
 
     if (actual->unique == wanted->unique)
@@ -170,12 +160,29 @@ static enum status check_unique(const struct query_table_fit *check,
     return wrong_shape(check, wanted->name, fault);
 }
 
+const char *query_table_fit_host_column(const struct db *db,
+                                        const struct db_shape *wanted,
+                                        const struct db_shape *actual)
+{
+    for (size_t i = 0; i < QUERY_TABLE_HOST_COLUMNS; i++) {
+        const struct db_shape_column *column = &wanted->columns[i];
+        const struct db_shape_column *found = db_shape_find(actual,
+                                                            column->name);
+
+        if (found == NULL || db_column_fits(db, column, found) != NULL ||
+            (column->primary && !is_own_key(actual, found)))
+            return column->name;
+    }
+    return NULL;
+}
+
 enum status query_table_fit_check(const struct query_table_fit *check)
 {
     enum status status;
 
     for (size_t i = 0; i < 2; i++)
-        if (find_column(check->actual, check->wanted->columns[i].name) == NULL)
+        if (db_shape_find(check->actual, check->wanted->columns[i].name) ==
+            NULL)
             return no_query_table(check, check->wanted->columns[i].name);
     status = check_key(check);
     for (size_t i = 1; i < check->wanted->ncolumns && status == STATUS_OK; i++)

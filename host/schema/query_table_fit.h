@@ -25,4 +25,9 @@ struct query_table_fit {
 enum status
 query_table_fit_check(const struct query_table_fit *check) MUST_CHECK;
 
+/** The name of the first of the host's columns that does not fit, or NULL. */
+const char *query_table_fit_host_column(const struct db *db,
+                                        const struct db_shape *wanted,
+                                        const struct db_shape *actual);
+
 #endif

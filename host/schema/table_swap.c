@@ -1,63 +1,38 @@
 #include "schema/table_swap.h"
 
 #include "db/shape.h"
+#include "schema/generated_ddl.h"
 #include "sql_statements.h"
-
-struct lines {
-    struct arena arena;
-    const char **items;
-    size_t count;
-};
-
-static enum status take_line(void *arg, struct db_rows *row, struct diag *diag)
-{
-    struct lines *lines = arg;
-
-    (void)diag;
-    lines->items = arena_grow(&lines->arena, lines->items, lines->count,
-                              sizeof(*lines->items));
-    lines->items[lines->count++] = arena_string(&lines->arena,
-                                                db_get_text(row, 0));
-    return STATUS_OK;
-}
 
 static enum status read_lines(const struct table_swap *swap,
                               enum sql_statement statement, size_t nparams,
-                              struct lines *lines, struct diag *diag)
+                              struct generated_ddl *lines, struct diag *diag)
 {
     const struct db_value params[] = {db_string(swap->live),
-                                      db_string(swap->incoming),
-                                      db_string(swap->retired)};
+                                      db_string(swap->incoming)};
 
-    return db_rows_each(swap->db, catalog_sql(swap->catalog, statement), params,
-                        nparams, take_line, lines, diag);
+    return generated_ddl_read(swap->db, catalog_sql(swap->catalog, statement),
+                              params, nparams, lines, diag);
 }
 
 static enum status run_lines(const struct table_swap *swap,
                              enum sql_statement statement, size_t nparams,
                              struct diag *diag)
 {
-    struct lines lines = {.count = 0};
-    enum status status = read_lines(swap, statement, nparams, &lines, diag);
+    const struct db_value params[] = {db_string(swap->live),
+                                      db_string(swap->incoming),
+                                      db_string(swap->retired)};
+    enum status status = generated_ddl_run(
+        swap->db, catalog_sql(swap->catalog, statement), params, nparams, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < lines.count; i++) {
-        const char *line = lines.items[i];
-
-        status = db_script(swap->db, text_of(line), DB_HOST, diag);
-        if (status != STATUS_PERMANENT && status != STATUS_UNIQUE)
-            continue;
-        diag->status = STATUS_REFUSED;
-        status = diag_wrap(diag,
-                           "table %s cannot be replaced, because `%.*s` fails",
-                           swap->live, (int)strcspn(line, "\n"), line);
-    }
-    arena_free(&lines.arena);
-    return status;
+    return status == STATUS_REFUSED
+               ? diag_wrap(diag, "table %s cannot be replaced", swap->live)
+               : status;
 }
 
 enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
 {
-    struct lines lost = {.count = 0};
+    struct generated_ddl lost = {.count = 0};
     enum status status = read_lines(swap, SQL_SWAP_OBSTACLES, 2, &lost, diag);
 
     if (status == STATUS_OK && lost.count > 0) {
@@ -66,7 +41,7 @@ enum status table_swap_prepare(const struct table_swap *swap, struct diag *diag)
                           "or first drop",
                           swap->live);
         for (size_t i = 0; i < lost.count; i++)
-            diag_append(diag, "%s %s", i > 0 ? ";" : "", lost.items[i]);
+            diag_append(diag, "%s %s", i > 0 ? ";" : "", lost.lines[i]);
     }
     arena_free(&lost.arena);
     return status == STATUS_OK ? run_lines(swap, SQL_SWAP_PREPARE, 2, diag)
@@ -114,15 +89,15 @@ enum status table_swap_snapshots(const struct table_swap *swap,
                                  const char *among, struct buffer *out,
                                  struct diag *diag)
 {
-    struct lines held = {.count = 0};
+    struct generated_ddl held = {.count = 0};
     enum status status = db_savepoint(swap->db, diag);
 
     if (status != STATUS_OK)
         return status;
     status = read_lines(swap, SQL_SWAP_SNAPSHOTS, 0, &held, diag);
     for (size_t i = 0; status == STATUS_OK && i < held.count; i++)
-        if (among == NULL || is_listed(among, held.items[i]))
-            buffer_printf(out, "%s%s", out->len > 0 ? ", " : "", held.items[i]);
+        if (among == NULL || is_listed(among, held.lines[i]))
+            buffer_printf(out, "%s%s", out->len > 0 ? ", " : "", held.lines[i]);
     arena_free(&held.arena);
     if (status != STATUS_PERMANENT)
         return status == STATUS_OK ? db_release(swap->db, diag) : status;

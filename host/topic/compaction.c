@@ -18,6 +18,7 @@ struct batch {
     size_t count;
     size_t rows;
     int64_t through; /* position of the last row examined */
+    int64_t expired; /* tombstones up to this position are deleted at any age */
     bool ended;      /* stopped at a row that must be kept for now */
     int64_t began;   /* monotonic */
     /* Microseconds spent waiting for the transaction to begin. */
@@ -101,7 +102,7 @@ static enum status take_tombstone(void *arg, struct db_rows *row,
     bool tombstone = db_get_bool(row, 1);
 
     (void)diag;
-    batch->ended |= tombstone &&
+    batch->ended |= tombstone && db_get_int64(row, 0) > batch->expired &&
                     db_get_timestamp(row, 2) >= batch->policy->tombstones_us;
     if (!batch->ended)
         pass(batch, db_get_int64(row, 0), tombstone, db_get_int64(row, 0));
@@ -368,6 +369,54 @@ static enum status write_swept(struct db *db, const struct catalog *catalog,
                diag);
 }
 
+static enum status read_expired(struct db *db, const struct catalog *catalog,
+                                const struct compaction *compaction,
+                                int64_t *expired, struct diag *diag)
+{
+    struct buffer name = BUFFER_EMPTY;
+    struct db_value param;
+    bool found = false;
+    enum status status;
+
+    buffer_printf(&name, COMPACTION_EXPIRED "%s", compaction->topic.data);
+    param = db_string(name.data);
+    status = db_query_int64(db, catalog_sql(catalog, SQL_COMPACTION_POSITION),
+                            &param, 1, expired, &found, diag);
+    buffer_free(&name);
+    if (!found)
+        *expired = 0;
+    return status;
+}
+
+enum status compaction_expire_tombstones(struct db *db,
+                                         const struct catalog *catalog,
+                                         const struct names *names,
+                                         const char *projection,
+                                         struct diag *diag)
+{
+    static const struct db_column columns[] = {
+        {"topic_name", DB_TEXT, DB_KEY},
+        {"compacted_through", DB_INT64, DB_SET}};
+    const struct db_table table = {names->table[TABLE_TOPIC_COMPACTION],
+                                   columns, 2, DB_HOST};
+    struct db_value values[] = {db_string(projection), db_integer(0)};
+    struct buffer name = BUFFER_EMPTY;
+    bool found;
+    enum status status = db_query_int64(
+        db, catalog_sql(catalog, SQL_READ_MODEL_LAST), values, 1,
+        &values[1].as.integer, &found, diag);
+
+    if (status != STATUS_OK || !found)
+        return status;
+    buffer_printf(&name, COMPACTION_EXPIRED "%s", projection);
+    values[0] = db_string(name.data);
+    status = db_queue_bulk(db, DB_UPSERT, &table, values, 1, -1, diag);
+    if (status == STATUS_OK)
+        status = db_flush(db, NULL, diag);
+    buffer_free(&name);
+    return status;
+}
+
 enum status compaction_sweep(struct db *db, const struct catalog *catalog,
                              const struct compaction_policy *policy,
                              struct compaction *compaction,
@@ -380,9 +429,13 @@ enum status compaction_sweep(struct db *db, const struct catalog *catalog,
 
     assert(!db_in_transaction(db));
     *report = (struct compaction_report){.passed = 0};
-    if (policy->tombstones_us == INT64_MIN)
-        return STATUS_OK;
+    status = read_expired(db, catalog, compaction, &batch.expired, diag);
+    if (status != STATUS_OK || (policy->tombstones_us == INT64_MIN &&
+                                batch.expired <= compaction->swept))
+        return status;
     status = find_limit(db, catalog, compaction, &limit, diag);
+    if (policy->tombstones_us == INT64_MIN && batch.expired < limit)
+        limit = batch.expired;
     if (status != STATUS_OK || compaction->swept >= limit)
         return status;
     status = read_batch(db, catalog, compaction, SQL_COMPACTION_TOMBSTONES,

@@ -14,6 +14,7 @@
 #include "base/buffer.h"
 #include "db/catalog.h"
 #include "db/db.h"
+#include "schema/names.h"
 
 #define COMPACTION_NEVER INT64_C(-1)
 
@@ -89,5 +90,18 @@ enum status compaction_waiting(struct db *db, const struct catalog *catalog,
                                int64_t *since_us, struct diag *diag) MUST_CHECK;
 
 void compaction_free(struct compaction *compaction);
+
+/* A row of TOPIC_COMPACTION with this prefix and a projection's name holds the
+ * position up to which its tombstones have expired. */
+#define COMPACTION_EXPIRED "rebuilt:"
+
+/** Lets compaction delete the topic's current tombstones once every subscriber
+ * has read them. Their states come from an earlier declaration, which a later
+ * reader would not understand. The projection's checkpoints must be locked. */
+enum status compaction_expire_tombstones(struct db *db,
+                                         const struct catalog *catalog,
+                                         const struct names *names,
+                                         const char *projection,
+                                         struct diag *diag) MUST_CHECK;
 
 #endif

@@ -69,8 +69,8 @@ end
 -- What each kind of consumer takes.
 local COMMON = { "source", "aggregates", "key", "on", "on_missing_history", "retry", "on_error", "distribution" }
 local KEYS = {
-  projection = { "revision", "on_change", "fields", "initial", "table", "topic", "changes" },
-  sql_projection = { "revision", "on_change", "tables", "reset" },
+  projection = { "revision", "on_change", "fields", "initial", "table", "topic", "changes", "renamed_from" },
+  sql_projection = { "revision", "on_change", "tables", "reset", "renamed_from" },
   listener = listener.KEYS,
   saga = saga.KEYS,
   route = route.KEYS,
@@ -254,6 +254,10 @@ local function build_consumer(d, spec)
   sources.build(d, spec)
   d.revision = spec.revision == nil and 1 or take.range(d, "revision", spec.revision, 1, take.NUMBER_MAX, true)
   d.on_change = check_on_change(d, spec.on_change)
+  if d.kind == "projection" or d.kind == "sql_projection" then
+    local former = spec.renamed_from
+    d.renamed_from = take.list(d, "renamed_from", type(former) == "string" and { former } or former)
+  end
   d.passes_gaps = check_missing_history(d, spec.on_missing_history)
   d.single_owner = check_distribution(d, spec.distribution)
   if d.kind == "saga" then

@@ -85,6 +85,20 @@ local function check_cycles(d, by_name)
   end
 end
 
+--- Only one consumer can continue the work of a name.
+---@param d table
+---@param owners table<string, table> by current and former name
+local function check_former_names(d, owners)
+  for _, name in ipairs(d.renamed_from or {}) do
+    local owner = owners[name]
+    if owner then
+      fail(d, 'renamed_from: "%s" already belongs to the %s "%s" (%s:%d)', name, owner.kind, owner.name, owner.file,
+        owner.line)
+    end
+    owners[name] = d
+  end
+end
+
 --- A read model topic must belong to a projection and must not feed itself.
 ---@param consumers table[]
 function sources.check_all(consumers)
@@ -107,6 +121,9 @@ function sources.check_all(consumers)
       end
     end
     check_cycles(d, by_name)
+  end
+  for _, d in ipairs(consumers) do
+    check_former_names(d, by_name)
   end
 end
 

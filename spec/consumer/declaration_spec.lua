@@ -456,14 +456,14 @@ dialect.each(function(database)
         return app.db:value(("SELECT max(g) FROM %s"):format(name or "models"))
       end
 
-      it("stops the start, and a rebuild recreates the table", function()
+      it("stops the start, and a rebuild alters the table", function()
         append "one"
         run()
         local before = stored()
         declare(MORE, SET)
         local err = app:fails(78, "run", "--until-idle")
         assert.matches('column "g"', err, 1, true)
-        assert.matches("`moontide rebuild models` to recreate the table", err, 1, true)
+        assert.matches("`moontide rebuild models` to update the table", err, 1, true)
         assert.same({ "RUNNING", before }, { status().state, stored() })
         app:ok("rebuild", "models")
         append "two"
@@ -475,7 +475,7 @@ dialect.each(function(database)
         assert.equal(1, status().epoch)
       end)
 
-      it("is recreated once by a start with on_change", function()
+      it("is altered once by a start with on_change", function()
         declare(ON_CHANGE)
         append "one"
         run()
@@ -483,7 +483,7 @@ dialect.each(function(database)
         declare(ON_CHANGE, MORE, SET)
         append "two"
         local err = app:expect(0, "run", "--until-idle").err
-        assert.matches("its table had a different shape and was recreated", err, 1, true)
+        assert.matches("its table had a different shape and was altered", err, 1, true)
         rebuilt(before, 1)
         assert.equal("2", columns())
         run()

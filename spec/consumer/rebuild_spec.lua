@@ -214,16 +214,14 @@ dialect.each(function(database)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
-    it("uses a higher epoch than an unsubscribed consumer of the same name", function()
+    it("starts by itself if an unsubscribed consumer of the same name has left rows", function()
       start(sums(ADD))
       rig.host:rebuild "sums"
       rig:run()
       rig.host:unsubscribe("sums", { force = true })
-      rig:restart()
-      rig:run() -- everything is applied again, on top of the existing rows
-      assert.same({ A = 8, B = 4, D = 10 }, totals())
-      assert.equal(2, rig.host:rebuild("sums").epoch)
+      rig:reopen()
       rig:run()
+      assert.equal(2, rig:consumer("sums").epoch)
       assert.same({ A = 4, B = 2, D = 5 }, totals())
     end)
 
@@ -330,13 +328,12 @@ dialect.each(function(database)
     for what, body in pairs {
       ["raises"] = 'error "cannot"', ["has a bad statement"] = 'ctx:execute "DELETE FROM nowhere"',
     } do
-      it("changes nothing when reset " .. what .. ", and can be asked again or taken back", function()
+      it("changes nothing when reset " .. what, function()
         start("reset = function(ctx) " .. body .. " end,")
         assert.error_matches(function() rig.host:rebuild "notes" end,
           "the reset of 'notes' failed: .*handlers/spec.lua:%d+")
         assert.same({ "A:1", "B:2" }, rig:ledger())
-        assert.equal("REBUILDING", rig:state "notes")
-        rig.host:rebuild("notes", { cancel = true })
+        assert.equal("RUNNING", rig:state "notes")
         rig:append("A", "spec.Put", {})
         rig:run()
         assert.same({ "A:1", "B:2", "A:3" }, rig:ledger())
@@ -350,7 +347,8 @@ dialect.each(function(database)
       rig:run()
       assert.same({ "3 A HALTED" }, rig:waiting())
       assert.error_matches(function() rig.host:rebuild "notes" end, "not now")
-      assert.equal("REBUILDING", rig:state "notes")
+      assert.equal("HALTED APPLY_ERROR", rig:state "notes")
+      rig:query "UPDATE CONSUMERS SET state = 'REBUILDING', halt_reason = NULL"
       rig.host:rebuild("notes", { cancel = true })
       assert.same({ "FAILED", 0 }, { rig:undelivered()[1].status, rig:undelivered()[1].failures })
       rig:run() -- fails as before, and halts as before

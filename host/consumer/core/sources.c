@@ -56,25 +56,3 @@ enum status sources_read_replay(const struct consumer *c,
     checkpoints_free(&stored);
     return status;
 }
-
-enum status sources_subscribe(const struct consumer *c, struct diag *diag)
-{
-    const struct consumer_env *env = c->env;
-    struct consumer_row row = {.exists = false};
-    enum status status = db_begin(env->db, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    status = registry_read(env->db, env->catalog, &c->name, &row, diag);
-    if (status == STATUS_OK && row.exists)
-        status = checkpoint_lock_all(env->db, env->catalog, row.id, diag);
-    for (size_t i = 0;
-         status == STATUS_OK && row.exists && i < c->sources.count; i++)
-        status = registry_subscribe(
-            env->db, env->catalog, &c->name, c->sources.names[i],
-            env->partitions, env->ids, clock_now(env->clock), &row, diag);
-    if (status == STATUS_OK)
-        status = db_commit(env->db, NULL, diag);
-    db_rollback(env->db);
-    return status;
-}

@@ -30,9 +30,4 @@ enum status sources_read_replay(const struct consumer *consumer,
                                 struct sources_replay *replay,
                                 struct diag *diag) MUST_CHECK;
 
-/** Adds the missing checkpoints of a registered consumer, in a transaction of
- * its own, so that a rebuild can include a new source. */
-enum status sources_subscribe(const struct consumer *consumer,
-                              struct diag *diag) MUST_CHECK;
-
 #endif

@@ -1,6 +1,5 @@
 #include "consumer/run/rebuild.h"
 
-#include "base/hash.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/transition.h"
@@ -8,17 +7,8 @@
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
-/* Read models that one transaction deletes at most at the end of a replay. */
-#define SWEEP_LIMIT 1000
-
-/* How often a process that has read a replay to its end looks whether the
- * others have, too. */
-#define FINISH_PAUSE_US (CLOCK_SECOND / 10)
-
-/* Rows of the consumer, locked; what they say goes to `lock` and `highest`,
- * the position that some partition has reached. */
-static enum status lock_rows(struct consumer *c, struct checkpoints *stored,
-                             struct checkpoint_lock *lock, struct diag *diag)
+enum status rebuild_lock(struct consumer *c, struct checkpoints *stored,
+                         struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     enum status status = c->sources.count > 1
@@ -32,15 +22,28 @@ static enum status lock_rows(struct consumer *c, struct checkpoints *stored,
                            lock, diag);
 }
 
-static void fill_result(struct rebuild_result *result,
-                        const struct checkpoint_lock *lock)
+static enum status lock_result(struct consumer *c, struct checkpoint_lock *lock,
+                               struct rebuild_result *result, struct diag *diag)
 {
+    struct sources_replay replay;
+    struct checkpoints stored;
+    enum status status;
+
+    checkpoints_init(&stored, c->checkpoints.stored.partitions);
+    status = rebuild_lock(c, &stored, lock, diag);
+    checkpoints_free(&stored);
+    if (status == STATUS_OK)
+        status = sources_read_replay(c, &replay, diag);
+    if (status != STATUS_OK)
+        return status;
+    lock->replay_through = replay.through;
     *result = (struct rebuild_result){
         .was = lock->state,
         .reason = lock->halt_reason,
         .epoch = lock->epoch,
         .replay_through = lock->replay_through,
     };
+    return STATUS_OK;
 }
 
 typedef enum status (*locked_fn)(struct consumer *c,
@@ -48,33 +51,20 @@ typedef enum status (*locked_fn)(struct consumer *c,
                                  struct rebuild_result *result,
                                  struct diag *diag);
 
-/* One transaction that locks the rows, does what `fn` says and commits. */
+/* Runs `fn` in one transaction with the checkpoints locked. */
 static enum status locked(struct consumer *c, locked_fn fn,
                           struct rebuild_result *result, struct diag *diag)
 {
     struct checkpoint_lock lock = {.epoch = 0};
-    struct sources_replay replay;
-    struct checkpoints stored;
     enum status status = db_begin(c->env->db, diag);
 
-    if (status != STATUS_OK)
-        return status;
-    checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = lock_rows(c, &stored, &lock, diag);
     if (status == STATUS_OK)
-        status = sources_read_replay(c, &replay, diag);
-    if (status == STATUS_OK) {
-        lock.replay_through = replay.through;
-        fill_result(result, &lock);
+        status = lock_result(c, &lock, result, diag);
+    if (status == STATUS_OK)
         status = fn(c, &lock, result, diag);
-    }
     if (status == STATUS_OK && result->changed)
         status = db_commit(c->env->db, NULL, diag);
-    else
-        db_rollback(c->env->db);
-    if (status != STATUS_OK)
-        db_rollback(c->env->db);
-    checkpoints_free(&stored);
+    db_rollback(c->env->db);
     return status;
 }
 
@@ -96,35 +86,6 @@ static enum status move(struct consumer *c, const struct checkpoint_lock *lock,
     result->changed = t->kind == TRANSITION_TO;
     result->unchanged = t->text;
     return result->changed ? set_state(c, t->state, diag) : STATUS_OK;
-}
-
-static enum status ask(struct consumer *c, const struct checkpoint_lock *lock,
-                       struct rebuild_result *result, struct diag *diag)
-{
-    /* a repeat must not throw away what a long replay has done */
-    if (lock->replay_through != CHECKPOINT_NONE &&
-        (lock->state == CONSUMER_RUNNING || lock->state == CONSUMER_PAUSED)) {
-        result->unchanged =
-            lock->state == CONSUMER_PAUSED
-                ? "is paused during a rebuild: resume it to finish the replay, "
-                  "or use --restart to start over"
-                : "is already replaying; use --restart to start over";
-        return STATUS_OK;
-    }
-    return move(c, lock, OPERATOR_REBUILD, result, diag);
-}
-
-static enum status ask_again(struct consumer *c,
-                             const struct checkpoint_lock *lock,
-                             struct rebuild_result *result, struct diag *diag)
-{
-    return move(c, lock, OPERATOR_REBUILD, result, diag);
-}
-
-enum status rebuild_ask(struct consumer *c, bool restart,
-                        struct rebuild_result *result, struct diag *diag)
-{
-    return locked(c, restart ? ask_again : ask, result, diag);
 }
 
 /* A message that had halted the consumer before would hold its key with nobody
@@ -186,9 +147,60 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
     return status;
 }
 
+enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
+                                  const char *projection,
+                                  const char *const *sources, size_t count,
+                                  struct diag *diag)
+{
+    struct high_water_mark mark;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        status = high_water_mark_read(db, catalog, sources[i], &mark, diag);
+        if (status == STATUS_OK && mark.start > 0)
+            status = diag_set(diag, STATUS_REFUSED,
+                              "projection '%s' cannot be rebuilt completely: "
+                              "topic '%s' has deleted its messages up to "
+                              "position %lld; `moontide rebuild %s --force` "
+                              "replays only the remaining ones",
+                              projection, sources[i], (long long)mark.start,
+                              projection);
+    }
+    return status;
+}
+
+static enum status check_history(const struct consumer *c, bool force,
+                                 struct diag *diag)
+{
+    if (force || c->options.passes_gaps)
+        return STATUS_OK;
+    return rebuild_check_history(c->env->db, c->env->catalog, c->name.name,
+                                 c->sources.names, c->sources.count, diag);
+}
+
+/* Otherwise a forced replay would halt at once with MISSING_HISTORY. */
+static enum status accept_gap(const struct consumer *c, const char *source,
+                              struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct db_value params[] = {db_string(c->row.id), db_string(source),
+                                db_null()};
+    struct high_water_mark mark;
+    enum status status = high_water_mark_read(env->db, env->catalog, source,
+                                              &mark, diag);
+
+    if (status != STATUS_OK || mark.start == 0)
+        return status;
+    params[2] = db_integer(mark.start);
+    return db_queue(env->db,
+                    catalog_sql(env->catalog, SQL_CHECKPOINT_ACCEPT_GAP),
+                    params, 3, DB_ANY_ROWS, -1, diag);
+}
+
 /* *total is the sum of the positions to replay, or NONE. */
 static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
-                                     int64_t *total, struct diag *diag)
+                                     bool force, int64_t *total,
+                                     struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct checkpoints stored;
@@ -208,6 +220,8 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
         if (status == STATUS_OK)
             status = checkpoint_reset(env->db, env->catalog, c->row.id, source,
                                       epoch, end, diag);
+        if (status == STATUS_OK && force)
+            status = accept_gap(c, source, diag);
         if (end != CHECKPOINT_NONE)
             *total = end + (*total > 0 ? *total : 0);
     }
@@ -219,7 +233,8 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
 static enum status drop_all(struct consumer *c, int64_t epoch,
                             struct diag *diag)
 {
-    const struct applier_stale stale = {.epoch = epoch, .limit = SWEEP_LIMIT};
+    const struct applier_stale stale = {.epoch = epoch,
+                                        .limit = REBUILD_SWEEP_LIMIT};
     enum status status = STATUS_OK;
     bool more = c->applier.ops->sweep != NULL;
 
@@ -293,15 +308,17 @@ static enum status next_epoch(struct consumer *c, int64_t known, int64_t *epoch,
 }
 
 static enum status reset_all(struct consumer *c,
-                             const struct checkpoint_lock *lock,
+                             const struct checkpoint_lock *lock, bool force,
                              struct rebuild_result *result, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     int64_t epoch, end;
-    enum status status = next_epoch(c, lock->epoch, &epoch, diag);
+    enum status status = check_history(c, force, diag);
 
     if (status == STATUS_OK)
-        status = reset_checkpoints(c, epoch, &end, diag);
+        status = next_epoch(c, lock->epoch, &epoch, diag);
+    if (status == STATUS_OK)
+        status = reset_checkpoints(c, epoch, force, &end, diag);
     if (status != STATUS_OK)
         return status;
     result->changed = true;
@@ -331,53 +348,47 @@ static enum status reset(struct consumer *c, const struct checkpoint_lock *lock,
 {
     if (lock->state != CONSUMER_REBUILDING)
         return STATUS_OK;
-    return reset_all(c, lock, result, diag);
-}
-
-bool rebuild_is_changed(const struct consumer *c)
-{
-    struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&c->row), c->declaration.fingerprint);
-
-    return change.verdict != FINGERPRINT_EQUAL &&
-           change.verdict != FINGERPRINT_NEW;
-}
-
-static bool is_held(const struct checkpoint_lock *lock)
-{
-    return lock->state == CONSUMER_HALTED &&
-           lock->halt_reason == HALT_DECLARATION_CHANGED;
-}
-
-static enum status hold(struct consumer *c, const struct checkpoint_lock *lock,
-                        struct rebuild_result *result, struct diag *diag)
-{
-    if (is_held(lock))
-        return STATUS_OK;
-    result->changed = true;
-    return registry_set_state(c->env->db, c->env->catalog, &c->row,
-                              CONSUMER_HALTED, HALT_DECLARATION_CHANGED,
-                              clock_now(c->env->clock), diag);
-}
-
-enum status rebuild_hold(struct consumer *c, struct rebuild_result *result,
-                         struct diag *diag)
-{
-    return locked(c, hold, result, diag);
+    return reset_all(c, lock, false, result, diag);
 }
 
 static enum status reset_held(struct consumer *c,
                               const struct checkpoint_lock *lock,
                               struct rebuild_result *result, struct diag *diag)
 {
-    if (!is_held(lock))
+    if (lock->state != CONSUMER_HALTED ||
+        lock->halt_reason != HALT_DECLARATION_CHANGED)
         return STATUS_OK;
-    return reset_all(c, lock, result, diag);
+    return reset_all(c, lock, false, result, diag);
 }
 
-/* Whoever was first has reset it already. */
-static enum status reset_changed(struct consumer *c,
-                                 const struct checkpoint_lock *lock,
+static enum status end_reset(struct consumer *c, enum status status,
+                             struct diag *diag)
+{
+    c->applier.ops->end(c->applier.self);
+    return status == STATUS_OK ? checkpoint_cache_reload(c, diag) : status;
+}
+
+enum status rebuild_reset_if_asked(struct consumer *c, bool *worked,
+                                   struct diag *diag)
+{
+    struct rebuild_result result;
+    bool held = c->declaration.asks_rebuild;
+    enum status status;
+
+    if (!held && c->row.state != CONSUMER_REBUILDING)
+        return STATUS_OK;
+    *worked = true;
+    status = end_reset(c, locked(c, held ? reset_held : reset, &result, diag),
+                       diag);
+    c->declaration.asks_rebuild = held && status != STATUS_OK;
+    return status;
+}
+
+/* --- the start ------------------------------------------------------------ */
+
+/* Locks the consumer, and adds the checkpoints of new sources. */
+static enum status lock_consumer(struct consumer *c,
+                                 struct checkpoint_lock *lock,
                                  struct rebuild_result *result,
                                  struct diag *diag)
 {
@@ -385,201 +396,134 @@ static enum status reset_changed(struct consumer *c,
     enum status status = registry_read(env->db, env->catalog, &c->name, &c->row,
                                        diag);
 
-    if (status != STATUS_OK || !rebuild_is_changed(c))
-        return status;
-    return reset_all(c, lock, result, diag);
-}
-
-static enum status run_reset(struct consumer *c, locked_fn fn,
-                             struct rebuild_result *result, struct diag *diag)
-{
-    enum status status = locked(c, fn, result, diag);
-
-    c->applier.ops->end(c->applier.self);
+    if (status == STATUS_OK && !c->row.exists)
+        return diag_set(diag, STATUS_REFUSED,
+                        "%s '%s' is declared, but no host has run it yet, or "
+                        "not since it was "
+                        "unsubscribed",
+                        c->name.type, c->name.name);
     if (status == STATUS_OK)
-        status = checkpoint_cache_reload(c, diag);
-    return status;
+        status = checkpoint_lock_all(env->db, env->catalog, c->row.id, diag);
+    for (size_t i = 0; status == STATUS_OK && i < c->sources.count; i++)
+        status = registry_subscribe(
+            env->db, env->catalog, &c->name, c->sources.names[i],
+            env->partitions, env->ids, clock_now(env->clock), &c->row, diag);
+    return status == STATUS_OK ? lock_result(c, lock, result, diag) : status;
 }
 
-enum status rebuild_reset(struct consumer *c, struct rebuild_result *result,
-                          struct diag *diag)
+/* Why the rebuild need not start, or NULL. */
+static const char *needless(const struct consumer *c,
+                            const struct checkpoint_lock *lock,
+                            const struct rebuild_terms *terms)
 {
-    return run_reset(c, reset, result, diag);
+    enum fingerprint_verdict verdict = fingerprint_compare(
+                                           registry_fingerprint(&c->row),
+                                           c->declaration.fingerprint)
+                                           .verdict;
+
+    if (verdict != FINGERPRINT_EQUAL && verdict != FINGERPRINT_NEW)
+        return NULL;
+    if (terms->only_if_changed)
+        return "was just reset by another process";
+    /* A repeat must not discard the work of a long replay. */
+    if (terms->restart || terms->change_table != NULL ||
+        lock->replay_through == CHECKPOINT_NONE)
+        return NULL;
+    if (lock->state == CONSUMER_PAUSED)
+        return "is paused during a rebuild: resume it to finish the replay, or "
+               "use --restart to start over";
+    return lock->state == CONSUMER_RUNNING
+               ? "is already replaying; use --restart to start over"
+               : NULL;
 }
 
-enum status rebuild_reset_held(struct consumer *c,
-                               struct rebuild_result *result, struct diag *diag)
-{
-    return run_reset(c, reset_held, result, diag);
-}
-
-enum status rebuild_reset_changed(struct consumer *c,
-                                  struct rebuild_result *result,
-                                  struct diag *diag)
-{
-    return run_reset(c, reset_changed, result, diag);
-}
-
-enum status rebuild_reset_if_asked(struct consumer *consumer, bool *worked,
-                                   struct diag *diag)
-{
-    struct rebuild_result result;
-    enum status status;
-
-    if (consumer->declaration.asks_rebuild) {
-        *worked = true;
-        status = rebuild_reset_held(consumer, &result, diag);
-        consumer->declaration.asks_rebuild = status != STATUS_OK;
-        return status;
-    }
-    if (consumer->row.state != CONSUMER_REBUILDING)
-        return STATUS_OK;
-    *worked = true;
-    return rebuild_reset(consumer, &result, diag);
-}
-
-/* --- the end of a replay -------------------------------------------------- */
-
-/* The same of every source and partition, as stored; else somebody reads on, or
- * has ended the replay, or has begun another. */
-static enum status all_have_read(const struct consumer *c,
-                                 const struct checkpoint_lock *lock,
-                                 struct sources_replay *replay, bool *read,
-                                 struct diag *diag)
-{
-    enum status status = sources_read_replay(c, replay, diag);
-
-    *read = status == STATUS_OK && lock->state == CONSUMER_RUNNING &&
-            lock->epoch == c->row.epoch &&
-            lock->replay_through == c->replay.through &&
-            replay->done == replay->through;
-    return status;
-}
-
-static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
-{
-    struct applier_stale stale = {
-        .epoch = c->row.epoch,
-        .limit = SWEEP_LIMIT,
-    };
-
-    *more = false;
-    if (c->applier.ops->sweep == NULL)
-        return STATUS_OK;
-    /* What was derived from history that is gone cannot be made anew. Where the
-     * replay has come to a read model its retry begins it anew, as always: the
-     * old one holds that message already. */
-    if (c->replay.incomplete) {
-        stale.held_by = c->row.id;
-        stale.source = c->sources.count > 1 ? NULL : c->source;
-    }
-    return c->applier.ops->sweep(c->applier.self, c->env->db, &stale,
-                                 &c->replay.swept, more, diag);
-}
-
-/* Under the lock of all partitions nobody is in a batch, and of several who see
- * the end one comes after the other. */
-static enum status finish(struct consumer *c, bool *read, bool *more,
-                          struct diag *diag)
+/* Where DDL commits, it commits this halt first. No declaration has the stored
+ * shape, so only another rebuild can end the halt after a crash. */
+static enum status hold(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
-    struct checkpoint_lock lock = {.epoch = 0};
-    struct checkpoints stored;
-    struct sources_replay replay;
-    enum status status;
+    struct fingerprint unfinished = *c->declaration.fingerprint;
+    enum status status = registry_set_state(
+        env->db, env->catalog, &c->row, CONSUMER_HALTED,
+        HALT_DECLARATION_CHANGED, clock_now(env->clock), diag);
 
-    *read = *more = false;
-    checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = lock_rows(c, &stored, &lock, diag);
-    if (status == STATUS_OK)
-        status = all_have_read(c, &lock, &replay, read, diag);
-    checkpoints_free(&stored);
-    if (!*read)
+    strcpy(unfinished.part[FINGERPRINT_SHAPE], "unfinished");
+    if (status != STATUS_OK)
         return status;
-    c->replay.incomplete = replay.incomplete; /* others may have met a gap */
-    status = sweep(c, more, diag);
-    for (size_t i = 0; status == STATUS_OK && !*more && i < c->sources.count;
-         i++)
-        status = checkpoint_replayed(env->db, env->catalog, c->row.id,
-                                     c->sources.names[i], diag);
-    return status;
+    return registry_fingerprint_accept(env->db, env->catalog, &c->row,
+                                       &unfinished, diag);
 }
 
-/* Others are asked now and then, and what they have done is taken over. */
-static enum status await_others(struct consumer *c, bool *read,
+/* Undoes `hold`, unless another process has changed the row. */
+static enum status release(struct consumer *c,
+                           const struct consumer_row *before, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    const struct db_value params[] = {
+        db_string(before->id), db_text_value(registry_fingerprint(before)),
+        db_text_value(registry_fingerprint(&c->row))};
+    enum status status = checkpoint_lock_all(env->db, env->catalog, before->id,
+                                             diag);
+
+    if (status == STATUS_OK)
+        status = db_queue(
+            env->db, catalog_sql(env->catalog, SQL_CONSUMER_SET_FINGERPRINT),
+            params, 3, 1, -1, diag);
+    if (status != STATUS_OK)
+        return status;
+    return registry_set_state(env->db, env->catalog, before, before->state,
+                              before->halt_reason, before->state_since, diag);
+}
+
+static enum status change_table(struct consumer *c,
+                                const struct rebuild_terms *terms,
                                 struct diag *diag)
 {
-    const struct consumer_env *env = c->env;
-    struct checkpoint_lock lock = {.epoch = 0};
-    struct checkpoints stored;
-    struct sources_replay replay;
+    struct db *db = c->env->db;
+    const struct consumer_row before = c->row;
+    struct diag ignored;
+    bool changed = false;
     enum status status;
 
-    *read = c->sources.count == 1 && leases_hold_all(&c->leases);
-    if (*read || consumer_time(env) < c->replay.finish_at)
-        return STATUS_OK;
-    checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = db_begin(env->db, diag);
+    if ((db_abilities(db) & DB_CAN_UNDO_DDL) != 0)
+        return terms->change_table(terms->arg, &changed, diag);
+    status = hold(c, diag);
     if (status == STATUS_OK)
-        status = checkpoint_read(env->db, env->catalog, c->row.id, c->source,
-                                 &stored, &lock, diag);
+        status = terms->change_table(terms->arg, &changed, diag);
     if (status == STATUS_OK)
-        status = all_have_read(c, &lock, &replay, read, diag);
-    db_rollback(env->db);
-    checkpoints_free(&stored);
-    if (status != STATUS_OK || *read)
-        return status;
-    if (lock.epoch != c->row.epoch || lock.replay_through != c->replay.through)
-        return checkpoint_cache_reload(c, diag);
-    c->replay.finish_at = consumer_time(env) + FINISH_PAUSE_US;
-    return STATUS_OK;
+        return release(c, &before, diag);
+    db_rollback(db);
+    if (!changed && (status == STATUS_REFUSED || status == STATUS_CONFLICT) &&
+        db_begin(db, &ignored) == STATUS_OK &&
+        release(c, &before, &ignored) == STATUS_OK)
+        (void)!db_commit(db, NULL, &ignored);
+    return status;
 }
 
-static enum status finish_step(struct consumer *c, bool *more,
-                               struct diag *diag)
+enum status rebuild_start(struct consumer *c, const struct rebuild_terms *terms,
+                          struct rebuild_result *result, struct diag *diag)
 {
-    bool read = false;
-    enum status status = db_begin(c->env->db, diag);
+    struct db *db = c->env->db;
+    struct checkpoint_lock lock = {.epoch = 0};
+    enum status status = terms->change_table != NULL ? db_begin_schema(db, diag)
+                                                     : db_begin(db, diag);
 
-    if (status != STATUS_OK)
+    if (status == STATUS_OK)
+        status = lock_consumer(c, &lock, result, diag);
+    if (status == STATUS_OK)
+        result->unchanged = needless(c, &lock, terms);
+    if (status != STATUS_OK || result->unchanged != NULL) {
+        db_rollback(db);
         return status;
-    status = finish(c, &read, more, diag);
-    if (status == STATUS_OK && read)
-        status = db_commit(c->env->db, NULL, diag);
-    db_rollback(c->env->db);
-    c->applier.ops->end(c->applier.self);
-    if (status != STATUS_OK)
-        return status;
-    if (!read) {
-        *more = true;
-        return checkpoint_cache_reload(c, diag);
     }
-    return STATUS_OK;
-}
-
-enum status rebuild_finish(struct consumer *c, bool *worked, struct diag *diag)
-{
-    const struct consumer_env *env = c->env;
-    bool read, more;
-    enum status status = checkpoint_cache_save(c, diag);
-
-    *worked = false;
-    if (status != STATUS_OK || c->row.state != CONSUMER_RUNNING ||
-        !consumer_has_replayed(c))
-        return status;
-    status = await_others(c, &read, diag);
-    if (status != STATUS_OK || !read)
-        return status;
-    *worked = true;
-    status = finish_step(c, &more, diag);
-    if (status != STATUS_OK || more)
-        return status;
-    for (struct consumer *s = c->sources.first != NULL ? c->sources.first : c;
-         s != NULL; s = s->sources.next)
-        s->replay.through = CHECKPOINT_NONE;
-    buffer_clear(&c->replay.swept);
-    log_write(env->log, LOG_INFO,
-              &(struct log_about){.consumer = c->name.name, .topic = c->source},
-              "rebuilt, epoch %lld", (long long)c->row.epoch);
-    return STATUS_OK;
+    if (terms->change_table != NULL)
+        status = change_table(c, terms, diag);
+    if (status == STATUS_OK)
+        status = move(c, &lock, OPERATOR_REBUILD, result, diag);
+    if (status == STATUS_OK)
+        status = reset_all(c, &lock, terms->force, result, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return end_reset(c, status, diag);
 }

@@ -8,7 +8,7 @@
 #include "consumer/run/fire.h"
 #include "consumer/run/gap.h"
 #include "consumer/run/page.h"
-#include "consumer/run/rebuild.h"
+#include "consumer/run/rebuild_finish.h"
 #include "consumer/run/retry_turn.h"
 
 enum status step_check(struct consumer *c, struct diag *diag)

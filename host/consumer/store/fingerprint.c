@@ -131,6 +131,30 @@ bool fingerprint_equal(const struct fingerprint *a, const struct fingerprint *b)
     return same(a, b, FINGERPRINT_PARTS);
 }
 
+bool fingerprint_rename(struct text stored, const struct fingerprint *from,
+                        const struct fingerprint *to,
+                        char out[FINGERPRINT_MAX + 1])
+{
+    struct fingerprint current, before;
+    bool has_before;
+
+    if (!parse(stored, &current, &before, &has_before))
+        return false;
+    for (int p = 0; p < FINGERPRINT_CODE; p++)
+        if (strcmp(current.part[p], from->part[p]) == 0)
+            memcpy(current.part[p], to->part[p], sizeof(current.part[p]));
+    format(&current, has_before ? &before : NULL, out);
+    return !text_equal(stored, text_of(out));
+}
+
+bool fingerprint_was_replaced(struct text stored)
+{
+    struct fingerprint current, before;
+    bool has_before;
+
+    return parse(stored, &current, &before, &has_before) && has_before;
+}
+
 void fingerprint_accept(struct text stored, const struct fingerprint *declared,
                         char out[FINGERPRINT_MAX + 1])
 {

@@ -70,6 +70,15 @@ void fingerprint_accept(struct text stored, const struct fingerprint *declared,
 void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
                          char out[FINGERPRINT_MAX + 1]);
 
+/** The column's text with the sources and shape of `to` where it has those of
+ * `from`. False if that changes nothing. */
+bool fingerprint_rename(struct text stored, const struct fingerprint *from,
+                        const struct fingerprint *to,
+                        char out[FINGERPRINT_MAX + 1]);
+
+/** Whether some rebuild has changed the stored declaration. */
+bool fingerprint_was_replaced(struct text stored);
+
 /** Whether all four parts are equal. */
 bool fingerprint_equal(const struct fingerprint *a,
                        const struct fingerprint *b);

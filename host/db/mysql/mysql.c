@@ -312,6 +312,17 @@ static enum status create_table(struct db_session *session,
     return end_alone(session, status, diag);
 }
 
+static enum status alter_table(struct db_session *session,
+                               const struct db_alteration *alteration,
+                               struct diag *diag)
+{
+    enum status status = check_ddl(session, diag);
+
+    if (status == STATUS_OK)
+        status = mysql_shape_alter(session, alteration, diag);
+    return end_alone(session, status, diag);
+}
+
 static enum status describe_table(struct db_session *session, const char *name,
                                   struct arena *arena, struct db_shape *shape,
                                   bool *exists, struct diag *diag)
@@ -425,6 +436,7 @@ const struct db_driver db_mysql_driver = {
     .deadline = set_deadline,
     .lock_wait = lock_wait,
     .traits = &mysql_traits,
+    .alter_table = alter_table,
     .create_table = create_table,
     .describe_table = describe_table,
     .print_name = mysql_shape_name,

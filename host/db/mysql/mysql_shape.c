@@ -67,24 +67,20 @@ static bool is_long(const struct db_shape_column *column)
 }
 
 /* 64 VARCHAR(255) fields exceed the row size limit; LONGTEXT does not count. */
-static struct db_shape_column stored_column(const struct db_shape *shape,
-                                            size_t i)
+static struct db_shape_column stored_column(struct db_shape_column column,
+                                            size_t ncolumns)
 {
-    struct db_shape_column column = shape->columns[i];
-
-    if (shape->ncolumns > INDEXES_MAX && column.kind == DB_KIND_TEXT &&
+    if (ncolumns > INDEXES_MAX && column.kind == DB_KIND_TEXT &&
         !column.unique && !column.primary)
         column.kind = DB_KIND_DOCUMENT;
     return column;
 }
 
-static void print_index(const struct mysql_server *server,
-                        const struct db_shape *shape,
-                        const struct db_shape_column *column,
-                        struct buffer *out)
+static void print_index_key(const struct mysql_server *server,
+                            const struct db_shape_column *column,
+                            struct buffer *out)
 {
-    buffer_printf(out, ",\n    %sINDEX `idx_%s_%s` (",
-                  column->unique ? "UNIQUE " : "", shape->name, column->name);
+    buffer_append_string(out, " (");
     if (is_long(column) && column->unique && !server->hashes_unique)
         buffer_printf(out, "(UNHEX(SHA2(`%s`, 256)))", column->name);
     else
@@ -107,7 +103,8 @@ void mysql_shape_print(const struct db_session *session,
 
     buffer_printf(out, "CREATE TABLE `%s` (\n", shape->name);
     for (size_t i = 0; i < shape->ncolumns; i++) {
-        const struct db_shape_column column = stored_column(shape, i);
+        const struct db_shape_column column = stored_column(shape->columns[i],
+                                                            shape->ncolumns);
 
         buffer_printf(out, "%s    `%s` ", i > 0 ? ",\n" : "", column.name);
         print_type(session->server, &column, out);
@@ -120,11 +117,15 @@ void mysql_shape_print(const struct db_session *session,
      * Unique indexes are constraints, and the others get the remaining
      * slots. */
     for (size_t i = 0; i < shape->ncolumns; i++) {
-        const struct db_shape_column column = stored_column(shape, i);
+        const struct db_shape_column column = stored_column(shape->columns[i],
+                                                            shape->ncolumns);
 
-        if (!column.primary &&
-            (column.unique || (column.indexed && indexes++ < INDEXES_MAX)))
-            print_index(session->server, shape, &column, out);
+        if (column.primary ||
+            !(column.unique || (column.indexed && indexes++ < INDEXES_MAX)))
+            continue;
+        buffer_printf(out, ",\n    %sINDEX `idx_%s_%s`",
+                      column.unique ? "UNIQUE " : "", shape->name, column.name);
+        print_index_key(session->server, &column, out);
     }
     buffer_printf(out, "\n) DEFAULT " EXACT ";\n", session->server->collation);
 }
@@ -158,6 +159,82 @@ enum status mysql_shape_create(struct db_session *session,
         return status;
     return driver_shape_create(session, shape, mysql_shape_print,
                                mysql_statement_script, diag);
+}
+
+/* MODIFY would convert the old values, which can fail. A column that is dropped
+ * and added in one statement stays in the indexes that use it. */
+static void print_changes(const struct mysql_server *server,
+                          const struct db_alteration *alteration,
+                          struct buffer *out)
+{
+    const struct db_shape *actual = alteration->actual;
+    size_t ncolumns = actual->ncolumns, indexes = 0;
+
+    for (size_t i = 0; i < actual->ncolumns; i++)
+        indexes += actual->columns[i].indexed;
+    for (size_t i = 0; i < alteration->count; i++) {
+        const struct db_column_change *change = &alteration->changes[i];
+
+        ncolumns += change->add;
+        indexes += change->add_index != NULL && change->column.unique;
+        indexes -= change->drop_index != NULL;
+    }
+    for (size_t i = 0; i < alteration->count; i++) {
+        const struct db_column_change *change = &alteration->changes[i];
+        const struct db_shape_column *old = db_shape_find(actual,
+                                                          change->column.name);
+        struct db_shape_column column = stored_column(change->column, ncolumns);
+
+        if (change->drop_index != NULL)
+            buffer_printf(out, " DROP INDEX `%s`,", change->drop_index);
+        if (change->retype || change->clear)
+            buffer_printf(out, " DROP COLUMN `%s`,", column.name);
+        if (change->add || change->retype || change->clear) {
+            buffer_printf(out, " ADD COLUMN `%s` ", column.name);
+            print_type(server, &column, out);
+            buffer_append_char(out, ',');
+        } else if (is_long(old)) {
+            column.kind = old->kind;
+        }
+        if (change->add_index == NULL ||
+            (!column.unique && indexes++ >= INDEXES_MAX))
+            continue;
+        buffer_printf(out, " ADD %sINDEX `%s`", column.unique ? "UNIQUE " : "",
+                      change->add_index);
+        print_index_key(server, &column, out);
+        buffer_append_char(out, ',');
+    }
+    out->len -= out->data[out->len - 1] == ',';
+}
+
+enum status mysql_shape_alter(struct db_session *session,
+                              const struct db_alteration *alteration,
+                              struct diag *diag)
+{
+    const struct text drop = TEXT_LITERAL(
+        "DROP TABLE IF EXISTS " DB_PROBE_TABLE);
+    const char *table = alteration->actual->name;
+    struct buffer text = BUFFER_EMPTY;
+    struct diag ignored;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < alteration->count; i++)
+        status = check(
+            &(struct db_shape){table, &alteration->changes[i].column, 1}, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (alteration->trial)
+        buffer_printf(
+            &text, TEXT_FORMAT "; CREATE TABLE " DB_PROBE_TABLE " LIKE `%s`; ",
+            TEXT_ARGS(drop), table);
+    buffer_printf(&text, "ALTER TABLE `%s`",
+                  alteration->trial ? DB_PROBE_TABLE : table);
+    print_changes(session->server, alteration, &text);
+    status = mysql_statement_script(session, buffer_text(&text), DB_HOST, diag);
+    buffer_free(&text);
+    if (alteration->trial && status != STATUS_LOST)
+        (void)!mysql_statement_script(session, drop, DB_HOST, &ignored);
+    return status;
 }
 
 /* --- from a table to a shape ---------------------------------------------- */
@@ -296,7 +373,7 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     " AND index_name <> 'PRIMARY'"                                             \
     " GROUP BY index_name HAVING count(*) = 1"
 
-/* Also finds the column in the expression of print_index. */
+/* Also finds the column in the expression of print_index_key. */
 #define HASHED_COLUMN                                                          \
     "COALESCE(column_name, IF(expression LIKE 'unhex(sha2(`%`,256))',"         \
     " SUBSTRING_INDEX(SUBSTR(expression, 13), '`', 1), ''))"

@@ -264,6 +264,7 @@ const struct db_driver db_postgres_driver = {
     .lock_wait = lock_wait,
     .traits = &postgres_traits,
     .forget_tables = postgres_columns_forget,
+    .alter_table = postgres_shape_alter,
     .create_table = postgres_shape_create,
     .describe_table = postgres_shape_describe,
     .print_name = postgres_shape_name,

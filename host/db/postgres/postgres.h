@@ -529,6 +529,9 @@ void postgres_columns_forget(struct db_session *session);
 enum status postgres_shape_create(struct db_session *session,
                                   const struct db_shape *shape,
                                   struct diag *diag) MUST_CHECK;
+enum status postgres_shape_alter(struct db_session *session,
+                                 const struct db_alteration *alteration,
+                                 struct diag *diag) MUST_CHECK;
 enum status postgres_shape_describe(struct db_session *session,
                                     const char *name, struct arena *arena,
                                     struct db_shape *shape, bool *exists,

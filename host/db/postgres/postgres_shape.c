@@ -47,6 +47,13 @@ static void print_name(struct buffer *out, const char *name)
         buffer_printf(out, "\"%s\"", name);
 }
 
+static void print_type(const struct db_shape_column *column, struct buffer *out)
+{
+    buffer_printf(out, " %s", type_of(column->kind));
+    if (column->kind == DB_KIND_DECIMAL)
+        buffer_printf(out, "(%d,%d)", column->precision, column->scale);
+}
+
 static void print_index(struct buffer *out, const struct db_shape *shape,
                         const struct db_shape_column *column)
 {
@@ -100,9 +107,7 @@ void postgres_shape_print(const struct db_session *session,
 
         buffer_append_string(out, i > 0 ? ",\n    " : "    ");
         print_name(out, column->name);
-        buffer_printf(out, " %s", type_of(column->kind));
-        if (column->kind == DB_KIND_DECIMAL)
-            buffer_printf(out, "(%d,%d)", column->precision, column->scale);
+        print_type(column, out);
         if (column->not_null || column->primary)
             buffer_append_string(out, " NOT NULL");
         in_place |= column->in_place;
@@ -133,6 +138,45 @@ enum status postgres_shape_create(struct db_session *session,
     if (status != STATUS_OK)
         return status;
     return driver_shape_complete(&db_postgres_driver, session, shape, diag);
+}
+
+/* All columns change in one statement, so the table is rewritten at most once.
+ */
+enum status postgres_shape_alter(struct db_session *session,
+                                 const struct db_alteration *alteration,
+                                 struct diag *diag)
+{
+    const char *table = alteration->actual->name;
+    struct buffer text = BUFFER_EMPTY;
+    bool first = true;
+    enum status status;
+
+    for (size_t i = 0; i < alteration->count; i++)
+        driver_shape_print_steps(&db_postgres_driver, table,
+                                 &alteration->changes[i], &text);
+    for (size_t i = 0; i < alteration->count; i++) {
+        const struct db_column_change *change = &alteration->changes[i];
+
+        if (!change->add && !change->retype)
+            continue;
+        buffer_append_string(&text, first ? "ALTER TABLE " : ",");
+        if (first)
+            print_name(&text, table);
+        first = false;
+        buffer_append_string(&text,
+                             change->add ? " ADD COLUMN " : " ALTER COLUMN ");
+        print_name(&text, change->column.name);
+        buffer_append_string(&text, change->add ? "" : " TYPE");
+        print_type(&change->column, &text);
+        buffer_append_string(&text, change->add ? "" : " USING NULL");
+    }
+    status = postgres_statement_script(session, buffer_text(&text), DB_HOST,
+                                       diag);
+    buffer_free(&text);
+    if (status != STATUS_OK)
+        return status;
+    return driver_shape_add_indexes(&db_postgres_driver, session, alteration,
+                                    diag);
 }
 
 /* --- from a table to a shape ---------------------------------------------- */

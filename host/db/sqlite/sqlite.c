@@ -374,6 +374,7 @@ const struct db_driver db_sqlite_driver = {
     .round_trips = round_trips,
     .deadline = set_deadline,
     .traits = &sqlite_traits,
+    .alter_table = sqlite_shape_alter,
     .create_table = sqlite_shape_create,
     .describe_table = sqlite_shape_describe,
     .print_name = sqlite_shape_name,

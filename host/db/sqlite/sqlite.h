@@ -194,6 +194,9 @@ enum status sqlite_bulk_lookup(struct db_session *session,
 enum status sqlite_shape_create(struct db_session *session,
                                 const struct db_shape *shape,
                                 struct diag *diag) MUST_CHECK;
+enum status sqlite_shape_alter(struct db_session *session,
+                               const struct db_alteration *alteration,
+                               struct diag *diag) MUST_CHECK;
 enum status sqlite_shape_describe(struct db_session *session, const char *name,
                                   struct arena *arena, struct db_shape *shape,
                                   bool *exists, struct diag *diag) MUST_CHECK;

@@ -154,6 +154,95 @@ enum status sqlite_shape_create(struct db_session *session,
     return driver_shape_complete(&db_sqlite_driver, session, shape, diag);
 }
 
+#define INDEXES_USING                                                          \
+    "SELECT name, sql FROM sqlite_schema WHERE type = 'index'"                 \
+    " AND tbl_name = ?1 COLLATE NOCASE AND instr(lower(sql), lower(?2)) > 0"
+
+/* DROP COLUMN refuses an indexed column, so its indexes are created again. */
+static enum status print_indexes_using(struct db_session *session,
+                                       const char *table, const char *column,
+                                       struct buffer *drops,
+                                       struct buffer *creates,
+                                       struct diag *diag)
+{
+    const struct db_sql sql = db_sql_make(TEXT_LITERAL(INDEXES_USING), DB_HOST);
+    const struct db_value params[] = {db_string(table), db_string(column)};
+    struct db_rows *rows;
+    bool more = false;
+    enum status status = sqlite_rows_query(session, &sql, params, 2, &rows,
+                                           diag);
+
+    if (status != STATUS_OK)
+        return status;
+    while ((status = sqlite_rows_next(rows, &more, diag)) == STATUS_OK &&
+           more) {
+        struct text name = sqlite_rows_get_text(rows, 0);
+        char *drop = sqlite3_mprintf("DROP INDEX \"%.*w\";\n", TEXT_ARGS(name));
+
+        buffer_append_string(drops, drop != NULL ? drop : "");
+        sqlite3_free(drop);
+        buffer_append_text(creates, sqlite_rows_get_text(rows, 1));
+        buffer_append_string(creates, "\n;\n");
+    }
+    sqlite_rows_close(rows);
+    return status;
+}
+
+/* There is no ALTER COLUMN. In legacy mode, DROP COLUMN leaves alone the views
+ * and triggers that name the column, and they then use the new one. */
+static enum status add_column(struct db_session *session, const char *table,
+                              const struct db_column_change *change,
+                              struct diag *diag)
+{
+    const struct db_shape_column *column = &change->column;
+    struct buffer text = BUFFER_EMPTY, indexes = BUFFER_EMPTY;
+    enum status status = check(&(struct db_shape){table, column, 1}, diag);
+
+    if (status == STATUS_OK && change->retype) {
+        status = print_indexes_using(session, table, column->name, &text,
+                                     &indexes, diag);
+        buffer_printf(&text, "ALTER TABLE \"%s\" DROP COLUMN \"%s\";\n", table,
+                      column->name);
+    }
+    buffer_printf(&text, "ALTER TABLE \"%s\" ADD COLUMN \"%s\" %s", table,
+                  column->name, type_of(column->kind));
+    print_kind(column, &text);
+    buffer_printf(&text, ";\n" TEXT_FORMAT, TEXT_ARGS(buffer_text(&indexes)));
+    (void)sqlite3_db_config(session->handle, SQLITE_DBCONFIG_LEGACY_ALTER_TABLE,
+                            1, NULL);
+    if (status == STATUS_OK)
+        status = sqlite_statement_script(session, buffer_text(&text), DB_HOST,
+                                         diag);
+    (void)sqlite3_db_config(session->handle, SQLITE_DBCONFIG_LEGACY_ALTER_TABLE,
+                            0, NULL);
+    buffer_free(&text);
+    buffer_free(&indexes);
+    return status;
+}
+
+enum status sqlite_shape_alter(struct db_session *session,
+                               const struct db_alteration *alteration,
+                               struct diag *diag)
+{
+    const char *table = alteration->actual->name;
+    struct buffer text = BUFFER_EMPTY;
+    enum status status;
+
+    for (size_t i = 0; i < alteration->count; i++)
+        driver_shape_print_steps(&db_sqlite_driver, table,
+                                 &alteration->changes[i], &text);
+    status = sqlite_statement_script(session, buffer_text(&text), DB_HOST,
+                                     diag);
+    buffer_free(&text);
+    for (size_t i = 0; status == STATUS_OK && i < alteration->count; i++)
+        if (alteration->changes[i].add || alteration->changes[i].retype)
+            status = add_column(session, table, &alteration->changes[i], diag);
+    if (status != STATUS_OK)
+        return status;
+    return driver_shape_add_indexes(&db_sqlite_driver, session, alteration,
+                                    diag);
+}
+
 /* --- from a table to a shape ---------------------------------------------- */
 
 /* STRICT tables allow five type names. Other names follow SQLite's affinity
@@ -234,27 +323,25 @@ static void read_kind(const char *definition, struct arena *arena,
     }
 }
 
-/* Expects one column per line, as sqlite_shape_print writes them. */
+/* Each check of print_kind names its column in the first double quotes. */
 static void read_kinds(const char *sql, struct arena *arena,
                        struct db_shape_column *columns, size_t count)
 {
     static const char mark[] = " CONSTRAINT is_";
-    struct buffer start = BUFFER_EMPTY;
 
-    for (size_t i = 0; i < count; i++) {
-        const char *line, *found, *end;
+    while ((sql = strstr(sql, mark)) != NULL) {
+        const char *name;
 
-        buffer_clear(&start);
-        buffer_printf(&start, "\n    \"%s\" ", columns[i].name);
-        line = strstr(sql, start.data);
-        if (line == NULL)
-            continue;
-        end = strchr(line + 1, '\n');
-        found = strstr(line, mark);
-        if (found != NULL && (end == NULL || found < end))
-            read_kind(found + strlen(mark), arena, &columns[i]);
+        sql += strlen(mark);
+        name = sql + strcspn(sql, "\",\n");
+        for (size_t i = 0; *name == '"' && i < count; i++) {
+            size_t len = strlen(columns[i].name);
+
+            if (strncmp(name + 1, columns[i].name, len) == 0 &&
+                name[len + 1] == '"')
+                read_kind(sql, arena, &columns[i]);
+        }
     }
-    buffer_free(&start);
 }
 
 static void take_column(struct db_rows *rows, struct arena *arena,

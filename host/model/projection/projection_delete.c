@@ -1,5 +1,6 @@
 #include "model/projection/projection_delete.h"
 
+#include "sql_statements.h"
 #include "topic/read_model_switch.h"
 
 struct finding {
@@ -39,6 +40,40 @@ static enum status ask_topic(const struct projection_delete *d, struct db *db,
     return status;
 }
 
+static enum status take_published(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    const struct finding *finding = arg;
+    const struct projection_delete *d = finding->delete;
+
+    (void)diag;
+    (void)projection_topic_add(d->topic, PROJECTION_TOPIC_NONE, NULL,
+                               uuid_v7(d->ids, clock_now(d->clock)),
+                               arena_copy(d->arena, db_get_text(row, 0)),
+                               arena_copy(d->arena, db_get_text(row, 1)), true);
+    return STATUS_OK;
+}
+
+/* Readers still have the read models of a table that was dropped. Their last
+ * states come from the topic. */
+static enum status add_lost_rows(struct finding *finding, struct db *db,
+                                 size_t count, struct diag *diag)
+{
+    const struct projection_delete *d = finding->delete;
+    struct text *keys = arena_alloc(d->arena, count * sizeof(*keys) + 1);
+    size_t lost = 0;
+
+    for (size_t i = 0; i < count; i++)
+        if (!finding->rows[i].found)
+            keys[lost++] = finding->rows[i].key;
+    if (lost == 0 || !d->topic->on)
+        return STATUS_OK;
+    return db_rows_each(db, catalog_sql(d->catalog, SQL_READ_MODEL_LATEST_OF),
+                        (struct db_value[]){db_string(d->declaration->name),
+                                            db_texts(keys, lost)},
+                        2, take_published, finding, diag);
+}
+
 enum status projection_delete_keys(const struct projection_delete *d,
                                    struct db *db, const struct text *keys,
                                    size_t count, struct diag *diag)
@@ -54,6 +89,8 @@ enum status projection_delete_keys(const struct projection_delete *d,
     if (status == STATUS_OK)
         status = db_lookup(db, &d->table->lookup, keys, count, row_found,
                            &finding, diag);
+    if (status == STATUS_OK)
+        status = add_lost_rows(&finding, db, count, diag);
     for (size_t i = 0; i < count; i++) {
         if (rows[i].found)
             rows[found++] = rows[i];

@@ -1,6 +1,6 @@
 #include "run/host/host.h"
 
-#include "app/side_by_side.h"
+#include "app/projection_deploy.h"
 #include "base/memory.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/run/checkpoint_cache.h"
@@ -63,7 +63,7 @@ enum status host_open(struct application *app,
     for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++)
         consumer_keep_halt(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
-    status = side_by_side_on_change(app, app->script, diag);
+    status = projection_deploy(app, app->script, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
     if (status == STATUS_OK)

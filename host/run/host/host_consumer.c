@@ -121,7 +121,6 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
                                 struct diag *diag)
 {
     struct declared_consumer *declared = &hosted->declared;
-    struct rebuild_report report;
     bool recreate, ready = true;
     enum status status;
 
@@ -135,18 +134,9 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
     if (status != STATUS_OK || !ready)
         return status;
     if (recreate)
-        status = sources_subscribe(&declared->consumer, diag);
-    if (status == STATUS_OK && recreate)
-        status = start_open(&declared->consumer, diag);
-    if (status == STATUS_OK && recreate)
-        status = rebuild_changed(host->app, declared, &report, diag);
+        status = rebuild_run_on_change(host->app, declared, diag);
     if (status != STATUS_OK)
         return status;
-    if (recreate)
-        log_write(&host->app->log, LOG_INFO,
-                  &(struct log_about){.consumer = declared->declaration->name},
-                  "is being rebuilt because of on_change: its table had a "
-                  "different shape and was recreated");
     status = host_shadow_may_switch(hosted)
                  ? start_open(&declared->consumer, diag)
                  : start_consumer(&declared->consumer, diag);

@@ -1,5 +1,7 @@
 #include "run/host/reload.h"
 
+#include "app/projection_deploy.h"
+#include "app/projection_rename.h"
 #include "app/side_by_side.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
@@ -35,14 +37,18 @@ static enum status find_halting(struct application *app,
         const struct consumer_name name = {declaration_consumer_type(&list[i]),
                                            list[i].name};
         struct fingerprint_change change;
+        struct fingerprint declared;
         struct consumer_row row;
         struct shadow shadow;
         bool defers;
 
         status = registry_read(app->db, app->catalog, &name, &row, diag);
+        if (status == STATUS_OK)
+            status = projection_rename_fingerprint(app, script, &list[i],
+                                                   &declared, diag);
         if (status != STATUS_OK || !declaration_is_projection(&list[i]) ||
-            !declared_halts(&row, &list[i].fingerprint,
-                            list[i].rebuild_on_change, &change))
+            !declared_halts(&row, &declared, list[i].rebuild_on_change,
+                            &change))
             continue;
         shadow = shadow_step_of(app, list[i].name);
         status = shadow_read(&shadow, diag);
@@ -198,12 +204,13 @@ enum status host_switch(struct host *host, struct script *script,
         status = application_tables(app, script, app->script, diag);
     if (status != STATUS_OK)
         return status;
-    status = side_by_side_on_change(app, script, diag);
+    status = projection_deploy(app, script, diag);
     /* It has already retried, and no consumer runs while a reload waits. */
     if (status == STATUS_CONFLICT) {
         diag->status = STATUS_REFUSED;
         return diag_wrap(diag,
-                         "a side-by-side rebuild cannot start while another "
+                         "a projection cannot be renamed or rebuilt side by "
+                         "side while another "
                          "transaction uses its tables; reload again later");
     }
     if (status != STATUS_OK)

@@ -439,6 +439,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     take_sources(b);
     d->revision = declare_integer(b, b->at, "revision");
     d->aggregates = declare_texts(b, "aggregates", &d->naggregates);
+    d->renamed_from = declare_texts(b, "renamed_from", &d->nrenamed_from);
     d->passes_gaps = declare_boolean(b, b->at, "passes_gaps");
     d->single_owner = declare_boolean(b, b->at, "single_owner");
     d->rebuild_on_change = text_equal(declare_text(b, "on_change"),

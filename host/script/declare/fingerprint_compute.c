@@ -46,7 +46,7 @@ static void add_sources(struct digest *digest, const struct declaration *d)
     mem_free(names);
 }
 
-static void compute_sources(struct declaration *declaration)
+void fingerprint_compute_sources(struct declaration *declaration)
 {
     struct digest digest;
 
@@ -246,6 +246,12 @@ static void compute_shape(const struct declaration *declaration,
     digest_end(&digest, out);
 }
 
+void fingerprint_compute_table(const struct declaration *declaration,
+                               char shape[FINGERPRINT_PART_MAX + 1])
+{
+    compute_shape(declaration, TEXT_NONE, NULL, shape);
+}
+
 /* --- code
  * ----------------------------------------------------------------------------
  */
@@ -295,7 +301,7 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
                          const struct fingerprint_code *code,
                          const struct declare_set *set)
 {
-    compute_sources(declaration);
+    fingerprint_compute_sources(declaration);
     compute_key(L, declaration, code, set->partitions);
     compute_shape(declaration, declaration->tables_sql, set->dialect,
                   declaration->fingerprint.part[FINGERPRINT_SHAPE]);

@@ -204,6 +204,7 @@ function Ctx:reply(type, payload, options) end
 ---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[] aggregate types; default: all
 ---@field revision? integer raise it to request a rebuild
+---@field renamed_from? string | string[] former names whose progress and data it takes over
 ---@field on_change? "rebuild"|"side-by-side" rebuild instead of halting when the declaration changes
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
 ---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance
@@ -221,6 +222,7 @@ function Ctx:reply(type, payload, options) end
 ---@field source? moontide.Source | moontide.Source[]
 ---@field aggregates? string[]
 ---@field revision? integer raise it to request a rebuild
+---@field renamed_from? string | string[] former names whose progress and data it takes over
 ---@field on_change? "rebuild" rebuild instead of halting when the declaration changes
 ---@field on_missing_history? "halt" | "continue" the policy if unread messages were deleted
 ---@field distribution? "partitions" | "single-owner" share the partitions, or keep them on one instance

@@ -307,6 +307,7 @@ function Host:resume(consumer, options) end
 ---@field key? string
 ---@field cancel? boolean
 ---@field restart? boolean
+---@field force? boolean
 ---@field side_by_side? boolean
 ---@field rollback? boolean
 ---@field keep? string how long the previous table is kept

@@ -12,4 +12,4 @@ SELECT pg_describe_object(d.classid, d.objid, 0)
              WHERE v.relkind = 'v' AND r.rulename = '_RETURN'))
 UNION
 SELECT 'row-level security' FROM pg_class
- WHERE oid IN (@table_oid(?1), @table_oid(?2)) AND relrowsecurity
+ WHERE oid IN (@table_oid(?1), @table_oid(?2)) AND (relrowsecurity OR relforcerowsecurity)

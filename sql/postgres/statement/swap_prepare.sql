@@ -1,6 +1,6 @@
 -- Statements that prepare a table to replace a query table. They can be repeated.
 -- ?1 live table  ?2 incoming table
--- They copy the owner, the grants and the users' indexes, under temporary names.
+-- They copy the owner, grants and replica identity, and the users' indexes under temporary names.
 WITH added AS (
     SELECT indisunique, substring(pg_get_indexdef(indexrelid) FROM ' USING [^ ]+ [(].*') AS body,
            'moontide_' || md5(lower(?2::text) || indexrelid) AS copy
@@ -36,5 +36,13 @@ SELECT statement FROM (
     SELECT 5, format('GRANT %s %s ON %I TO %s%s', privilege_type, columns, lower(?2::text),
                      grantee, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
       FROM grants WHERE relation = @table_oid(?1)
+    UNION
+    SELECT 6, format('ALTER TABLE %I REPLICA IDENTITY %s', lower(?2::text),
+                     CASE WHEN t.relreplident = 'f' THEN 'FULL'
+                          WHEN t.relreplident = 'd' OR i.indisprimary THEN 'DEFAULT'
+                          WHEN i.indexrelid IS NULL THEN 'NOTHING'
+                          ELSE 'USING INDEX moontide_' || md5(lower(?2::text) || i.indexrelid) END)
+      FROM pg_class AS t LEFT JOIN pg_index AS i ON i.indrelid = t.oid AND i.indisreplident
+     WHERE t.oid = @table_oid(?1)
 ) AS s (step, statement)
  ORDER BY step

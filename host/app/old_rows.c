@@ -1,0 +1,256 @@
+#include "app/old_rows.h"
+
+#include "app/projection_rename.h"
+#include "consumer/store/shadow.h"
+#include "db/shape.h"
+#include "script/call/sql_text.h"
+#include "sql_statements.h"
+
+#define SAMPLE 1000
+
+struct search {
+    struct application *app;
+    const struct script *script;
+    const struct declaration *declaration;
+    struct arena arena;
+    struct text *keys;
+    size_t nkeys;
+    const char *table; /* a table with rows, or NULL */
+    bool shared;       /* another declaration's script names that table too */
+    const char *owner; /* the other projection, or NULL */
+    bool own;
+};
+
+static bool is_declared(const struct search *s, const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(s->script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (declaration_is_projection(&list[i]) &&
+            strcmp(list[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+static enum status read_sample(struct search *s, const char *table,
+                               const char *columns, int limit, db_row_fn fn,
+                               struct diag *diag)
+{
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    enum status status;
+
+    buffer_printf(&text, "SELECT %s FROM ", columns);
+    db_print_name(s->app->db, table, &text);
+    buffer_printf(&text, " LIMIT %d", limit);
+    sql = db_sql_make(buffer_text(&text), DB_HOST);
+    status = db_rows_each(s->app->db, &sql, NULL, 0, fn, s, diag);
+    buffer_free(&text);
+    return status;
+}
+
+/* --- keyed projections ---------------------------------------------------- */
+
+/* Rows that another program inserted are no problem. A host writes UUIDv7. */
+static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+
+    (void)diag;
+    if (db_get_uuid(row, 1).bytes[6] >> 4 == 7)
+        s->keys[s->nkeys++] = arena_copy(&s->arena, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+/* Projections often have the same keys, so an undeclared one is the best guess.
+ */
+static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+    const char *name = arena_string(&s->arena, db_get_text(row, 0));
+
+    (void)diag;
+    if (strcmp(name, s->declaration->name) == 0)
+        s->own = true;
+    else if (s->owner == NULL || is_declared(s, s->owner))
+        s->owner = name;
+    return STATUS_OK;
+}
+
+static enum status search_keyed(struct search *s, struct diag *diag)
+{
+    struct db *db = s->app->db;
+    const struct db_shape_column *id;
+    struct db_shape shape;
+    struct db_value keys;
+    bool exists;
+    enum status status = db_describe_table(db, s->declaration->table, &s->arena,
+                                           &shape, &exists, diag);
+
+    if (status != STATUS_OK || !exists)
+        return status;
+    /* The check of the table reports one that is no query table. */
+    id = db_shape_find(&shape, "message_id");
+    if (id == NULL || db_shape_find(&shape, "read_model_id") == NULL ||
+        db_column_fits(db, &(struct db_shape_column){.kind = DB_KIND_UUID},
+                       id) != NULL)
+        return STATUS_OK;
+    s->table = s->declaration->table;
+    s->keys = arena_alloc(&s->arena, SAMPLE * sizeof(*s->keys));
+    status = read_sample(s, s->table, "read_model_id, message_id", SAMPLE,
+                         take_key, diag);
+    if (status != STATUS_OK || s->nkeys == 0)
+        return status;
+    keys = db_texts(s->keys, s->nkeys);
+    return db_rows_each(db, catalog_sql(s->app->catalog, SQL_EPOCHS_OWNERS),
+                        &keys, 1, take_owner, s, diag);
+}
+
+/* The first host that meets this state resets the projection. */
+static enum status subscribe_rebuilding(struct application *app,
+                                        const struct declaration *d,
+                                        struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    int64_t now = clock_now(&app->clock);
+    struct consumer_row row;
+    enum status status = db_begin(app->db, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+        status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
+                                    app->settings->partitions, &app->ids, now,
+                                    &row, diag);
+    if (status == STATUS_OK && d->nsources > 0 && !row.has_fingerprint)
+        status = registry_set_state(app->db, app->catalog, &row,
+                                    CONSUMER_REBUILDING, HALT_NONE, now, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+/* --- SQL projections ------------------------------------------------------ */
+
+static enum status count_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct search *s = arg;
+
+    (void)row;
+    (void)diag;
+    s->nkeys++;
+    return STATUS_OK;
+}
+
+static bool is_shared(const struct search *s, const char *table)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(s->script, &count);
+
+    for (const struct declaration *d = list; d < list + count; d++)
+        if (d != s->declaration && d->tables_file != NULL &&
+            sql_text_names(d->tables_sql, table))
+            return true;
+    return false;
+}
+
+static enum status find_filled_table(struct search *s, struct diag *diag)
+{
+    struct text rest = s->declaration->tables_sql, name;
+    enum status status = STATUS_OK;
+
+    while (status == STATUS_OK && (s->table == NULL || s->shared) &&
+           sql_text_next_table(&rest, &name)) {
+        const char *table = arena_string(&s->arena, name);
+        struct db_shape shape;
+        bool exists = false;
+
+        s->nkeys = 0;
+        if (names_identifier("table", table, NULL) == STATUS_OK)
+            status = db_describe_table(s->app->db, table, &s->arena, &shape,
+                                       &exists, diag);
+        if (status == STATUS_OK && exists)
+            status = read_sample(s, table, "1", 1, count_row, diag);
+        if (s->nkeys > 0) {
+            s->table = table;
+            s->shared = is_shared(s, table);
+        }
+    }
+    return status;
+}
+
+/* Nothing records who wrote a row, so this looks for a projection that has just
+ * left the scripts. Tables without a `reset` may hold other programs' rows. */
+static enum status take_consumer(void *arg, struct db_rows *row,
+                                 struct diag *diag)
+{
+    struct search *s = arg;
+    const struct declaration *d = s->declaration;
+    const char *name = arena_string(&s->arena, db_get_text(row, 2));
+    struct fingerprint_change change;
+    bool sources, shape;
+
+    (void)diag;
+    if (!text_equal(db_get_text(row, 1),
+                    TEXT_LITERAL(CONSUMER_TYPE_PROJECTION)) ||
+        db_is_null(row, 7) || is_declared(s, name) ||
+        shadow_name_stem(name) > 0)
+        return STATUS_OK;
+    change = fingerprint_compare(db_get_text(row, 7), &d->fingerprint);
+    sources = !change.part[FINGERPRINT_SOURCES];
+    shape = !change.part[FINGERPRINT_SHAPE];
+    if (s->table != NULL ? sources || shape : sources && shape)
+        s->owner = name;
+    else if (s->owner == NULL && s->table != NULL && !s->shared &&
+             d->resettable)
+        s->owner = name;
+    return STATUS_OK;
+}
+
+static enum status search_sql(struct search *s, struct diag *diag)
+{
+    bool known = s->declaration->tables_file != NULL;
+    enum status status = known ? find_filled_table(s, diag) : STATUS_OK;
+
+    if (status != STATUS_OK || (known && s->table == NULL))
+        return status;
+    return db_rows_each(s->app->db,
+                        catalog_sql(s->app->catalog, SQL_STATUS_CONSUMERS),
+                        NULL, 0, take_consumer, s, diag);
+}
+
+enum status old_rows_check(struct application *app, const struct script *script,
+                           const struct declaration *d, bool *renamed,
+                           struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct search s = {.app = app, .script = script, .declaration = d};
+    struct consumer_row row;
+    const char *former = NULL;
+    bool keyed = d->kind == DECLARATION_PROJECTION;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = projection_rename_pending(app, d, &former, diag);
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK && !row.exists && former == NULL)
+        status = keyed ? search_keyed(&s, diag) : search_sql(&s, diag);
+    db_rollback(app->db);
+    *renamed = former != NULL;
+    if (status == STATUS_OK && s.own)
+        status = subscribe_rebuilding(app, d, diag);
+    else if (status == STATUS_OK && s.owner != NULL)
+        status = diag_set(diag, STATUS_CONFIG,
+                          "projection '%s' is new, but %s%s holds rows that "
+                          "seem to come from "
+                          "projection '%s', and their events would count "
+                          "twice; set renamed_from = "
+                          "\"%s\" to continue its work, or %s",
+                          d->name, s.table != NULL ? "table " : "the database",
+                          s.table != NULL ? s.table : "", s.owner, s.owner,
+                          keyed ? "empty the table"
+                                : "unsubscribe it and delete its rows");
+    arena_free(&s.arena);
+    return status;
+}

@@ -1,0 +1,16 @@
+/*
+ * Rebuild finish -- the end of a replay, which deletes the read models that it
+ * did not recreate.
+ */
+#ifndef HOST_CONSUMER_RUN_REBUILD_FINISH_H
+#define HOST_CONSUMER_RUN_REBUILD_FINISH_H
+
+#include "consumer/core/consumer.h"
+
+/** One step, once every owner has replayed its partitions. It deletes some old
+ * read models, or ends the replay if none is left. *worked is false while other
+ * owners still replay. */
+enum status rebuild_finish(struct consumer *consumer, bool *worked,
+                           struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,24 @@
+/*
+ * Table definition -- the columns that a script's CREATE TABLE statements
+ * declare, and whether existing tables have them. IF NOT EXISTS says nothing
+ * about a table that it leaves unchanged.
+ */
+#ifndef HOST_SCHEMA_TABLE_DEFINITION_H
+#define HOST_SCHEMA_TABLE_DEFINITION_H
+
+#include "db/db.h"
+#include "db/shape.h"
+
+/** Takes the next CREATE TABLE with an unqualified name off the front of the
+ * output of placeholder_tokens. Each column gets only `name`, `declared` and
+ * `primary`, in `arena`. */
+bool table_definition_next(struct text *tokens, struct arena *arena,
+                           struct db_shape *table);
+
+/** REFUSED if an existing table lacks a column of the script. With `thorough`,
+ * also if its primary key differs or a type is narrower; that creates a
+ * temporary table. Call it outside of a transaction. */
+enum status table_definition_check(struct db *db, struct text script,
+                                   bool thorough, struct diag *diag) MUST_CHECK;
+
+#endif
