@@ -1,6 +1,7 @@
 #include "cli/operator.h"
 #include "cli/read_materialize.h"
 #include "cli/read_table.h"
+#include "ops/live_fields.h"
 #include "ops/op_read_models.h"
 
 #include <time.h>
@@ -57,6 +58,7 @@ static enum status read_all(struct reader *reader, struct application *app,
                             const struct read_model_request *request,
                             struct diag *diag)
 {
+    struct read_model_request live = *request;
     enum status status = db_begin_read(app->db, diag);
 
     if (status != STATUS_OK)
@@ -64,7 +66,9 @@ static enum status read_all(struct reader *reader, struct application *app,
     status = read_progress_load(&reader->progress, app, request->declaration,
                                 &reader->arena, diag);
     if (status == STATUS_OK)
-        status = read_model_read(app->db, request, on_read_model, reader, diag);
+        status = live_fields_adapt(app, &live, &reader->arena, diag);
+    if (status == STATUS_OK)
+        status = read_model_read(app->db, &live, on_read_model, reader, diag);
     db_rollback(app->db);
     if (status != STATUS_OK)
         status = read_model_explain(app->db, request->declaration,

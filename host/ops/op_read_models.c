@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "ops/live_fields.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -293,6 +294,19 @@ static enum status take_row(void *arg, struct text key, struct text state,
     return STATUS_OK;
 }
 
+static enum status read_page(struct page *page,
+                             struct read_model_request request,
+                             struct diag *diag)
+{
+    struct application *app = page->progress->app;
+    enum status status = live_fields_adapt(app, &request, &page->call->arena,
+                                           diag);
+
+    return status == STATUS_OK
+               ? read_model_read(app->db, &request, take_row, page, diag)
+               : status;
+}
+
 enum status op_read_page(struct op_call *call,
                          const struct read_progress *progress,
                          struct diag *diag)
@@ -309,8 +323,10 @@ enum status op_read_page(struct op_call *call,
     request.limit += request.limit < INT64_MAX;
     buffer_clear(&call->json);
     buffer_append_string(&call->json, "{\"read_models\":[");
-    status = read_model_read(progress->app->db, &request, take_row, &page,
-                             diag);
+    status = read_page(&page, request, diag);
+    if (status == STATUS_PERMANENT &&
+        page.count == 0) /* the tables may just have switched */
+        status = read_page(&page, request, diag);
     if (page.more) {
         size_t size = sodium_base64_encoded_len(page.cursor.len, BASE64);
 
