@@ -48,14 +48,15 @@ static void print_json(struct cli *cli, struct text key,
     json_member_raw(&out, &first, "state", result->state);
     json_member_int64(&out, &first, "position", result->position);
     json_member_int64(&out, &first, "messages", result->messages);
-    json_member_raw(&out, &first, "stored", result->stored);
+    json_member_raw(&out, &first, "stored", result->stored.state);
     json_member_int64(&out, &first, "stored_position", result->stored_position);
     json_member_bool(&out, &first, "compared", result->incomparable == NULL);
     json_member_string(&out, &first, "reason", result->incomparable);
     json_write_key(&out, &first, "differences");
     buffer_append_char(&out, '[');
     if (result->incomparable == NULL)
-        state_diff(result->stored, result->expected, write_difference, &list);
+        state_diff_row(&result->stored, &result->expected, write_difference,
+                       &list);
     buffer_append_string(&out, "]}]\n");
     fwrite(out.data, 1, out.len, cli->out);
     buffer_free(&out);
@@ -80,7 +81,7 @@ static void print_differences(struct cli *cli,
     struct output_table table = {.ncolumns = 0};
 
     output_table_begin(&table, headings, cli->color_out);
-    state_diff(result->stored, result->expected, add_difference, &table);
+    state_diff_row(&result->stored, &result->expected, add_difference, &table);
     output_table_end(&table, cli->out);
 }
 

@@ -2,9 +2,9 @@
 
 #include "base/json.h"
 #include "db/table_rows.h"
+#include "ops/field_columns.h"
 #include "ops/replay.h"
 #include "ops/state_diff.h"
-#include "script/value/json_number.h"
 
 #include <strings.h>
 
@@ -41,27 +41,6 @@ static bool is_ignored(const struct diff_table *t, struct text path)
     return false;
 }
 
-static void write_value(struct buffer *out, const struct db_value *v)
-{
-    if (v->type == DB_NULL) {
-        buffer_append_string(out, "null");
-    } else if (v->type == DB_BOOL) {
-        buffer_append_string(out, v->as.boolean ? "true" : "false");
-    } else if (v->type == DB_INT64) {
-        json_number_write_integer(out, v->as.integer);
-    } else if (v->type == DB_DOUBLE) {
-        if (!json_number_write(out, v->as.number))
-            buffer_printf(out, "\"%g\"", v->as.number);
-    } else if (v->type == DB_TEXT && text_utf8_valid(v->as.text)) {
-        json_write_string(out, v->as.text);
-    } else {
-        buffer_append_string(out, "\"0x");
-        for (size_t i = 0; i < v->as.text.len; i++)
-            buffer_printf(out, "%02x", (unsigned char)v->as.text.data[i]);
-        buffer_append_char(out, '"');
-    }
-}
-
 static struct text write_object(const struct reader *r,
                                 const struct db_value *row,
                                 const size_t *places, size_t count,
@@ -73,40 +52,65 @@ static struct text write_object(const struct reader *r,
     buffer_append_char(out, '{');
     for (size_t i = 0; i < count; i++) {
         json_write_key(out, &first, r->shape.columns[places[i]].name);
-        write_value(out, &row[places[i]]);
+        field_columns_write_value(out, &row[places[i]]);
     }
     buffer_append_char(out, '}');
     return buffer_text(out);
+}
+
+static enum status add_row(struct reader *r, struct text key, struct text json,
+                           struct diag *diag)
+{
+    enum status status = row_pairs_add(r->table->pairs, r->table->number,
+                                       r->side, key, json, diag);
+
+    return status == STATUS_OK ? replay_check_stop(r->table->call, diag)
+                               : status;
 }
 
 static enum status take_row(void *arg, const struct db_value *row,
                             struct diag *diag)
 {
     struct reader *r = arg;
-    struct text key, json;
-    enum status status;
+    struct text json = write_object(r, row, r->order, r->ncolumns, &r->json);
 
-    if (!r->table->keyed) {
-        json = write_object(r, row, r->order, r->ncolumns, &r->json);
-        key = r->nkeys > 0 ? write_object(r, row, r->keys, r->nkeys, &r->key)
-                           : json;
-    } else if (row[0].type != DB_TEXT) {
+    return add_row(
+        r,
+        r->nkeys > 0 ? write_object(r, row, r->keys, r->nkeys, &r->key) : json,
+        json, diag);
+}
+
+/* A read model is kept as one line with its columns, followed by its state. */
+static enum status take_read_model(void *arg, const struct db_value *key,
+                                   const struct db_value *state,
+                                   struct text columns, struct diag *diag)
+{
+    struct reader *r = arg;
+
+    if (key->type != DB_TEXT)
         return diag_set(diag, STATUS_INVALID, "%s has a key that is not text",
                         r->shape.name);
-    } else if (row[1].type == DB_TEXT &&
-               json_check(row[1].as.text, NULL, diag) == STATUS_OK) {
-        key = row[0].as.text;
-        json = row[1].as.text;
-    } else { /* damaged by another program */
-        buffer_clear(&r->json);
-        write_value(&r->json, &row[1]);
-        key = row[0].as.text;
-        json = buffer_text(&r->json);
-    }
-    status = row_pairs_add(r->table->pairs, r->table->number, r->side, key,
-                           json, diag);
-    return status == STATUS_OK ? replay_check_stop(r->table->call, diag)
-                               : status;
+    buffer_clear(&r->json);
+    buffer_append_text(&r->json, columns);
+    buffer_append_char(&r->json, '\n');
+    if (state->type == DB_TEXT &&
+        json_check(state->as.text, NULL, diag) == STATUS_OK)
+        buffer_append_text(&r->json, state->as.text);
+    else /* damaged by another program */
+        field_columns_write_value(&r->json, state);
+    return add_row(r, key->as.text, buffer_text(&r->json), diag);
+}
+
+static struct state_row row_of(const struct diff_table *t, struct text json)
+{
+    const char *end = t->keyed != NULL && json.data != NULL
+                          ? memchr(json.data, '\n', json.len)
+                          : NULL;
+
+    if (end == NULL)
+        return (struct state_row){json, TEXT_NONE};
+    return (struct state_row){{end + 1, (size_t)(text_end(json) - end - 1)},
+                              {json.data, (size_t)(end - json.data)}};
 }
 
 /* ncolumns if the shape has no such column. */
@@ -168,9 +172,6 @@ static void choose_columns(struct reader *r)
 enum status diff_table_read(struct diff_table *t, struct db *db,
                             enum row_side side, struct diag *diag)
 {
-    static const struct db_shape_column states[] = {{.name = "read_model_id"},
-                                                    {.name = "state"}};
-    const char *key = op_text(t->call, "key");
     struct reader r = {.table = t, .side = side};
     bool exists = false;
     enum status status = db_describe_table(db, t->shape.name, &t->call->arena,
@@ -179,12 +180,14 @@ enum status diff_table_read(struct diff_table *t, struct db *db,
     t->missing |= !exists;
     if (status != STATUS_OK || !exists)
         return status;
-    if (t->keyed)
-        r.shape = (struct db_shape){t->shape.name, states, 2};
-    else
+    if (t->keyed != NULL) {
+        status = field_columns_each(db, t->keyed, op_text(t->call, "key"),
+                                    take_read_model, &r, diag);
+    } else {
         choose_columns(&r);
-    status = table_rows_each(db, &r.shape, key != NULL ? states[0].name : NULL,
-                             text_of(key), take_row, &r, diag);
+        status = table_rows_each(db, &r.shape, NULL, TEXT_NONE, take_row, &r,
+                                 diag);
+    }
     buffer_free(&r.key);
     buffer_free(&r.json);
     return status;
@@ -232,6 +235,8 @@ static enum status take_pair(void *arg, const struct row_pair *pair,
     struct diff_table *t = arg;
     int64_t more = pair->count[ROW_COMPUTED] - pair->count[ROW_STORED];
     int64_t both = pair->count[more > 0 ? ROW_STORED : ROW_COMPUTED];
+    const struct state_row stored = row_of(t, pair->json[ROW_STORED]);
+    const struct state_row computed = row_of(t, pair->json[ROW_COMPUTED]);
     struct comparison c = {
         .table = t,
         .key = pair->key,
@@ -241,18 +246,17 @@ static enum status take_pair(void *arg, const struct row_pair *pair,
     };
 
     if (both > 0)
-        state_diff(pair->json[ROW_STORED], pair->json[ROW_COMPUTED], take_field,
-                   &c);
+        state_diff_row(&stored, &computed, take_field, &c);
     *(c.differs ? &t->changed : &t->unchanged) += both;
     c.change = more > 0 ? "added" : "removed";
     if (more > 0) {
         t->added += more;
-        add_line(&c, TEXT_LITERAL(""), TEXT_NONE, pair->json[ROW_COMPUTED]);
+        add_line(&c, TEXT_LITERAL(""), TEXT_NONE, computed.state);
     } else if (t->keeps_rows) {
         t->unchanged -= more;
     } else if (more < 0) {
         t->removed -= more;
-        add_line(&c, TEXT_LITERAL(""), pair->json[ROW_STORED], TEXT_NONE);
+        add_line(&c, TEXT_LITERAL(""), stored.state, TEXT_NONE);
     }
     t->listed += c.differs && c.lists;
     return replay_check_stop(t->call, diag);

@@ -29,9 +29,9 @@ struct diff_table {
     struct op_call *call;
     struct db *pairs;
     size_t number;
-    struct db_shape shape; /* of the scratch table */
-    bool keyed;
-    bool keeps_rows; /* a rebuild would not remove any */
+    struct db_shape shape;           /* of the scratch table */
+    const struct declaration *keyed; /* NULL for a SQL projection */
+    bool keeps_rows;                 /* a rebuild would not remove any */
     /* results */
     bool missing;
     int64_t unchanged, changed, added, removed, listed;

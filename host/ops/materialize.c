@@ -5,7 +5,7 @@
 #include "consumer/store/registry.h"
 #include "consumer/store/skipped.h"
 #include "model/projection/read_model.h"
-#include "ops/state_diff.h"
+#include "ops/field_columns.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
@@ -29,7 +29,8 @@ struct materializer {
     bool replaying; /* a rebuild is in progress */
     int64_t incomplete;
     /* the fold */
-    struct buffer state; /* kept between pages; valid if `present` */
+    struct buffer state;   /* kept between pages; valid if `present` */
+    struct buffer columns; /* of that state */
     bool present;
     bool loaded; /* the slot holds it */
     bool found;  /* the current message has the key */
@@ -53,14 +54,18 @@ static PRINTF_LIKE(2, 3) const
 
 /* --- the stored state ----------------------------------------------------- */
 
-static enum status take_stored(void *arg, struct text key, struct text state,
-                               struct diag *diag)
+static enum status take_stored(void *arg, const struct db_value *key,
+                               const struct db_value *state,
+                               struct text columns, struct diag *diag)
 {
     struct materialized *result = arg;
 
     (void)key;
-    (void)diag;
-    result->stored = arena_copy(&result->arena, state);
+    if (state->type != DB_TEXT)
+        return diag_set(diag, STATUS_FAILED, "the stored state is not text");
+    result->stored = (struct state_row){
+        arena_copy(&result->arena, state->as.text),
+        arena_copy(&result->arena, columns)};
     return STATUS_OK;
 }
 
@@ -105,8 +110,6 @@ static enum status read_row(struct materializer *m, const char *id,
 {
     struct application *app = m->app;
     const char *key = arena_string(&m->result->arena, m->request->key);
-    const struct read_model_request stored = {.declaration = m->declaration,
-                                              .key = key};
     struct db_value param = db_string(id);
     enum status status = db_rows_each(
         app->db, catalog_sql(app->catalog, SQL_STATUS_PROGRESS), &param, 1,
@@ -118,8 +121,8 @@ static enum status read_row(struct materializer *m, const char *id,
     if (status == STATUS_OK)
         status = read_undelivered(m, id, diag);
     if (status == STATUS_OK)
-        status = read_model_read(app->db, &stored, take_stored, m->result,
-                                 diag);
+        status = field_columns_each(app->db, m->declaration, key, take_stored,
+                                    m->result, diag);
     return status;
 }
 
@@ -251,6 +254,9 @@ static enum status keep_state(struct materializer *m,
         m->handler.ops->state_encode(m->handler.code, &call, SLOT, &m->state,
                                      fields, &arena, &failure),
         diag);
+    buffer_clear(&m->columns);
+    if (status == STATUS_OK)
+        field_columns_write(&m->columns, m->declaration, fields);
     m->loaded = false;
     mem_free(fields);
     arena_free(&arena);
@@ -332,7 +338,8 @@ static enum status fold(struct materializer *m, struct diag *diag)
         status = fold_range(m, topic, 0, result->stored_position, diag);
     if (status != STATUS_OK)
         return status;
-    result->expected = state_now(m);
+    result->expected = (struct state_row){
+        state_now(m), arena_copy(&result->arena, buffer_text(&m->columns))};
     status = fold_range(m, topic, result->stored_position, result->position,
                         diag);
     result->state = state_now(m);
@@ -376,6 +383,7 @@ enum status materialize(struct application *app,
     if (status == STATUS_OK)
         status = fold(&m, diag);
     buffer_free(&m.state);
+    buffer_free(&m.columns);
     skips_free(&m.skips);
     event_page_free(&m.page);
     if (status != STATUS_OK)
@@ -389,8 +397,21 @@ void materialized_free(struct materialized *result)
     *result = (struct materialized){.arena = ARENA_EMPTY};
 }
 
+static void note_difference(void *arg, struct text path, struct text stored,
+                            struct text computed)
+{
+    (void)path;
+    (void)stored;
+    (void)computed;
+    *(bool *)arg = true;
+}
+
 bool materialized_fits(const struct materialized *result)
 {
-    return result->incomparable != NULL ||
-           state_equal(result->stored, result->expected);
+    bool differs = !state_equal(result->stored.state, result->expected.state);
+
+    if (result->incomparable == NULL && !differs)
+        state_diff_row(&result->stored, &result->expected, note_difference,
+                       &differs);
+    return result->incomparable != NULL || !differs;
 }

@@ -10,6 +10,7 @@
 
 #include "app/application.h"
 #include "base/arena.h"
+#include "ops/state_diff.h"
 
 /** Reports progress, measured in positions. */
 typedef void (*materialize_fn)(void *arg, int64_t done, int64_t total);
@@ -27,9 +28,9 @@ struct materialized {
     struct text state; /* computed from all messages up to `position` */
     int64_t position;
     int64_t messages; /* number of messages for the key */
-    struct text stored;
-    int64_t stored_position; /* the checkpoint of `stored` */
-    struct text expected;    /* computed up to stored_position */
+    struct state_row stored;
+    int64_t stored_position;   /* the checkpoint of `stored` */
+    struct state_row expected; /* computed up to stored_position */
     /**
      * A clause that says why `stored` and `expected` cannot be compared, or
      * NULL.

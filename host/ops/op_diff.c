@@ -158,10 +158,11 @@ static enum status compare(struct diff_report *d,
 {
     struct replay *r = &d->replay;
     struct db *db = scratch_projection_db(scratch);
-    struct diff_table table = {.call = r->call,
-                               .pairs = pairs,
-                               .keyed = r->declaration->kind ==
-                                        DECLARATION_PROJECTION};
+    struct diff_table table = {
+        .call = r->call,
+        .pairs = pairs,
+        .keyed = r->declaration->kind == DECLARATION_PROJECTION ? r->declaration
+                                                                : NULL};
     struct text rest = r->declaration->tables_sql, name;
     bool trimmed = false;
     enum status status = replay_begin(r, diag);

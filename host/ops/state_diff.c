@@ -87,3 +87,28 @@ void state_diff(struct text stored, struct text computed, state_diff_fn fn,
     compare(&walk, stored, computed);
     buffer_free(&walk.path);
 }
+
+void state_diff_row(const struct state_row *stored,
+                    const struct state_row *computed, state_diff_fn fn,
+                    void *arg)
+{
+    struct json_members members;
+    struct buffer scratch = BUFFER_EMPTY;
+    struct json_value value;
+    struct text name;
+
+    state_diff(stored->state, computed->state, fn, arg);
+    if (!is_object(stored->state) || !is_object(computed->state) ||
+        state_equal(stored->columns, computed->columns))
+        return;
+    members = json_members_of(json_first(computed->columns));
+    while (json_members_next(&members, &scratch, &name, &value)) {
+        struct text column = member_of(stored->columns, name);
+
+        if (column.data != NULL && !state_equal(column, value.raw) &&
+            state_equal(member_of(stored->state, name),
+                        member_of(computed->state, name)))
+            fn(arg, name, column, value.raw);
+    }
+    buffer_free(&scratch);
+}

@@ -23,4 +23,15 @@ bool state_equal(struct text stored, struct text computed);
 void state_diff(struct text stored, struct text computed, state_diff_fn fn,
                 void *arg);
 
+/* A read model with the columns of its fields (ops/field_columns.h). */
+struct state_row {
+    struct text state, columns;
+};
+
+/** Like state_diff. It also reports each stored column that differs although
+ * its member of the state does not. */
+void state_diff_row(const struct state_row *stored,
+                    const struct state_row *computed, state_diff_fn fn,
+                    void *arg);
+
 #endif
