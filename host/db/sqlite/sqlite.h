@@ -1,19 +1,18 @@
 /*
- * SQLite -- what the files of the SQLite driver share: the session, and the
- * few functions that cross their borders. Nobody outside of host/db/sqlite*.c
- * includes this.
+ * SQLite -- the session and the functions that the files of the SQLite driver
+ * share. Only this folder includes it.
  *
  * sqlite.c            session, transactions, the driver's table
  * sqlite_file.c       opening the file and its settings
  * sqlite_identity.c   files that are moved, deleted or replaced
- * sqlite_error.c      SQLite's codes become the host's statuses
- * sqlite_cache.c      prepared statements, what scripts may prepare
+ * sqlite_error.c      maps error codes to statuses
+ * sqlite_cache.c      prepared statements, restrictions on scripts
  * sqlite_statement.c  parameters, execute, scripts of statements
  * sqlite_rows.c       results and their values
  * sqlite_bulk.c       queue, bulk statements, lookup
- * sqlite_head.c       the beginning of a long value, without the rest of it
- * sqlite_shape.c      tables of a shape
- * sqlite_listener.c   hears that the file was written
+ * sqlite_head.c       reads only the start of a long value
+ * sqlite_shape.c      creates and describes tables
+ * sqlite_listener.c   detects writes to the file
  */
 #ifndef HOST_DB_SQLITE_SQLITE_H
 #define HOST_DB_SQLITE_SQLITE_H
