@@ -30,14 +30,17 @@ queue = %q
     t.inbox:declare()
   end
 
-  it("sends the neighbours of an unroutable message once #slow", function()
+  it("parks an unroutable message and sends its neighbours once #slow", function()
     pika 'channel.queue_bind(queue, "amq.match", arguments={"ce-partitionkey": "b"})'
     t.sender:declare("amqp:x", 'exchange = "amq.match"')
     t.sender:say "a1 b1 b2 b3"
     local host = t.app:start "run"
     process.wait_until(function() return t.sender:rows()[4] == "published 1" end, 60, function() return host:err() end)
     assert.equal(3, #t.server:read(t.topic))
-    assert.not_matches("published", t.sender:rows()[1])
+    process.wait_until(function()
+      t.sender:say "b4"
+      return t.sender:rows()[1]:find "parked"
+    end, 60, function() return host:err() end)
   end)
 
   it("receives headers that dead-lettering has made larger than a frame", function()

@@ -119,10 +119,15 @@ static enum status take_return(struct rabbit *rabbit,
     enum status status = rabbit_frame(rabbit, AMQP_FRAME_HEADER, &head, diag);
     size_t before = batch->unsettled;
 
-    for (size_t i = 0; status == STATUS_OK && i < batch->count; i++)
-        if (is_returned(head.payload.properties.decoded, &batch->sends[i]))
-            transport_settle(batch, &batch->sends[i], CONNECTOR_OUTAGE,
-                             UNROUTABLE);
+    for (size_t i = 0; status == STATUS_OK && i < batch->count; i++) {
+        struct transport_send *send = &batch->sends[i];
+
+        if (send->settled ||
+            !is_returned(head.payload.properties.decoded, send))
+            continue;
+        send->result->doubt = CONNECTOR_DOUBT_REFUSED;
+        transport_settle(batch, send, CONNECTOR_OUTAGE, UNROUTABLE);
+    }
     if (status == STATUS_OK && batch->unsettled == before)
         return diag_set(diag, STATUS_UNAVAILABLE, UNROUTABLE);
     return status;

@@ -112,6 +112,8 @@ static enum status publish_large(struct redis *redis,
         return status;
     queue_add(redis, &send->wire);
     status = redis_link_read(link, batch->deadline, diag);
+    if (status == STATUS_UNAVAILABLE)
+        send->result->doubt = CONNECTOR_DOUBT_REFUSED;
     if (status == STATUS_OK)
         transport_settle(batch, send, CONNECTOR_SENT, NULL);
     else if (status == STATUS_REFUSED &&
