@@ -195,16 +195,21 @@ static enum status add_lane(const struct opening *opening,
 
 /* Completes the newest lane. */
 static void add_relay(const struct opening *opening, struct relay_source source,
-                      const char *prefix, const char *name)
+                      struct text own_source, const char *prefix,
+                      const char *name)
 {
     struct application *app = opening->app;
     const struct settings *settings = app->settings;
     struct publishing *publishing = opening->publishing;
     struct publishing_lane *lane = &publishing->lanes[publishing->count - 1];
 
+    if (own_source.data == NULL)
+        own_source = sender_publisher(lane->sender)->envelope.source;
     lane->relay = relay_new(&(struct relay_options){
         .name = lane->name,
-        .event_source = sender_source(&publishing->arena, prefix, name),
+        .event_source = own_source.data != NULL
+                            ? own_source
+                            : sender_source(&publishing->arena, prefix, name),
         .source = source,
         .sender = lane->sender,
         .db = app->db,
@@ -232,7 +237,7 @@ static enum status add_publisher(const struct opening *opening,
         add_relay(opening,
                   outbox_source(&app->outbox, publisher,
                                 app->settings->outbox_keep_us),
-                  "/moontide/publishers/", publisher->name);
+                  TEXT_NONE, "/moontide/publishers/", publisher->name);
     return status;
 }
 
@@ -254,7 +259,8 @@ static enum status add_foreign(const struct opening *opening,
         status = foreign_source_open(&opening->app->outbox, declared,
                                      &opening->app->log, &source, diag);
     if (status == STATUS_OK)
-        add_relay(opening, source, "/moontide/outboxes/", declared->name);
+        add_relay(opening, source, declared->source, "/moontide/outboxes/",
+                  declared->name);
     return status;
 }
 

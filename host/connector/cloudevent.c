@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "connector/headers.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -126,8 +127,9 @@ enum status cloudevent_encode(const struct cloudevent *event,
                               struct diag *diag)
 {
     bool structured = binding == CLOUDEVENT_STRUCTURED;
-    struct wire_header *headers = arena_alloc(
-        arena, (structured ? 2 : ATTRIBUTE_COUNT + 3) * sizeof(*headers));
+    size_t room = (structured ? 2 : ATTRIBUTE_COUNT + 3) +
+                  (event->headers.len > 0 ? 3 * HEADERS_MAX : 0);
+    struct wire_header *headers = arena_alloc(arena, room * sizeof(*headers));
     size_t count = 0;
 
     if (structured && json_check(event->payload, NULL, diag) != STATUS_OK)
@@ -153,6 +155,8 @@ enum status cloudevent_encode(const struct cloudevent *event,
                 binding == CLOUDEVENT_HEADERS ? cloudevent_escape(value, arena)
                                               : arena_copy(arena, value)};
     }
+    if (event->headers.len > 0)
+        headers_append(event->headers, arena, headers, &count);
     *out = (struct wire_message){
         .headers = headers,
         .header_count = count,

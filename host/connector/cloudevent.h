@@ -26,6 +26,7 @@ struct cloudevent {
     struct text tenant_id;
     struct text execution_id;
     struct text metadata; /* a JSON object */
+    struct text headers;  /* outgoing only; see connector/headers.h */
     struct text payload;  /* JSON */
     int64_t time_us;
     int64_t hlc;

@@ -128,8 +128,10 @@ static enum status find_units(struct attempt *a, const struct consumer *c,
     return status;
 }
 
-static void discard(void *arg, const struct message *message, int part)
+static void discard(void *arg, const struct message *message,
+                    struct text headers, int part)
 {
+    (void)headers;
     (void)arg;
     (void)message;
     (void)part;

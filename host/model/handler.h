@@ -35,7 +35,8 @@ struct handler_call {
     struct effects *effects; /* NULL if effects are not allowed */
     /** Routes: receives the type, revision, payload and metadata that `map`
      * returned for each part of the event. */
-    void (*mapped)(void *arg, const struct message *message, int part);
+    void (*mapped)(void *arg, const struct message *message,
+                   struct text headers, int part);
     void *mapped_arg;
 };
 

@@ -8,6 +8,13 @@
 #include "base/text.h"
 #include "consumer/store/policy.h"
 
+/** What a declaration adds to its messages. */
+struct envelope {
+    const char *name;    /* of the declaration */
+    struct text source;  /* of CloudEvents; TEXT_NONE: the default */
+    struct text headers; /* templates as a JSON object, or TEXT_NONE */
+};
+
 /** Owned by the script. */
 struct publisher {
     const char *name;
@@ -16,8 +23,12 @@ struct publisher {
     const char *to; /* "kafka:payments"; NULL for a script function */
     int function;   /* that function, for the script */
     const char *broker, *secret, *exchange; /* optional */
-    bool relay;     /* false: another program sends its rows */
-    bool continues; /* on_park = "continue" */
+    bool relay;         /* false: another program sends its rows */
+    bool continues;     /* on_park = "continue" */
+    bool orders_by_key; /* ordering_key = "key" */
+    struct envelope envelope;
+    struct envelope *routes; /* of the routes that send to it */
+    size_t nroutes;
     int64_t timeout_us;
     struct retry_policy retry;
 };
@@ -47,6 +58,7 @@ struct foreign_outbox {
     const struct foreign_column *columns;
     size_t ncolumns;
     struct foreign_statuses statuses;
+    struct text source;  /* of CloudEvents; TEXT_NONE: the publisher's */
     const char *sent_as; /* optional */
     /* For MongoDB, instead of `table`; the last two are optional. */
     const char *collection, *broker, *checkpoint;

@@ -1,6 +1,7 @@
 #include "outbox/relay_batch.h"
 
 #include "base/hash.h"
+#include "connector/headers.h"
 
 #define BATCH_BYTES (8 << 20)
 
@@ -37,6 +38,7 @@ static void take_row(void *arg, const struct relay_row *row)
     loading->rows++;
     item->loaded = true;
     item->delivery.event = sender_copy_event(&batch->arena, row->event);
+    headers_unstage(&item->delivery.event, &batch->arena);
     item->delivery.event.source = batch->event_source;
     item->delivery.event.key = item->row->key;
     if (row->error != NULL)

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "connector/headers.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/run/step.h"
 
@@ -49,7 +50,7 @@ struct route {
     struct handler handler;
     struct sender *sender;
     struct arena arena;
-    struct text source;
+    struct envelope envelope;
     struct buffer scratch;
 
     struct ledger ledger;
@@ -135,7 +136,8 @@ static struct text uuid_text(struct arena *arena, struct uuid id)
     return (struct text){text, UUID_TEXT_LEN};
 }
 
-static void add_part(void *arg, const struct message *message, int number)
+static void add_part(void *arg, const struct message *message,
+                     struct text headers, int number)
 {
     struct mapping *mapping = arg;
     struct route *route = mapping->route;
@@ -149,7 +151,7 @@ static void add_part(void *arg, const struct message *message, int number)
     snprintf(revision, sizeof(revision), "%d", message->revision);
     *event = (struct cloudevent){
         .id = uuid_text(arena, cause->id),
-        .source = route->source,
+        .source = route->envelope.source,
         .type = arena_copy(arena, message->type),
         .key = arena_copy(arena, mapping->unit->key),
         .revision = arena_copy(arena, text_of(revision)),
@@ -169,6 +171,8 @@ static void add_part(void *arg, const struct message *message, int number)
         event->id = uuid_text(
             arena, uuid_v5(&cause->id, buffer_text(&route->scratch)));
     }
+    event->headers = arena_copy(arena, headers);
+    event->headers = headers_fill(event, route->envelope.headers, arena);
     route->mapped_bytes += message->payload.len;
     part->delivery.result.outcome = CONNECTOR_UNTRIED;
     *mapping->tail = part;
@@ -183,7 +187,7 @@ static enum status map_unit(struct route *route, const struct unit *unit,
     struct handler_call call = call_of(route, unit);
 
     if (!route->declaration->maps) {
-        add_part(&mapping, unit->message, 1);
+        add_part(&mapping, unit->message, TEXT_NONE, 1);
         return STATUS_OK;
     }
     call.mapped = add_part;
@@ -348,12 +352,19 @@ struct applier route_applier(struct route *route)
 struct route *route_new(const struct declaration *declaration,
                         struct handler handler)
 {
+    const struct publisher *publisher = declaration->publisher;
     struct route *route = mem_alloc(sizeof(*route));
 
     route->declaration = declaration;
     route->handler = handler;
-    route->source = sender_source(&route->arena, "/moontide/routes/",
-                                  declaration->name);
+    for (size_t i = 0; i < publisher->nroutes; i++)
+        if (strcmp(publisher->routes[i].name, declaration->name) == 0)
+            route->envelope = publisher->routes[i];
+    if (route->envelope.source.data == NULL)
+        route->envelope.source = publisher->envelope.source;
+    if (route->envelope.source.data == NULL)
+        route->envelope.source = sender_source(
+            &route->arena, "/moontide/routes/", declaration->name);
     return route;
 }
 

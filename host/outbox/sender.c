@@ -4,6 +4,7 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "connector/connector_thread.h"
+#include "connector/headers.h"
 #include "outbox/publisher_state.h"
 #include "outbox/suspects.h"
 #include "telemetry/metrics.h"
@@ -116,13 +117,12 @@ struct text sender_source(struct arena *arena, const char *prefix,
 struct cloudevent sender_copy_event(struct arena *arena,
                                     struct cloudevent event)
 {
-    struct text *const texts[] = {&event.id,           &event.type,
-                                  &event.subject,      &event.revision,
-                                  &event.traceparent,  &event.correlation_id,
-                                  &event.causation_id, &event.tenant_id,
-                                  &event.execution_id, &event.metadata,
-                                  &event.payload,      &event.source,
-                                  &event.key,          NULL};
+    struct text *const texts[] = {
+        &event.id,           &event.type,        &event.subject,
+        &event.revision,     &event.traceparent, &event.correlation_id,
+        &event.causation_id, &event.tenant_id,   &event.execution_id,
+        &event.metadata,     &event.payload,     &event.source,
+        &event.key,          &event.headers,     NULL};
 
     for (size_t i = 0; texts[i] != NULL; i++)
         *texts[i] = arena_copy(arena, *texts[i]);
@@ -343,8 +343,12 @@ void sender_send(struct sender *sender, struct delivery *const *deliveries,
         size_t left = 0;
 
         order_wave(sender, &wave, deliveries, arena);
-        for (size_t i = 0; i < wave.count; i++)
+        for (size_t i = 0; i < wave.count; i++) {
             wave.events[i] = deliveries[wave.places[i]]->event;
+            wave.events[i].headers = headers_fill(
+                &wave.events[i], sender_publisher(sender)->envelope.headers,
+                arena);
+        }
         begin_spans(sender, &wave);
         if (sender->connector != NULL)
             connector_publish(sender->connector, wave.events, wave.count,

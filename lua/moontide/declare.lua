@@ -15,6 +15,7 @@ if type(native) ~= "table" then
 end
 assert(name)
 local listener = require "moontide.declare_listener"
+local envelope = require "moontide.declare_envelope"
 local route = require "moontide.declare_route"
 local saga = require "moontide.declare_saga"
 local sources = require "moontide.declare_sources"
@@ -491,6 +492,7 @@ function declare.finish()
   table.sort(event_types, by_name)
   table.sort(publishers, by_name)
   check_publishers(publishers)
+  envelope.check_all(publishers, consumers)
   return consumers, aggregates, event_types, publishers, lists.inbox
 end
 

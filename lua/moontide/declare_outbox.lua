@@ -1,6 +1,7 @@
 --- Checks moontide.outbox. The declaration gets `table`, `layout`, `columns` (the table's
 -- column for each column of OUTBOX), `required` (a set of those) and `publishes`, whose
 -- items have the value of the route column in `route`.
+local envelope = require "moontide.declare_envelope"
 local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
@@ -71,7 +72,7 @@ end
 ---@param d table
 ---@param spec table
 local function take_table(d, spec)
-  take.only(d, spec, { "table", "layout", "columns", "statuses", "sent_as", "collection", "to" })
+  take.only(d, spec, { "table", "layout", "columns", "statuses", "sent_as", "collection", "to", "source" })
   local name = type(spec.table) == "string" and spec.table or ""
   local schema, rest = name:match "^(.-)%.(.*)$"
   if not take.is_identifier(rest or name) or schema and not take.is_identifier(schema) then
@@ -94,7 +95,7 @@ end
 ---@param d table
 ---@param spec table
 local function take_collection(d, spec)
-  take.only(d, spec, { "collection", "broker", "checkpoint", "to" })
+  take.only(d, spec, { "collection", "broker", "checkpoint", "to", "source" })
   for _, key in ipairs { "collection", "broker", "checkpoint" } do
     if spec[key] ~= nil and not take.is_text(spec[key], take.NAME_MAX) then
       fail(d, "%s must be a name of 1 to %d characters", key, take.NAME_MAX)
@@ -131,4 +132,5 @@ return function(d, spec)
   if d.name:find "/" then fail(d, "the name must not contain a slash") end
   if spec.collection ~= nil then take_collection(d, spec) else take_table(d, spec) end
   take_to(d, spec.to)
+  envelope.build(d, spec.source, nil)
 end

@@ -6,6 +6,7 @@ if type(native) ~= "table" then
   native = require "moontide.core"
 end
 assert(name)
+local envelope = require "moontide.declare_envelope"
 local take = require "moontide.declare_take"
 
 local fail, describe = take.fail, take.describe
@@ -80,7 +81,8 @@ end
 
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
-  take.only(d, spec, { "to", "broker", "secret", "exchange", "relay", "retry", "on_park", "timeout" })
+  take.only(d, spec, { "to", "broker", "secret", "exchange", "relay", "retry", "on_park", "timeout", "source",
+    "headers", "ordering_key" })
   if type(spec.to) == "function" then
     d.send = spec.to
   elseif type(spec.to) == "string" then
@@ -90,4 +92,9 @@ return function(d, spec)
       spec.to == nil and "missing" or describe(spec.to))
   end
   take_options(d, spec)
+  envelope.build(d, spec.source, spec.headers)
+  if spec.ordering_key ~= nil and spec.ordering_key ~= "aggregate" and spec.ordering_key ~= "key" then
+    fail(d, 'ordering_key is %s; it must be "aggregate" or "key"', describe(spec.ordering_key))
+  end
+  d.orders_by_key = spec.ordering_key == "key"
 end

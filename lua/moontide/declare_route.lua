@@ -1,7 +1,8 @@
 --- Checks the keys that only moontide.route has; declare.lua checks those of all consumers.
+local envelope = require "moontide.declare_envelope"
 local take = require "moontide.declare_take"
 
-local route = { KEYS = { "to", "start", "types", "map" } }
+local route = { KEYS = { "to", "start", "types", "map", "message_source", "headers" } }
 
 ---@param key any
 ---@param ... any
@@ -24,6 +25,7 @@ function route.build(d, spec)
     take.fail(d, "to is %s; it must be the name of a publisher", spec.to == nil and "missing" or take.describe(spec.to))
   end
   d.to, d.publishes = spec.to, { { to = spec.to, what = "to" } }
+  envelope.build(d, spec.message_source, spec.headers)
   d.map = take.a_function(d, spec, "map")
   d.types, d.handlers = take.list(d, "types", spec.types) or {}, {}
   table.sort(d.types)

@@ -34,7 +34,10 @@ function sources.build(d, spec)
   local list = type(given) == "table" and given or { given }
   d.sources = {}
   for index, source in ipairs(list) do
-    if not contains(TOPICS, source) and not projection_of(source) then
+    if d.kind == "route" and type(source) == "string" and source:find "/" and not projection_of(source) then
+      fail(d, "source is the topic that a route reads; set the CloudEvents source with message_source = %s",
+        describe(source))
+    elseif not contains(TOPICS, source) and not projection_of(source) then
       fail(d, 'source is %s%s; it must be a topic: "event-store" (the default), "event-capture" or "%s" and a '
         .. "projection's name", describe(source), hint(source, TOPICS), READ_MODEL)
     elseif contains(d.sources, source) then

@@ -54,7 +54,8 @@ local function check(database, orders, workers)
   local service = app:launch("/usr/bin/python3", "-S", "service.py", tostring(seeded.seed))
   process.wait_until(function() return service:out():find "\n" end, 60, "the service")
   app:configure(([[http = { allow = { "127.0.0.1" } }, app = { url = "http://127.0.0.1:%s" },
-    limits = { time = "30s" }, retry = { attempts = 25, delay = "1ms", factor = 1 },]]):format(service:out():match "%d+"))
+    limits = { time = "30s" }, retry = { attempts = 25, delay = "1ms", factor = 1 },]])
+    :format(service:out():match "%d+"))
   app:write("handlers/a.lua", HANDLERS)
   app.db:command "CREATE TABLE plan (id INT PRIMARY KEY, price INT, seen INT)"
   app.db:command "CREATE TABLE record (id INT PRIMARY KEY, n INT, what VARCHAR(50))"

@@ -54,7 +54,8 @@ dialect.each(function(database)
     end)
 
     for how, call in pairs {
-      ["after a write"] = [[ctx:update("UPDATE ledger SET position = 0") ctx:http { url = "https://mail.test", json = runs }]],
+      ["after a write"] = [[ctx:update("UPDATE ledger SET position = 0")
+        ctx:http { url = "https://mail.test", json = runs }]],
       ["in a synchronous listener"] = 'ctx:emit("Inner", { n = tostring(runs) })',
     } do
       it(("sends a %s listener's call %s once, although its neighbours fail"):format(kind, how), function()
@@ -113,7 +114,8 @@ dialect.each(function(database)
   it("visits keys in sorted order with pairs and next", function()
     start [[listen("a", {}, function(_, ctx)
       local object = {}
-      local set, seen = { "one", "two", pear = 1, apple = 1, Zoo = 1, [-1.5] = 1, [true] = 1, [false] = 1, [object] = 1 }, {}
+      local set = { "one", "two", pear = 1, apple = 1, Zoo = 1, [-1.5] = 1, [true] = 1, [false] = 1, [object] = 1 }
+      local seen = {}
       for key in pairs(set) do
         for _ in pairs(set) do set.pear = nil end
         seen[#seen + 1] = key == object and "object" or tostring(key)
@@ -133,7 +135,8 @@ dialect.each(function(database)
 
   it("applies a topic listener's rate to retried dead letters", function()
     start [[listen("a", { type = "Log", source = "event-capture", start = "beginning", rate = "1/m",
-      retry = { attempts = 1 }, on_error = "dead_letter" }, function(_, ctx) ctx:http { url = "https://mail.test" } end)]]
+      retry = { attempts = 1 }, on_error = "dead_letter" },
+      function(_, ctx) ctx:http { url = "https://mail.test" } end)]]
     rig.host:mock_http("https://", { status = 503, times = 3 })
     rig.say("a b c", "Log")
     for count = 1, 6 do

@@ -132,7 +132,8 @@ dialect.each(function(database)
   end
 
   local function without_key(name)
-    TABLES.keyless = setmetatable({ columns = TABLES[name].columns:gsub(" PRIMARY KEY", "") }, { __index = TABLES[name] })
+    TABLES.keyless = setmetatable({ columns = TABLES[name].columns:gsub(" PRIMARY KEY", "") },
+      { __index = TABLES[name] })
     open("keyless", '"out"')
     TABLES.keyless = nil
   end
@@ -167,7 +168,8 @@ dialect.each(function(database)
       rig.app.db:command(("ALTER TABLE legacy_out ADD CONSTRAINT frozen CHECK (NOT (%s))")
         :format(condition:gsub("%u%u%u%.", "")))
     else
-      rig.app.db:command(("CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out FOR EACH ROW SET NEW.%s = IF(%s, OLD.%s, NEW.%s)")
+      rig.app.db:command(("CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out FOR EACH ROW "
+        .. "SET NEW.%s = IF(%s, OLD.%s, NEW.%s)")
         :format(changed:match "%.([%w_]+)", condition, changed:match "%.([%w_]+)", changed:match "%.([%w_]+)"))
     end
   end
@@ -179,7 +181,8 @@ dialect.each(function(database)
     { "status", "event_type", "NEW.status <> 'pending'", false, "T1 T2 T3", "was sent, but.*did not change" },
   } do
     local layout, column, changed, refuses, sent, reason = unpack(case)
-    it(("parks a row whose update is %s, in the layout %s"):format(refuses and "refused" or "undone", layout), function()
+    local fate = refuses and "refused" or "undone"
+    it(("parks a row whose update is %s, in the layout %s"):format(fate, layout), function()
       open(layout, '"out"')
       for n = 1, 3 do insert(n, n) end
       obstruct(column, changed, refuses)
@@ -218,7 +221,8 @@ dialect.each(function(database)
   if database.name == "postgres" then
     it("parks nothing, and reports a problem, while no row can be updated", function()
       open("sent_at", '"out"')
-      rig.app.db:command [[CREATE FUNCTION obstacle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'frozen'; END $$;
+      rig.app.db:command [[CREATE FUNCTION obstacle() RETURNS trigger LANGUAGE plpgsql
+        AS $$ BEGIN RAISE 'frozen'; END $$;
         CREATE TRIGGER obstacle BEFORE UPDATE ON legacy_out EXECUTE FUNCTION obstacle()]]
       insert(1, 1)
       pcall(relay)

@@ -147,6 +147,33 @@ dialect.each(function(database)
     end)
   end)
 
+  it("sends the source and headers of the publisher, the route and the message", function()
+    declare([[moontide.listener "stage" { source = "event-capture", start = "beginning", on = {
+        Said = function(event, ctx) ctx:publish("hook", "Heard", event.payload,
+          { headers = { Tier = "{own}" } }) end } },
+      moontide.route "feed" { start = "beginning", to = "hook", message_source = "/feed", headers = { tier = "route" },
+        map = function(event) return { type = "Mapped", payload = event.payload, headers = { mapped = "yes" } } end }]],
+      [[source = "/east", ordering_key = "key",
+        headers = { ["event-id"] = "{id}", stamp = "{hlc_text}", tier = "publisher", about = "{{{type}} {key}" }]])
+    say "a1"
+    app:ok("emit", { stdin = '{"type":"Said","key":"k\\nx: y","payload":{"n":"c"}}' })
+    run()
+    local got = {}
+    for _, request in ipairs(sink:requests()) do got[request.n] = request.headers end
+    assert.same({ "/east", got.c["ce-id"], "{own}", "{Heard} k%0Ax: y" },
+      { got.c["ce-source"], got.c["event-id"], got.c.tier, got.c.about, got.c["ce-metadata"] })
+    assert.matches("^" .. ("%d"):rep(15) .. "%.%d%d%d%d%d$", got.c.stamp)
+    assert.same({ "/feed", got.a1["ce-id"], "route", "yes" },
+      { got.a1["ce-source"], got.a1["event-id"], got.a1.tier, got.a1.mapped, got.a1.stamp })
+    for options, message in pairs {
+      ['headers = { ["ce-id"] = "x" }'] = "reserved", ['headers = { a = "{nothing}" }'] = "unknown placeholder",
+      ['headers = { a = "b\\n" }'] = "control characters", ['source = "a b"'] = "URI reference",
+    } do
+      declare(LISTENER, options)
+      assert.matches('hook.lua:2: publisher "hook": .*' .. message, app:moontide("check").err)
+    end
+  end)
+
   describe("a route", function()
     it("continues past a key that fills the page and always times out #slow", function()
       app:configure "batch = 2,"
@@ -194,7 +221,9 @@ dialect.each(function(database)
         assert.same({ a = "a1 a2" }, sink:accepted())
       end)
 
-      local function given_up() return count "status = 'parked'" + app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE failure_count = 2" end
+      local function given_up()
+        return count "status = 'parked'" + app:count "CONSUMER_UNDELIVERED_MESSAGES WHERE failure_count = 2"
+      end
 
       it("gives up on a message that is forbidden while others are sent", function()
         declare(consumer)

@@ -1,5 +1,6 @@
 #include "script/call/ctx_publish.h"
 
+#include "connector/headers.h"
 #include "model/publisher.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
@@ -50,22 +51,29 @@ static void trace(const struct handler_call *call, struct outgoing *outgoing,
 }
 
 /* A deadline has no event and so no aggregate; order by the saga id instead. */
-static struct text ordering_key(const struct handler_code *code)
+static struct text ordering_key(const struct handler_code *code,
+                                struct text publisher)
 {
     if (code->saga != NULL && handler_saga_of_deadline(code->saga))
         return code->call->key;
+    if (code->call->message->aggregate_id.data == NULL &&
+        code->call->message->key.len > 0 &&
+        publishers_find(&code->set->publishers, publisher)->orders_by_key)
+        return code->call->message->key;
     return code->call->message->aggregate_id;
 }
 
 int ctx_publish(lua_State *L)
 {
     static const char *const names[] = {
-        "id", "ordering_key", "tenant_id", "execution_id", "traceparent", NULL};
+        "id",          "ordering_key", "tenant_id", "execution_id",
+        "traceparent", "headers",      NULL};
     struct handler_code *code = ctx_check(L, "publish");
     struct effects *effects = ctx_option_effects(code, L, "publish");
     struct outgoing message = {.route = TEXT_NONE};
     struct arena arena = ARENA_EMPTY;
     struct uuid tenant, execution;
+    struct text headers = TEXT_NONE;
     struct diag diag;
     enum status status;
 
@@ -86,11 +94,18 @@ int ctx_publish(lua_State *L)
         message.execution_id = &execution;
     message.ordering_key = ctx_option_text(L, 5, "ordering_key");
     if (message.ordering_key.data == NULL)
-        message.ordering_key = ordering_key(code);
+        message.ordering_key = ordering_key(code, message.route);
     message.traceparent = ctx_option_text(L, 5, "traceparent");
     message.payload = ctx_option_json(code, L, 4, "publish", "payload");
     /* nothing may raise until the arena is freed */
+    lua_getfield(L, 5, "headers");
+    if (!lua_isnil(L, -1))
+        headers = ctx_option_json(code, L, lua_gettop(L), "publish", "headers");
+    if (headers.data != NULL &&
+        headers_check(headers, false, &diag) != STATUS_OK)
+        return luaL_error(L, "ctx:publish: %s", diag.message);
     trace(code->call, &message, &arena);
+    message.metadata = headers_stage(message.metadata, headers, &arena);
     status = effects_publish(effects, &message, &diag);
     arena_free(&arena);
     if (status != STATUS_OK)

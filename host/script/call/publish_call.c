@@ -1,6 +1,7 @@
 #include "script/call/publish_call.h"
 
 #include "base/hash.h"
+#include "connector/headers.h"
 #include "model/outgoing.h"
 #include "script/call/ctx_option.h"
 #include "script/call/handler_parts.h"
@@ -46,12 +47,13 @@ static int revision_field(lua_State *L, int table)
 
 int publish_call_map(lua_State *L, struct handler_job *job)
 {
-    static const char *const names[] = {"type", "payload", "metadata",
-                                        "revision", NULL};
+    static const char *const names[] = {"type",     "payload", "metadata",
+                                        "revision", "headers", NULL};
     int result = lua_gettop(L) + 1;
     struct message message = {.position = 0};
     struct outgoing checked = {.route = TEXT_LITERAL("route")};
     const char *unknown;
+    struct text headers = TEXT_NONE;
     struct diag diag;
     char shown[128];
 
@@ -79,7 +81,12 @@ int publish_call_map(lua_State *L, struct handler_job *job)
     message.metadata = json_field(L, job->code, result, "metadata", TEXT_NONE);
     if (message.metadata.data != NULL && message.metadata.data[0] != '{')
         return luaL_error(L, "map: metadata must be a table with text keys");
-    job->call->mapped(job->call->mapped_arg, &message,
+    if (lua_topointer(L, result) != job->code->event)
+        headers = json_field(L, job->code, result, "headers", TEXT_NONE);
+    if (headers.data != NULL &&
+        headers_check(headers, false, &diag) != STATUS_OK)
+        return luaL_error(L, "map: %s", diag.message);
+    job->call->mapped(job->call->mapped_arg, &message, headers,
                       job->part > 0 ? job->part : 1);
     return 0;
 }
@@ -129,6 +136,7 @@ void publish_call_push(lua_State *L, const struct cloudevent *event)
     set_text(L, "body", event->payload);
     set_json(L, "payload", event->payload);
     set_json(L, "metadata", event->metadata);
+    set_json(L, "headers", event->headers);
     set_json(L, "revision", event->revision);
     lua_pushnumber(L, (lua_Number)event->resend);
     lua_setfield(L, -2, "resend");

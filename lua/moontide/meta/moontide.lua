@@ -121,6 +121,7 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 --- content is an error.
 ---@class moontide.PublishOptions
 ---@field id? string UUID
+---@field headers? table<string, string>
 ---@field ordering_key? string orders messages; default: the event's aggregate id, or a deadline's saga id
 ---@field tenant_id? string UUID
 ---@field execution_id? string UUID
@@ -394,7 +395,18 @@ function moontide.saga(name) end
 ---@field timeout? number | string
 ---@field retry? moontide.Retry
 ---@field on_park? "hold" | "continue"
+---@field source? string the CloudEvents source
+---@field headers? table<string, string> values may have placeholders such as {id}
+---@field ordering_key? "aggregate" | "key" the default ordering key of ctx:publish
 ---@field relay? boolean false: another program sends the staged messages
+
+--- The result of a route's `map`.
+---@class moontide.RoutedMessage
+---@field type string
+---@field payload? any
+---@field metadata? table
+---@field revision? integer
+---@field headers? table<string, string>
 
 --- Declares a destination for ctx:publish.
 ---@param name string
@@ -443,7 +455,9 @@ function moontide.inbox(name) end
 ---@field aggregates? string[]
 ---@field types? string[]
 ---@field key? fun(event: moontide.Event): string | integer | nil
----@field map? fun(event: moontide.Event): { type: string, payload?: any, metadata?: table, revision?: integer }?
+---@field message_source? string the CloudEvents source
+---@field headers? table<string, string> values may have placeholders such as {id}
+---@field map? fun(event: moontide.Event): moontide.RoutedMessage?
 ---@field retry? moontide.Retry
 ---@field on_error? "halt" | "dead_letter_key" | "dead_letter" | "skip" | function
 ---@field on_missing_history? "halt" | "continue"
@@ -462,6 +476,7 @@ function moontide.route(name) end
 ---@field layout? "status" | "sent_at" | "debezium"
 ---@field columns? table<string, string | false> the table's names for columns of the layout; false if absent
 ---@field statuses? table<"pending" | "processing" | "published" | "parked", string | integer> the table's values
+---@field source? string the CloudEvents source
 ---@field sent_as? "seconds" | "milliseconds" | "flag" the meaning of a numeric `sent_at` or `published_at`
 ---@field to string | table<string, string> a publisher, or publishers by route
 
