@@ -129,6 +129,7 @@ static enum status open_database(struct application *app, unsigned needs,
         .names = &settings->names,
         .partitions = settings->partitions,
         .create = settings->schema_create,
+        .log = &app->log,
     };
     enum status status;
 

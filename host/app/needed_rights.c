@@ -2,6 +2,7 @@
 
 #include "app/declared_table.h"
 #include "base/memory.h"
+#include "schema/keys.h"
 #include "schema/rights.h"
 
 #define S RIGHT_SELECT
@@ -54,6 +55,26 @@ static unsigned rights_of(enum table_id id, const struct declaration *list,
     return rights;
 }
 
+/* Whether only a feature that the scripts lack writes to the table. */
+static bool is_unused(enum table_id id, unsigned rights)
+{
+    return rights == S && (NEEDED[id].projections | NEEDED[id].sagas |
+                           NEEDED[id].effects) != 0;
+}
+
+static enum status check_keys(struct application *app,
+                              const struct declaration *list, size_t count,
+                              struct diag *diag)
+{
+    uint64_t tables = TABLES_CORE & ~KEYS_OF_APPENDS;
+
+    for (enum table_id id = 0; id < TABLE_FIRST_OPTIONAL; id++)
+        if (is_unused(id, rights_of(id, list, count)))
+            tables &= ~TABLE_BIT(id);
+    return keys_require(app->db, &app->settings->names, tables, &app->log,
+                        diag);
+}
+
 enum status needed_rights_host(struct application *app,
                                const struct script *script, struct diag *diag)
 {
@@ -75,7 +96,8 @@ enum status needed_rights_host(struct application *app,
     }
     status = rights_check(app->db, wanted, count, diag);
     mem_free(wanted);
-    return status;
+    return status == STATUS_OK ? check_keys(app, list, ndeclarations, diag)
+                               : status;
 }
 
 enum status needed_rights_read_models(struct application *app,

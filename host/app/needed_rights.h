@@ -9,7 +9,8 @@
 #include "app/application.h"
 
 /**
- * Checks the host's own tables. REFUSED names the user, table and privilege.
+ * Checks the host's own tables. REFUSED names the user, table and privilege,
+ * or a unique key that is missing from a table that the host writes.
  */
 enum status needed_rights_host(struct application *app,
                                const struct script *script,

@@ -1,5 +1,6 @@
 #include "app/optional_tables.h"
 
+#include "schema/keys.h"
 #include "schema/rights.h"
 #include "schema/schema.h"
 
@@ -28,6 +29,8 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
     if (status == STATUS_CONFIG && !schema.create)
         return diag_append(diag, "; run `moontide schema upgrade`, or apply "
                                  "that script from `moontide schema print`");
+    if (status == STATUS_OK)
+        status = keys_require(app->db, schema.names, tables, NULL, diag);
     if (status != STATUS_OK)
         return status;
     return rights_check(app->db, wanted, count, diag);

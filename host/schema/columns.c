@@ -154,73 +154,78 @@ static void append_key(struct buffer *out, struct text table,
     append_lower(out, column);
 }
 
-static void remember(struct columns *columns, struct text table,
-                     struct text column, struct buffer *scratch)
-{
-    bool added;
+struct column_facts {
+    const char *merging; /* the collation if it merges keys, or NULL */
+    const char *type;    /* NULL: any value is stored as it is */
+};
 
-    buffer_clear(scratch);
-    append_key(scratch, table, column);
-    map_put(&columns->found, arena_copy(&columns->arena, buffer_text(scratch)),
-            1, &added);
+static const char *copy_or_null(struct columns *columns, struct db_rows *row,
+                                size_t column)
+{
+    return db_is_null(row, column)
+               ? NULL
+               : arena_string(&columns->arena, db_get_text(row, column));
 }
 
-static void remember_merging(struct columns *columns, struct text key,
-                             struct text collation)
+static void remember(struct columns *columns, struct text table,
+                     struct text column)
 {
+    struct buffer key = BUFFER_EMPTY;
     bool added;
 
-    map_put(&columns->merging, arena_copy(&columns->arena, key),
-            (int64_t)columns->collations.len, &added);
-    buffer_append_text(&columns->collations, collation);
-    buffer_append_char(&columns->collations, '\0');
+    append_key(&key, table, column);
+    map_put(&columns->found, arena_copy(&columns->arena, buffer_text(&key)),
+            (int64_t)columns->nfacts, &added);
+    buffer_free(&key);
+}
+
+static enum status take_column(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct columns *columns = arg;
+
+    (void)diag;
+    remember(columns, db_get_text(row, 0), TEXT_NONE);
+    remember(columns, db_get_text(row, 0), db_get_text(row, 1));
+    columns->facts = arena_grow(&columns->arena, columns->facts,
+                                columns->nfacts, sizeof(*columns->facts));
+    columns->facts[columns->nfacts++] = (struct column_facts){
+        copy_or_null(columns, row, 2), copy_or_null(columns, row, 3)};
+    return STATUS_OK;
 }
 
 enum status columns_read(struct db *db, struct columns *columns,
                          struct diag *diag)
 {
-    struct db_sql sql = db_sql_make(
+    const struct db_sql sql = db_sql_make(
         catalog_raw(db_dialect(db), SQL_SCHEMA_COLUMNS), DB_HOST);
-    struct buffer scratch = BUFFER_EMPTY;
-    struct db_rows *rows;
-    bool more;
-    enum status status;
 
-    status = db_query(db, &sql, NULL, 0, &rows, diag);
-    if (status != STATUS_OK)
-        return status;
-    while ((status = db_next(rows, &more, diag)) == STATUS_OK && more) {
-        struct text table = db_get_text(rows, 0);
-
-        remember(columns, table, TEXT_NONE, &scratch);
-        remember(columns, table, db_get_text(rows, 1), &scratch);
-        if (!db_is_null(rows, 2))
-            remember_merging(columns, buffer_text(&scratch),
-                             db_get_text(rows, 2));
-    }
-    db_rows_close(rows);
-    buffer_free(&scratch);
-    return status;
+    return db_rows_each(db, &sql, NULL, 0, take_column, columns, diag);
 }
 
 void columns_free(struct columns *columns)
 {
     map_free(&columns->found);
-    map_free(&columns->merging);
-    buffer_free(&columns->collations);
     arena_free(&columns->arena);
+    *columns = COLUMNS_EMPTY;
+}
+
+static const struct column_facts *find(const struct columns *columns,
+                                       const char *table, const char *column)
+{
+    struct buffer key = BUFFER_EMPTY;
+    int64_t index;
+
+    append_key(&key, text_of(table), text_of(column));
+    index = map_get(&columns->found, buffer_text(&key));
+    buffer_free(&key);
+    return index != MAP_ABSENT ? &columns->facts[index] : NULL;
 }
 
 bool columns_has(const struct columns *columns, const char *table,
                  const char *column)
 {
-    struct buffer key = BUFFER_EMPTY;
-    bool has;
-
-    append_key(&key, text_of(table), text_of(column));
-    has = map_get(&columns->found, buffer_text(&key)) != MAP_ABSENT;
-    buffer_free(&key);
-    return has;
+    return find(columns, table, column) != NULL;
 }
 
 const char *columns_lacking(const struct columns *columns, const char *table,
@@ -243,23 +248,34 @@ static bool is_identity(const char *column)
 const char *columns_merging(const struct columns *columns, const char *table,
                             enum table_id like, const char **collation)
 {
-    struct buffer key = BUFFER_EMPTY;
-    const char *found = NULL;
+    for (const char *const *column = WANTED[like]; *column != NULL; column++) {
+        const struct column_facts *facts = find(columns, table, *column);
 
-    for (size_t i = 0; found == NULL && WANTED[like][i] != NULL; i++) {
-        const char *column = WANTED[like][i];
-        int64_t offset;
-
-        if (!is_identity(column))
-            continue;
-        buffer_clear(&key);
-        append_key(&key, text_of(table), text_of(column));
-        offset = map_get(&columns->merging, buffer_text(&key));
-        if (offset == MAP_ABSENT)
-            continue;
-        found = column;
-        *collation = columns->collations.data + offset;
+        if (facts != NULL && facts->merging != NULL && is_identity(*column)) {
+            *collation = facts->merging;
+            return *column;
+        }
     }
-    buffer_free(&key);
-    return found;
+    return NULL;
+}
+
+void columns_describe(const struct columns *columns, const char *dialect,
+                      const char *table, enum table_id like,
+                      enum column_fit fit, struct buffer *out)
+{
+    const struct text definition = column_type_definition(dialect, like);
+
+    for (const char *const *column = WANTED[like]; *column != NULL; column++) {
+        const struct column_facts *facts = find(columns, table, *column);
+        struct text wanted;
+
+        if (facts == NULL || facts->type == NULL)
+            continue;
+        wanted = column_type_wanted(definition, *column);
+        if (wanted.data != NULL &&
+            column_type_compare(wanted, text_of(facts->type)) == fit)
+            buffer_printf(out, "%s%s.%s is %s instead of %.*s",
+                          out->len > 0 ? "; " : "", table, *column, facts->type,
+                          (int)wanted.len, wanted.data);
+    }
 }

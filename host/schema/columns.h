@@ -1,7 +1,6 @@
 /*
  * Columns -- the columns that the host's tables need, and checks for missing
- * ones and for collations that merge distinct keys. Types are not checked; the
- * schema scripts define them.
+ * ones, for other types and for collations that merge distinct keys.
  */
 #ifndef HOST_SCHEMA_COLUMNS_H
 #define HOST_SCHEMA_COLUMNS_H
@@ -10,19 +9,20 @@
 #include "base/buffer.h"
 #include "base/map.h"
 #include "db/db.h"
+#include "schema/column_type.h"
 #include "schema/names.h"
+
+struct column_facts; /* schema/columns.c */
 
 /** The tables and columns of a database. Owned by the caller. */
 struct columns {
     struct arena arena;
-    struct map found; /* "table" and "table.column", lower case */
-    /* Keys of `found` whose collation merges values -> offset of its name. */
-    struct map merging;
-    struct buffer collations; /* the collation names for `merging` */
+    struct map found;           /* "table" and "table.column", lower case */
+    struct column_facts *facts; /* indexed by the values of `found` */
+    size_t nfacts;
 };
 
-#define COLUMNS_EMPTY                                                          \
-    ((struct columns){ARENA_EMPTY, MAP_EMPTY, MAP_EMPTY, BUFFER_EMPTY})
+#define COLUMNS_EMPTY ((struct columns){ARENA_EMPTY, MAP_EMPTY, NULL, 0})
 
 /** Reads the database's tables and columns. */
 enum status columns_read(struct db *db, struct columns *columns,
@@ -45,5 +45,11 @@ const char *columns_lacking(const struct columns *columns, const char *table,
  * by byte, and its collation. NULL if there is none. */
 const char *columns_merging(const struct columns *columns, const char *table,
                             enum table_id like, const char **collation);
+
+/** Describes the table's columns whose types have this fit. Puts "; " before
+ * each, unless `out` is empty. */
+void columns_describe(const struct columns *columns, const char *dialect,
+                      const char *table, enum table_id like,
+                      enum column_fit fit, struct buffer *out);
 
 #endif

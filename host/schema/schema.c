@@ -133,6 +133,52 @@ static enum status check_columns(const struct names *names,
     return STATUS_OK;
 }
 
+static void describe_types(struct db *db, const struct names *names,
+                           const struct finding *finding, enum column_fit fit,
+                           struct buffer *out)
+{
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+
+        if (name != NULL && (finding->wanted & TABLE_BIT(like)) != 0)
+            columns_describe(&finding->columns, db_dialect(db), name, like, fit,
+                             out);
+    }
+}
+
+static void warn_of_types(struct db *db, const struct schema_options *options,
+                          const struct finding *finding)
+{
+    struct buffer lossy = BUFFER_EMPTY;
+
+    describe_types(db, options->names, finding, COLUMN_LOSSY, &lossy);
+    if (lossy.len > 0)
+        log_write(options->log, LOG_WARN, NULL,
+                  "some column types can refuse or alter values; change them "
+                  "as `moontide schema print` shows: %s",
+                  lossy.data);
+    buffer_free(&lossy);
+}
+
+/* Lists all differences at once, since foreign DDL tends to have many. */
+static enum status check_types(struct db *db, const struct names *names,
+                               const struct finding *finding, struct diag *diag)
+{
+    struct buffer wrong = BUFFER_EMPTY;
+    enum status status = STATUS_OK;
+
+    describe_types(db, names, finding, COLUMN_WRONG, &wrong);
+    if (wrong.len > 0)
+        status = diag_set(diag, STATUS_REFUSED,
+                          "the host's tables have other column types than "
+                          "`moontide schema print` shows; alter them, or "
+                          "choose other tables with schema.prefix: %s",
+                          wrong.data);
+    buffer_free(&wrong);
+    return status;
+}
+
 /* Inspects the schema and refuses problems that startup cannot fix. The caller
  * owns the transaction and must always call columns_free. */
 static enum status inspect(struct db *db, const struct schema_options *options,
@@ -154,6 +200,8 @@ static enum status inspect(struct db *db, const struct schema_options *options,
     if (finding->version < SCHEMA_VERSION)
         return STATUS_OK;
     status = check_columns(options->names, finding, diag);
+    if (status == STATUS_OK)
+        status = check_types(db, options->names, finding, diag);
     if (status != STATUS_OK || finding->missing > 0)
         return status;
     status = seed_complete(db, options->names, &finding->seeded, diag);
@@ -351,6 +399,8 @@ static enum status make_ready(struct db *db,
     status = check_unlocked(db, options, &finding, diag);
     if (status == STATUS_OK)
         status = check_allowed(db, options, &finding, create, diag);
+    if (status == STATUS_OK && options->log != NULL)
+        warn_of_types(db, options, &finding);
     ready = in_place(&finding);
     columns_free(&finding.columns);
     if (status != STATUS_OK || ready)

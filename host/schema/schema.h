@@ -6,6 +6,7 @@
 #define HOST_SCHEMA_SCHEMA_H
 
 #include "base/buffer.h"
+#include "base/log.h"
 #include "db/db.h"
 #include "schema/names.h"
 
@@ -16,6 +17,7 @@ struct schema_options {
     int partitions;    /* the configured N */
     bool create;       /* schema.create */
     uint64_t optional; /* TABLE_BIT of each optional table that must exist */
+    const struct log *log; /* for warnings about column types, or NULL */
 };
 
 /**

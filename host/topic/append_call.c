@@ -1,6 +1,7 @@
 #include "topic/append_call.h"
 
 #include "base/hash.h"
+#include "schema/keys.h"
 #include "topic/capture.h"
 #include "topic/high_water_mark.h"
 #include "topic/notify.h"
@@ -152,6 +153,37 @@ static size_t table_of(const struct append_call *call, size_t index)
                                : call->streams[call->items[index].stream].table;
 }
 
+/* Only the unique keys reveal a concurrent writer. A refused table is checked
+ * again, so adding its key needs no restart. */
+static enum status check_keys(struct append_call *call, struct diag *diag)
+{
+    struct keys keys = KEYS_EMPTY;
+    bool was_read = false;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < call->count; i++) {
+        struct topic_table *table;
+
+        if (!append_is_new(&call->items[i]))
+            continue;
+        table = &call->topic->tables[table_of(call, i)];
+        if (table->keys_checked)
+            continue;
+        if (!was_read)
+            status = keys_read(call->db, &keys, diag);
+        was_read = true;
+        if (status == STATUS_OK)
+            status = keys_check(&keys, table->name, call->topic->kind->table,
+                                diag);
+        table->keys_checked = status == STATUS_OK;
+    }
+    keys_free(&keys);
+    /* REFUSED would blame the event, which on_error could then skip. */
+    if (status == STATUS_REFUSED)
+        status = diag->status = STATUS_CONFIG;
+    return status;
+}
+
 /* Queues the new events of one table and advances *rows past the used
  * values. */
 static enum status insert(struct append_call *call, size_t table,
@@ -244,6 +276,8 @@ enum status append_call_write(struct append_call *call, struct diag *diag)
 
     if (call->nnew > 0)
         status = check_mark(call, diag);
+    if (status == STATUS_OK && call->nnew > 0)
+        status = check_keys(call, diag);
     if (status == STATUS_OK && call->nnew > 0)
         status = draw_positions(call, diag);
     if (status == STATUS_OK && call->nnew > 0)

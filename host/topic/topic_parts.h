@@ -22,6 +22,7 @@ struct topic_table {
     struct db_sql census;
     struct buffer count_text;
     struct buffer census_text;
+    bool keys_checked; /* by the first append */
 };
 
 /** The columns of struct topic_table.rows, in order: the common ones, then
