@@ -26,22 +26,88 @@
  * 5% of the time. */
 #define PAUSE 400
 
+static void hook(lua_State *L, lua_Debug *at);
+
+/* Where the next collection is due: halfway to the limit or, beyond the limit,
+ * to the end of the overdraft. */
+static size_t halfway(const struct limits *limits)
+{
+    size_t end = limits->memory;
+
+    if (limits->used >= end)
+        end += limits->memory / 2;
+    return limits->used < end ? limits->used + (end - limits->used) / 2
+                              : limits->used;
+}
+
+/* Part of what is in use may be garbage, and an allocator cannot collect. The
+ * limit can therefore be exceeded by half until limits_settle decides. */
+static bool may_grow(const struct limits *limits, size_t by)
+{
+    size_t most = limits->memory;
+
+    if (limits->stack_bound != 0 && !limits->refused && !limits->strict)
+        most += limits->memory / 2;
+    return by <= limits->memory && limits->used + by <= most;
+}
+
+/* LuaJIT never collects because memory is short. Restarting the collector only
+ * sets its threshold, so that it runs at the next safe point. */
 static void *counted(void *data, void *old, size_t had, size_t want)
 {
     struct limits *limits = data;
-    void *got;
+    void *got = NULL;
 
-    if (want > had && want - had > limits->memory - limits->used) {
-        limits->refused = true;
-        return NULL;
-    }
-    got = limits->allocate(limits->allocate_data, old, had, want);
+    if (want <= had || may_grow(limits, want - had))
+        got = limits->allocate(limits->allocate_data, old, had, want);
     if (got == NULL && want != 0) {
         limits->refused = true;
         return NULL;
     }
     limits->used = limits->used - had + want;
+    if (want <= had) {
+        if (halfway(limits) < limits->collect_at)
+            limits->collect_at = halfway(limits);
+        return got;
+    }
+    if (limits->used > limits->collect_at) {
+        limits->collect_at = halfway(limits);
+        (void)lua_gc(limits->main, LUA_GCRESTART, 0);
+    }
+    if (limits->used > limits->memory && !limits->overdrawn) {
+        limits->overdrawn = true;
+        lua_sethook(limits->main, hook, LUA_MASKCOUNT, 1);
+    }
     return got;
+}
+
+/* Each collection halves the buffer in which strings are built, however large
+ * a script has made it. */
+void limits_collect(lua_State *L)
+{
+    const struct limits *limits = limits_of(L);
+    size_t before;
+
+    do {
+        before = limits->used;
+        (void)lua_gc(L, LUA_GCCOLLECT, 0);
+    } while (limits->used + (limits->memory >> 6) < before);
+}
+
+void limits_settle(lua_State *L)
+{
+    struct limits *limits = limits_of(L);
+
+    if (limits->used > limits->memory)
+        limits_collect(L);
+    limits->overdrawn = false;
+    if (!limits->expired && !limits->deep)
+        lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
+    if (limits->used > limits->memory) {
+        limits->refused = true;
+        lua_pushliteral(L, "not enough memory");
+        (void)lua_error(L);
+    }
 }
 
 static int raise_time(lua_State *L, const struct limits *limits)
@@ -66,8 +132,6 @@ void limits_check_stack(lua_State *L)
     if (limits_is_deep(limits_of(L)))
         luaL_error(L, DEEP_TEXT);
 }
-
-static void hook(lua_State *L, lua_Debug *at);
 
 bool limits_frame_where(lua_State *L, lua_Debug *frame,
                         char out[LIMITS_TEXT_SIZE])
@@ -179,6 +243,8 @@ static void hook(lua_State *L, lua_Debug *at)
 
     (void)at;
     check_time(L, limits);
+    if (limits->overdrawn)
+        limits_settle(L);
     if (limits_is_deep(limits)) {
         limits->deep = true;
         /* check every instruction, so that catching the error cannot go
@@ -212,9 +278,13 @@ void limits_install(lua_State *L, struct limits *limits)
     limits->deadline = INT64_MAX;
     if (limits->memory < limits->used)
         limits->memory = limits->used; /* nothing more: the next call says so */
+    limits->main = L;
+    limits->collect_at = halfway(limits);
     lua_setallocf(L, counted, limits);
     lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
     lua_gc(L, LUA_GCSETPAUSE, PAUSE);
+    /* A step is a whole cycle. Small steps fall behind large allocations. */
+    lua_gc(L, LUA_GCSETSTEPMUL, 0);
 }
 
 void limits_remove(lua_State *L, const struct limits *limits)
@@ -252,6 +322,8 @@ void limits_disarm(lua_State *L, struct limits *limits)
 void limits_check(lua_State *L)
 {
     check_time(L, limits_of(L));
+    if (limits_of(L)->overdrawn)
+        limits_settle(L);
 }
 
 void limits_spent(lua_State *L)

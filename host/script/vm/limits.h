@@ -33,9 +33,13 @@ struct limits_caller {
 
 /** One per Lua state. It is the first member of the allocator's user data. */
 struct limits {
-    int64_t time_us;  /* per outermost call */
-    size_t memory;    /* bytes */
-    size_t used;      /* bytes the state holds */
+    int64_t time_us;   /* per outermost call */
+    size_t memory;     /* bytes */
+    size_t used;       /* bytes the state holds */
+    size_t collect_at; /* bytes in use that start a collection */
+    bool overdrawn;    /* `used` passed `memory`; see limits_settle */
+    bool strict;       /* no overdraft, to test failing allocations */
+    lua_State *main;
     int64_t deadline; /* clock_monotonic; INT64_MAX: no call runs */
     bool expired;     /* the running call passed its deadline */
     bool refused;     /* an allocation was refused during the running call */
@@ -76,6 +80,12 @@ struct limits_caller limits_enter(lua_State *L);
 void limits_arm(struct limits *limits);
 /** Stops the clock. The flags stay readable until the next limits_arm. */
 void limits_disarm(lua_State *L, struct limits *limits);
+
+/** Frees all garbage. A finalizer may raise. */
+void limits_collect(lua_State *L);
+/** If `overdrawn`: collects, and raises if live data exceeds the limit. The
+ * hook does this, except in compiled code and at the end of a call. */
+void limits_settle(lua_State *L);
 
 /**
  * Raises an error after the deadline. C loops call it every few thousand steps.

@@ -100,7 +100,6 @@ static int init(lua_State *L)
 
 bool lua_call_init(struct script_state *state)
 {
-    state->collect_at = state->limits.memory / 2;
     return lua_cpcall(state->L, init, NULL) == 0;
 }
 
@@ -302,30 +301,16 @@ static void report_error(lua_State *L, struct lua_failure *failure)
     lua_settop(L, value - 1);
 }
 
-/* A collection halves the buffer in which strings are put together, however
- * large a script has made it: as long as there is much to gain, once more. */
 static int collect(lua_State *L)
 {
-    const struct limits *limits = limits_of(L);
-    size_t before;
-
-    do {
-        before = limits->used;
-        (void)lua_gc(L, LUA_GCCOLLECT, 0);
-    } while (limits->used + (limits->memory >> 6) < before);
+    limits_collect(L);
     return 0;
 }
 
-/* LuaJIT never collects because memory is short, it only raises; so the host
- * does it between calls, before half of what was free has gone. */
-static void collect_if_due(lua_State *L, struct script_state *state)
+static int settle(lua_State *L)
 {
-    struct limits *limits = &state->limits;
-
-    if (!limits->refused && limits->used < state->collect_at)
-        return;
-    run_raw(L, collect, NULL);
-    state->collect_at = limits->used + (limits->memory - limits->used) / 2;
+    limits_settle(L);
+    return 0;
 }
 
 /* Decides between what went wrong, gravest first. The error value (when
@@ -395,6 +380,8 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
         lua_remove(L, base);
         raised = code != 0;
         memory = code == LUA_ERRMEM;
+        if (limits->overdrawn && lua_checkstack(L, 2) != 0)
+            run_raw(L, settle, NULL);
     }
     if (raised || memory || state->host_failed || limits->expired ||
         limits->refused) {
@@ -407,7 +394,8 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
     state->depth--;
     if (state->depth == 0) {
         limits_disarm(L, limits);
-        collect_if_due(L, state);
+        if (limits->refused)
+            run_raw(L, collect, NULL);
     }
     return outcome;
 }

@@ -1,5 +1,6 @@
 #include "script/vm/sandbox.h"
 
+#include "script/vm/compiler.h"
 #include "script/vm/guarded.h"
 #include "script/vm/installed.h"
 #include "script/vm/key_order.h"
@@ -283,6 +284,8 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     lua_pushvalue(L, LUA_GLOBALSINDEX);
     hidden = lua_gettop(L);
     open_libraries(L);
+    if (jit)
+        compiler_replace_functions(L);
     guarded_replace_tostring(L);
     if (state->inputs.calls_services)
         key_order_install(L);
@@ -298,6 +301,7 @@ void sandbox_open(lua_State *L, const char *const *grants, bool jit)
     add_plain(L, hidden, globals, "coroutine", coroutine_names);
     add_grants(L, hidden, globals, grants);
     installed_open(L, hidden, globals);
+    compiler_restrict(L);
 
     lua_pushvalue(L, globals);
     lock_globals(L);

@@ -51,7 +51,6 @@ struct script_state {
     /* owned by lua_call.c */
     int error_ref;         /* message handler */
     int runner_ref;        /* runs the C function of lua_call_run */
-    size_t collect_at;     /* bytes in use that call for a full collection */
     int depth;             /* protected calls that are open */
     bool out_of_memory;    /* a call has ended with a memory error */
     bool host_failed;      /* lua_call_raise_host in the innermost call */

@@ -928,6 +928,7 @@ static void memory_may_end_anywhere(void **state)
     size_t room = 0;
 
     assert_int_equal(lua_gc(script->L, LUA_GCCOLLECT, 0), 0);
+    script->limits.strict = true;
     do {
         lua_settop(script->L, 0);
         script->limits.memory = (size_t)16 << 20;
