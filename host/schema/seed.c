@@ -112,10 +112,11 @@ static enum status raise_last(void *arg, struct text filled, const char *table,
 static enum status
 check_counter(struct db *db, const struct names *names, enum table_id table,
               enum sql_statement last_position, enum table_id counter,
-              enum sql_statement read_counter, struct diag *diag)
+              enum sql_statement read_counter, enum sql_statement read_mark,
+              struct diag *diag)
 {
     struct last_position last = {.db = db, .shared = names->table[table]};
-    int64_t value = 0;
+    int64_t value = 0, mark = 0;
     bool found;
     enum status status;
 
@@ -125,12 +126,16 @@ check_counter(struct db *db, const struct names *names, enum table_id table,
         status = fill_query(db, names, read_counter, &value, &found, diag);
     if (status != STATUS_OK || !found || last.position <= value)
         return status;
+    status = fill_query(db, names, read_mark, &mark, &found, diag);
+    if (status != STATUS_OK)
+        return status;
     return diag_set(
         diag, STATUS_REFUSED,
         "the counter %s is at %" PRId64 " but table %s holds position %" PRId64
         ", which it would assign again: restore both from one copy, or raise "
         "the counter to at least %" PRId64 " while no program writes",
-        names->table[counter], value, last.table, last.position, last.position);
+        names->table[counter], value, last.table, last.position,
+        found && mark > last.position ? mark : last.position);
 }
 
 /* Refuses checkpoints above the counter, reading in the same order as
@@ -168,14 +173,16 @@ enum status seed_check_counters(struct db *db, const struct names *names,
 
     status = check_counter(db, names, TABLE_EVENT_STORE, SQL_SCHEMA_LAST_EVENT,
                            TABLE_EVENT_STORE_POSITION,
-                           SQL_SCHEMA_EVENT_COUNTER_READ, diag);
+                           SQL_SCHEMA_EVENT_COUNTER_READ, SQL_SCHEMA_EVENT_MARK,
+                           diag);
     if (status == STATUS_OK)
         status = check_checkpoints(db, names, diag);
     if (status != STATUS_OK)
         return status;
     return check_counter(db, names, TABLE_CAPTURE, SQL_SCHEMA_LAST_CAPTURE,
                          TABLE_CAPTURE_POSITION,
-                         SQL_SCHEMA_CAPTURE_COUNTER_READ, diag);
+                         SQL_SCHEMA_CAPTURE_COUNTER_READ,
+                         SQL_SCHEMA_CAPTURE_MARK, diag);
 }
 
 static enum status check_aggregate(struct db *db, const struct names *names,
