@@ -84,6 +84,26 @@ groups:
           summary: "Saga {{ $labels.saga }} has missing replies, or overdue or dead deadlines."
           description: Run moontide status.
 
+      - alert: MoontideJobsFailed
+        expr: max by (job, listener) (moontide_jobs_failed + moontide_jobs_blocked) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Listener {{ $labels.listener }} has failed or blocked jobs."
+          description: Run moontide jobs, fix the cause and retry them.
+
+      - alert: MoontideJobsStalled
+        expr: |
+          max by (job, listener) (min_over_time(moontide_jobs_pending[5m])) > 0
+          unless on (job, listener) label_replace(
+            increase(moontide_events_handled_total[5m]) > 0, "listener", "$1", "consumer", "(.+)"
+          )
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Listener {{ $labels.listener }} has pending jobs and completes none."
+          description: Run moontide jobs. The listener may be paused, or its jobs may wait for retries.
+
       - alert: MoontideWorkersRestarting
         expr: increase(moontide_worker_restarts_total[15m]) > 3
         for: 1m

@@ -15,6 +15,8 @@ local moontide = require "moontide"
 return {
   moontide.publisher "out" { to = "stdout:" },
   moontide.inbox "in" { from = "http:", secret = "in" },
+  moontide.event_type "Asked" { store = "typed", fields = { n = moontide.types.integer() } },
+  moontide.listener "mail" { delivery = "deferred", on = { Asked = function() end } },
   moontide.saga "flow" { id = moontide.by "id", starts = { "Begun" }, deadlines = { late = function() end },
     on_error = "dead_letter", retry = { attempts = 2, delay = "1ms" },
     on = { Begun = function(saga, event, ctx)
@@ -159,7 +161,8 @@ describe("the monitoring example", function()
       up = "1+0", rebuild_progress_ratio = "1+0", topic_end_position = "5+9", high_water_position = "0+9",
       consumer_stalled = "0+0", consumer_lag_seconds = "1+0", dead_letters = "0+0", outbox_oldest_seconds = "1+0",
       inbox_unavailable = "0+0", inbox_dead_letters = "0+0", deadline_overdue = "0+0", deadline_dead_letters = "0+0",
-      worker_restarts_total = "9+0",
+      worker_restarts_total = "9+0", jobs_failed = "0+0", jobs_blocked = "0+0",
+      ['jobs_pending{listener="mail"}'] = "3+0", ['events_handled_total{consumer="mail"}'] = "0+5",
     }
     local cases = {
       Down = { up = "0+0" }, ConsumerHalted = { ['consumer_status{status="halted"}'] = "1+0" },
@@ -167,6 +170,7 @@ describe("the monitoring example", function()
       DeadLetters = { dead_letters = "1+0" }, HighWaterMarkBlocked = { high_water_position = "0+0" },
       OutboxBacklog = { outbox_oldest_seconds = "400+0" }, InboxFailing = { inbox_unavailable = "1+0" },
       SagaStuck = { deadline_overdue = "1+0" }, WorkersRestarting = { worker_restarts_total = "0+1" },
+      JobsFailed = { jobs_failed = "1+0" }, JobsStalled = { ['events_handled_total{consumer="mail"}'] = "5+0" },
     }
     local tests = {}
     local function add(changes, expected)
