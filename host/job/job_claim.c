@@ -238,8 +238,8 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
 
 enum status job_claim_requeue(const struct typed_env *env,
                               const struct declaration *listener,
-                              enum job_status from, struct jobs *changed,
-                              struct diag *diag)
+                              enum job_status from, int64_t until,
+                              struct jobs *changed, struct diag *diag)
 {
     int64_t now = 0;
     enum status status = job_store_now(env, &now, diag);
@@ -247,8 +247,8 @@ enum status job_claim_requeue(const struct typed_env *env,
     if (status == STATUS_OK)
         status = db_begin(env->db, diag);
     if (status == STATUS_OK)
-        status = job_store_take(env, listener->name, from, now, TYPED_PAGE_MAX,
-                                changed, diag);
+        status = job_store_take(env, listener->name, from, until,
+                                TYPED_PAGE_MAX, changed, diag);
     for (size_t i = 0; i < changed->count; i++) {
         struct job *job = &changed->items[i];
 

@@ -27,10 +27,11 @@ enum status job_claim_supersede(const struct typed_env *env,
                                 const struct declaration *listener,
                                 int64_t until, struct diag *diag) MUST_CHECK;
 
-/** Requeues a batch of due jobs with the status JOB_DELAYED or JOB_RUNNING. */
+/** Requeues a batch of the JOB_DELAYED or JOB_RUNNING jobs due by `until`. */
 enum status job_claim_requeue(const struct typed_env *env,
                               const struct declaration *listener,
-                              enum job_status from, struct jobs *changed,
+                              enum job_status from, int64_t until,
+                              struct jobs *changed,
                               struct diag *diag) MUST_CHECK;
 
 /** Sets each job in memory to JOB_HELD if it must wait for its key, or else to

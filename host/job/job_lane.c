@@ -14,6 +14,13 @@
 #define WAITING_DEFAULT 10
 #define QUIET_WAITS     5 /* for a lock; about a second and a half */
 
+/* Nobody can renew a lease during an outage. */
+struct lease_grace {
+    int64_t polled_at, ends_at; /* monotonic */
+    int64_t polled_db_time;
+    int64_t horizon; /* database time; later expiries wait until `ends_at` */
+};
+
 struct job_lane {
     struct job_lane_options options;
     const struct declaration *declaration;
@@ -24,6 +31,7 @@ struct job_lane {
     size_t count;
     int64_t limit; /* of the next claim */
     int64_t rate_at;
+    struct lease_grace grace;
     bool isolates;
     int64_t wary_until;
     int64_t postponed_until; /* monotonic; of the last job, or 0 */
@@ -269,6 +277,24 @@ static enum status claim_jobs(struct job_lane *lane,
     return status;
 }
 
+/* The time up to which expired leases are recovered. A gap between two polls
+ * may have been an outage, so the owners get time to renew first. */
+static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
+{
+    struct lease_grace *grace = &lane->grace;
+    int64_t lease = lane->options.lease_us;
+    int64_t monotonic = clock_monotonic();
+
+    if (grace->polled_at != 0 && monotonic - grace->polled_at > lease / 3 &&
+        monotonic >= grace->ends_at) {
+        grace->ends_at = monotonic + lease;
+        grace->horizon = grace->polled_db_time;
+    }
+    grace->polled_at = monotonic;
+    grace->polled_db_time = now;
+    return monotonic < grace->ends_at ? least(grace->horizon, now) : now;
+}
+
 static enum status take_due(struct job_lane *lane, const struct job_head *head,
                             struct job_progress *progress, struct diag *diag)
 {
@@ -279,10 +305,12 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
 
     for (size_t i = 0; status == STATUS_OK && i < 2; i++) {
         struct jobs changed = {.count = 0};
+        int64_t until = timed[i] == JOB_RUNNING ? expiry_horizon(lane, now)
+                                                : now;
 
-        if (head->due_at[timed[i]] <= now)
+        if (head->due_at[timed[i]] <= until)
             status = job_claim_requeue(&lane->env, lane->declaration, timed[i],
-                                       &changed, diag);
+                                       until, &changed, diag);
         if (status == STATUS_OK)
             report(lane, &changed, progress);
         pending |= changed.count > 0;
