@@ -18,6 +18,8 @@ static void check_ready(const struct op_context *context,
                                               context->app->catalog,
                                               TOPIC_EVENT_STORE, &mark, &diag);
 
+    if (status == STATUS_OK)
+        status = db_check_writable(context->app->db, &diag);
     for (size_t i = 0; i < count; i++) {
         requests[i]->failure = status;
         if (status == STATUS_OK)
@@ -32,7 +34,7 @@ static const struct op live = {.name = "livez",
                                .params = op_no_params};
 static const struct op ready = {
     .name = "readyz",
-    .doc = "Check that the server can use its database",
+    .doc = "Check that the server can write to its database",
     .params = op_no_params};
 
 const struct admin_route admin_health_routes[] = {

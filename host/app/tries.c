@@ -6,7 +6,9 @@
 
 #include <time.h>
 
-#define TRY_FOR     (10 * CLOCK_SECOND)
+#define TRY_FOR (10 * CLOCK_SECOND)
+/* A read-only server may stay so for long, and has stored nothing. */
+#define FENCED_FOR  (3 * CLOCK_SECOND)
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)
 
@@ -25,6 +27,7 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
 {
     struct backoff backoff = backoff_make(FIRST_PAUSE, PAUSE_CAP);
     int64_t started = clock_monotonic();
+    int64_t limit = TRY_FOR;
     bool lost = false;
 
     for (;;) {
@@ -33,10 +36,11 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
         if (status == STATUS_OK) {
             status = once(arg, diag);
             lost = status == STATUS_LOST;
+            limit = db_is_fenced(db) ? FENCED_FOR : TRY_FOR;
         }
         if (!lost && status != STATUS_CONFLICT)
             return status;
-        if (clock_monotonic() - started > TRY_FOR)
+        if (clock_monotonic() - started > limit)
             return status;
         pause_for(backoff_next(&backoff));
     }

@@ -17,9 +17,10 @@ struct db;
 typedef enum status tries_fn(void *arg, struct diag *diag);
 
 /**
- * Repeats `once` while it returns CONFLICT or LOST, for at most ten seconds,
- * and reconnects after LOST. Returns the last status. A try that ended in LOST
- * may have committed, so `once` must detect the writes of an earlier try.
+ * Repeats `once` while it returns CONFLICT or LOST, for at most ten seconds
+ * (three if the server is read-only), and reconnects after LOST. Returns the
+ * last status. A try that ended in LOST may have committed, so `once` must
+ * detect the writes of an earlier try.
  */
 enum status tries_run(struct db *db, tries_fn *once, void *arg,
                       struct diag *diag) MUST_CHECK;

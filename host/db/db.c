@@ -102,6 +102,29 @@ void db_wal_growth(struct db *db, struct buffer *out)
         db->driver->wal_growth(db->session, out);
 }
 
+enum status db_check_writable(struct db *db, struct diag *diag)
+{
+    enum status status;
+
+    diag = db_core_diag(db, diag);
+    status = db_core_prepare(db, diag);
+    if (status == STATUS_OK)
+        status = db->driver->check_writable(db->session, diag);
+    return db_core_settle(db, status, diag);
+}
+
+bool db_is_fenced(const struct db *db)
+{
+    return db->lost && strncmp(db->lost_why.message, DRIVER_READ_ONLY,
+                               strlen(DRIVER_READ_ONLY)) == 0;
+}
+
+uint64_t db_server_id(const struct db *db)
+{
+    return db->driver->server_id != NULL ? db->driver->server_id(db->session)
+                                         : 0;
+}
+
 const char *db_url_shown(const struct db *db)
 {
     return db->url_shown.data;

@@ -111,6 +111,13 @@ const char *db_url_shown(const struct db *db); /* without the password */
  * grow needlessly. Outside a transaction, it first truncates them as far as
  * possible. It never waits and makes no round trip. */
 void db_wal_growth(struct db *db, struct buffer *out);
+/** Checks, without writing, that the database accepts writes now. LOST if the
+ * server is read-only, UNAVAILABLE for other reasons. Outside a transaction. */
+enum status db_check_writable(struct db *db, struct diag *diag) MUST_CHECK;
+/** After LOST: whether the reason is that the server has become read-only. */
+bool db_is_fenced(const struct db *db);
+/** A number that changes when db_reopen reaches another server. */
+uint64_t db_server_id(const struct db *db);
 /** The number of round trips so far (on SQLite, statements run). */
 int64_t db_round_trips(const struct db *db);
 /** Sets a time limit that ends a script's endless query. A statement still

@@ -58,6 +58,10 @@ struct db_driver {
                            struct db_session **session, struct diag *diag);
     void (*disconnect)(struct db_session *session);
     enum status (*reconnect)(struct db_session *session, struct diag *diag);
+    /** NULL if the database is a file. */
+    uint64_t (*server_id)(const struct db_session *session);
+    enum status (*check_writable)(struct db_session *session,
+                                  struct diag *diag);
 
     enum status (*begin)(struct db_session *session, bool write,
                          struct diag *diag);
@@ -193,6 +197,29 @@ static inline void db_rows_mismatch(struct db_rows *rows, size_t column,
 /** Returns PERMANENT, naming the column, the expected type, the value and the
  * row. */
 enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
+
+/** Begins the message of a LOST that a read-only server caused. */
+#define DRIVER_READ_ONLY "the server is not accepting writes"
+
+#define DRIVER_PROBE_INTERVAL_US INT64_C(1000000)
+
+/** How often to probe a silent server. Under a deadline (0: none), a hang must
+ * be noticed early, or its time would count against the statement. */
+static inline int64_t driver_probe_interval(int64_t deadline, int64_t silence,
+                                            int64_t now)
+{
+    int64_t share = (deadline - now) / 8;
+
+    if (deadline == 0)
+        return silence;
+    return share > DRIVER_PROBE_INTERVAL_US ? share : DRIVER_PROBE_INTERVAL_US;
+}
+
+/** How long a probe may take, given how long the session took to connect. */
+static inline int64_t driver_probe_timeout(int64_t connect_us)
+{
+    return 2 * DRIVER_PROBE_INTERVAL_US + 4 * connect_us;
+}
 
 extern const struct db_driver db_sqlite_driver;
 extern const struct db_driver db_postgres_driver;

@@ -11,7 +11,7 @@ local CONFIG = [[partitions = 12, limits = { time = "100ms" },
   retry = { attempts = 1000, delay = "10ms", factor = 1, jitter = 0 },
   lease = { duration = "1s", heartbeat = "200ms", rebalance = "200ms" }, poll = { max_interval = "20ms" }]]
 
--- MariaDB's client ends such a wait by itself, after 75 s.
+-- failover_spec.lua covers MariaDB.
 dialect.only("postgres", function(database)
   describe("a connection that has gone silent", function()
     local app, proxied

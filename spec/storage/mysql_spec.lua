@@ -2,6 +2,7 @@
 -- See also plan_spec.lua for query plans, and mysql_session_test.c for idle sessions.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local outage = require "spec.support.outage"
 
 dialect.only("mysql", function(database)
   local app
@@ -37,6 +38,45 @@ dialect.only("mysql", function(database)
       assert.matches("time", handle(([[ctx:update "INSERT INTO t VALUES ('a', 1)"
         ctx:%s "UPDATE t SET n = SLEEP(600)"]]):format(method)))
       assert.equal("0", app.db:value "SELECT count(*) FROM t FOR UPDATE")
+    end)
+  end
+
+  -- A function that raises the error while table `broken` has a row.
+  local function break_with(code)
+    app.db:execute(([[CREATE TABLE broken (n INTEGER); INSERT INTO broken VALUES (1);
+      DELIMITER //
+      CREATE FUNCTION fragile() RETURNS INTEGER READS SQL DATA BEGIN
+        IF EXISTS (SELECT 1 FROM broken) THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = %d; END IF;
+        RETURN 1;
+      END //]]):format(code))
+  end
+
+  it("a sort that exceeds sort_buffer_size fails its message", function()
+    break_with(1038)
+    assert.matches("(1038)", handle 'ctx:query "SELECT fragile() AS n"', 1, true)
+  end)
+
+  for _, code in ipairs { 3572, 3101 } do
+    it(("error %d repeats the transaction, like a deadlock #slow"):format(code), function()
+      break_with(code)
+      assert.matches("^conflict: %d+ times in a row", handle 'ctx:query "SELECT fragile() AS n"')
+    end)
+  end
+
+  for _, code in ipairs { 3989, 3100 } do
+    it(("error %d uses no attempt #slow"):format(code), function()
+      break_with(code)
+      assert.equal("", handle "")
+      app:write("handlers/q.lua", [[return require("moontide").sql_projection "q" { on_error = "dead_letter",
+        retry = { attempts = 1 }, on = { ["thing.Happened"] = function(_, ctx)
+          ctx:query "SELECT fragile() AS n"
+          ctx:execute "INSERT INTO t VALUES ('a', 1)"
+        end } }]])
+      local host = app:start("run", "--workers", "1")
+      outage.logged(host, ("(%d)"):format(code))
+      app.db:execute "DELETE FROM broken"
+      outage.await(host, function() return app:count "t" == 1 end)
+      assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
     end)
   end
 

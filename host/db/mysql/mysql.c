@@ -40,6 +40,11 @@ static enum status connect_server(const struct db_options *options,
     return STATUS_OK;
 }
 
+static uint64_t server_id(const struct db_session *session)
+{
+    return session->server_id;
+}
+
 static enum status reconnect(struct db_session *session, struct diag *diag)
 {
     mysql_connect_close(session);
@@ -57,8 +62,9 @@ static enum status check_usable(struct db_session *session, struct diag *diag)
 
 /* --- transactions --------------------------------------------------------- */
 
-static void begun(struct db_session *session)
+static void begun(struct db_session *session, bool writes)
 {
+    session->writes = writes;
     session->in_transaction = true;
     session->schema = false;
     session->gone = false;
@@ -98,7 +104,7 @@ static enum status begin(struct db_session *session, bool write,
         session->touched = true;
     }
     if (status == STATUS_OK)
-        begun(session);
+        begun(session, write);
     return status;
 }
 
@@ -142,6 +148,8 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
     char text[128];
     enum status status = check_usable(session, diag);
 
+    if (status == STATUS_OK)
+        status = mysql_fence_check(session, diag);
     if (status != STATUS_OK)
         return status;
     (void)snprintf(text, sizeof(text), "SELECT GET_LOCK(%s, %d)",
@@ -155,7 +163,7 @@ static enum status begin_schema(struct db_session *session, struct diag *diag)
                         "another program is creating tables in this database; "
                         "timed out after %.1f seconds",
                         (double)session->busy_timeout / CLOCK_SECOND);
-    begun(session);
+    begun(session, true);
     session->schema = true;
     return STATUS_OK;
 }
@@ -190,7 +198,7 @@ static bool roll_back(struct db_session *session)
  * nothing was committed. */
 static enum status commit(struct db_session *session, struct diag *diag)
 {
-    enum status status;
+    enum status status = STATUS_OK;
 
     if (session->gone) {
         (void)roll_back(session);
@@ -198,7 +206,11 @@ static enum status commit(struct db_session *session, struct diag *diag)
                         "the server rolled the transaction back early; nothing "
                         "was committed");
     }
-    status = end_transaction(session, "COMMIT", diag);
+    mysql_rows_end_all(session);
+    if (session->writes && session->touched)
+        status = mysql_fence_check(session, diag);
+    if (status == STATUS_OK)
+        status = end_transaction(session, "COMMIT", diag);
     if (status != STATUS_OK && status != STATUS_CONFLICT) {
         session->broken = true;
         if (diag != NULL)
@@ -235,6 +247,8 @@ static enum status execute(struct db_session *session, const struct db_sql *sql,
     if (status == STATUS_OK)
         status = mysql_statement_execute(session, sql, params, nparams,
                                          affected, diag);
+    if (status == STATUS_OK && !session->in_transaction)
+        status = mysql_fence_check(session, diag);
     return end_alone(session, status, diag);
 }
 
@@ -244,6 +258,9 @@ static enum status query(struct db_session *session, const struct db_sql *sql,
 {
     enum status status = check_usable(session, diag);
 
+    if (status == STATUS_OK && !session->in_transaction &&
+        mysql_statement_writes(sql->text))
+        status = mysql_fence_check(session, diag);
     if (status != STATUS_OK)
         return status;
     status = mysql_rows_query(session, sql, params, nparams, rows, diag);
@@ -391,6 +408,16 @@ static enum status now(struct db_session *session, int64_t *now_us,
     return status;
 }
 
+static enum status check_writable(struct db_session *session, struct diag *diag)
+{
+    enum status status = check_usable(session, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    session->touched = true;
+    return end_alone(session, mysql_fence_writable(session, diag), diag);
+}
+
 static int64_t round_trips(const struct db_session *session)
 {
     return session->round_trips;
@@ -420,6 +447,8 @@ const struct db_driver db_mysql_driver = {
     .connect = connect_server,
     .disconnect = disconnect,
     .reconnect = reconnect,
+    .server_id = server_id,
+    .check_writable = check_writable,
     .begin = begin,
     .begin_schema = begin_schema,
     .run = run,

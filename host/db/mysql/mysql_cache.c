@@ -120,7 +120,12 @@ static bool has_returning(struct text sql)
 static bool prepare_text(struct db_session *session, MYSQL_STMT *handle,
                          const struct buffer *text)
 {
-    if (mysql_stmt_prepare(handle, text->data, text->len) == 0)
+    int failed;
+
+    mysql_connect_watch(session, false);
+    failed = mysql_stmt_prepare(handle, text->data, text->len);
+    mysql_watch_disarm(session->watch);
+    if (failed == 0)
         return true;
     if (mysql_stmt_errno(handle) != ER_MAX_PREPARED_STMT_COUNT_REACHED)
         return false;

@@ -292,32 +292,27 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                                    diag);
 }
 
-/*
- * Reads the settings back, because a proxy may have swallowed them.
- *
- * It also detects a replica by its read_only variable, which does not stop an
- * administrator's session from writing. Newer servers report that variable as a
- * word instead of a number.
- */
+/* Reads the settings back, because a proxy may have swallowed them. Also
+ * refuses a read-only server. */
 static enum status check_settings(struct db_session *session, struct diag *diag)
 {
     static const char query[] =
         "SELECT @@max_allowed_packet,"
-        " @@global.read_only NOT IN ('0', 'OFF') OR @@innodb_read_only,"
+        " " MYSQL_IS_READ_ONLY ","
         " @@autocommit = 0 AND @@%s = 'READ-COMMITTED'"
         " AND @@time_zone = '+00:00'"
         " AND @@character_set_client = 'utf8mb4'"
         " AND @@collation_connection = '%s'"
         " AND @@sql_mode LIKE '%%STRICT_ALL_TABLES%%'"
         " AND @@sql_mode LIKE '%%ANSI_QUOTES%%'"
-        " AND @@sql_mode LIKE '%%NO_BACKSLASH_ESCAPES%%'";
+        " AND @@sql_mode LIKE '%%NO_BACKSLASH_ESCAPES%%', @@server_id";
     MYSQL_RES *result;
     MYSQL_ROW row;
     bool good, replica = false;
 
     buffer_clear(&session->text);
-    buffer_printf(&session->text, query, session->server->isolation,
-                  session->server->collation);
+    buffer_printf(&session->text, query, session->server->read_only,
+                  session->server->isolation, session->server->collation);
     session->round_trips++;
     if (mysql_query(session->handle, session->text.data) != 0 ||
         (result = mysql_store_result(session->handle)) == NULL)
@@ -327,6 +322,7 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
            *row[2] == '1';
     if (good) {
         session->packet_max = strtoull(row[0], NULL, 10);
+        session->server_id = row[3] != NULL ? strtoull(row[3], NULL, 10) : 0;
         replica = *row[1] != '0';
     }
     mysql_free_result(result);
@@ -344,23 +340,32 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
                     "shares connections cannot be used");
 }
 
-static enum status start_watch(struct db_session *session, struct diag *diag)
+static enum status start_watch(struct db_session *session, int64_t connect_us,
+                               struct diag *diag)
 {
-    char lock[64], text[96];
+    struct mysql_watched watched = {
+        .url = &session->url,
+        .socket = mysql_get_socket(session->handle),
+        .probe_timeout_us = driver_probe_timeout(connect_us)};
+    char text[96];
     enum status status;
 
-    session->active_at = clock_monotonic();
-    (void)snprintf(lock, sizeof(lock), "moontide-session:%lx:%" PRIx64,
+    (void)snprintf(watched.lock, sizeof(watched.lock),
+                   "moontide-session:%lx:%" PRIx64,
                    mysql_thread_id(session->handle), (uint64_t)clock_now(NULL));
-    (void)snprintf(text, sizeof(text), "DO GET_LOCK('%s', 0)", lock);
+    (void)snprintf(text, sizeof(text), "DO GET_LOCK('%s', 0)", watched.lock);
     status = mysql_statement_run(session, text, diag);
-    if (status != STATUS_OK)
+    /* Galera may refuse named locks. Only interrupting needs one. */
+    if (status == STATUS_PERMANENT && session->server->has_timeouts)
+        watched.lock[0] = '\0';
+    else if (status != STATUS_OK)
         return status;
-    return mysql_watch_open(&session->url, lock, &session->watch, diag);
+    return mysql_watch_open(&watched, &session->watch, diag);
 }
 
 enum status mysql_connect_open(struct db_session *session, struct diag *diag)
 {
+    int64_t began = clock_monotonic();
     enum status status;
 
     session->broken = false;
@@ -374,11 +379,13 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
     if (status == STATUS_OK)
         status = check_server(session, diag);
     if (status == STATUS_OK)
+        status = start_watch(session, clock_monotonic() - began, diag);
+    if (status == STATUS_OK)
         status = run_settings(session, diag);
     if (status == STATUS_OK)
         status = check_settings(session, diag);
-    if (status == STATUS_OK && !session->server->has_timeouts)
-        status = start_watch(session, diag);
+    if (status == STATUS_OK && !session->read_only)
+        status = mysql_fence_open(session, diag);
     session->touched = false;
     if (status != STATUS_OK)
         mysql_connect_close(session);
@@ -402,14 +409,17 @@ void mysql_connect_close(struct db_session *session)
 void mysql_connect_revive(struct db_session *session)
 {
     struct diag unseen;
+    bool alive;
 
     if (session->broken || session->server->has_timeouts ||
         session->in_transaction || session->touched || session->open != NULL ||
         clock_monotonic() - session->active_at < PING_AFTER_US)
         return;
-    session->active_at = clock_monotonic();
     session->round_trips++;
-    if (mysql_ping(session->handle) == 0)
+    mysql_connect_watch(session, false);
+    alive = mysql_ping(session->handle) == 0;
+    mysql_watch_disarm(session->watch);
+    if (alive)
         return;
     mysql_connect_close(session);
     session->broken = mysql_connect_open(session, &unseen) != STATUS_OK;
@@ -429,14 +439,22 @@ static int64_t limit_or_default(int64_t limit)
     return limit != 0 ? limit : MYSQL_STATEMENT_SECONDS * CLOCK_SECOND;
 }
 
-void mysql_connect_watch(struct db_session *session)
+void mysql_connect_watch(struct db_session *session, bool limited)
 {
-    if (session->watch == NULL)
-        return;
-    session->active_at = clock_monotonic();
-    mysql_watch_arm(session->watch, session->active_at +
-                                        limit_or_default(session->time_limit) +
-                                        WATCH_GRACE_US);
+    int64_t now = clock_monotonic();
+    int64_t silence = silence_seconds(session) * CLOCK_SECOND;
+    struct mysql_wait wait = {.probe_interval_us = driver_probe_interval(
+                                  session->deadline, silence, now),
+                              .overdue_at = session->deadline != 0
+                                                ? session->deadline
+                                                : now + silence,
+                              .interrupt_at = MYSQL_WATCH_NEVER};
+
+    if (limited && !session->server->has_timeouts)
+        wait.interrupt_at = now + limit_or_default(session->time_limit) +
+                            WATCH_GRACE_US;
+    session->active_at = now;
+    mysql_watch_arm(session->watch, &wait, now);
 }
 
 /* InnoDB reports a deadlock as soon as a wait begins, so yielding means not to

@@ -10,11 +10,18 @@
 #define ERROR_NO_MEMORY         5
 #define ERROR_NO_FILE_HANDLES   23
 #define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node outside the cluster */
+#define ERROR_FORCED_RECOVERY   1881
 #define ERROR_QUERY_TIMEOUT     3024 /* MySQL's equivalent of MariaDB's 1969 */
+#define ERROR_REPLICATION_HOOK  3100 /* a member has left its group */
+#define ERROR_CERTIFICATION     3101 /* a conflict with another member */
+#define ERROR_SESSION_KILLED    3169
+#define ERROR_LOCK_NOWAIT       3572
+#define ERROR_DISK_FULL_NOWAIT  3675
+#define ERROR_SCHEMA_READ_ONLY  3989
 #define ERROR_CLIENT_SILENT     4031
 #define ERROR_SERVER_LOST_WHILE 2055
 
-enum class {
+enum error_class {
     CLASS_PERMANENT,
     CLASS_UNIQUE,
     CLASS_CONFLICT,  /* the server rolled everything back */
@@ -29,13 +36,15 @@ enum class {
 
 static const struct {
     unsigned code;
-    enum class class;
+    enum error_class error_class;
 } codes[] = {
     {ER_DUP_ENTRY, CLASS_UNIQUE},
     {ER_DUP_ENTRY_WITH_KEY_NAME, CLASS_UNIQUE},
     {ER_DUP_UNIQUE, CLASS_UNIQUE},
     {ER_LOCK_DEADLOCK, CLASS_CONFLICT},
     {ER_XA_RBDEADLOCK, CLASS_CONFLICT},
+    {ERROR_CERTIFICATION, CLASS_CONFLICT},
+    {ERROR_LOCK_NOWAIT, CLASS_LOCK_WAIT},
     {ER_CHECKREAD, CLASS_LOCK_WAIT},
     {ER_LOCK_WAIT_TIMEOUT, CLASS_LOCK_WAIT},
     {ER_LOCK_ABORTED, CLASS_LOCK_WAIT},
@@ -67,6 +76,9 @@ static const struct {
     {ER_NET_WRITE_INTERRUPTED, CLASS_LOST},
     {ER_NEW_ABORTING_CONNECTION, CLASS_LOST},
     {ER_CONNECTION_KILLED, CLASS_LOST},
+    {ER_SERVER_OFFLINE_MODE, CLASS_LOST},
+    {ERROR_REPLICATION_HOOK, CLASS_LOST},
+    {ERROR_SESSION_KILLED, CLASS_LOST},
     {ERROR_CLIENT_SILENT, CLASS_LOST},
     {ERROR_CLUSTER_NOT_READY, CLASS_LOST},
     {ER_OPTION_PREVENTS_STATEMENT, CLASS_READ_ONLY},
@@ -81,7 +93,15 @@ static const struct {
     {ERROR_NO_MEMORY, CLASS_UNAVAILABLE},
     {ERROR_NO_FILE_HANDLES, CLASS_UNAVAILABLE},
     {CR_OUT_OF_MEMORY, CLASS_UNAVAILABLE},
-    {ER_OUT_OF_SORTMEMORY, CLASS_UNAVAILABLE},
+    {ERROR_DISK_FULL_NOWAIT, CLASS_UNAVAILABLE},
+    {ERROR_SCHEMA_READ_ONLY, CLASS_UNAVAILABLE},
+    {ER_OPEN_AS_READONLY, CLASS_UNAVAILABLE},
+    {ER_INNODB_READ_ONLY, CLASS_UNAVAILABLE},
+    {ERROR_FORCED_RECOVERY, CLASS_UNAVAILABLE},
+    {ER_INDEX_CORRUPT, CLASS_UNAVAILABLE},
+    {ER_TABLE_CORRUPT, CLASS_UNAVAILABLE},
+    /* sort_buffer_size limits one statement, so a retry fails again */
+    {ER_OUT_OF_SORTMEMORY, CLASS_PERMANENT},
     {ER_CANT_CREATE_FILE, CLASS_UNAVAILABLE},
     {ER_CANT_OPEN_FILE, CLASS_UNAVAILABLE},
     {ER_CANT_CREATE_THREAD, CLASS_UNAVAILABLE},
@@ -109,10 +129,12 @@ static const struct {
     {CR_NET_PACKET_TOO_LARGE, CLASS_SIZE},
 };
 
-static enum class class_of(unsigned code) {
-    for (size_t i = 0; i < sizeof(codes) / sizeof(codes[0]);
-         i++){if (codes[i].code == code) return codes[i].class;}
-return CLASS_PERMANENT;
+static enum error_class class_of(unsigned code)
+{
+    for (size_t i = 0; i < sizeof(codes) / sizeof(codes[0]); i++)
+        if (codes[i].code == code)
+            return codes[i].error_class;
+    return CLASS_PERMANENT;
 }
 
 /* Parses "Duplicate entry '...' for key 'name'". The entry may contain any
@@ -160,6 +182,10 @@ static enum status lost(struct db_session *session, unsigned code,
                         const char *message, struct diag *diag)
 {
     session->broken = true;
+    if (mysql_watch_gave_up(session->watch))
+        return diag_set(
+            diag, STATUS_LOST,
+            "the database does not answer and is not working on the request");
     return diag_set(diag, STATUS_LOST,
                     "the connection to the database is lost: %s (%u)", message,
                     code);
@@ -198,8 +224,7 @@ enum status mysql_fault(struct db_session *session, unsigned code,
             break;
         /* After a failover, another server takes writes. */
         session->broken = true;
-        return diag_set(diag, STATUS_LOST,
-                        "the server is not accepting writes: %s (%u)", copy,
+        return diag_set(diag, STATUS_LOST, DRIVER_READ_ONLY ": %s (%u)", copy,
                         code);
     case CLASS_UNAVAILABLE:
         return diag_set(diag, STATUS_UNAVAILABLE, "%s (%u)", copy, code);

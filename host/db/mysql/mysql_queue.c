@@ -133,8 +133,9 @@ static bool gives_up(const struct run *run)
 {
     if (run->status == STATUS_OK)
         return false;
-    /* Without the watch, MySQL would run the rest with no time limit. */
-    return (run->status == STATUS_FAILED && run->session->watch == NULL) ||
+    /* On MySQL, the watch interrupts the rest. */
+    return (run->status == STATUS_FAILED &&
+            run->session->server->has_timeouts) ||
            clock_monotonic() - run->failed_at >=
                run->session->busy_timeout + CLOCK_SECOND;
 }
@@ -155,7 +156,7 @@ static void drain(struct run *run)
         session->unanswered = run->nsent - answered - 1;
         take_answer(run, &run->sent[answered++]);
         if (run->status == STATUS_OK)
-            mysql_connect_watch(session);
+            mysql_connect_watch(session, true);
         if (answered < run->nsent && gives_up(run))
             session->broken = true;
     }
@@ -217,7 +218,7 @@ static enum status send(struct run *run, const struct sent *sent)
 
     session->touched = true;
     if (run->nsent == 0)
-        mysql_connect_watch(session);
+        mysql_connect_watch(session, true);
     (void)mysql_options(session->handle, MARIADB_OPT_SKIP_READ_RESPONSE, &on);
     if (mysql_stmt_execute(stmt) != 0)
         status = mysql_fault_statement(session, stmt, run->diag);

@@ -146,8 +146,14 @@ static enum status fetch_long(struct mysql_rows *rows, struct diag *diag)
 static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
 {
     enum status status;
-    int code = mysql_stmt_fetch(rows->statement->handle);
+    bool watched = rows->statement->origin != DB_HOST; /* it has a deadline */
+    int code;
 
+    if (watched)
+        mysql_connect_watch(rows->session, false);
+    code = mysql_stmt_fetch(rows->statement->handle);
+    if (watched)
+        mysql_watch_disarm(rows->session->watch);
     *more = false;
     if (code == 0 || code == MYSQL_DATA_TRUNCATED) {
         status = fetch_long(rows, diag);

@@ -6,6 +6,7 @@ static const struct mysql_server mariadb = {
     .collation = "utf8mb4_nopad_bin",
     .key_type = "VARCHAR(255) COLLATE utf8mb4_nopad_bin",
     .isolation = "tx_isolation",
+    .read_only = "tx_read_only",
     .schema_lock = "CONCAT('moontide:', MD5(DATABASE()))",
     .binds_arrays = true,
     .has_timeouts = true,
@@ -19,8 +20,10 @@ static const struct mysql_server oracle = {
     .collation = "utf8mb4_0900_bin",
     .key_type = "VARCHAR(255) COLLATE utf8mb4_0900_bin",
     .isolation = "transaction_isolation",
+    .read_only = "transaction_read_only",
     .schema_lock = "CONCAT('moontide:', LEFT(SHA2(DATABASE(), 256), 32))",
     .keeps_types = true,
+    .has_read_only_schemas = true,
 };
 
 const struct mysql_server *mysql_server_of(const char *version)

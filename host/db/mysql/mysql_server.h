@@ -13,10 +13,12 @@ struct mysql_server {
     const char *collation;   /* compares bytes, including trailing spaces */
     const char *key_type;    /* for error messages */
     const char *isolation;   /* the name of the session variable */
+    const char *read_only;   /* likewise, for the access mode */
     const char *schema_lock; /* an expression for the name of the lock */
     bool binds_arrays;
-    bool keeps_types;   /* parameters keep the types of an earlier execution */
-    bool has_timeouts;  /* for writes and for idle transactions */
+    bool keeps_types;  /* parameters keep the types of an earlier execution */
+    bool has_timeouts; /* for writes and for idle transactions */
+    bool has_read_only_schemas;
     bool hashes_unique; /* accepts a unique index on LONGTEXT */
     bool repeats_ddl;   /* has IF NOT EXISTS for indexes and views */
 };

@@ -4,6 +4,7 @@
  *
  *   mysql.c            transactions, the driver's table
  *   mysql_connect.c    a connection and its settings
+ *   mysql_fence.c      refuses writes to a read-only server
  *   mysql_fault.c      maps error codes to statuses
  *   mysql_cache.c      prepared statements
  *   mysql_param.c      parameters
@@ -85,7 +86,7 @@ struct mysql_rows {
 struct db_session {
     MYSQL *handle; /* NULL after a failed reconnect */
     const struct mysql_server *server;
-    struct mysql_watch *watch; /* NULL if the server has timeouts */
+    struct mysql_watch *watch; /* NULL until the session is set up */
     int64_t active_at; /* clock_monotonic of the last watched statement */
     struct mysql_url url;
     bool read_only;
@@ -93,11 +94,14 @@ struct db_session {
     /* Idle limit in a transaction, in microseconds; 0: default. */
     int64_t silence;
     const struct catalog_name *host_tables; /* scripts may not write them */
-    uint64_t packet_max; /* the server's max_allowed_packet */
-    bool counts_changed; /* a pooler has dropped CLIENT_FOUND_ROWS */
+    uint64_t server_id;
+    uint64_t packet_max;    /* the server's max_allowed_packet */
+    bool ignores_read_only; /* the account can write to a read-only server */
+    bool counts_changed;    /* a pooler has dropped CLIENT_FOUND_ROWS */
     uint64_t recount; /* hash of a bulk statement that missed rows; 0: none */
 
     bool in_transaction; /* the core's view; see `gone` */
+    bool writes;         /* the transaction was begun for writing */
     bool schema;         /* begun by begin_schema: DDL is allowed */
     bool touched;        /* a COMMIT or ROLLBACK is needed */
     bool gone;           /* the server has rolled the transaction back */
@@ -131,13 +135,31 @@ MYSQL *mysql_connect_plain(const struct mysql_url *url);
 /** Outside a transaction, replaces a connection that the server closed because
  * it was idle. A failure leaves the session broken. */
 void mysql_connect_revive(struct db_session *session);
-/** Arms the watch with the current time limit. */
-void mysql_connect_watch(struct db_session *session);
+/** Arms the watch before a wait. If `limited`, the time limit applies. */
+void mysql_connect_watch(struct db_session *session, bool limited);
 /** Sets the server's time limit: to the time left until the deadline for a
  * script's statement, and to the default for the host's. */
 enum status mysql_connect_limit(struct db_session *session,
                                 enum db_origin origin,
                                 struct diag *diag) MUST_CHECK;
+
+/* --- mysql_fence.c -------------------------------------------------------- */
+
+/* Later servers name the state of read_only instead of numbering it. */
+#define MYSQL_IS_READ_ONLY                                                     \
+    "(@@global.read_only NOT IN ('0', 'OFF') OR @@innodb_read_only"            \
+    " OR @@global.%s)"
+
+/** Sets `ignores_read_only`. */
+enum status mysql_fence_open(struct db_session *session,
+                             struct diag *diag) MUST_CHECK;
+/** Before a write is committed. If the server is read-only and would not refuse
+ * the write itself, rolls back and returns LOST. */
+enum status mysql_fence_check(struct db_session *session,
+                              struct diag *diag) MUST_CHECK;
+/** See db_check_writable. */
+enum status mysql_fence_writable(struct db_session *session,
+                                 struct diag *diag) MUST_CHECK;
 
 /* --- mysql_fault.c -------------------------------------------------------- */
 

@@ -6,11 +6,14 @@
 enum status mysql_statement_run(struct db_session *session, const char *text,
                                 struct diag *diag)
 {
+    int failed;
+
     mysql_rows_settle(session);
     session->round_trips++;
-    if (mysql_query(session->handle, text) != 0)
-        return mysql_fault_handle(session, diag);
-    return STATUS_OK;
+    mysql_connect_watch(session, false);
+    failed = mysql_query(session->handle, text);
+    mysql_watch_disarm(session->watch);
+    return failed != 0 ? mysql_fault_handle(session, diag) : STATUS_OK;
 }
 
 enum status mysql_statement_run_two(struct db_session *session,
@@ -27,8 +30,11 @@ enum status mysql_statement_run_two(struct db_session *session,
             return mysql_fault_handle(session, diag);
     }
     for (size_t i = 0; i < 2; i++) {
-        bool good = mysql_read_query_result(session->handle) == 0;
+        bool good;
 
+        mysql_connect_watch(session, false);
+        good = mysql_read_query_result(session->handle) == 0;
+        mysql_watch_disarm(session->watch);
         if (!good && status == STATUS_OK)
             status = mysql_fault_handle(session, diag);
         if (session->broken)
@@ -85,7 +91,7 @@ enum status mysql_statement_start(struct db_session *session, MYSQL_STMT *stmt,
     (void)mysql_stmt_attr_set(stmt, STMT_ATTR_ARRAY_SIZE, &array_size);
     session->round_trips++;
     session->touched = true;
-    mysql_connect_watch(session);
+    mysql_connect_watch(session, true);
     failed = mysql_stmt_execute(stmt);
     mysql_watch_disarm(session->watch);
     return failed != 0 ? mysql_fault_statement(session, stmt, diag) : STATUS_OK;

@@ -4,39 +4,110 @@
 #include "base/memory.h"
 #include "db/mysql/mysql_session.h"
 
+#include <poll.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
+#include <sys/socket.h>
 
-#define NEVER     INT64_MAX
+#define NEVER     MYSQL_WATCH_NEVER
 #define REPEAT_US 20000 /* a pipeline may hold more slow statements */
 
 struct mysql_watch {
-    const struct mysql_url *url;
-    char kill[128];
+    struct mysql_watched watched;
     pthread_t thread;
     pthread_mutex_t lock;
     pthread_cond_t changed;
+    struct mysql_wait wait;
+    uint64_t changes; /* of `wait` */
     int64_t due;
     int64_t wakes_at;
     bool fired;
+    bool gave_up;
     bool closing;
 };
 
-/* The lock is held during KILL, so that it cannot hit a later statement. */
-static void interrupt(struct mysql_watch *watch)
+enum finding { FOUND_UNKNOWN, FOUND_SESSION, FOUND_OTHER_SERVER, FOUND_HUNG };
+
+static bool send_query(MYSQL *handle, const char *text, int64_t timeout_us)
 {
+    struct pollfd fd = {.fd = mysql_get_socket(handle), .events = POLLIN};
+
+    return mysql_send_query(handle, text, strlen(text)) == 0 &&
+           poll(&fd, 1, (int)(timeout_us / 1000)) > 0 &&
+           mysql_read_query_result(handle) == 0;
+}
+
+/* A quick refusal, such as "too many connections", shows a live server. */
+static enum finding probe(const struct mysql_watched *watched, MYSQL **handle)
+{
+    struct mysql_url url = *watched->url;
+    int64_t began = clock_monotonic();
+    enum finding finding = FOUND_UNKNOWN;
+    MYSQL_RES *result;
+    char text[160];
+
+    url.connect_timeout = (unsigned)(watched->probe_timeout_us / CLOCK_SECOND);
+    *handle = mysql_connect_plain(&url);
+    (void)snprintf(text, sizeof(text),
+                   "SELECT 1 FROM DUAL WHERE IS_USED_LOCK('%s') IS NOT NULL",
+                   watched->lock);
+    if (*handle != NULL &&
+        send_query(*handle, watched->lock[0] != '\0' ? text : "SELECT 1",
+                   watched->probe_timeout_us) &&
+        (result = mysql_store_result(*handle)) != NULL) {
+        finding = mysql_num_rows(result) > 0 ? FOUND_SESSION
+                                             : FOUND_OTHER_SERVER;
+        mysql_free_result(result);
+    } else if (clock_monotonic() - began >=
+               url.connect_timeout * CLOCK_SECOND * 9 / 10) {
+        finding = FOUND_HUNG;
+    }
+    return finding;
+}
+
+static int64_t next_due(const struct mysql_wait *wait, int64_t now)
+{
+    int64_t due = now + wait->probe_interval_us;
+
+    return wait->interrupt_at > now && wait->interrupt_at < due
+               ? wait->interrupt_at
+               : due;
+}
+
+/* The lock is held during KILL, so that it cannot hit a later statement. */
+static void act(struct mysql_watch *watch, enum finding finding, MYSQL *handle)
+{
+    int64_t now = clock_monotonic();
+    char text[128];
+
+    watch->due = next_due(&watch->wait, now);
+    if (finding == FOUND_HUNG ||
+        (finding == FOUND_OTHER_SERVER && now >= watch->wait.overdue_at)) {
+        watch->gave_up = true;
+        watch->due = NEVER;
+        (void)shutdown(watch->watched.socket, SHUT_RDWR);
+    } else if (finding == FOUND_SESSION && now >= watch->wait.interrupt_at) {
+        (void)snprintf(text, sizeof(text), "KILL QUERY IS_USED_LOCK('%s')",
+                       watch->watched.lock);
+        if (send_query(handle, text, watch->watched.probe_timeout_us)) {
+            watch->fired = true;
+            watch->due = clock_monotonic() + REPEAT_US;
+        }
+    }
+}
+
+static void check(struct mysql_watch *watch)
+{
+    uint64_t changes = watch->changes;
+    enum finding finding;
     MYSQL *handle;
 
     pthread_mutex_unlock(&watch->lock);
-    handle = mysql_connect_plain(watch->url);
+    finding = probe(&watch->watched, &handle);
     pthread_mutex_lock(&watch->lock);
-    if (watch->due <= clock_monotonic()) {
-        bool sent = handle != NULL && mysql_query(handle, watch->kill) == 0;
-
-        watch->fired |= sent;
-        watch->due = clock_monotonic() + (sent ? REPEAT_US : CLOCK_SECOND);
-    }
+    if (changes == watch->changes)
+        act(watch, finding, handle);
     mysql_close(handle);
 }
 
@@ -55,7 +126,7 @@ static void *run(void *arg)
         else if (watch->due > clock_monotonic())
             pthread_cond_timedwait(&watch->changed, &watch->lock, &until);
         else
-            interrupt(watch);
+            check(watch);
     }
     pthread_mutex_unlock(&watch->lock);
     return NULL;
@@ -68,7 +139,7 @@ static void destroy(struct mysql_watch *watch)
     mem_free(watch);
 }
 
-enum status mysql_watch_open(const struct mysql_url *url, const char *lock,
+enum status mysql_watch_open(const struct mysql_watched *watched,
                              struct mysql_watch **watch, struct diag *diag)
 {
     struct mysql_watch *made = mem_alloc(sizeof(*made));
@@ -76,10 +147,8 @@ enum status mysql_watch_open(const struct mysql_url *url, const char *lock,
     sigset_t all, before;
     int error;
 
-    made->url = url;
+    made->watched = *watched;
     made->due = NEVER;
-    (void)snprintf(made->kill, sizeof(made->kill),
-                   "KILL QUERY IS_USED_LOCK('%s')", lock);
     pthread_mutex_init(&made->lock, NULL);
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
@@ -110,32 +179,47 @@ void mysql_watch_close(struct mysql_watch *watch)
     destroy(watch);
 }
 
-void mysql_watch_arm(struct mysql_watch *watch, int64_t at_us)
+void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
+                     int64_t now)
 {
     if (watch == NULL)
         return;
     pthread_mutex_lock(&watch->lock);
-    watch->due = at_us;
-    if (at_us != NEVER)
-        watch->fired = false;
-    if (at_us < watch->wakes_at)
+    watch->wait = *wait;
+    watch->changes++;
+    watch->due = next_due(wait, now);
+    watch->fired = false;
+    if (watch->due < watch->wakes_at)
         pthread_cond_signal(&watch->changed);
     pthread_mutex_unlock(&watch->lock);
 }
 
 void mysql_watch_disarm(struct mysql_watch *watch)
 {
-    mysql_watch_arm(watch, NEVER);
+    if (watch == NULL)
+        return;
+    pthread_mutex_lock(&watch->lock);
+    watch->changes++;
+    watch->due = NEVER;
+    pthread_mutex_unlock(&watch->lock);
+}
+
+static bool read_flag(struct mysql_watch *watch, const bool *flag)
+{
+    bool value;
+
+    pthread_mutex_lock(&watch->lock);
+    value = *flag;
+    pthread_mutex_unlock(&watch->lock);
+    return value;
 }
 
 bool mysql_watch_fired(struct mysql_watch *watch)
 {
-    bool fired;
+    return watch != NULL && read_flag(watch, &watch->fired);
+}
 
-    if (watch == NULL)
-        return false;
-    pthread_mutex_lock(&watch->lock);
-    fired = watch->fired;
-    pthread_mutex_unlock(&watch->lock);
-    return fired;
+bool mysql_watch_gave_up(struct mysql_watch *watch)
+{
+    return watch != NULL && read_flag(watch, &watch->gave_up);
 }

@@ -1,6 +1,8 @@
 /*
- * MySQL watch -- a thread that interrupts overdue statements through a second
- * connection, because MySQL's own time limit applies only to SELECT.
+ * MySQL watch -- a thread that checks on a silent session through a second
+ * connection. It closes the session's socket if the server hangs or was
+ * replaced. It also interrupts overdue statements, because MySQL's own time
+ * limit applies only to SELECT.
  *
  * Every function except mysql_watch_open accepts NULL and then does nothing.
  */
@@ -11,22 +13,39 @@
 
 #include <stdint.h>
 
+#define MYSQL_WATCH_NEVER INT64_MAX
+
 struct mysql_watch;
 
-/** Watches the session that holds the named lock. Unlike a connection id, the
- * name cannot refer to another session after a restart or failover. Borrows
- * `url`. UNAVAILABLE if the thread cannot start. */
-enum status mysql_watch_open(const struct mysql_url *url, const char *lock,
+struct mysql_watched {
+    const struct mysql_url *url; /* borrowed */
+    /** A lock that the session holds. Unlike a connection id, its name cannot
+     * refer to another session after a restart or failover. "": none. */
+    char lock[64];
+    int socket;
+    int64_t probe_timeout_us;
+};
+
+/** One wait for the server. Times are clock_monotonic. */
+struct mysql_wait {
+    int64_t probe_interval_us;
+    int64_t overdue_at;   /* from then on, a server without the lock is lost */
+    int64_t interrupt_at; /* from then on, every statement is interrupted */
+};
+
+/** UNAVAILABLE if the thread cannot start. */
+enum status mysql_watch_open(const struct mysql_watched *watched,
                              struct mysql_watch **watch,
                              struct diag *diag) MUST_CHECK;
 void mysql_watch_close(struct mysql_watch *watch);
 
-/** From `at_us` (clock_monotonic) on, every statement is interrupted until
- * mysql_watch_disarm. */
-void mysql_watch_arm(struct mysql_watch *watch, int64_t at_us);
-/** No interruption is sent after this returns. */
+void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
+                     int64_t now);
+/** The session is left alone after this returns. */
 void mysql_watch_disarm(struct mysql_watch *watch);
 /** Whether an interruption was sent since the last mysql_watch_arm. */
 bool mysql_watch_fired(struct mysql_watch *watch);
+/** Whether it has closed the socket. */
+bool mysql_watch_gave_up(struct mysql_watch *watch);
 
 #endif

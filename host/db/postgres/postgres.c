@@ -1,5 +1,6 @@
 #include "db/postgres/postgres.h"
 
+#include "base/hash.h"
 #include "base/memory.h"
 #include "db/listener_kind.h"
 
@@ -37,6 +38,11 @@ static enum status connect_server(const struct db_options *options,
     }
     *session = made;
     return STATUS_OK;
+}
+
+static uint64_t server_id(const struct db_session *session)
+{
+    return hash_fnv1a64(text_of(session->server_identity));
 }
 
 static enum status reconnect(struct db_session *session, struct diag *diag)
@@ -241,6 +247,8 @@ const struct db_driver db_postgres_driver = {
     .connect = connect_server,
     .disconnect = disconnect,
     .reconnect = reconnect,
+    .server_id = server_id,
+    .check_writable = postgres_connect_writable,
     .listener = &postgres_listener,
     .begin = begin,
     .run = run,

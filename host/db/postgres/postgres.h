@@ -5,6 +5,7 @@
  *   postgres.c            transactions, the driver's table
  *   postgres_connect.c    a connection and its settings
  *   postgres_wait.c       waits for the server, with liveness checks
+ *   postgres_probe.c      asks a silent server on a second connection
  *   postgres_error.c      maps SQLSTATEs to statuses
  *   postgres_pipe.c       sends a pipeline and reads its answers
  *   postgres_cache.c      cached and prepared statements
@@ -163,6 +164,9 @@ struct db_session {
     PGconn *conn; /* NULL: closed */
     char *url;
     int server_pid; /* behind a pooler, PQbackendPID is made up */
+    bool pooled;    /* the next transaction may have another backend */
+    char server_identity[48]; /* PG_SERVER_IDENTITY */
+    int64_t probe_timeout;
     bool read_only;
     bool prepare;
     int64_t busy_timeout;
@@ -181,6 +185,7 @@ struct db_session {
     char usual_wait[80]; /* the statement that restores lock_timeout */
     int64_t deadline;    /* clock_monotonic; 0: none */
     bool cancelled;      /* the deadline passed in this pipeline */
+    int64_t give_up_at;  /* if `cancelled` */
 
     /* The commands of the current pipeline. */
     struct postgres_command *commands;
@@ -208,20 +213,47 @@ bool postgres_connect_accepts(const char *url);
 /** CONFIG if the URL is invalid. */
 enum status postgres_connect_check(const char *url,
                                    struct diag *diag) MUST_CHECK;
+/** Replaces the hosts of a URL. Each field is a list, as in libpq. */
+struct postgres_hosts {
+    const char *host, *hostaddr, *port;
+    bool any; /* accept a server that is read-only */
+};
 /** Starts a separate connection with PQconnectStart, using the same libpq
- * options as a session. */
-PGconn *postgres_connect_start(const char *url);
-/** Like postgres_connect_start, but waits. The connection may have failed. The
- * caller must call PQfinish. */
-PGconn *postgres_connect_dial(const char *url);
+ * options as a session. `hosts` may be NULL. The caller must call PQfinish. */
+PGconn *postgres_connect_start(const char *url,
+                               const struct postgres_hosts *hosts);
 /** Whether the server answers, even if only to refuse the login. */
-bool postgres_connect_ping(const char *url);
+bool postgres_connect_ping(const char *url, const struct postgres_hosts *hosts);
+/** The value of an option, or "". */
+const char *postgres_connect_option(const PQconninfoOption *options,
+                                    const char *key);
+enum status postgres_connect_writable(struct db_session *session,
+                                      struct diag *diag) MUST_CHECK;
 enum status postgres_connect_open(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
 void postgres_connect_close(struct db_session *session);
 /** Returns the statement that applies the settings to each transaction, or NULL
  * if the session keeps them. */
 const char *postgres_connect_settings(struct db_session *session);
+
+/* --- postgres_probe.c ---------------------------------------------------- */
+
+/* Differs between the servers that one address may lead to. */
+#define PG_SERVER_IDENTITY                                                     \
+    "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
+
+enum postgres_finding {
+    PG_FOUND_WORKING,
+    PG_FOUND_REPLICATING, /* a commit waits for a synchronous replica */
+    PG_FOUND_IDLE,        /* the backend has no request, or has exited */
+    PG_FOUND_NO_SLOT,     /* the server or pool answers, but runs no query */
+    PG_FOUND_GONE,        /* no answer in time, or one from another server */
+};
+
+enum postgres_finding postgres_probe(const struct db_session *session,
+                                     int64_t timeout_us);
+/** poll(2) for one descriptor until a clock_monotonic time, despite signals. */
+int postgres_probe_poll(int fd, short events, int64_t until);
 
 /* --- postgres_wait.c ----------------------------------------------------- */
 

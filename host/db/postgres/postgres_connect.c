@@ -50,14 +50,44 @@ static void add(struct words *words, const char *key, const char *value)
     words->values[words->count++] = value;
 }
 
-/* These parameters override libpq's environment variables and service file, so
- * a default is added only if neither sets it. */
-static void add_default(struct words *words, const char *url, const char *key,
-                        const char *variable, const char *value)
+const char *postgres_connect_option(const PQconninfoOption *options,
+                                    const char *key)
 {
-    if (getenv("PGSERVICE") == NULL && strstr(url, "service=") == NULL &&
-        (variable == NULL || getenv(variable) == NULL))
-        add(words, key, value);
+    for (; options != NULL && options->keyword != NULL; options++)
+        if (strcmp(options->keyword, key) == 0 && options->val != NULL)
+            return options->val;
+    return "";
+}
+
+/* Merges the URL, the service file and the environment. Only a connection
+ * attempt does that, and the invalid sslmode ends it before any I/O. */
+static PQconninfoOption *resolve(const char *url)
+{
+    const char *const keys[] = {"dbname", "password", "sslmode", NULL};
+    const char *const values[] = {url, "-", "-", NULL};
+    PGconn *conn = PQconnectStartParams(keys, values, 1);
+    PQconninfoOption *options = PQconninfo(conn);
+
+    PQfinish(conn);
+    return options;
+}
+
+static bool has_several_hosts(const PQconninfoOption *options)
+{
+    return strchr(postgres_connect_option(options, "host"), ',') != NULL ||
+           strchr(postgres_connect_option(options, "hostaddr"), ',') != NULL;
+}
+
+/* libpq reports "any" also if nobody has set it. A service with one host is
+ * left alone, because there is no other server to choose. */
+static bool seeks_primary(const char *url, const PQconninfoOption *given)
+{
+    if (getenv("PGTARGETSESSIONATTRS") != NULL ||
+        strcmp(postgres_connect_option(given, "target_session_attrs"), "any") !=
+            0)
+        return false;
+    return (getenv("PGSERVICE") == NULL && strstr(url, "service=") == NULL) ||
+           has_several_hosts(given);
 }
 
 /* Discards the server's notices. */
@@ -67,45 +97,73 @@ static void swallow(void *arg, const char *message)
     (void)message; /* such as "relation exists, skipping" */
 }
 
-static void choose_words(const char *url, struct words *words)
+/* Later words override earlier ones, and all override the service file and the
+ * environment. */
+static void choose_words(const char *url, const struct postgres_hosts *hosts,
+                         struct words *words)
 {
+    static const char *const defaults[][2] = {
+        {"connect_timeout", CONNECT_TIMEOUT},
+        {"keepalives_idle", KEEPALIVE_IDLE},
+        {"keepalives_interval", KEEPALIVE_STEP},
+        {"keepalives_count", KEEPALIVE_COUNT},
+        {"tcp_user_timeout", TCP_USER_TIMEOUT},
+    };
+    PQconninfoOption *given = resolve(url);
+
     words->count = 0;
     add(words, "fallback_application_name", "moontide");
-    add_default(words, url, "connect_timeout", "PGCONNECT_TIMEOUT",
-                CONNECT_TIMEOUT);
-    add_default(words, url, "target_session_attrs", "PGTARGETSESSIONATTRS",
-                "read-write");
-    add_default(words, url, "keepalives_idle", NULL, KEEPALIVE_IDLE);
-    add_default(words, url, "keepalives_interval", NULL, KEEPALIVE_STEP);
-    add_default(words, url, "keepalives_count", NULL, KEEPALIVE_COUNT);
-    add_default(words, url, "tcp_user_timeout", NULL, TCP_USER_TIMEOUT);
+    for (size_t i = 0; i < sizeof(defaults) / sizeof(defaults[0]); i++)
+        if (*postgres_connect_option(given, defaults[i][0]) == '\0')
+            add(words, defaults[i][0], defaults[i][1]);
+    if (seeks_primary(url, given))
+        add(words, "target_session_attrs", "read-write");
+    PQconninfoFree(given);
     add(words, "dbname", url);
     add(words, "client_encoding", "UTF8");
+    if (hosts != NULL) {
+        add(words, "host", hosts->host);
+        add(words, "hostaddr", hosts->hostaddr);
+        add(words, "port", hosts->port);
+        if (hosts->any)
+            add(words, "target_session_attrs", "any");
+    }
     add(words, NULL, NULL);
 }
 
-PGconn *postgres_connect_dial(const char *url)
+static void dial(struct db_session *session)
+{
+    int64_t began = clock_monotonic(), took;
+    PQconninfoOption *options;
+    struct words words;
+
+    choose_words(session->url, NULL, &words);
+    session->conn = PQconnectdbParams(words.keys, words.values, 1);
+    took = clock_monotonic() - began;
+    /* The time may include timeouts of other hosts. */
+    options = PQconninfo(session->conn);
+    if (has_several_hosts(options) && took > CLOCK_SECOND / 2)
+        took = CLOCK_SECOND / 2;
+    PQconninfoFree(options);
+    session->probe_timeout = driver_probe_timeout(took);
+    session->server_identity[0] = '\0';
+}
+
+bool postgres_connect_ping(const char *url, const struct postgres_hosts *hosts)
 {
     struct words words;
 
-    choose_words(url, &words);
-    return PQconnectdbParams(words.keys, words.values, 1);
+    choose_words(url, hosts, &words);
+    return PQpingParams(words.keys, words.values, 1) != PQPING_NO_RESPONSE;
 }
 
-bool postgres_connect_ping(const char *url)
-{
-    struct words words;
-
-    choose_words(url, &words);
-    return PQpingParams(words.keys, words.values, 1) == PQPING_OK;
-}
-
-PGconn *postgres_connect_start(const char *url)
+PGconn *postgres_connect_start(const char *url,
+                               const struct postgres_hosts *hosts)
 {
     struct words words;
     PGconn *conn;
 
-    choose_words(url, &words);
+    choose_words(url, hosts, &words);
     conn = PQconnectStartParams(words.keys, words.values, 1);
     (void)PQsetNoticeProcessor(conn, swallow, NULL);
     return conn;
@@ -217,11 +275,13 @@ static enum status set_up(struct db_session *session, struct diag *diag)
     return status;
 }
 
+#define IS_READ_ONLY "current_setting('default_transaction_read_only')::boolean"
+
 #define ABOUT_SERVER                                                           \
     "SELECT pg_is_in_recovery(),"                                              \
     " CASE WHEN current_schema() IS NULL"                                      \
     " THEN current_setting('search_path') END, current_user::text,"            \
-    " pg_backend_pid()::text"
+    " pg_backend_pid()::text, " PG_SERVER_IDENTITY ", " IS_READ_ONLY
 
 /* Refuses a replica, whose marks and checkpoints may be stale. Also refuses a
  * session without a current schema, where every statement would fail with an
@@ -235,6 +295,11 @@ static enum status judge_server(const struct db_session *session,
                         "checkpoints are read from the primary only; name it "
                         "in the URL, or several hosts with "
                         "target_session_attrs=read-write",
+                        PQhost(session->conn));
+    if (!session->read_only && PQgetvalue(about, 0, 5)[0] != 0)
+        return diag_set(diag, STATUS_UNAVAILABLE,
+                        "server %s is not accepting writes: "
+                        "default_transaction_read_only is on",
                         PQhost(session->conn));
     if (PQgetisnull(about, 0, 1) == 0)
         return diag_set(
@@ -264,6 +329,11 @@ static enum status check_server(struct db_session *session, struct diag *diag)
                                     diag);
     if (status == STATUS_OK && PQntuples(about) == 1) {
         session->server_pid = (int)strtol(PQgetvalue(about, 0, 3), NULL, 10);
+        session->pooled = !session->prepare &&
+                          session->server_pid != PQbackendPID(session->conn);
+        (void)snprintf(session->server_identity,
+                       sizeof(session->server_identity), "%s",
+                       PQgetvalue(about, 0, 4));
         status = judge_server(session, about, diag);
     }
     PQclear(about);
@@ -276,7 +346,7 @@ enum status postgres_connect_open(struct db_session *session, struct diag *diag)
 
     if (status != STATUS_OK)
         return status;
-    session->conn = postgres_connect_dial(session->url);
+    dial(session);
     if (PQstatus(session->conn) != CONNECTION_OK) {
         status = postgres_error_connect(session, diag);
         postgres_connect_close(session);
@@ -300,6 +370,29 @@ enum status postgres_connect_open(struct db_session *session, struct diag *diag)
     if (status == STATUS_LOST && diag != NULL)
         diag->status = STATUS_UNAVAILABLE;
     return status == STATUS_LOST ? STATUS_UNAVAILABLE : status;
+}
+
+enum status postgres_connect_writable(struct db_session *session,
+                                      struct diag *diag)
+{
+    PGresult *found;
+    enum status status = postgres_statement_ask(
+        session,
+        "SELECT " IS_READ_ONLY " OR pg_is_in_recovery(),"
+        " EXISTS (SELECT FROM pg_catalog.pg_stat_activity"
+        " WHERE wait_event = 'SyncRep'"
+        " AND query_start < now() - interval '5 seconds')",
+        NULL, 0, &found, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (PQgetvalue(found, 0, 0)[0] != 0)
+        status = diag_set(diag, STATUS_LOST, DRIVER_READ_ONLY);
+    else if (PQgetvalue(found, 0, 1)[0] != 0)
+        status = diag_set(diag, STATUS_UNAVAILABLE,
+                          "commits are waiting for a synchronous replica");
+    PQclear(found);
+    return status;
 }
 
 void postgres_connect_close(struct db_session *session)

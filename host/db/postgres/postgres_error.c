@@ -72,13 +72,15 @@ static enum status read_only(const struct db_session *session,
         return diag_set(
             diag, STATUS_PERMANENT,
             "a script's statement tried to write, but here it may only read");
-    if (session->read_only || !session->writes)
+    if (session->read_only ||
+        (session->in_transaction && !session->writes && !session->in_flight))
         return diag_set(diag, STATUS_PERMANENT,
                         "the statement writes, but the %s was opened for "
                         "reading only",
                         session->read_only ? "database" : "transaction");
     return diag_set(diag, STATUS_LOST,
-                    "the server is not accepting writes: it is a replica, or "
+                    DRIVER_READ_ONLY
+                    ": it is a replica, or "
                     "it was set to read-only; the host needs the primary");
 }
 

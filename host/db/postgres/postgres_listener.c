@@ -1,5 +1,6 @@
 /* A connection used only for LISTEN. It is set up asynchronously, step by step,
  * because its owner must not block. */
+#include "base/clock.h"
 #include "base/memory.h"
 #include "db/listener_kind.h"
 #include "db/postgres/postgres.h"
@@ -7,11 +8,18 @@
 
 #include <poll.h>
 
+/* libpq applies connect_timeout only to connections that block. */
+#define HOST_TIMEOUT_US (2 * CLOCK_SECOND)
+
+/* LISTEN is repeated to notice a server that hangs or was demoted. */
+#define CHECK_INTERVAL_US (10 * CLOCK_SECOND)
+
 enum step {
     STEP_CONNECT,
     STEP_ASK,    /* query the channel's name */
     STEP_LISTEN, /* send LISTEN */
     STEP_HEAR,
+    STEP_CHECK, /* it hears, and awaits the answer to a repeated LISTEN */
 };
 
 struct postgres_ear {
@@ -23,6 +31,9 @@ struct postgres_ear {
     char *question;                  /* the query for the channel's name */
     char *channel;
     char *url;
+    int64_t due_at;     /* of the next host or check */
+    int64_t timeouts;   /* of hosts so far */
+    bool was_read_only; /* when it connected */
 };
 
 static void close_ear(struct listener *listener)
@@ -67,7 +78,8 @@ static enum status open_ear(const char *url, struct text channel,
     ear->question = mem_copy_text(question.data, question.len);
     buffer_free(&question);
     ear->url = mem_copy_text(url, strlen(url));
-    ear->conn = postgres_connect_start(url);
+    ear->conn = postgres_connect_start(url, NULL);
+    ear->due_at = clock_monotonic() + HOST_TIMEOUT_US;
     ear->wants = PGRES_POLLING_WRITING;
     if (PQstatus(ear->conn) == CONNECTION_BAD) {
         status = lost(ear, diag);
@@ -91,7 +103,7 @@ static int ear_fd(const struct listener *listener, short *events)
 
 static bool hears(const struct listener *listener)
 {
-    return ((const struct postgres_ear *)listener)->step == STEP_HEAR;
+    return ((const struct postgres_ear *)listener)->step >= STEP_HEAR;
 }
 
 static enum status send_text(struct postgres_ear *ear, enum step step,
@@ -119,6 +131,51 @@ static bool is_ready(const struct postgres_ear *ear)
     return poll(&fd, 1, 0) > 0;
 }
 
+static bool is_read_only(const struct postgres_ear *ear)
+{
+    const char *value = PQparameterStatus(ear->conn,
+                                          "default_transaction_read_only");
+
+    return value != NULL && strcmp(value, "on") == 0;
+}
+
+/* Moves the first item of a comma-separated list to its end. */
+static const char *rotate(const char *list, struct buffer *out)
+{
+    const char *comma = strchr(list, ',');
+
+    if (comma == NULL)
+        return list;
+    buffer_printf(out, "%s,%.*s", comma + 1, (int)(comma - list), list);
+    return out->data;
+}
+
+/* Starts again with the next host first. Each attempt gets more time, in case
+ * the hosts are only slow. */
+static void try_next_host(struct postgres_ear *ear)
+{
+    PQconninfoOption *options = PQconninfo(ear->conn);
+    struct buffer host = BUFFER_EMPTY, address = BUFFER_EMPTY,
+                  port = BUFFER_EMPTY;
+    const struct postgres_hosts hosts = {
+        .host = rotate(postgres_connect_option(options, "host"), &host),
+        .hostaddr = rotate(postgres_connect_option(options, "hostaddr"),
+                           &address),
+        .port = rotate(postgres_connect_option(options, "port"), &port)};
+
+    if (host.len > 0 || address.len > 0) {
+        PQfinish(ear->conn);
+        ear->conn = postgres_connect_start(ear->url, &hosts);
+        ear->wants = PGRES_POLLING_WRITING;
+    }
+    ear->due_at = clock_monotonic() + HOST_TIMEOUT_US +
+                  ++ear->timeouts * CLOCK_SECOND;
+    buffer_free(&port);
+    buffer_free(&address);
+    buffer_free(&host);
+    PQconninfoFree(options);
+}
+
 static enum status go_on_connecting(struct postgres_ear *ear, struct diag *diag)
 {
     /* PQconnectPoll assumes that the socket is ready for the requested
@@ -131,9 +188,12 @@ static enum status go_on_connecting(struct postgres_ear *ear, struct diag *diag)
             continue;
         if (PQsetnonblocking(ear->conn, 1) != 0)
             return lost(ear, diag);
+        ear->was_read_only = is_read_only(ear);
         return send_text(ear, STEP_ASK, ear->question, diag);
     }
-    return STATUS_OK;
+    if (clock_monotonic() >= ear->due_at)
+        try_next_host(ear);
+    return PQstatus(ear->conn) == CONNECTION_BAD ? lost(ear, diag) : STATUS_OK;
 }
 
 static enum status read_server(struct postgres_ear *ear, struct diag *diag)
@@ -174,7 +234,9 @@ static enum status ask_to_listen(struct postgres_ear *ear, struct diag *diag)
     if (ear->channel == NULL)
         return lost(ear, diag);
     buffer_printf(&text, "LISTEN %s", ear->channel);
-    status = send_text(ear, STEP_LISTEN, text.data, diag);
+    status = send_text(ear, ear->step == STEP_HEAR ? STEP_CHECK : STEP_LISTEN,
+                       text.data, diag);
+    ear->due_at = clock_monotonic() + CHECK_INTERVAL_US;
     buffer_free(&text);
     return status;
 }
@@ -194,8 +256,8 @@ static enum status take_answers(struct postgres_ear *ear, bool *heard,
         } else {
             /* Earlier commits sent no notification here, so the owner must
              * poll. */
+            *heard |= ear->step == STEP_LISTEN;
             ear->step = STEP_HEAR;
-            *heard = true;
         }
         PQclear(result);
         if (status != STATUS_OK)
@@ -214,6 +276,17 @@ static void take_notifications(struct postgres_ear *ear, bool *heard)
     }
 }
 
+static enum status check_server(struct postgres_ear *ear, struct diag *diag)
+{
+    if (is_read_only(ear) && !ear->was_read_only)
+        return diag_set(diag, STATUS_LOST, "the server has become read-only");
+    if (clock_monotonic() < ear->due_at || ear->step < STEP_HEAR)
+        return STATUS_OK;
+    if (ear->step == STEP_CHECK)
+        return diag_set(diag, STATUS_LOST, "the server does not answer");
+    return ask_to_listen(ear, diag);
+}
+
 static enum status take(struct listener *listener, bool *heard,
                         struct diag *diag)
 {
@@ -229,7 +302,7 @@ static enum status take(struct listener *listener, bool *heard,
         status = take_answers(ear, heard, diag);
     if (status == STATUS_OK)
         take_notifications(ear, heard);
-    return status;
+    return status == STATUS_OK ? check_server(ear, diag) : status;
 }
 
 const struct listener_kind postgres_listener = {

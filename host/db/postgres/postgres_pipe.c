@@ -78,11 +78,13 @@ enum status postgres_pipe_text(struct db_session *session,
     return postgres_pipe_note(session, sent, -1, PG_NO_ITEM, sent_ok, diag);
 }
 
+/* READ WRITE would override default_transaction_read_only, which fences the old
+ * primary in a switchover. */
 static enum status send_begin(struct db_session *session, struct diag *diag)
 {
     return postgres_pipe_text(
         session, PG_SENT_BEGIN,
-        session->writes ? "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE"
+        session->writes ? "BEGIN ISOLATION LEVEL READ COMMITTED"
                         : "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY",
         diag);
 }

@@ -6,6 +6,8 @@
 #include "db/url.h"
 
 #include <stdio.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 
 #define URL_PREFIX  "sqlite:"
 #define MEMORY_PATH ":memory:"
@@ -341,6 +343,23 @@ static int64_t round_trips(const struct db_session *session)
     return session->round_trips;
 }
 
+static enum status check_writable(struct db_session *session, struct diag *diag)
+{
+    struct statvfs disk;
+
+    if (session->memory)
+        return STATUS_OK;
+    if (statvfs(session->path, &disk) != 0)
+        return sqlite_error(session, SQLITE_CANTOPEN, diag);
+    if (disk.f_flag & ST_RDONLY)
+        return sqlite_error(session, SQLITE_READONLY, diag);
+    /* Some file systems report no size. Root may use the reserved blocks. */
+    if (disk.f_blocks > 0 &&
+        (geteuid() == 0 ? disk.f_bfree : disk.f_bavail) == 0)
+        return sqlite_error(session, SQLITE_FULL, diag);
+    return STATUS_OK;
+}
+
 static const struct db_dialect *dialect_of(const struct db_session *session)
 {
     static const struct db_dialect dialect = {
@@ -358,6 +377,7 @@ const struct db_driver db_sqlite_driver = {
     .connect = connect_file,
     .disconnect = disconnect,
     .reconnect = reconnect,
+    .check_writable = check_writable,
     .listener = &sqlite_listener,
     .begin = begin,
     .run = run,
