@@ -162,6 +162,9 @@ def jobs(slow: bool) -> Iterator[Job]:
             subject = f"{case} {dialect}"
             yield Job("faults", subject, partial(faults, case, dialect),
                       quick=subject in QUICK_FAULTS)
+    for dialect in ("postgres", "mysql"):
+        yield Job("faults", f"failover {dialect}", quick=False,
+                  run=partial(script, f"scripts/faults --case failover --only {dialect}"))
     yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
     yield from conda_server_jobs(slow)
     yield Job("pooler", "", steps.pooler, quick=False)
