@@ -149,6 +149,22 @@ dialect.servers(function(database)
     await(host, function() return listens(standby) and not listens(server) end)
   end)
 
+  it("registers again a consumer that the promoted replica never saw #slow", function()
+    app:append { {} }
+    local standby = server:standby()
+    standby:value "ALTER SYSTEM SET primary_conninfo = ''"
+    standby:value "SELECT pg_reload_conf()"
+    process.wait_until(function() return standby:value "SELECT count(*) FROM pg_stat_wal_receiver" == "0" end, 60)
+    app:append { {}, {}, {} }
+    local host = app:start("run", "--database", both(server, standby))
+    await(host, function() return ledger.count(app) == 4 end)
+    server:crash()
+    promote(standby)
+    app:append { {} }
+    await(host, function() return ledger.count(app) == 2 end)
+    assert.same({}, ledger.faults(app))
+  end)
+
   it("finds the primary among the hosts of a libpq service #slow", function()
     local standby = server:standby()
     app:write("services", ("[s]\nhost=127.0.0.1,127.0.0.1\nport=%d,%d\nuser=moontide\ndbname=postgres\n")

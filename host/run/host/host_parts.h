@@ -94,6 +94,7 @@ struct host {
     struct wake *wake;      /* during host_run, unless options.wait is set */
     struct backoff backoff; /* after conflicts and lost connections */
     int64_t refreshed_at;   /* monotonic */
+    uint64_t server_id;     /* db_server_id; 0 before the first reconnect */
     bool lose_answer;
     bool error_logged;
     int64_t conflicted_at; /* monotonic start of consecutive conflicts, or 0 */
@@ -149,6 +150,8 @@ void host_start_consumers(struct host *host);
 /** Frees the consumers, and adds their counters to the host's. */
 void host_free_consumers(struct host *host);
 void host_free_consumer(struct host *host, struct host_consumer *hosted);
+/** Opens a lost connection again, possibly to another primary. */
+enum status host_reconnect(struct host *host, struct diag *diag) MUST_CHECK;
 /** Reloads every checkpoint cache, which may be ahead of the database after a
  * lost connection. */
 enum status host_reload_all(struct host *host, struct diag *diag) MUST_CHECK;

@@ -75,13 +75,8 @@ static enum status recover(struct host *host, enum status status,
         host_log_error(host, diag);
     }
     host_pause(host, backoff_next(&host->backoff));
-    if (status == STATUS_LOST || status == STATUS_UNAVAILABLE) {
-        host_lease_poll_soon(host);
-        status = db_reopen(app->db, diag);
-        if (status == STATUS_OK)
-            status = host_reload_all(host, diag);
-        return status;
-    }
+    if (status == STATUS_LOST || status == STATUS_UNAVAILABLE)
+        return host_reconnect(host, diag);
     return STATUS_OK;
 }
 
