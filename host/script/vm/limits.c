@@ -277,7 +277,7 @@ void limits_install(lua_State *L, struct limits *limits)
                    (size_t)lua_gc(L, LUA_GCCOUNTB, 0);
     limits->deadline = INT64_MAX;
     if (limits->memory < limits->used)
-        limits->memory = limits->used; /* nothing more: the next call says so */
+        limits->memory = limits->used; /* the next allocation fails */
     limits->main = L;
     limits->collect_at = halfway(limits);
     lua_setallocf(L, counted, limits);

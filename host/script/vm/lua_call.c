@@ -6,13 +6,13 @@
 #define PERMANENT_TYPE "moontide.permanent"
 #define TRACE_FRAMES   20
 
-/* What lua_call_run hands to the runner. */
+/* The arguments that lua_call_run passes to the runner. */
 struct job {
     lua_CFunction fn;
     void *arg;
 };
 
-/* An error value as text; the slice lives on the stack of the state. */
+/* An error value as text. The slice lives on the Lua stack. */
 struct description {
     struct text text;
     bool permanent;
@@ -23,8 +23,8 @@ void lua_call_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
     limits_where(L, out);
 }
 
-/* The message handler. It runs with hooks off and perhaps without memory, so
- * it calls nothing of the script and allocates nothing in Lua. */
+/* The message handler. It runs with hooks off and possibly out of memory, so it
+ * calls no script code and allocates nothing in Lua. */
 static int note_error(lua_State *L)
 {
     struct script_state *state = script_state_of(L);
@@ -116,7 +116,7 @@ static void push_permanent(lua_State *L, const char *where, struct text message)
 
 int lua_call_permanent(lua_State *L)
 {
-    struct text message; /* may have any byte in it */
+    struct text message; /* may contain any bytes */
 
     message.data = luaL_checklstring(L, 1, &message.len);
     luaL_where(L, 1);
@@ -128,7 +128,7 @@ int lua_call_raise_host(lua_State *L, const struct diag *diag)
 {
     struct script_state *state = script_state_of(L);
 
-    /* The first one tells why the transaction is doomed. */
+    /* keep the first error, which is the reason why the transaction failed */
     if (!state->host_failed) {
         state->host_failed = true;
         state->host_diag = *diag;
@@ -159,9 +159,9 @@ static bool is_permanent(lua_State *L, int index)
     return same;
 }
 
-/* The text of an error value that is no string: (description, value) -> text
- * on the stack. May run a __tostring of the script, so it is protected and
- * under the deadline of the call that failed. */
+/* Converts a non-string error value: (description, value) -> text on the stack.
+ * It may run a script's __tostring, so it is protected and keeps the failed
+ * call's deadline. */
 static int describe(lua_State *L)
 {
     struct description *description = lua_touserdata(L, 1);
@@ -201,7 +201,7 @@ static bool has_position(struct text t)
     return at > first && at < t.len && t.data[at] == ':';
 }
 
-/* Names that configuration can grant, for a hint at the usual mistake. */
+/* Returns a hint for common mistakes, such as using an ungranted library. */
 static const char *hint_of(const char *message)
 {
     static const char *const granted[] = {"os", "io", "debug", "jit",
@@ -222,7 +222,7 @@ static const char *hint_of(const char *message)
     return "";
 }
 
-/* where: why (hint), clean and cut to the size of a failure reason. */
+/* Formats "where: why (hint)", sanitized and cut to the size of a reason. */
 static void compose(const struct script_state *state,
                     struct lua_failure *failure, const char *where,
                     struct text why)
@@ -267,7 +267,7 @@ static void run_raw(lua_State *L, lua_CFunction fn, void *arg)
         lua_pop(L, 1);
 }
 
-/* The outcome and text of the error value on the top, which is popped. */
+/* Pops the error value, and sets the failure's outcome and message from it. */
 static void report_error(lua_State *L, struct lua_failure *failure)
 {
     struct script_state *state = script_state_of(L);
@@ -282,7 +282,8 @@ static void report_error(lua_State *L, struct lua_failure *failure)
     } else if (lua_type(L, value) == LUA_TNIL) {
         description.text = TEXT_LITERAL("error value is nil");
     } else {
-        /* note_error would overwrite where the first error was */
+        /* no message handler: note_error would overwrite the first error's
+         * location */
         lua_rawgeti(L, LUA_REGISTRYINDEX, state->runner_ref);
         lua_pushlightuserdata(L, &job);
         lua_pushvalue(L, value);
@@ -313,8 +314,8 @@ static int settle(lua_State *L)
     return 0;
 }
 
-/* Decides between what went wrong, gravest first. The error value (when
- * `raised`) is on the top and popped. */
+/* Reports the most serious cause of the failure. If `raised`, pops the error
+ * value from the stack. */
 static void classify_error(lua_State *L, bool raised, bool memory,
                            struct lua_failure *failure)
 {
@@ -350,7 +351,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
 {
     struct script_state *state = script_state_of(L);
     struct limits *limits = &state->limits;
-    int base = lua_gettop(L) - nargs; /* of the function */
+    int base = lua_gettop(L) - nargs; /* index of the function */
     bool doomed = state->host_failed;
     enum lua_outcome outcome = LUA_CALL_OK;
     bool memory = false;
@@ -359,7 +360,7 @@ enum lua_outcome lua_call_protected(lua_State *L, int nargs, int nresults,
     if (state->depth == 0)
         limits_arm(limits);
     state->depth++;
-    if (lua_checkstack(L, 8) == 0) { /* some for report_error, too */
+    if (lua_checkstack(L, 8) == 0) { /* includes room to report an error */
         memory = true;
         lua_settop(L, base - 1);
     } else {

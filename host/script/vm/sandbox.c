@@ -11,7 +11,7 @@
 #include <lualib.h>
 #include <string.h>
 
-/* What is copied from the library as it is. */
+/* Names copied unchanged from the standard library. */
 static const char *const base_names[] = {
     "assert",   "error",    "getmetatable", "ipairs",       "next",
     "pairs",    "rawequal", "select",       "setmetatable", "tonumber",
@@ -92,8 +92,7 @@ static void copy(lua_State *L, int from, const char *const *names)
     }
 }
 
-/* Adds the locked copy of a library to the globals at `to`; what lies on the
- * top is the copy. */
+/* Pops the copy of a library, locks it and adds it to the globals at `to`. */
 static void add_library(lua_State *L, int to, const char *name)
 {
     lock_library(L, name);
@@ -118,7 +117,7 @@ static void open_libraries(lua_State *L)
     }
 }
 
-/* table.new and table.clear register themselves when first asked for. */
+/* table.new and table.clear are registered only when first required. */
 static void open_table_extras(lua_State *L)
 {
     static const char *const names[] = {"table.new", "table.clear"};
@@ -172,7 +171,7 @@ static void add_string(lua_State *L, int hidden, int globals)
     lua_getfield(L, -2, "rep");
     lua_pushcclosure(L, guarded_rep, 1);
     lua_setfield(L, -2, "rep");
-    /* ("x"):rep reaches the same functions, and nothing else */
+    /* methods such as ("x"):rep must reach only the sandbox's functions */
     lua_pushliteral(L, "");
     if (lua_getmetatable(L, -1) != 0) {
         lua_pushvalue(L, -3);
@@ -225,8 +224,8 @@ static void add_math(lua_State *L, int hidden, int globals)
     lua_pop(L, 1);
 }
 
-/* Without this the compiler has no settings, and compiles nothing. Scripts see
- * the library only when it is granted. */
+/* The compiler works only after its library is opened. Scripts see the library
+ * only if it is granted. */
 static void open_compiler(lua_State *L)
 {
     lua_pushcfunction(L, luaopen_jit);
@@ -252,7 +251,7 @@ static void add_grants(lua_State *L, int hidden, int globals,
         lua_pushcfunction(L, libraries[i].open);
         lua_pushstring(L, libraries[i].name);
         lua_call(L, 1, 1);
-        /* as in LuaJIT itself, ffi is a module and no global */
+        /* as in plain LuaJIT, ffi is a module, not a global */
         if (strcmp(libraries[i].name, "ffi") == 0) {
             lua_rawgeti(L, LUA_REGISTRYINDEX, state->modules_ref);
             lua_insert(L, -2);
