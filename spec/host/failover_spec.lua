@@ -87,7 +87,9 @@ dialect.servers(function(database)
     app:configure(CONFIG .. 'lease = { duration = "6s" }, http = { allow = { "127.0.0.1" }, timeout = "5m" }')
     app:write("handlers/job.lua", ([[local moontide = require "moontide"
       return { moontide.event_type "T" { store = "typed", fields = { n = moontide.types.integer() } },
-        moontide.listener "l" { delivery = "deferred", on = { T = function(_, ctx) ctx:http { url = %q } end } } }
+        moontide.listener "l" { delivery = "deferred", on = { T = function(_, ctx)
+          ctx:http { url = %q, json = {} }
+        end } } }
       ]]):format(sink.url))
     app:ok("emit", { stdin = '{"type":"T","payload":{"n":1}}' })
     local owner = app:start("run", "--workers", "0")
