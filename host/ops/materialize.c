@@ -188,7 +188,7 @@ static enum status find_keys(struct materializer *m,
                              const struct message *message, struct diag *diag)
 {
     const struct handler_call call = call_of(m, message);
-    struct failure failure;
+    struct failure failure = {.reason = ""};
 
     m->found = false;
     if (m->declaration->own_key)
@@ -242,7 +242,7 @@ static enum status keep_state(struct materializer *m,
     const struct handler_call call = call_of(m, message);
     struct arena arena = ARENA_EMPTY;
     struct db_value *fields;
-    struct failure failure;
+    struct failure failure = {.reason = ""};
     enum status status;
 
     if (!m->loaded)
