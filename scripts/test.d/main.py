@@ -128,7 +128,7 @@ def summarize(results: list[tuple[Job, Outcome]]) -> Outcome:
             outcome.failed = 1
     if plan.WITHOUT_CONDA:
         print("not run, because micromamba is missing: specs tagged #conda, the Lua type check,"
-              " MySQL, the newest PostgreSQL")
+              " MySQL, the newest PostgreSQL and compilers")
     return sum(by_step.values(), Outcome())
 
 

@@ -42,10 +42,9 @@ def listed(file: str, list_name: str) -> bool:
 
 
 def build(preset: str, target: str, log: Log) -> Outcome:
-    if not (ROOT / f"build/{preset}/build.ninja").exists():
-        configured = log.succeeds("cmake", "--preset", preset)
-        if configured.failed:
-            return configured
+    configured = log.succeeds("cmake", "--preset", preset, "-DMOONTIDE_WERROR=ON")
+    if configured.failed:
+        return configured
     return log.succeeds("cmake", "--build", "--preset", preset, "--target", target)
 
 
@@ -166,6 +165,9 @@ def jobs(slow: bool) -> Iterator[Job]:
         yield Job("faults", f"failover {dialect}", quick=False,
                   run=partial(script, f"scripts/faults --case failover --only {dialect}"))
     yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
+    if not WITHOUT_CONDA:
+        yield Job("compilers", "", lambda log: log.succeeds("scripts/compilers"), quick=False,
+                  alone=True)
     yield from conda_server_jobs(slow)
     yield Job("pooler", "", steps.pooler, quick=False)
     yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"), quick=False)
