@@ -3,6 +3,7 @@
 #include "app/declared_table.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
+#include "consumer/store/code_mark.h"
 
 static enum status check_on_change(struct application *app,
                                    const struct declaration *d,
@@ -25,6 +26,33 @@ static enum status check_on_change(struct application *app,
     return status;
 }
 
+static enum status mark_code(struct application *app,
+                             const struct declaration *d, struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct consumer_row row;
+    enum status status = db_begin(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = registry_read(app->db, app->catalog, &name, &row, diag);
+    if (status == STATUS_OK)
+        status = code_mark_deploy(app->db, app->catalog, &row, &d->fingerprint,
+                                  diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+/* The workers of a host do this at the same time, so a conflict is retried. */
+static enum status update_mark(struct application *app,
+                               const struct declaration *d, struct diag *diag)
+{
+    enum status status = mark_code(app, d, diag);
+
+    return status == STATUS_CONFLICT ? mark_code(app, d, diag) : status;
+}
+
 enum status projection_deploy(struct application *app,
                               const struct script *script, struct diag *diag)
 {
@@ -37,6 +65,16 @@ enum status projection_deploy(struct application *app,
             status = check_on_change(app, &list[i], diag);
     if (status == STATUS_OK)
         status = projection_rename(app, script, diag);
-    return status == STATUS_OK ? side_by_side_on_change(app, script, diag)
-                               : status;
+    if (status == STATUS_OK)
+        status = side_by_side_on_change(app, script, diag);
+    /* The code for a side-by-side rebuild is meant for the second table. */
+    for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        bool skip = !declaration_is_projection(&list[i]);
+
+        if (!skip)
+            status = side_by_side_read_defers(app, &list[i], &skip, diag);
+        if (status == STATUS_OK && !skip)
+            status = update_mark(app, &list[i], diag);
+    }
+    return status;
 }

@@ -69,9 +69,11 @@ dialect.each(function(database)
     end
 
     -- The declaration's stored fingerprint.
+    -- Without the mark that other code leaves.
     local function stored(name)
-      return app.db:value(("SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = '%s'"):format(
+      local text = app.db:value(("SELECT declaration_fingerprint FROM CONSUMERS WHERE consumer_name = '%s'"):format(
         name or "models"))
+      return text and (text:gsub(";%-,%-,%-,%+%d+$", ""))
     end
 
     local function read(key)
@@ -174,7 +176,9 @@ dialect.each(function(database)
         assert.equal("RUNNING", status().state)
         assert.is_nil(status().halt_reason)
         assert.equal("two", read "A")
-        assert.same({ {}, {} }, { select(2, status()).problems, select(2, status()).notes })
+        assert.same({}, select(2, status()).problems)
+        -- The other projections of this file did apply an event with its other code.
+        assert.not_matches("'models'", table.concat(select(2, status()).notes))
         assert.equal(before, stored())
       end)
     end
@@ -212,7 +216,7 @@ dialect.each(function(database)
       assert.equal(before, stored())
       app:write("handlers/lib/names.lua", NAMES)
       run()
-      assert.same({}, select(2, status()).notes)
+      assert.matches("'models' has data derived by older code", table.concat(select(2, status()).notes))
     end)
 
     it("whose revision is raised asks for a rebuild and runs on", function()

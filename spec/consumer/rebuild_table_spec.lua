@@ -164,8 +164,8 @@ dialect.each(function(database)
         execute [[ALTER TABLE models ENABLE ROW LEVEL SECURITY; CREATE POLICY few ON models USING (n < 5);
           GRANT SELECT ON models TO pg_monitor; CREATE VIEW counts AS SELECT n FROM models]]
         local function protection()
-          return rig:query [[SELECT relrowsecurity, relacl::text, (SELECT count(*) FROM pg_policy WHERE polrelid = c.oid)
-            FROM pg_class AS c WHERE oid = 'models'::regclass]]
+          return rig:query [[SELECT relrowsecurity, relacl::text,
+            (SELECT count(*) FROM pg_policy WHERE polrelid = c.oid) FROM pg_class AS c WHERE oid = 'models'::regclass]]
         end
         local before = protection()
         rig:script(wider(ON_CHANGE))

@@ -65,7 +65,8 @@ dialect.each(function(database)
       put("C", "no number")
       rig:run()
       assert.matches('set renamed_from = "sums"', refused("return " .. sums("balances", TABLE)), 1, true)
-      assert.matches("changed too", refused("return " .. sums("balances", TABLE .. RENAMED .. "key = moontide.by 'n',")))
+      assert.matches("changed too",
+        refused("return " .. sums("balances", TABLE .. RENAMED .. "key = moontide.by 'n',")))
       put("A", 1)
       deploy("return " .. sums("balances", TABLE .. RENAMED))
       assert.same({ A = 501, B = 700 }, rig:totals "balances")
@@ -115,11 +116,13 @@ dialect.each(function(database)
 
     it("keeps a name that the scripts still declare" .. slow, function()
       start("return " .. sums "sums")
-      assert.matches('"sums" already belongs', refused(("return { %s, %s }"):format(sums "sums", sums("balances", RENAMED))))
+      assert.matches('"sums" already belongs',
+        refused(("return { %s, %s }"):format(sums "sums", sums("balances", RENAMED))))
     end)
 
     it("with tables of its own follows the same rules" .. slow, function()
-      start(sql_sums "sums", { ["t.sql"] = "CREATE TABLE IF NOT EXISTS totals (id VARCHAR(9) PRIMARY KEY, total BIGINT)" })
+      start(sql_sums "sums",
+        { ["t.sql"] = "CREATE TABLE IF NOT EXISTS totals (id VARCHAR(9) PRIMARY KEY, total BIGINT)" })
       assert.matches('set renamed_from = "sums"', refused(sql_sums "balances"), 1, true)
       put("A", 1)
       deploy(sql_sums("balances", RENAMED))

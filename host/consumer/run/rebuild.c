@@ -2,6 +2,7 @@
 
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
+#include "consumer/store/code_mark.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -326,6 +327,8 @@ static enum status reset_all(struct consumer *c,
     result->replay_through = end;
     /* what it was derived with is compared and replaced under the lock */
     status = registry_read(env->db, env->catalog, &c->name, &c->row, diag);
+    if (status == STATUS_OK)
+        status = code_mark_clear(env->db, env->catalog, &c->row, diag);
     if (status == STATUS_OK)
         status = empty(c, diag);
     if (status == STATUS_OK)

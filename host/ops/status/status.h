@@ -77,6 +77,7 @@ struct status_consumer {
     int64_t state_since;
     /* The declaration compared with the stored one; EQUAL if either is
      * absent. */
+    bool has_other_code; /* it ran with code that may have been reverted */
     struct fingerprint_change change;
     bool rebuild_on_change;
     bool awaits_switch;       /* a side-by-side rebuild covers the change */

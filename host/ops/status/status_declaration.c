@@ -98,7 +98,8 @@ void status_declaration_note(const struct status_consumer *consumer,
                              struct buffer *sentence)
 {
     enum fingerprint_verdict verdict = consumer->change.verdict;
-    bool older = verdict == FINGERPRINT_OLDER_CODE;
+    bool older = verdict == FINGERPRINT_OLDER_CODE ||
+                 (verdict == FINGERPRINT_EQUAL && consumer->has_other_code);
     bool due = verdict == FINGERPRINT_REBUILD_DUE;
 
     if (consumer->awaits_switch)

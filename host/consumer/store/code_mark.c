@@ -1,0 +1,84 @@
+#include "consumer/store/code_mark.h"
+
+#include "sql_statements.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+bool code_mark_is_set(struct text stored)
+{
+    const char *comma = stored.data != NULL
+                            ? memrchr(stored.data, ',', stored.len)
+                            : NULL;
+
+    return comma != NULL && comma + 1 < text_end(stored) && comma[1] == '+';
+}
+
+/* Takes over `text`. */
+static enum status store(struct db *db, const struct catalog *catalog,
+                         struct consumer_row *row, struct buffer *text,
+                         struct diag *diag)
+{
+    const struct db_value params[] = {db_string(row->id),
+                                      db_text_value(buffer_text(text)),
+                                      db_string(row->fingerprint)};
+    enum status status = db_queue(
+        db, catalog_sql(catalog, SQL_CONSUMER_SET_FINGERPRINT), params, 3, 1,
+        -1, diag);
+
+    if (status == STATUS_OK)
+        (void)snprintf(row->fingerprint, sizeof(row->fingerprint), TEXT_FORMAT,
+                       TEXT_ARGS(buffer_text(text)));
+    buffer_free(text);
+    return status;
+}
+
+/* A second half that exists only for the mark has "-" in its other parts. */
+#define NO_HALF ";-,-,-"
+
+enum status code_mark_clear(struct db *db, const struct catalog *catalog,
+                            struct consumer_row *row, struct diag *diag)
+{
+    const char *stored = row->fingerprint, *half = strstr(stored, NO_HALF);
+    struct buffer text = BUFFER_EMPTY;
+
+    if (!code_mark_is_set(registry_fingerprint(row)))
+        return STATUS_OK;
+    buffer_append(
+        &text, stored,
+        (size_t)((half != NULL ? half : strrchr(stored, ',')) - stored));
+    buffer_append_string(&text, half != NULL ? "" : ",-");
+    return store(db, catalog, row, &text, diag);
+}
+
+enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
+                             struct consumer_row *row,
+                             const struct fingerprint *declared,
+                             struct diag *diag)
+{
+    const struct db_value id = db_string(row->id);
+    const char *stored = row->fingerprint, *last = strrchr(stored, ',');
+    enum fingerprint_verdict verdict =
+        fingerprint_compare(registry_fingerprint(row), declared).verdict;
+    bool marked = code_mark_is_set(registry_fingerprint(row)), found;
+    bool other = verdict == FINGERPRINT_OLDER_CODE ||
+                 verdict == FINGERPRINT_REBUILD_DUE;
+    struct buffer text = BUFFER_EMPTY;
+    int64_t sum = 0;
+    enum status status;
+
+    if (marked ? verdict != FINGERPRINT_EQUAL : !other)
+        return STATUS_OK;
+    status = db_query_int64(db, catalog_sql(catalog, SQL_CHECKPOINT_SUM), &id,
+                            1, &sum, &found, diag);
+    if (status != STATUS_OK || (marked && strtoll(last + 1, NULL, 10) != sum))
+        return status;
+    if (marked)
+        return code_mark_clear(db, catalog, row, diag);
+    if (strchr(stored, ';') != NULL)
+        buffer_append(&text, stored, (size_t)(last - stored));
+    else
+        buffer_printf(&text, "%s" NO_HALF, stored);
+    buffer_printf(&text, ",+%lld", (long long)sum);
+    return store(db, catalog, row, &text, diag);
+}
