@@ -19,7 +19,7 @@ struct batch {
     size_t rows;
     int64_t through; /* position of the last row examined */
     int64_t expired; /* tombstones up to this position are deleted at any age */
-    bool ended;      /* stopped at a row that must be kept for now */
+    bool ended;      /* stopped at a row that must be kept */
     int64_t began;   /* monotonic */
     /* Microseconds spent waiting for the transaction to begin. */
     int64_t waited;
