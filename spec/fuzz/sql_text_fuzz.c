@@ -33,6 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         require(text_end(left) < rest.data && ++pairs <= dots);
     }
     require(pairs == dots);
+    require(!sql_text_reads(sql, "p") || sql_text_names(sql, "p"));
 
     rest = sql;
     for (size_t before = size; sql_text_next_table(&rest, &left);

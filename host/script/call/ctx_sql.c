@@ -217,7 +217,7 @@ static void refuse_own_table(const struct handler_code *code, lua_State *L)
     struct text text;
 
     text.data = lua_tolstring(L, 2, &text.len);
-    if (table != NULL && sql_text_names(text, table))
+    if (table != NULL && sql_text_reads(text, table))
         luaL_error(L, "ctx:query: a projection cannot query its own table: the "
                       "changes of this batch are not written yet");
 }

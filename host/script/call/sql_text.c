@@ -134,6 +134,89 @@ bool sql_text_names(struct text sql, const char *table)
     return is(name, table);
 }
 
+static bool is_any(struct text name, const char *const *words)
+{
+    while (*words != NULL && !is(name, *words))
+        words++;
+    return *words != NULL;
+}
+
+#define DEPTH_MAX 64 /* of parentheses that are followed */
+
+/* The clause at one depth of parentheses. */
+struct clause {
+    bool statement; /* FROM begins a list of tables, unlike in EXTRACT */
+    bool from;      /* inside that list */
+};
+
+/* Updates the clause after a keyword. Returns whether a table's name follows.
+ */
+static bool take_word(struct clause *clause, struct text word, bool expected,
+                      bool compares)
+{
+    static const char *const ENDS[] = {
+        "where", "group",     "having", "order",     "limit", "window",
+        "union", "intersect", "except", "returning", "set",   NULL};
+
+    if (is(word, "select") || is(word, "delete") || is(word, "update") ||
+        is(word, "with") || is(word, "values")) {
+        *clause = (struct clause){.statement = true};
+        return is(word, "update");
+    }
+    if (is(word, "from") && clause->statement && !compares)
+        return clause->from = true;
+    if (is_any(word, ENDS))
+        return clause->from = false;
+    if (is(word, "only") || is(word, "lateral"))
+        return expected;
+    return is(word, "join") || is(word, "table") || is(word, "into") ||
+           is(word, "in") || (clause->from && is(word, "straight_join"));
+}
+
+bool sql_text_reads(struct text sql, const char *table)
+{
+    struct clause clauses[DEPTH_MAX] = {{false, false}};
+    const char *at = sql.data, *end = at + sql.len;
+    struct text last = TEXT_NONE, before = TEXT_NONE;
+    bool expected = false, matched = false, named = false, dotted = false;
+    size_t depth = 0;
+
+    while (at < end) {
+        const char c = *at;
+        const bool quiet = (unsigned char)c <= ' ' ||
+                           (c != '\'' && skip_quiet(at, end) != at);
+        struct text name;
+
+        at = next_name(at, end, &name);
+        if (quiet)
+            continue;
+        if (matched && c != '.') /* otherwise it was a schema */
+            return true;
+        matched = expected && is(name, table);
+        if (name.data != NULL) {
+            const bool compares = is(last, "distinct") &&
+                                  (is(before, "is") || is(before, "not"));
+
+            named = expected;
+            expected = is_word(c) && !dotted &&
+                       take_word(&clauses[depth], name, expected, compares);
+        } else if (c == '(') {
+            if (++depth == DEPTH_MAX)
+                return sql_text_names(sql, table);
+            expected = expected && !is(last, "in");
+            clauses[depth] = (struct clause){.from = expected};
+        } else {
+            depth -= c == ')' && depth > 0;
+            expected = (c == '.' && named) || (c == ',' && clauses[depth].from);
+        }
+        named = named && name.data != NULL;
+        dotted = c == '.';
+        before = last;
+        last = name;
+    }
+    return matched;
+}
+
 /* Words that may stand between CREATE and the name of a permanent table. */
 static bool is_between(struct text name, bool table)
 {

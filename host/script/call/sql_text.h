@@ -35,6 +35,10 @@ enum status sql_text_find(struct sql_texts *texts, struct text text,
  */
 bool sql_text_names(struct text sql, const char *table);
 
+/** The same, but only where a table can stand. Columns and aliases with that
+ * name do not count. */
+bool sql_text_reads(struct text sql, const char *table);
+
 /**
  * Finds the next table that the statements in *rest create, gives its name as
  * written, and advances *rest. Skips temporary and schema-qualified tables.
