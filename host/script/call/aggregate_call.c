@@ -73,7 +73,10 @@ static int apply_part(lua_State *L, struct handler_job *job)
 
 int aggregate_call_enter_apply(lua_State *L)
 {
-    handler_parts_each(L, lua_touserdata(L, 1), false, apply_part);
+    struct handler_job *job = lua_touserdata(L, 1);
+
+    handler_parts_each(L, job, false, apply_part);
+    handler_run_mark_lists(L, job);
     return 0;
 }
 

@@ -4,6 +4,7 @@
 #include "script/call/event_renamed.h"
 #include "script/call/handler_slots.h"
 #include "script/call/returned.h"
+#include "script/value/json_tags.h"
 #include "script/value/value.h"
 #include "script/vm/key_order.h"
 #include "script/vm/lua_call.h"
@@ -98,6 +99,16 @@ void handler_run_fill(lua_State *L, const struct handler_job *job)
     lua_insert(L, -2);
     lua_rawseti(L, -2, (int)job->slot + 1);
     lua_pop(L, 1);
+}
+
+void handler_run_mark_lists(lua_State *L, const struct handler_job *job)
+{
+    if (job->failed)
+        return;
+    lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_slots(job));
+    lua_rawgeti(L, -1, (int)job->slot + 1);
+    json_tags_mark_lists(L, -1);
+    lua_pop(L, 2);
 }
 
 void handler_run_push_initial(lua_State *L, struct handler_job *job)

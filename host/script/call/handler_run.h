@@ -99,4 +99,8 @@ void handler_run_where(lua_State *L, int index, char *out, size_t size);
 /** Records where each declared function starts. May raise a memory error. */
 void handler_run_note_wheres(struct handler_code *code, lua_State *L);
 
+/** Call after an event has changed the job's state; see json_tags_mark_lists.
+ */
+void handler_run_mark_lists(lua_State *L, const struct handler_job *job);
+
 #endif

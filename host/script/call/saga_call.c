@@ -513,6 +513,8 @@ static int run_part(lua_State *L, struct handler_job *job)
         call_function(L, job, saga);
     if (!job->failed)
         encode_state(L, job, saga);
+    if (!job->failed)
+        handler_run_mark_lists(L, job);
     lua_settop(L, saga - 1);
     return 0;
 }

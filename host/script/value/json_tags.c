@@ -89,6 +89,43 @@ void json_tags_push_object(lua_State *L)
     lua_rawget(L, LUA_REGISTRYINDEX);
 }
 
+#define MARK_VALUES 1000
+
+/* Tags the table on top if it is an untagged list. */
+static void mark_list(lua_State *L)
+{
+    if (lua_getmetatable(L, -1) != 0) {
+        lua_pop(L, 1);
+    } else if (lua_objlen(L, -1) > 0) {
+        json_tags_push_array(L);
+        lua_setmetatable(L, -2);
+    }
+}
+
+/* The Lua stack is the queue of a breadth-first walk. */
+void json_tags_mark_lists(lua_State *L, int index)
+{
+    const int top = lua_gettop(L);
+    int left = MARK_VALUES;
+
+    if (!lua_istable(L, index) || !lua_checkstack(L, 4))
+        return;
+    lua_pushvalue(L, index);
+    mark_list(L);
+    for (int table = top + 1; left > 0 && table <= lua_gettop(L); table++) {
+        lua_pushnil(L);
+        while (left-- > 0 && lua_next(L, table) != 0) {
+            if (lua_istable(L, -1) && lua_checkstack(L, 4)) {
+                mark_list(L);
+                lua_insert(L, -2);
+            } else {
+                lua_pop(L, 1);
+            }
+        }
+    }
+    lua_settop(L, top);
+}
+
 bool json_tags_stack_is_full(lua_State *L)
 {
     struct json_tags *tags = json_tags_get(L);

@@ -24,6 +24,13 @@ void json_tags_register(lua_State *L);
 struct json_tags *json_tags_get(lua_State *L);
 /** Whether the table at `index` is tagged as an array or has an item 1. */
 bool json_tags_is_list(lua_State *L, int index);
+/**
+ * Tags the non-empty lists in the table at `index`, as storing and loading it
+ * would. A list that a later event empties then stays an array, wherever the
+ * batch ends. Looks at the 1,000 values nearest to the root, so that an event
+ * does not cost time in proportion to a large state.
+ */
+void json_tags_mark_lists(lua_State *L, int index);
 /** Push the metatable of arrays or of objects. */
 void json_tags_push_array(lua_State *L);
 void json_tags_push_object(lua_State *L);
