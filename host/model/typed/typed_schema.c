@@ -10,6 +10,8 @@ struct comparison {
     struct buffer *sql;
     const char *table; /* quoted */
     bool is_new;
+    const char *digest;     /* of the declared fields */
+    bool changed;           /* a host has accepted other fields */
     struct diag difference; /* the last one; OK if there is none */
 };
 
@@ -58,6 +60,54 @@ static const char *spare_name(const struct comparison *c,
     return name;
 }
 
+/* The kinds that a database may store like another kind. */
+static bool is_encoded(enum db_kind kind)
+{
+    return kind == DB_KIND_DECIMAL || kind == DB_KIND_BOOLEAN ||
+           kind == DB_KIND_DATE || kind == DB_KIND_TIME ||
+           kind == DB_KIND_TIMESTAMP || kind == DB_KIND_UUID;
+}
+
+static enum status take_digest(void *arg, size_t index, struct db_rows *row,
+                               struct diag *diag)
+{
+    struct comparison *c = arg;
+    const struct text accepted = db_get_text(row, 0);
+
+    (void)index, (void)diag;
+    c->changed = accepted.len > 0 && !text_equal(accepted, text_of(c->digest));
+    return STATUS_OK;
+}
+
+static enum status begin_comparison(struct comparison *c,
+                                    const struct event_type *type,
+                                    struct diag *diag)
+{
+    static const struct db_column columns[] = {{"event_type", DB_TEXT, DB_KEY},
+                                               {"digest", DB_TEXT, DB_SET}};
+    const struct db_table table = {c->env->names->table[TABLE_TYPED_TYPES],
+                                   columns, 2, DB_HOST};
+    const struct text name = text_of(type->name);
+    enum status status;
+
+    c->digest = type->layout->digest;
+    if (db_in_transaction(c->env->db)) /* a missing table would fail it */
+        return STATUS_OK;
+    status = db_lookup(c->env->db, &table, &name, 1, take_digest, c, diag);
+    return status == STATUS_PERMANENT ? STATUS_OK : status;
+}
+
+/* After a change of the fields, it is not enough that the column can hold the
+ * new values: SQLite would read the integer 1200 as the decimal 12.00. */
+static bool fits(const struct comparison *c,
+                 const struct db_shape_column *wanted,
+                 const struct db_shape_column *actual)
+{
+    return db_column_fits(c->env->db, wanted, actual) == NULL &&
+           (!c->changed || !is_encoded(wanted->kind) ||
+            wanted->kind == actual->kind);
+}
+
 static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                             const struct db_shape *actual)
 {
@@ -66,7 +116,7 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                                      *old = find(actual, column->name);
         const char *name = quoted(c->env, column->name);
 
-        if (old != NULL && db_column_fits(c->env->db, column, old) == NULL)
+        if (old != NULL && fits(c, column, old))
             continue;
         diag_set(&c->difference, STATUS_CONFIG, "column %s of table %s %s",
                  column->name, wanted->name,
@@ -131,8 +181,10 @@ enum status typed_schema_migration(const struct typed_env *env,
                                    struct buffer *out, struct diag *diag)
 {
     struct comparison c = {.env = env, .sql = out};
+    enum status status = begin_comparison(&c, type, diag);
 
-    return compare(&c, type->layout, false, diag);
+    return status == STATUS_OK ? compare(&c, type->layout, false, diag)
+                               : status;
 }
 
 enum status typed_schema_prepare(const struct typed_env *env,
@@ -142,8 +194,10 @@ enum status typed_schema_prepare(const struct typed_env *env,
 {
     struct buffer sql = BUFFER_EMPTY;
     struct comparison c = {.env = env, .sql = &sql};
-    enum status status = compare(&c, type->layout, false, diag);
+    enum status status = begin_comparison(&c, type, diag);
 
+    if (status == STATUS_OK)
+        status = compare(&c, type->layout, false, diag);
     /* Under the schema lock, tables that another host is creating are complete.
      */
     if (status == STATUS_OK && c.difference.status != STATUS_OK &&
