@@ -91,7 +91,10 @@ static enum status write_once(void *arg, struct diag *diag)
     enum status status;
 
     *w->bad = w->batch->count;
-    status = db_begin(db, diag);
+    status = typed_names_check(w->app, w->batch->events, w->batch->count,
+                               w->bad, diag);
+    if (status == STATUS_OK)
+        status = db_begin(db, diag);
     if (status != STATUS_OK)
         return status;
     status = write_events(w, diag);

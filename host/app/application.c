@@ -1,5 +1,6 @@
 #include "app/application.h"
 
+#include "app/contracts.h"
 #include "app/declared_table.h"
 #include "app/needed_rights.h"
 #include "app/old_rows.h"
@@ -253,6 +254,10 @@ enum status application_tables(struct application *app,
                              declaration->line);
     }
     status = needed_rights_read_models(app, script, diag);
+    if (status == STATUS_OK)
+        status = typed_names_update(app, script, diag);
+    if (status == STATUS_OK)
+        status = contracts_review(app, script, former, diag);
     if (status == STATUS_OK && former == NULL)
         status = statistics_refresh(app->db, &app->settings->names, diag);
     return status;
@@ -295,6 +300,8 @@ enum status application_load(const struct settings *settings, unsigned needs,
 
 static void close_database(struct application *app)
 {
+    arena_free(&app->typed_names.arena);
+    app->typed_names = (struct typed_names){.count = 0};
     event_store_close(app->store);
     app->store = NULL;
     capture_close(app->capture);

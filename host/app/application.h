@@ -5,6 +5,7 @@
 #ifndef HOST_APP_APPLICATION_H
 #define HOST_APP_APPLICATION_H
 
+#include "app/typed_names.h"
 #include "config/settings.h"
 #include "db/catalog.h"
 #include "db/db.h"
@@ -43,6 +44,7 @@ struct application {
     int64_t inbox_sources;     /* see struct inbox_env */
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
+    struct typed_names typed_names;
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
     bool stages_only;      /* the kit relays only on request */

@@ -50,6 +50,16 @@ const struct template_file template_files[] = {
      "    end,\n"
      "  },\n"
      "}\n"},
+    {"handlers/events.lua",
+     "-- Payloads are checked when they are appended. Without `max`, one overlong name\n"
+     "-- would be stored, and would halt the projection that keeps it in a column.\n"
+     "local moontide = require \"moontide\"\n"
+     "local t = moontide.types\n"
+     "\n"
+     "return moontide.event_type \"order.Placed\" {\n"
+     "  fields = { customer = t.text { max = 255, optional = true } },\n"
+     "  extra_fields = true,\n"
+     "}\n"},
     {"spec/orders_spec.lua",
      "local moontide = require \"moontide\"\n"
      "local testing = require \"moontide.testing\"\n"

@@ -56,6 +56,8 @@ struct declaration_field {
     const char *name;
     enum field_type type;
     int precision, scale;
+    int max;           /* TEXT: most characters, or 0; not in the fingerprint */
+    bool extra_fields; /* RECORD: undeclared members are allowed */
     bool unique;
     bool unindexed;            /* index = false; not in the fingerprint */
     bool optional;             /* may be nil or null in the state */

@@ -28,7 +28,8 @@ struct event_type {
     size_t nfields;
     const struct typed_layout *layout; /* NULL unless store = "typed" */
     bool recorded;
-    size_t index; /* index in the list */
+    bool extra_fields; /* undeclared members are allowed */
+    size_t index;      /* index in the list */
 };
 
 /** Sorted by name. Owned by the script until it closes. */

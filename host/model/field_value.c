@@ -200,6 +200,15 @@ bool field_value_from_text(const struct declaration_field *field,
         *value = db_bytes(bytes);
         return true;
     case FIELD_TEXT:
+        if (field->max > 0 && text_utf8_length(text) > (size_t)field->max) {
+            char limit[48];
+
+            snprintf(limit, sizeof(limit), "text of at most %d characters",
+                     field->max);
+            *wants = arena_string(arena, text_of(limit));
+            return false;
+        }
+        break;
     case FIELD_INTEGER:
     case FIELD_DOUBLE:
     case FIELD_BOOLEAN:

@@ -95,6 +95,7 @@ static const char *const WANTED[TABLE_COUNT][WANTED_MAX] = {
                     "attempts", "claim_token", "last_error", "last_attempt_at",
                     "retried_at"},
     [TABLE_JOB_LISTENERS] = {"listener", "rate_at", "paused_at"},
+    [TABLE_EVENT_CONTRACTS] = {"event_type", "revision", "fields"},
     [TABLE_TYPED_TYPES] = {"event_type", "digest"},
     [TABLE_REBUILDS] = {"projection", "phase", "live_table", "shadow_table",
                         "incoming_table", "is_rollback", "keep_us",

@@ -40,6 +40,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_INBOX_PARTS] = {"letter_id, part_no"},
     [TABLE_JOBS] = {"id"},
     [TABLE_JOB_LISTENERS] = {"listener"},
+    [TABLE_EVENT_CONTRACTS] = {"event_type"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
 };

@@ -74,7 +74,9 @@
     X(REBUILDS, "rebuilds_table", "MOONTIDE_REBUILDS", "cqrs")                 \
     X(INBOX_SOURCES, "inbox_sources_table", "MOONTIDE_INBOX_SOURCES",          \
       "messaging")                                                             \
-    X(INBOX_MARKS, "inbox_marks_table", "MOONTIDE_INBOX_MARKS", "messaging")
+    X(INBOX_MARKS, "inbox_marks_table", "MOONTIDE_INBOX_MARKS", "messaging")   \
+    X(EVENT_CONTRACTS, "event_contracts_table", "MOONTIDE_EVENT_CONTRACTS",    \
+      "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

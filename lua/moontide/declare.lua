@@ -193,6 +193,8 @@ local function take_fields(d, fields)
     elseif not types.is(t) then
       fail(d, "fields.%s is %s, not a type of moontide.types%s", field, describe(t),
         type(t) == "function" and "; call the type, as in t.text()" or "")
+    elseif (t.max or 0) > 255 then
+      fail(d, "fields.%s: a text column holds at most 255 characters; lower max", field)
     elseif not t.column then
       fail(d, "fields.%s: a %s cannot be a column; keep it in the state without declaring it", field, t.type)
     end

@@ -18,7 +18,7 @@ local fail, describe, show = take.fail, take.describe, take.show
 
 local RESERVED = "read-model." -- of the messages that topics of read models have
 
-local KEYS = { "revision", "upcast", "into", "fields", "store", "recorded", "table" }
+local KEYS = { "revision", "upcast", "into", "fields", "extra_fields", "store", "recorded", "table" }
 local STEP_KEYS = { "rename", "default", "remove" }
 
 local function check_step(d, key, step)
@@ -152,6 +152,28 @@ local function take_store(d, spec)
   d.table = spec.table and spec.table:lower()
 end
 
+---@param fields table[]
+---@return boolean
+local function has_extra_fields(fields)
+  for _, field in ipairs(fields) do
+    if field.extra_fields or has_extra_fields(field.inner or {}) then return true end
+  end
+  return false
+end
+
+---@param d table
+---@param value any
+local function take_extra_fields(d, value)
+  if value ~= nil and type(value) ~= "boolean" then
+    fail(d, "extra_fields is %s; it must be true or false", describe(value))
+  elseif value and not d.fields then
+    fail(d, "extra_fields requires fields; without them, every payload is accepted")
+  elseif d.typed and (value or has_extra_fields(d.fields)) then
+    fail(d, "a typed event cannot have extra_fields, because its table stores only the declared fields")
+  end
+  d.extra_fields = value
+end
+
 --- build(d, spec): checks and fills the declaration.
 return function(d, spec)
   if d.name:sub(1, #RESERVED) == RESERVED then
@@ -170,6 +192,7 @@ return function(d, spec)
     if type(spec.fields) ~= "table" or types.is(spec.fields) then
       fail(d, "fields is %s; it must be a table of names and types", show(spec.fields))
     end
-    d.fields = take.fields(d, spec.fields, "fields")
+    d.fields = take.fields(d, spec.fields, "fields", spec.extra_fields)
   end
+  take_extra_fields(d, spec.extra_fields)
 end

@@ -159,19 +159,21 @@ end
 
 --- A field as C reads it: what a list, a set or a record is made of is in
 -- `inner`, sorted by name.
-function take.field(field, t)
+function take.field(field, t, extra_fields)
+  extra_fields = extra_fields or t.extra_fields -- applies to nested records too
   local inner
   if t.of then
-    inner = { take.field("", t.of) }
+    inner = { take.field("", t.of, extra_fields) }
   elseif t.fields then
     inner = {}
     for _, key in ipairs(sorted_keys(t.fields)) do
-      inner[#inner + 1] = take.field(key, t.fields[key])
+      inner[#inner + 1] = take.field(key, t.fields[key], extra_fields)
     end
   end
   return {
     name = field, type = t.type, unique = t.unique, optional = t.optional, unindexed = t.index == false or nil,
     precision = t.precision, scale = t.scale, values = t.values, inner = inner,
+    max = t.max, extra_fields = t.fields and extra_fields,
   }
 end
 
@@ -200,7 +202,7 @@ function take.by_type(d, key, on, word)
 end
 
 --- The fields of a payload as lists sorted by name, nested ones included.
-function take.fields(d, fields, path)
+function take.fields(d, fields, path, extra_fields)
   local list = {}
   for _, field in ipairs(take.sorted_keys(fields)) do
     local t = fields[field]
@@ -213,7 +215,7 @@ function take.fields(d, fields, path)
     elseif t.unique then
       take.fail(d, "%s: only a column can be unique", here)
     end
-    list[#list + 1] = take.field(field, t)
+    list[#list + 1] = take.field(field, t, extra_fields)
   end
   return list
 end

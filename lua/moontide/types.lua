@@ -34,6 +34,8 @@ end
 
 local COLUMN_OPTIONS = { "optional", "unique", "index" }
 local NESTED_OPTIONS = { "optional" }
+local OWN_OPTIONS = { text = { "optional", "unique", "index", "max" }, record = { "optional", "extra_fields" } }
+local LENGTH_MAX = 2 ^ 31 - 1
 
 local function take_options(kind, options, known)
   if options == nil then
@@ -52,7 +54,11 @@ local function take_options(kind, options, known)
       local near = type(key) == "string" and native.nearest(key, known)
       fail("t.%s has no option %s%s", kind, tostring(key), near and ('; did you mean "%s"?'):format(near) or "")
     end
-    if type(value) ~= "boolean" then
+    if key == "max" then
+      if type(value) ~= "number" or value % 1 ~= 0 or value < 1 or value > LENGTH_MAX then
+        fail("option max of t.text must be a whole number of characters, at least 1")
+      end
+    elseif type(value) ~= "boolean" then
       fail("option %s of t.%s must be true or false, not a %s", key, kind, type(value))
     end
     taken[key] = value
@@ -62,7 +68,7 @@ end
 
 --- column: whether a read model can keep it in a column of its own.
 local function make(kind, column, options, more)
-  local t = take_options(kind, options, column and COLUMN_OPTIONS or NESTED_OPTIONS)
+  local t = take_options(kind, options, OWN_OPTIONS[kind] or column and COLUMN_OPTIONS or NESTED_OPTIONS)
   if t.unique and t.index == false then
     fail("t.%s: a unique field needs its index; remove unique = true or index = false", kind)
   end

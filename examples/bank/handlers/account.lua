@@ -1,5 +1,6 @@
 -- What an account allows: opened once, money that is there, empty when closed.
 local moontide = require "moontide"
+local t = moontide.types
 
 local function is_amount(value)
   return type(value) == "number" and value > 0 and value % 1 == 0
@@ -9,11 +10,12 @@ return moontide.aggregate "bank.account" {
   initial = function() return { open = false, balance = 0 } end,
 
   commands = {
-    open = function(account, args)
+    -- Without max, an overlong IBAN would be stored and would halt the projection.
+    open = { args = { iban = t.text { max = 34, optional = true } }, run = function(account, args)
       if account.open then return moontide.reject("account is open already") end
       if type(args.iban) ~= "string" then return moontide.reject("an account needs an IBAN") end
       return { moontide.event("account.Opened", { iban = args.iban }) }
-    end,
+    end },
 
     deposit = function(account, args)
       if not account.open then return moontide.reject("account is not open") end

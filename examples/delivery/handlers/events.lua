@@ -1,11 +1,13 @@
 local moontide = require "moontide"
 local t = moontide.types
 
-local address = t.record { street = t.text(), city = t.text(), floor = t.integer { optional = true } }
+local address = t.record {
+  street = t.text { max = 200 }, city = t.text { max = 100 }, floor = t.integer { optional = true },
+}
 
 return {
   moontide.event_type "delivery.StopMoved" { store = "typed", recorded = true, fields = {
-    stop = t.text(),
+    stop = t.text { max = 255 },
     driver = t.text(),
     to = address,
     parcels = t.list(t.record { code = t.text(), kilograms = t.decimal(6, 2) }),
@@ -14,7 +16,7 @@ return {
   } },
 
   moontide.event_type "delivery.DriverNotified" { store = "typed", recorded = true, fields = {
-    stop = t.text(),
+    stop = t.text { max = 255 },
     message = t.text(),
   } },
 }

@@ -5,7 +5,7 @@ local t = moontide.types
 return {
   moontide.aggregate "seat" {
     commands = {
-      book = { args = { guest = t.text() }, run = function(seat, args)
+      book = { args = { guest = t.text { max = 100 } }, run = function(seat, args)
         if not args.guest:find "%S" then return moontide.reject("Enter a name.") end
         if seat.taken then return moontide.reject("This seat is already taken.") end
         return moontide.event("seat.Booked", { guest = args.guest })

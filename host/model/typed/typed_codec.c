@@ -316,7 +316,7 @@ static enum status decode_text(struct codec *c, const struct place *place,
     char time[] = "00:00:00.000000";
     const char *wanted;
 
-    if (field->type != FIELD_TEXT &&
+    if ((field->type != FIELD_TEXT || field->max > 0) &&
         !field_value_from_text(field, stored->as.text, c->arena, &value,
                                &wanted))
         return mismatch(c, place, wanted, stored->as.text);

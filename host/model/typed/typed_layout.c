@@ -133,6 +133,8 @@ static void add_to_digest(struct digest *digest,
     digest_integer(digest, field->precision);
     digest_integer(digest, field->scale);
     digest_integer(digest, (int64_t)field->ninner);
+    if (field->max > 0) /* keeps the digests of earlier versions */
+        digest_integer(digest, field->max);
     for (size_t i = 0; field->values != NULL && field->values[i] != NULL; i++)
         digest_text(digest, text_of(field->values[i]));
 }

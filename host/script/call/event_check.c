@@ -1,6 +1,7 @@
 #include "script/call/event_check.h"
 
 #include "base/clock.h"
+#include "model/field_value.h"
 #include "script/call/event_renamed.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
@@ -98,8 +99,11 @@ static bool check_names(lua_State *L, struct check *check, int index,
 }
 
 static bool check_record(lua_State *L, struct check *check, int index,
-                         const struct declaration_field *fields, size_t count)
+                         const struct declaration_field *record)
 {
+    const struct declaration_field *fields = record->inner;
+    const size_t count = record->ninner;
+
     if (!lua_istable(L, index))
         return refuse(L, check, index, "an object");
     if (lua_getmetatable(L, index) != 0) {
@@ -109,7 +113,7 @@ static bool check_record(lua_State *L, struct check *check, int index,
         if (array)
             return refuse(L, check, index, "an object");
     }
-    if (!check_names(L, check, index, fields, count))
+    if (!record->extra_fields && !check_names(L, check, index, fields, count))
         return false;
     for (size_t i = 0; i < count; i++) {
         size_t len = enter(check, fields[i].name, 0);
@@ -204,6 +208,22 @@ static bool check_list(lua_State *L, struct check *check, int index,
     return true;
 }
 
+/* Without `max`, any length is allowed, because the field has no column. */
+static bool check_text(lua_State *L, struct check *check, int index,
+                       const struct declaration_field *field)
+{
+    struct db_value value;
+    struct text text;
+    const char *wanted;
+
+    if (lua_type(L, index) != LUA_TSTRING)
+        return refuse(L, check, index, "text");
+    text.data = lua_tolstring(L, index, &text.len);
+    return field->max == 0 ||
+           field_value_from_text(field, text, &check->arena, &value, &wanted) ||
+           refuse(L, check, index, wanted);
+}
+
 static bool check_timestamp(lua_State *L, struct check *check, int index)
 {
     int64_t us;
@@ -231,13 +251,12 @@ static bool check_value(lua_State *L, struct check *check, int index,
         return true;
     switch (field->type) {
     case FIELD_RECORD:
-        return check_record(L, check, index, field->inner, field->ninner);
+        return check_record(L, check, index, field);
     case FIELD_LIST:
     case FIELD_SET:
         return check_list(L, check, index, field);
-    case FIELD_TEXT: /* any length, because it has no column of its own */
-        return lua_type(L, index) == LUA_TSTRING ||
-               refuse(L, check, index, "text");
+    case FIELD_TEXT:
+        return check_text(L, check, index, field);
     case FIELD_TIMESTAMP:
         return check_timestamp(L, check, index);
     default:
@@ -256,8 +275,7 @@ static int run_check(lua_State *L)
     check->status = json_codec_decode(L, check->payload, check->path,
                                       &check->diag);
     if (check->status == STATUS_OK)
-        check_record(L, check, lua_gettop(L), check->record->inner,
-                     check->record->ninner);
+        check_record(L, check, lua_gettop(L), check->record);
     return 0;
 }
 
@@ -306,6 +324,7 @@ enum status event_check(struct script_state *state,
     event_renamed_warn(state, set, type, event->payload);
     if (!type->has_fields)
         return STATUS_OK;
+    record.extra_fields = type->extra_fields;
     record.inner = type->fields;
     record.ninner = type->nfields;
     if (event_check_record(state, &record, event->payload, diag) != STATUS_OK)

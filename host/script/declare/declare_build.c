@@ -128,6 +128,8 @@ static void take_field(const struct declare_build *b, int at,
     lua_pop(b->L, 1);
     field->precision = (int)declare_integer(b, at, "precision");
     field->scale = (int)declare_integer(b, at, "scale");
+    field->max = (int)declare_integer(b, at, "max");
+    field->extra_fields = declare_boolean(b, at, "extra_fields");
     field->unique = declare_boolean(b, at, "unique");
     field->unindexed = declare_boolean(b, at, "unindexed");
     field->optional = declare_boolean(b, at, "optional");

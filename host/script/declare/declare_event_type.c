@@ -29,6 +29,7 @@ static void take_event_type(const struct declare_build *b,
     type->line = (int)declare_integer(b, b->at, "line");
     type->revision = (int)declare_integer(b, b->at, "revision");
     type->oldest = (int)declare_integer(b, b->at, "oldest");
+    type->extra_fields = declare_boolean(b, b->at, "extra_fields");
     type->into = declare_texts(b, "into", &type->ninto);
     lua_getfield(b->L, b->at, "fields");
     type->has_fields = lua_istable(b->L, -1);

@@ -498,6 +498,7 @@ function moontide.outbox(name) end
 ---@field upcast? table<integer, moontide.UpcastStep> keyed by the revision to convert from, without gaps
 ---@field into? string[] types of the parts that a step may split an event into
 ---@field fields? table<string, moontide.Type> payload fields, validated on append
+---@field extra_fields? boolean allows undeclared members, also in nested records
 ---@field store? "log" | "typed" "typed": a table of its own instead of a topic
 ---@field recorded? boolean typed: store it even without a deferred listener
 ---@field table? string typed: the name of its table
@@ -725,13 +726,19 @@ function moontide.decimal.compare(x, y) end
 ---@field index? boolean false creates the column without an index
 ---@field optional? boolean may be nil or null
 
+---@class moontide.TextOptions: moontide.ColumnOptions
+---@field max? integer the most characters; NUL is refused too
+
+---@class moontide.RecordOptions: moontide.NestedOptions
+---@field extra_fields? boolean allows undeclared members, also in nested records
+
 ---@class moontide.NestedOptions
 ---@field optional? boolean
 
 --- Types of declared fields.
 ---@class moontide.types
 moontide.types = {}
----@param options? moontide.ColumnOptions
+---@param options? moontide.TextOptions
 ---@return moontide.Type
 function moontide.types.text(options) end
 ---@param options? moontide.ColumnOptions
@@ -779,7 +786,7 @@ function moontide.types.list(of, options) end
 ---@return moontide.Type
 function moontide.types.set(of, options) end
 ---@param fields table<string, moontide.Type>
----@param options? moontide.NestedOptions
+---@param options? moontide.RecordOptions
 ---@return moontide.Type
 function moontide.types.record(fields, options) end
 --- Whether a value is a type.

@@ -1,0 +1,126 @@
+-- The fields of event types: limits, undeclared members, and changes while data exists.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+
+local PRELUDE = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
+local WARNING = "changed incompatibly without a new revision"
+
+local function declare(app, text) app:write("handlers/a.lua", PRELUDE .. "return {" .. text .. "}") end
+
+describe("an event type", function()
+  local app
+
+  before_each(function() app = application.new { database = dialect.sqlite() } end)
+  after_each(function() app:close() end)
+
+  local function event(payload) return { { type = "E", payload = payload } } end
+
+  it("refuses text above max, and NUL", function()
+    declare(app, 'moontide.event_type "E" { fields = { name = t.text { max = 3 } } }')
+    app:append(event '{"name":"茶茶茶"}')
+    assert.matches("payload.name: expected text of at most 3 characters", app:refuses(event '{"name":"four"}', 1))
+    assert.matches("without NUL", app:refuses(event [[{"name":"a\u0000"}]], 1))
+  end)
+
+  it("keeps undeclared members at any depth with extra_fields", function()
+    declare(app, 'moontide.event_type "E" { extra_fields = true, fields = { at = t.record { x = t.integer() } } }')
+    app:append(event '{"at":{"x":1,"y":2},"z":3}')
+    assert.same({ '{"at":{"x":1,"y":2},"z":3}' }, app:payloads())
+    assert.matches("payload.at.x", app:refuses(event '{"at":{"x":"1"}}', 1))
+  end)
+
+  it("cannot be typed and have extra_fields", function()
+    declare(app, 'moontide.event_type "E" { store = "typed", extra_fields = true, fields = {} }')
+    assert.matches("cannot have extra_fields", app:fails(78, "check"))
+  end)
+end)
+
+dialect.each(function(database)
+  local app
+
+  before_each(function() app = application.new { database = database } end)
+  after_each(function() app:close() end)
+
+  it("warns at each start until incompatible fields get a new revision", function()
+    local function start(keys)
+      declare(app, 'moontide.event_type "E" {' .. keys .. '}, moontide.projection "p" { on = { E = function() end } }')
+      return app:expect(0, "run", "--until-idle").err
+    end
+    start 'fields = { n = t.integer(), grade = t.enum { "a" } }'
+    assert.not_matches(WARNING,
+      start 'fields = { n = t.double(), grade = t.enum { "a", "b" }, note = t.text { optional = true } }')
+    local changed = 'fields = { n = t.text(), grade = t.enum { "b" }, tags = t.list(t.text()) }'
+    for _ = 1, 2 do
+      assert.matches(WARNING .. ".*payload.note was removed; payload.grade no longer allows.*"
+        .. "payload.n changed from double to text; payload.tags is new and required", start(changed))
+    end
+    assert.not_matches(WARNING, start(changed .. ", revision = 1, upcast = { [0] = function() end }"))
+  end)
+
+  it("asks for a migration when a typed field changes from integer to decimal", function()
+    local function amount(field)
+      declare(app, 'moontide.event_type "Due" { store = "typed", recorded = true, fields = { amount = ' .. field
+        .. ' } }, moontide.listener "charge" { delivery = "deferred", on = { Due = function() end } }')
+    end
+    amount "t.integer()"
+    app:ok("emit", { stdin = '{"type":"Due","payload":{"amount":1200}}' })
+    amount "t.decimal(12, 2)"
+    assert.matches("column amount .* has a different type", app:fails(78, "run", "--until-idle"))
+    assert.matches("RENAME COLUMN", app:ok("jobs", "migration"))
+  end)
+
+  it("refuses a typed event from a writer without its declaration", function()
+    local due = { stdin = '{"type":"Due","payload":{}}' }
+    declare(app, [[moontide.event_type "Due" { store = "typed", fields = {} },
+      moontide.listener "now" { delivery = "sync", on = { Due = function() end } }]])
+    app:ok("run", "--until-idle")
+    app:shell "mv handlers away"
+    assert.matches("is a typed event in this database", app:fails(1, "emit", due))
+    assert.equal(0, app:count "EVENT_CAPTURE_RECORDS")
+
+    declare(app, 'moontide.projection "p" { source = "event-capture", on = { Due = function() end } }')
+    app:ok("run", "--until-idle")
+    app:shell "rm -r handlers"
+    app:ok("emit", due)
+  end)
+end)
+
+describe("a projection", function()
+  local app
+
+  before_each(function() app = application.new { database = dialect.sqlite() } end)
+  after_each(function() app:close() end)
+
+  it("stores an emptied list as an array, wherever its batches end", function()
+    declare(app, [[moontide.projection "p" { on = {
+      Added = function(s) s.items, s.nested = { "tea" }, { inner = { { "cup" } }, never = {} } end,
+      Removed = function(s) table.remove(s.items); s.nested.inner[1][1] = nil end } }]])
+    app:append { { type = "Added" }, { type = "Removed" } }
+    app:ok("run", "--until-idle")
+    assert.equal('{"items":[],"nested":{"inner":[[]],"never":{}}}', app.db:value "SELECT state FROM p")
+  end)
+
+  it("may query columns and aliases that have its name, but not its table", function()
+    app.db:execute "CREATE TABLE rates (customer TEXT, rate INT)"
+    declare(app, [[moontide.projection "customer" { on = { E = function(s, event, ctx)
+      local ok, problem = pcall(ctx.query, ctx, event.payload.sql)
+      s.refused = not ok and assert(tostring(problem):find "its own table", problem) ~= nil
+    end } }]])
+    local cases = {
+      ["SELECT rate, customer FROM rates WHERE customer = 'A' ORDER BY rate, customer"] = false,
+      ["SELECT customer.rate FROM rates AS customer JOIN rates b USING (customer)"] = false,
+      ["SELECT 1 FROM rates WHERE 'A' IS DISTINCT FROM customer OR 'B' IN (customer)"] = false,
+      ["SELECT 1 FROM rates JOIN rates b ON 1 = 1, main . customer"] = true,
+      ["SELECT (SELECT 1 FROM (rates, \"customer\")) FROM rates"] = true,
+      ["SELECT 1 FROM (SELECT 1) AS a, customer c"] = true,
+    }
+    local events, refused = {}, {}
+    for sql in pairs(cases) do
+      events[#events + 1] = { aggregate_id = sql, type = "E", payload = application.json.encode { sql = sql } }
+    end
+    app:append(events)
+    app:ok("run", "--until-idle")
+    for _, model in ipairs(app:json("read", "customer")) do refused[model.key] = model.state.refused end
+    assert.same(cases, refused)
+  end)
+end)
