@@ -23,13 +23,14 @@
 
 /* How long a statement waits for a lock that another program holds. */
 #define BUSY_TIMEOUT (5 * CLOCK_SECOND)
-/* ... and one of a host, which is silent meanwhile, as a part of its lease. */
+/* A host is silent while it waits for a lock, so it waits at most the lease
+ * duration divided by this. */
 #define BUSY_LEASE_SHARE 2
 
-/* How long a start waits at most: managers of services give up after 90 s. */
+/* Longest wait at startup; service managers give up after 90 s. */
 #define TIMEOUT_CAP (60 * CLOCK_SECOND)
 
-/* What a handler may take beyond its limit until it is ended. */
+/* Time that a handler may run beyond its limit before it is killed. */
 #define HANDLER_GRACE_US (5 * CLOCK_SECOND)
 
 static void open_log(const struct settings *settings, struct application *app)
@@ -79,9 +80,9 @@ enum status application_script(struct application *app, struct text bundle,
     return script_open(&options, script, diag);
 }
 
-/* A host that stands still in a transaction, by a handler that runs as long as
- * it may or because it was stopped, keeps others from taking its partitions
- * over no longer than a lease lasts. */
+/* How long a host may be silent inside a transaction: one lease, or one handler
+ * call if that is longer. This bounds the time for which a stopped host blocks
+ * the takeover of its partitions. */
 static int64_t host_silence(const struct settings *settings)
 {
     int64_t handler = settings->limit_time_us + HANDLER_GRACE_US;
@@ -177,7 +178,7 @@ static enum status open_database(struct application *app, unsigned needs,
     return STATUS_OK;
 }
 
-/* One that a rebuild makes anew is left to that, see host_open. */
+/* Skips a table that a rebuild will recreate; see host_open. */
 static enum status prepare_query_table(struct application *app,
                                        const struct declaration *declaration,
                                        struct diag *diag)
@@ -263,7 +264,7 @@ enum status application_tables(struct application *app,
     return status;
 }
 
-/* A folder of a program that only writes needs none. */
+/* An application that only appends events needs no scripts folder. */
 static bool has_scripts(const struct settings *settings)
 {
     struct buffer path = BUFFER_EMPTY;
@@ -333,7 +334,7 @@ enum status application_reach(struct application *app, unsigned needs,
 enum status application_open(const struct settings *settings, unsigned needs,
                              struct application *app, struct diag *diag)
 {
-    /* scripts first: a broken one must not leave a new database behind */
+    /* load scripts first, so that a broken one leaves no new database behind */
     enum status status = application_load(settings, needs, TEXT_NONE, app,
                                           diag);
 
