@@ -53,6 +53,7 @@ struct settings {
     int outbox_batch;
     int64_t outbox_keep_us; /* 0: forever */
     int inbox_batch;
+    int64_t inbox_wait_us;       /* 0: deadlines do not wait for inboxes */
     int64_t inbox_keep_us;       /* 0: no expiry */
     struct script_inputs inputs; /* `modules` and `app` */
     bool test_scratch;

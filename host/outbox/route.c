@@ -344,7 +344,7 @@ struct applier route_applier(struct route *route)
         .end = end,
     };
 
-    return (struct applier){&ops, route};
+    return (struct applier){.ops = &ops, .self = route};
 }
 
 /* --- steps ---------------------------------------------------------------- */

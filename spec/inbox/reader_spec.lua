@@ -54,6 +54,43 @@ dialect.each(function(database)
       end, 60, field)
     end
 
+    local function start_saga()
+      app:write("handlers/saga.lua", [[return require("moontide").saga "wait" {
+        source = "event-capture", start = "beginning", id = function() return "one" end, starts = { "Go" },
+        on = { Go = function(saga) saga:deadline("late", "1h") end,
+          T = function(saga, _, ctx) ctx:emit("Answered") saga:complete() end },
+        deadlines = { late = function(saga, _, ctx) ctx:emit("TimedOut") saga:complete() end } }]])
+      app:ok("emit", { stdin = '{"type":"Go","payload":{}}' })
+      app:ok("run", "--until-idle")
+    end
+
+    local function ended_by(event_type)
+      return app:count(("EVENT_CAPTURE_RECORDS WHERE event_type = '%s'"):format(event_type))
+    end
+
+    it("stores a reply that waited in the broker before its timeout fires", function()
+      start_saga()
+      server:send(topic, { message "1" })
+      app:configure(server:config() .. 'clock_offset = "2h", inbox = { wait = "1h" },')
+      app:ok("run", "--until-idle")
+      assert.same({ 1, 0 }, { ended_by "Answered", ended_by "TimedOut" })
+    end)
+
+    it("lets a deadline fire once it has caught up #slow", function()
+      start_saga()
+      app:configure(server:config() .. 'clock_offset = "2h", inbox = { wait = "1h" },')
+      app:start("run", "--workers", database.name == "sqlite" and "1" or "3")
+      process.wait_until(function() return ended_by "TimedOut" == 1 end, 60, "the timeout")
+    end)
+
+    it("holds a deadline only for inbox.wait while it is paused #slow", function()
+      start_saga()
+      app:ok("inbox", "pause", "in")
+      app:configure(server:config() .. 'clock_offset = "2h", inbox = { wait = "500ms" },')
+      assert.matches("has not caught up", app:moontide("run", "--until-idle").err)
+      assert.equal(1, ended_by "TimedOut")
+    end)
+
     it("continues past undecodable, oversized and id-less messages, and reports them", function()
       server:send(topic, { message "1", message("2", "<\27>"), message("3", ("1"):rep(2000)), message(), message(),
         message "1", message "4" })

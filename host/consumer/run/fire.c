@@ -81,16 +81,45 @@ void fire_note(struct consumer *c)
     fire_set_next(c, due_at);
 }
 
-int64_t fire_left(const struct consumer *c)
+void fire_allow(struct consumer *c, int64_t until)
+{
+    if (until <= c->applier.fires_until)
+        return;
+    c->applier.fires_until = until;
+    c->fire.not_before = 0;
+    c->fire.through = CHECKPOINT_NONE;
+}
+
+static bool is_allowed(const struct consumer *c, int64_t due_at)
+{
+    return c->applier.fires_until == 0 || due_at <= c->applier.fires_until;
+}
+
+static int64_t time_left(const struct consumer *c)
 {
     const struct consumer_env *env = c->env;
-    int64_t now, left = 0, pause = c->fire.not_before - consumer_time(env);
+    int64_t now;
 
     if (!fire_can(c) || c->row.state != CONSUMER_RUNNING ||
         c->leases.count == 0 || c->fire.next_at == INT64_MAX)
         return INT64_MAX;
-    if (c->fire.next_at != INT64_MIN && db_clock_known(env->db, &now))
-        left = c->fire.next_at - clock_shift(env->clock, now);
+    if (c->fire.next_at == INT64_MIN || !db_clock_known(env->db, &now))
+        return 0;
+    return c->fire.next_at - clock_shift(env->clock, now);
+}
+
+bool fire_is_held(const struct consumer *c)
+{
+    return !is_allowed(c, c->fire.next_at) && time_left(c) <= 0;
+}
+
+int64_t fire_left(const struct consumer *c)
+{
+    int64_t left = time_left(c);
+    int64_t pause = c->fire.not_before - consumer_time(c->env);
+
+    if (left <= 0 && !is_allowed(c, c->fire.next_at))
+        return INT64_MAX;
     return left > pause ? left : pause;
 }
 
@@ -408,7 +437,9 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
         return status;
     arena_reset(&c->arena);
     status = deadline_due(env->db, env->catalog, c->name.name, &c->leases,
-                          batch->now, limit_of(c), env->batch_bytes, &c->arena,
+                          is_allowed(c, batch->now) ? batch->now
+                                                    : c->applier.fires_until,
+                          limit_of(c), env->batch_bytes, &c->arena,
                           &batch->rows, &batch->count, &batch->whole, diag);
     if (status != STATUS_OK)
         return status;
@@ -515,7 +546,8 @@ static void found_none(struct consumer *c, int64_t began)
     int64_t now = consumer_time(c->env);
 
     c->fire.through = CHECKPOINT_NONE;
-    c->fire.recovering = 0;
+    if (!fire_is_held(c))
+        c->fire.recovering = 0;
     c->fire.not_before = now + POLL_SHARE * (now - began);
 }
 

@@ -35,8 +35,15 @@ void fire_note(struct consumer *consumer);
 /** Schedules a poll at `due_at` (deadline_clock), unless one comes earlier. */
 void fire_set_next(struct consumer *consumer, int64_t due_at);
 
+/** From now on only deadlines that are due by `until` fire. The time can only
+ * rise. The marks must include the messages that go before those deadlines. */
+void fire_allow(struct consumer *consumer, int64_t until);
+
+/** Whether a due deadline waits for fire_allow. */
+bool fire_is_held(const struct consumer *consumer);
+
 /** Microseconds until a deadline is due: 0 or less if one is, and INT64_MAX if
- * none is known. */
+ * none is known or it is held. */
 int64_t fire_left(const struct consumer *consumer);
 
 /**

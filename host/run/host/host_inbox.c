@@ -24,7 +24,10 @@ static enum status add_lane(struct host *host,
         .wake = host_wakeup_send,
         .wake_data = host,
     };
-    struct host_inbox_lane lane = {.name = declaration->name};
+    struct host_inbox_lane lane = {.name = declaration->name,
+                                   .topic = declaration->aggregate != NULL
+                                                ? TOPIC_EVENT_STORE
+                                                : TOPIC_EVENT_CAPTURE};
     enum status status = host_wakeup_open(host, diag);
 
     if (status == STATUS_OK)

@@ -7,12 +7,15 @@
 
 #include "inbox/inbox_reader.h"
 #include "partition/coordinator.h"
+#include "run/host/host_replies.h"
 
 struct host;
 
 struct host_inbox_lane {
     const char *name;
+    const char *topic; /* that it appends to */
     struct inbox_reader *reader;
+    struct host_replies_lane replies;
 };
 
 struct host_inbox {
@@ -20,6 +23,7 @@ struct host_inbox {
     struct inbox_env env;
     struct host_inbox_lane *lanes;
     size_t count;
+    struct host_replies replies;
     int64_t expired_at; /* by the host's clock, which tests advance */
 };
 

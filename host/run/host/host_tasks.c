@@ -10,6 +10,7 @@ enum status host_tasks_open(struct host *host, struct diag *diag)
         status = host_inbox_open(host, diag);
     if (status == STATUS_OK)
         status = host_jobs_open(host, diag);
+    host_replies_open(host);
     return status;
 }
 
@@ -22,6 +23,8 @@ enum status host_tasks_step(struct host *host, bool *worked, struct diag *diag)
     if (status == STATUS_OK)
         status = host_inbox_step(host, worked, diag);
     if (status == STATUS_OK)
+        status = host_replies_step(host, worked, diag);
+    if (status == STATUS_OK)
         status = host_jobs_step(host, worked, diag);
     return status;
 }
@@ -30,13 +33,14 @@ int64_t host_tasks_due(const struct host *host, int64_t us)
 {
     us = host_outbox_due(host, us);
     us = host_inbox_due(host, us);
+    us = host_replies_due(host, us);
     return host_jobs_due(host, us);
 }
 
 bool host_tasks_are_idle(const struct host *host)
 {
     return host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
-           host_jobs_is_idle(host);
+           host_replies_is_idle(host) && host_jobs_is_idle(host);
 }
 
 void host_tasks_wake(struct host *host)

@@ -155,6 +155,7 @@ function Ctx:publish(publisher, type, payload, options) end
 ---@field headers table<string, string> names in lower case
 ---@field body string
 ---@field json any nil unless the body is JSON
+---@field json_error? string why there is no `json`
 
 --- Calls a service. The handler runs again from its start when the response arrives. Listeners only.
 ---@param request moontide.HttpRequest
