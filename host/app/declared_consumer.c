@@ -134,9 +134,11 @@ void declared_consumer_init(struct declared_consumer *declared,
     consumer_init(&declared->consumer, env, &name,
                   topics_find(&app->topics, declaration->source), &options,
                   &applier);
-    if (declaration_is_projection(declaration))
-        consumer_declare(&declared->consumer, &declaration->fingerprint,
-                         declaration->rebuild_on_change);
+    consumer_declare(&declared->consumer, declaration->version,
+                     declaration_is_projection(declaration)
+                         ? &declaration->fingerprint
+                         : NULL,
+                     declaration->rebuild_on_change);
     sources_set(&declared->consumer, declaration->sources,
                 declaration->nsources);
 }

@@ -1,7 +1,8 @@
 /*
  * Script record -- the SCRIPT_VERSIONS table: the script version that each host
- * runs, since when, what changed, and the versions that it refused. The table
- * only informs operators; no decision depends on it.
+ * runs, since when, what changed, and the versions that it refused. These rows
+ * only inform operators. consumer/store/owner.h keeps other rows in the same
+ * table.
  */
 #ifndef HOST_APP_SCRIPT_RECORD_H
 #define HOST_APP_SCRIPT_RECORD_H

@@ -51,6 +51,7 @@ static const struct cli_option worker_options[] = {
      .argument = "PLACE",
      .doc = "the location of the scripts"},
     {.name = "replaces", .doc = "join a host that is already running"},
+    {.name = "deployed", .doc = "the host has already deployed its scripts"},
     {.name = NULL},
 };
 

@@ -15,6 +15,7 @@ enum status cli_worker(struct cli *cli, struct diag *diag)
         .scripts = cli_value(cli, "scripts"),
         .quiet = cli->quiet,
         .replaces = cli_given(cli, "replaces"),
+        .deployed = cli_given(cli, "deployed"),
     };
     int64_t supervisor;
     enum status status = cli_integer(cli, "supervisor", 0, 0, INT_MAX,

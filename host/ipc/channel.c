@@ -30,7 +30,8 @@ static const struct channel_rule rules[] = {
     {CHANNEL_WELL, CHANNEL_WORKER, 0, 0, 0},
     {CHANNEL_STOP, CHANNEL_SUPERVISOR, 0, 0, 0},
     {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, 0, 0},
-    {CHANNEL_SWITCH, CHANNEL_SUPERVISOR, 0, CHANNEL_SWITCH_ALL, 256},
+    {CHANNEL_SWITCH, CHANNEL_SUPERVISOR, 0, CHANNEL_SWITCH_ALL,
+     CHANNEL_TEXT_MAX},
 };
 
 static const struct channel_rule *rule_of(int type)

@@ -35,14 +35,17 @@ enum channel_type {
     CHANNEL_WAKE = 17, /* poll now */
     /* Switch to a script version. The number has enum channel_switch flags
      * (first worker to switch, accept changed declarations), and the text is
-     * the version's place in the script store. */
+     * the version's place in the script store. For the first worker, the
+     * instance id of each worker follows on a line of its own. */
     CHANNEL_SWITCH = 18,
 };
 
 enum channel_switch {
     CHANNEL_SWITCH_FIRST = 1 << 0,
     CHANNEL_SWITCH_ACCEPT = 1 << 1,
-    CHANNEL_SWITCH_ALL = CHANNEL_SWITCH_FIRST | CHANNEL_SWITCH_ACCEPT,
+    CHANNEL_SWITCH_AGAIN = 1 << 2, /* the scripts are unchanged */
+    CHANNEL_SWITCH_ALL = CHANNEL_SWITCH_FIRST | CHANNEL_SWITCH_ACCEPT |
+                         CHANNEL_SWITCH_AGAIN,
 };
 
 #define CHANNEL_HEAD     4

@@ -142,8 +142,9 @@ struct declaration {
     bool reports_end; /* has an on_end function */
     /* routes: without `types`, they take every type */
     const struct publisher *publisher;
-    bool maps; /* has a map function */
-    struct fingerprint fingerprint;
+    bool maps;                      /* has a map function */
+    struct fingerprint fingerprint; /* only of projections */
+    char version[DIGEST_LEN + 1];   /* see consumer/store/owner.h */
     /* index in the script's list; identifies it in handler calls */
     size_t index;
 };

@@ -88,10 +88,12 @@ void consumer_free(struct consumer *c)
     arena_free(&c->arena);
 }
 
-void consumer_declare(struct consumer *c, const struct fingerprint *declared,
+void consumer_declare(struct consumer *c, const char *version,
+                      const struct fingerprint *fingerprint,
                       bool rebuild_on_change)
 {
-    c->declaration.fingerprint = declared;
+    c->declaration.version = version;
+    c->declaration.fingerprint = fingerprint;
     c->declaration.rebuild_on_change = rebuild_on_change;
 }
 
@@ -192,4 +194,9 @@ void consumer_limit_batch(struct consumer *c, size_t limit)
 void consumer_disable_pipeline(struct consumer *c)
 {
     c->batch.may_pipeline = false;
+}
+
+void consumer_join(struct consumer *c)
+{
+    c->declaration.joins = c->declaration.fingerprint != NULL;
 }

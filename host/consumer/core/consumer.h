@@ -31,6 +31,7 @@ struct consumer_env {
     const struct clock *clock;
     const struct log *log;
     struct telemetry telemetry;
+    bool deploying; /* this process is about to become the owner */
     int partitions;
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */
@@ -126,12 +127,15 @@ struct consumer_sources {
 /** The loaded declaration. Written by declared.c, start.c, checkpoint_cache.c
  * and rebuild.c. */
 struct consumer_declaration {
+    const char *version;                   /* see consumer/store/owner.h */
     const struct fingerprint *fingerprint; /* NULL: nothing to compare */
     bool rebuild_on_change;
     bool asks_rebuild; /* halted for a rebuild that this process must start */
     bool takes_over;   /* the next start accepts a changed declaration */
     bool keeps_halt;   /* the next start does not retry a halted message */
     bool unchecked;    /* must be compared with the stored declaration again */
+    bool joins;        /* see consumer_join */
+    bool superseded;   /* another version owns the consumer */
 };
 
 /** Written by checkpoint_cache.c, page.c, pending_commit.c and step.c. */
@@ -244,10 +248,10 @@ void consumer_init(struct consumer *consumer, const struct consumer_env *env,
                    const struct applier *applier);
 void consumer_free(struct consumer *consumer);
 
-/** Sets the declaration that is compared with the stored one
- * (consumer/core/declared.h). It is borrowed. */
-void consumer_declare(struct consumer *consumer,
-                      const struct fingerprint *declared,
+/** Sets what consumer/core/declared.h compares with the stored declaration.
+ * The arguments are borrowed, and `fingerprint` may be NULL. */
+void consumer_declare(struct consumer *consumer, const char *version,
+                      const struct fingerprint *fingerprint,
                       bool rebuild_on_change);
 
 /** Adapts the page size after `count` messages took `took_us`. `backlog` is the
@@ -287,5 +291,10 @@ void consumer_limit_batch(struct consumer *consumer, size_t limit);
 
 /** Makes the next page check the lease first and wait for its own commit. */
 void consumer_disable_pipeline(struct consumer *consumer);
+
+/** For a replacement worker: a projection may start only if it is registered.
+ * Otherwise a later deployment has renamed it, and it would replay its events
+ * onto the renamed projection's rows. */
+void consumer_join(struct consumer *consumer);
 
 #endif

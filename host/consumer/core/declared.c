@@ -1,5 +1,7 @@
 #include "consumer/core/declared.h"
 
+#include "consumer/store/owner.h"
+
 /* Locks the checkpoints first, as every state change does, so that it cannot
  * overlap a batch or an operator action. */
 static enum status set_state(struct consumer *c, enum consumer_state state,
@@ -109,6 +111,29 @@ enum status declared_overtaken(const struct consumer *c,
     return STATUS_REFUSED;
 }
 
+enum status declared_owns(struct consumer *c, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    struct owner owner;
+    enum status status;
+
+    if (env->instance == NULL || env->deploying)
+        return STATUS_OK;
+    status = owner_read(env->db, env->catalog, &c->name, &owner, diag);
+    if (status != STATUS_OK)
+        return status;
+    c->declaration.superseded = !owner_allows(&owner, c->declaration.version) ||
+                                (c->declaration.joins &&
+                                 owner.consumer_id[0] == '\0');
+    if (!c->declaration.superseded)
+        return STATUS_OK;
+    return diag_set(diag, STATUS_REFUSED,
+                    "%s '%s' now has a different declaration than this host "
+                    "loaded, from a later deployment: update this host's "
+                    "scripts and run `moontide reload`, or restart it",
+                    c->name.type, c->name.name);
+}
+
 void declared_log_halted(const struct consumer *c)
 {
     if (!is_halted_by_change(c))
@@ -183,6 +208,8 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK && row.epoch > 0 && strcmp(row.id, c->row.id) != 0)
         status = diag_set(diag, STATUS_FENCED,
                           "a side-by-side rebuild replaced this version");
+    if (status == STATUS_OK)
+        status = declared_owns(c, diag);
     if (status == STATUS_OK)
         status = declared_overtaken(c, &row, diag);
     if (status == STATUS_OK)

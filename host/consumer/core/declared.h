@@ -62,4 +62,10 @@ void declared_log_halted(const struct consumer *consumer);
 void declared_log(const struct consumer *consumer,
                   const struct declared_outcome *outcome);
 
+/** In the caller's transaction: REFUSED, and sets `superseded`, if another
+ * version owns the consumer (consumer/store/owner.h). A subcommand and a host
+ * that is deploying its scripts always pass. */
+enum status declared_owns(struct consumer *consumer,
+                          struct diag *diag) MUST_CHECK;
+
 #endif

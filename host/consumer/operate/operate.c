@@ -3,6 +3,7 @@
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/dead_letter.h"
+#include "consumer/store/owner.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
@@ -356,6 +357,8 @@ static enum status remove_consumer(struct operation *op, struct diag *diag)
         op->env->db, catalog_sql(op->env->catalog, SQL_UNSUBSCRIBE_LEASES),
         name, 2, NULL, diag);
 
+    if (status == STATUS_OK)
+        status = owner_forget(op->env->db, op->env->catalog, op->row.id, diag);
     if (status != STATUS_OK)
         return status;
     return db_execute(op->env->db,

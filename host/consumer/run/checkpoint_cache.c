@@ -78,7 +78,8 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
 }
 
 /* Starts recovery in partitions that were taken from an expired instance, and
- * forgets it in those that were lost. */
+ * forgets it in those that were lost. A deployment also changes the leases, so
+ * the declaration must be checked again. */
 static void take_leases(struct consumer *c)
 {
     for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
@@ -86,7 +87,7 @@ static void take_leases(struct consumer *c)
             c->recovery.at[p] = (struct recovery_partition){CHECKPOINT_NONE,
                                                             false};
         else
-            c->declaration.unchecked |= c->applier.ops->fits != NULL;
+            c->declaration.unchecked = true;
         if (leases_hold(&c->leases, p) && c->leases.taken_over[p]) {
             recovery_begin(c, p);
             fire_begin_recovery(c);

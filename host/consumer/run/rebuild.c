@@ -1,5 +1,6 @@
 #include "consumer/run/rebuild.h"
 
+#include "consumer/core/declared.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/code_mark.h"
@@ -61,6 +62,8 @@ static enum status locked(struct consumer *c, locked_fn fn,
 
     if (status == STATUS_OK)
         status = lock_result(c, &lock, result, diag);
+    if (status == STATUS_OK)
+        status = declared_owns(c, diag);
     if (status == STATUS_OK)
         status = fn(c, &lock, result, diag);
     if (status == STATUS_OK && result->changed)
@@ -446,6 +449,7 @@ static enum status hold(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     struct fingerprint unfinished = *c->declaration.fingerprint;
+    char text[FINGERPRINT_MAX + 1];
     enum status status = registry_set_state(
         env->db, env->catalog, &c->row, CONSUMER_HALTED,
         HALT_DECLARATION_CHANGED, clock_now(env->clock), diag);
@@ -453,8 +457,8 @@ static enum status hold(struct consumer *c, struct diag *diag)
     strcpy(unfinished.part[FINGERPRINT_SHAPE], "unfinished");
     if (status != STATUS_OK)
         return status;
-    return registry_fingerprint_accept(env->db, env->catalog, &c->row,
-                                       &unfinished, diag);
+    fingerprint_accept(registry_fingerprint(&c->row), &unfinished, text);
+    return registry_fingerprint_set(env->db, env->catalog, &c->row, text, diag);
 }
 
 /* Undoes `hold`, unless another process has changed the row. */

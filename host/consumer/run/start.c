@@ -3,6 +3,7 @@
 #include "consumer/core/declared.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/deadline.h"
+#include "consumer/store/owner.h"
 #include "sql_statements.h"
 
 /* How long a start is retried after conflicts with other starts. */
@@ -87,6 +88,9 @@ static enum status start_once(struct consumer *c, struct diag *diag)
         c->row.halt_reason == HALT_APPLY_ERROR && !c->declaration.keeps_halt)
         status = revive(c, diag);
     if (status == STATUS_OK)
+        status = owner_write(env->db, env->catalog, c->row.id,
+                             c->declaration.version, false, diag);
+    if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
     if (status == STATUS_OK)
         status = checkpoint_cache_load(c, diag);
@@ -118,7 +122,7 @@ enum status start_consumer(struct consumer *c, struct diag *diag)
     } while (status == STATUS_CONFLICT && clock_monotonic() < end);
     if (status != STATUS_OK)
         return status;
-    c->declaration.takes_over = false;
+    c->declaration.takes_over = c->declaration.joins = false;
     c->declaration.unchecked |= c->applier.ops->fits != NULL;
     return STATUS_OK;
 }

@@ -155,6 +155,17 @@ bool fingerprint_was_replaced(struct text stored)
     return parse(stored, &current, &before, &has_before) && has_before;
 }
 
+void fingerprint_version(const struct fingerprint *fingerprint,
+                         char out[DIGEST_LEN + 1])
+{
+    struct digest digest;
+
+    digest_begin(&digest);
+    for (int p = 0; p < FINGERPRINT_PARTS; p++)
+        digest_text(&digest, text_of(fingerprint->part[p]));
+    digest_end(&digest, out);
+}
+
 void fingerprint_accept(struct text stored, const struct fingerprint *declared,
                         char out[FINGERPRINT_MAX + 1])
 {

@@ -11,6 +11,7 @@
 #define HOST_CONSUMER_STORE_FINGERPRINT_H
 
 #include "base/buffer.h"
+#include "base/digest.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -87,5 +88,9 @@ bool fingerprint_equal(const struct fingerprint *a,
  * (fields, tables)". Appends nothing if there are none. */
 void fingerprint_describe(const struct fingerprint_change *change,
                           struct buffer *out);
+
+/** Digests all parts into the version that consumer/store/owner.h compares. */
+void fingerprint_version(const struct fingerprint *fingerprint,
+                         char out[DIGEST_LEN + 1]);
 
 #endif

@@ -1,5 +1,6 @@
 #include "consumer/store/registry.h"
 
+#include "consumer/store/owner.h"
 #include "sql_statements.h"
 
 #include <assert.h>
@@ -208,9 +209,10 @@ struct text registry_fingerprint(const struct consumer_row *row)
     return row->has_fingerprint ? text_of(row->fingerprint) : TEXT_NONE;
 }
 
-static enum status set_fingerprint(struct db *db, const struct catalog *catalog,
-                                   struct consumer_row *row, const char *text,
-                                   struct diag *diag)
+enum status registry_fingerprint_set(struct db *db,
+                                     const struct catalog *catalog,
+                                     struct consumer_row *row, const char *text,
+                                     struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(row->id), db_string(text),
@@ -228,6 +230,21 @@ static enum status set_fingerprint(struct db *db, const struct catalog *catalog,
     return status;
 }
 
+/* The declaration that the read models belong to also owns the consumer. */
+static enum status set_declaration(struct db *db, const struct catalog *catalog,
+                                   struct consumer_row *row,
+                                   const struct fingerprint *declared,
+                                   const char *text, struct diag *diag)
+{
+    char version[DIGEST_LEN + 1];
+    enum status status = registry_fingerprint_set(db, catalog, row, text, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    fingerprint_version(declared, version);
+    return owner_write(db, catalog, row->id, version, true, diag);
+}
+
 enum status registry_fingerprint_accept(struct db *db,
                                         const struct catalog *catalog,
                                         struct consumer_row *row,
@@ -237,7 +254,7 @@ enum status registry_fingerprint_accept(struct db *db,
     char text[FINGERPRINT_MAX + 1];
 
     fingerprint_accept(registry_fingerprint(row), declared, text);
-    return set_fingerprint(db, catalog, row, text, diag);
+    return set_declaration(db, catalog, row, declared, text, diag);
 }
 
 enum status registry_fingerprint_rebuild(struct db *db,
@@ -249,7 +266,7 @@ enum status registry_fingerprint_rebuild(struct db *db,
     char text[FINGERPRINT_MAX + 1];
 
     fingerprint_rebuild(registry_fingerprint(row), declared, text);
-    return set_fingerprint(db, catalog, row, text, diag);
+    return set_declaration(db, catalog, row, declared, text, diag);
 }
 
 enum status registry_rebuilt(struct db *db, const struct catalog *catalog,

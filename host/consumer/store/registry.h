@@ -90,10 +90,10 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
 struct text registry_fingerprint(const struct consumer_row *row);
 
 /**
- * These queue the write of the declared fingerprint. `accept` is for a first
- * start or an operator's --accept. `rebuild` belongs in the rebuild's reset
- * transaction. The commit returns CONFLICT if the stored value differs from
- * `row`.
+ * These queue the write of the declared fingerprint, and make that declaration
+ * the owner (consumer/store/owner.h). `accept` is for a first start or an
+ * operator's --accept. `rebuild` belongs in the rebuild's reset transaction.
+ * The commit returns CONFLICT if the stored value differs from `row`.
  */
 enum status registry_fingerprint_accept(struct db *db,
                                         const struct catalog *catalog,
@@ -117,5 +117,12 @@ enum status registry_set_state(struct db *db, const struct catalog *catalog,
                                enum consumer_state state,
                                enum halt_reason reason, int64_t now_us,
                                struct diag *diag) MUST_CHECK;
+
+/** Queues the write of a fingerprint's text, and leaves the owner unchanged.
+ * CONFLICT as for registry_fingerprint_accept. */
+enum status registry_fingerprint_set(struct db *db,
+                                     const struct catalog *catalog,
+                                     struct consumer_row *row, const char *text,
+                                     struct diag *diag) MUST_CHECK;
 
 #endif

@@ -86,3 +86,49 @@ enum status saga_declared_check(struct db *db, const struct catalog *catalog,
     buffer_free(&missing);
     return status;
 }
+
+static bool has_deadline(const struct declaration *d, struct text name)
+{
+    for (size_t i = 0; i < d->ndeadlines; i++)
+        if (text_equal(d->deadlines[i], name))
+            return true;
+    return false;
+}
+
+static enum status take_count(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    *(int64_t *)arg = db_get_int64(row, 0);
+    return STATUS_OK;
+}
+
+enum status saga_declared_deadlines(struct db *db,
+                                    const struct catalog *catalog,
+                                    const struct declaration *former,
+                                    const struct declaration *next,
+                                    struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && i < former->ndeadlines; i++) {
+        const struct text name = former->deadlines[i];
+        const struct db_value params[] = {db_string(former->name),
+                                          db_text_value(name)};
+        int64_t count = 0;
+
+        if (has_deadline(next, name))
+            continue;
+        status = db_rows_each(db, catalog_sql(catalog, SQL_DEADLINE_NAMED),
+                              params, 2, take_count, &count, diag);
+        if (status == STATUS_OK && count > 0)
+            status = diag_set(
+                diag, STATUS_REFUSED,
+                "%s:%d: saga '%s' has %lld waiting deadline%s called "
+                "'" TEXT_FORMAT
+                "', but no longer a handler for that name; keep the handler, "
+                "or let them fail with `moontide reload --accept`",
+                next->file, next->line, next->name, (long long)count,
+                count == 1 ? "" : "s", TEXT_ARGS(name));
+    }
+    return status;
+}

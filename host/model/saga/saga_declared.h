@@ -37,4 +37,12 @@ bool saga_declared_lacks(const struct saga_steps *steps,
 void saga_declared_describe(struct text saga_id, struct text step,
                             struct text state, struct buffer *out);
 
+/** REFUSED if deadlines are waiting for a handler that `former` has and `next`
+ * lacks. Runs in the caller's transaction. */
+enum status saga_declared_deadlines(struct db *db,
+                                    const struct catalog *catalog,
+                                    const struct declaration *former,
+                                    const struct declaration *next,
+                                    struct diag *diag) MUST_CHECK;
+
 #endif

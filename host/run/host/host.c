@@ -1,5 +1,6 @@
 #include "run/host/host.h"
 
+#include "app/deployment.h"
 #include "app/projection_deploy.h"
 #include "base/memory.h"
 #include "consumer/batch/pending_commit.h"
@@ -27,6 +28,33 @@ static void host_free(struct host *host)
     host_topics_free(host);
     host_fill_forget(host);
     mem_free(host);
+}
+
+/* A deployment claims its consumers last, so that a host that cannot start
+ * takes nothing from the running ones. */
+static enum status start_all(struct host *host, struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct deployment deployment = {.app = app, .script = app->script};
+    enum status status;
+
+    host->env.deploying = !host->options.deployed;
+    if (host->env.deploying)
+        status = projection_deploy(app, app->script, diag);
+    else
+        status = application_tables(app, app->script, app->script, diag);
+    if (status == STATUS_OK)
+        status = host_shadow_arrange(host, diag);
+    if (status == STATUS_OK)
+        status = host_open_consumers(host, diag);
+    if (status == STATUS_OK)
+        status = host_outbox_open(host, diag);
+    if (status == STATUS_OK)
+        status = host_inbox_open(host, diag);
+    if (status == STATUS_OK && host->env.deploying)
+        status = deployment_claim(&deployment, diag);
+    host->env.deploying = false;
+    return status;
 }
 
 enum status host_open(struct application *app,
@@ -62,16 +90,10 @@ enum status host_open(struct application *app,
     host->consumers = host_make_consumers(host, app->script, &host->nconsumers);
     for (size_t i = 0; host->options.replaces && i < host->nconsumers; i++)
         consumer_keep_halt(&host->consumers[i].declared.consumer);
+    for (size_t i = 0; host->options.deployed && i < host->nconsumers; i++)
+        consumer_join(&host->consumers[i].declared.consumer);
     host_shadow_open(host, NULL);
-    status = projection_deploy(app, app->script, diag);
-    if (status == STATUS_OK)
-        status = host_shadow_arrange(host, diag);
-    if (status == STATUS_OK)
-        status = host_open_consumers(host, diag);
-    if (status == STATUS_OK)
-        status = host_outbox_open(host, diag);
-    if (status == STATUS_OK)
-        status = host_inbox_open(host, diag);
+    status = start_all(host, diag);
     if (status == STATUS_OK)
         status = host_lease_open(host, diag);
     if (status != STATUS_OK) {

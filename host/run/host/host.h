@@ -25,6 +25,11 @@ struct host_options {
     /** This worker replaces another in a running host. Halted consumers stay
      * halted, because only a start of the whole host retries them. */
     bool replaces;
+    /** An earlier worker has deployed these scripts (app/deployment.h). This
+     * one changes no projection's table, and runs only the consumers that the
+     * scripts still own. The application is opened without APPLICATION_TABLES.
+     */
+    bool deployed;
     /** Called by host_run between rounds to wait at most `us` microseconds.
      * Returns true, early, if there may be new work. It may also return false
      * early. With NULL, the host waits for the database (run/upkeep/wake.h). */

@@ -2,6 +2,7 @@
 #include "app/declared_table.h"
 #include "app/rebuild_run.h"
 #include "base/memory.h"
+#include "consumer/core/declared.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/run/rebuild.h"
@@ -115,19 +116,31 @@ static enum status move_saga(struct application *app, struct consumer *c,
     return checkpoint_cache_reload(c, diag);
 }
 
+static enum status check_owner(struct consumer *c, struct diag *diag)
+{
+    enum status status = db_begin_read(c->env->db, diag);
+
+    if (status == STATUS_OK)
+        status = declared_owns(c, diag);
+    db_rollback(c->env->db);
+    return status;
+}
+
 /* A table that on_change recreates is handled first, because every later step
  * needs it. */
 static enum status start_hosted(struct host *host, struct host_consumer *hosted,
                                 struct diag *diag)
 {
     struct declared_consumer *declared = &hosted->declared;
-    bool recreate, ready = true;
+    bool recreate = false, ready = true;
     enum status status;
 
     if (!host_shadow_allows(hosted))
         return STATUS_OK;
-    status = declared_table_on_change(host->app, declared->declaration,
-                                      &recreate, diag);
+    status = check_owner(&declared->consumer, diag);
+    if (status == STATUS_OK)
+        status = declared_table_on_change(host->app, declared->declaration,
+                                          &recreate, diag);
 
     if (status == STATUS_OK)
         status = host_switch_source(host, declared->declaration, &ready, diag);
@@ -170,7 +183,10 @@ static enum status start_in_order(struct host *host,
     }
     if (status != STATUS_OK || hosted->started)
         return status;
-    return start_hosted(host, hosted, diag);
+    status = start_hosted(host, hosted, diag);
+    /* The first round stalls it, and the other consumers run. */
+    return hosted->declared.consumer.declaration.superseded ? STATUS_OK
+                                                            : status;
 }
 
 enum status host_open_consumers(struct host *host, struct diag *diag)

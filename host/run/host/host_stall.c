@@ -28,7 +28,8 @@ void host_stall(struct host *host, struct host_consumer *hosted)
                             backoff_next(&hosted->stall_backoff);
     stay_away(host, hosted, true);
     if (!hosted->stall_logged)
-        log_write(&host->app->log, LOG_ERROR,
+        log_write(&host->app->log,
+                  consumer->declaration.superseded ? LOG_WARN : LOG_ERROR,
                   &(struct log_about){.consumer = consumer->name.name,
                                       .topic = consumer->source},
                   "is stalled: %s", hosted->error.message);

@@ -1,5 +1,6 @@
 #include "run/host/reload.h"
 
+#include "app/deployment.h"
 #include "app/projection_deploy.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
@@ -93,7 +94,19 @@ static enum status refuse_halting(const struct halting *halting,
     return STATUS_REFUSED;
 }
 
-/* Refuses scripts that would stall a saga. */
+static const struct declaration *running_saga(const struct application *app,
+                                              const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(app->script, &count);
+
+    for (size_t i = 0; i < count; i++)
+        if (list[i].kind == DECLARATION_SAGA && strcmp(list[i].name, name) == 0)
+            return &list[i];
+    return NULL;
+}
+
+/* Refuses scripts that would stall a saga or orphan its deadlines. */
 static enum status check_sagas(struct application *app,
                                const struct script *script, struct diag *diag)
 {
@@ -103,12 +116,17 @@ static enum status check_sagas(struct application *app,
     enum status status = db_begin_read(app->db, diag);
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
+        const struct declaration *former = running_saga(app, list[i].name);
+
         status = saga_declared_inspect(app->db, app->catalog, &list[i],
                                        &missing, diag);
         if (status == STATUS_OK && missing.len > 0)
             status = diag_set(diag, STATUS_REFUSED,
                               "%s:%d: saga '%s' would stall: %s", list[i].file,
                               list[i].line, list[i].name, missing.data);
+        if (status == STATUS_OK && former != NULL)
+            status = saga_declared_deadlines(app->db, app->catalog, former,
+                                             &list[i], diag);
     }
     db_rollback(app->db);
     buffer_free(&missing);
@@ -144,12 +162,6 @@ consumer_of(const struct host *host, const struct declaration *declaration)
     return NULL;
 }
 
-static bool same_declaration(const struct declaration *a,
-                             const struct declaration *b)
-{
-    return fingerprint_equal(&a->fingerprint, &b->fingerprint);
-}
-
 /* Keeps the learned batch size, so that the first page after a reload is not
  * too long. */
 static void follow(struct host_consumer *hosted,
@@ -161,8 +173,8 @@ static void follow(struct host_consumer *hosted,
     if (former == NULL)
         return;
     consumer_inherit(c, &former->declared.consumer, former->started);
-    if (same_declaration(former->declared.declaration,
-                         hosted->declared.declaration))
+    if (strcmp(former->declared.declaration->version,
+               hosted->declared.declaration->version) == 0)
         consumer_keep_halt(c);
 }
 
@@ -190,6 +202,35 @@ static void take_over(struct host *host, struct script *script, bool accept)
     host_shadow_open(host, old);
 }
 
+static enum status claim(struct host *host, const struct script *script,
+                         const struct reload_terms *terms, struct diag *diag)
+{
+    const struct deployment deployment = {host->app, script, terms->instances,
+                                          terms->ninstances};
+    enum status status = host_wait_commit(host, NULL, diag);
+
+    return status == STATUS_OK ? deployment_claim(&deployment, diag) : status;
+}
+
+bool host_may_redeploy(struct host *host, const struct reload_terms *terms)
+{
+    const struct deployment deployment = {.app = host->app,
+                                          .script = host->app->script};
+    struct deployment_rivals rivals;
+    struct diag ignored; /* the next round meets the same error */
+
+    if (host_wait_commit(host, NULL, &ignored) != STATUS_OK ||
+        deployment_rivals(&deployment, &rivals, &ignored) != STATUS_OK)
+        return false;
+    if (rivals.running == 0 || terms->accept)
+        return rivals.owned > 0;
+    log_write(&host->app->log, LOG_WARN, NULL,
+              "other hosts run scripts that were deployed later, and keep "
+              "their consumers; to go back to this host's scripts, run "
+              "`moontide reload --accept`");
+    return false;
+}
+
 enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms, struct diag *diag)
 {
@@ -204,7 +245,8 @@ enum status host_switch(struct host *host, struct script *script,
         status = application_tables(app, script, app->script, diag);
     if (status != STATUS_OK)
         return status;
-    status = projection_deploy(app, script, diag);
+    if (!terms->checked)
+        status = projection_deploy(app, script, diag);
     /* It has already retried, and no consumer runs while a reload waits. */
     if (status == STATUS_CONFLICT) {
         diag->status = STATUS_REFUSED;
@@ -215,11 +257,16 @@ enum status host_switch(struct host *host, struct script *script,
     }
     if (status != STATUS_OK)
         return status;
+    host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
+    if (!terms->checked)
+        status = claim(host, script, terms, diag);
+    if (status != STATUS_OK)
+        return status; /* the next round opens the tasks again */
     /* Errors of the new scripts must not be suppressed as repeats. */
     log_report(&app->log, true);
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
-    host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
+
     db_withdraw(app->db); /* prefetched with the old filters */
     traits_expire(app->db);
     take_over(host, script, terms->accept);

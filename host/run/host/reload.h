@@ -37,7 +37,10 @@ enum status host_reload(struct host *host, bool accept,
 /** How a host switches. */
 struct reload_terms {
     bool accept;  /* see host_reload */
-    bool checked; /* another worker has already passed the checks */
+    bool checked; /* another worker has already deployed the scripts */
+    bool again;   /* the scripts are unchanged; see host_may_redeploy */
+    const struct text *instances; /* all workers of this host */
+    size_t ninstances;
 };
 
 /** The second half of host_reload: checks the declarations, creates the tables
@@ -46,5 +49,10 @@ struct reload_terms {
 enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms,
                         struct diag *diag) MUST_CHECK;
+
+/** Whether a reload of unchanged scripts should switch to them, because another
+ * version owns some of their consumers. Without `accept`, that version must no
+ * longer be running. False if the database cannot be read. */
+bool host_may_redeploy(struct host *host, const struct reload_terms *terms);
 
 #endif

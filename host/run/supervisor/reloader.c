@@ -212,14 +212,47 @@ static void finish_if_done(struct reloader *reloader)
 /* --- the switch ------------------------------------------------------------
  */
 
-static void order(struct worker_process *worker,
+static void order(const struct supervisor *supervisor,
+                  struct worker_process *worker,
                   const struct script_place *place, int64_t how)
 {
+    struct buffer text = BUFFER_EMPTY;
     char where[SCRIPT_PLACE_TEXT_SIZE];
 
     script_place_write(place, where);
+    buffer_append_string(&text, where);
+    for (int i = 0;
+         (how & CHANNEL_SWITCH_FIRST) != 0 && i < supervisor->nworkers; i++)
+        buffer_printf(&text, "\n%s", supervisor->workers[i].instance);
     worker->switching = true;
-    worker_process_notify(worker, CHANNEL_SWITCH, how, where);
+    worker_process_notify(worker, CHANNEL_SWITCH, how, text.data);
+    buffer_free(&text);
+}
+
+static bool is_unchanged(const struct reloader *reloader)
+{
+    return strcmp(reloader->next.hash, reloader->live.hash) == 0;
+}
+
+static const struct script_place *ordered_place(const struct reloader *reloader)
+{
+    return reloader->phase == RELOADER_FIRST && !is_unchanged(reloader)
+               ? &reloader->next_place
+               : &reloader->live_place;
+}
+
+static void finish_unchanged(struct reloader *reloader)
+{
+    struct log_about about = about_save(reloader);
+
+    if (reloader->round.reported)
+        log_write(log_of(reloader), LOG_INFO, &about,
+                  "the scripts are unchanged, version %.*s",
+                  SCRIPT_VERSION_SHOWN, reloader->live.hash);
+    if (reloader->refused)
+        record(reloader, "reverted to the running version", NULL);
+    answer(reloader, &reloader->round, STATUS_OK, false, "", "");
+    end_round(reloader);
 }
 
 /* Orders one running worker to switch. If none runs, the first to become ready
@@ -228,7 +261,8 @@ static void order_first(struct reloader *reloader)
 {
     struct supervisor *supervisor = reloader->supervisor;
     int64_t how = CHANNEL_SWITCH_FIRST |
-                  (reloader->round.accept ? CHANNEL_SWITCH_ACCEPT : 0);
+                  (reloader->round.accept ? CHANNEL_SWITCH_ACCEPT : 0) |
+                  (is_unchanged(reloader) ? CHANNEL_SWITCH_AGAIN : 0);
 
     if (reloader->phase != RELOADER_FIRST || reloader->first != NULL)
         return;
@@ -238,9 +272,11 @@ static void order_first(struct reloader *reloader)
         if (worker->phase != WORKER_RUNNING)
             continue;
         reloader->first = worker;
-        order(worker, &reloader->next_place, how);
+        order(supervisor, worker, ordered_place(reloader), how);
         return;
     }
+    if (is_unchanged(reloader))
+        finish_unchanged(reloader);
 }
 
 static void order_rest(struct reloader *reloader)
@@ -252,7 +288,7 @@ static void order_rest(struct reloader *reloader)
 
         if (worker->phase == WORKER_RUNNING && !worker->switching &&
             strcmp(worker->scripts, reloader->live.hash) != 0)
-            order(worker, &reloader->live_place, 0);
+            order(supervisor, worker, &reloader->live_place, 0);
     }
     finish_if_done(reloader);
 }
@@ -309,9 +345,7 @@ void reloader_worker_answer(struct reloader *reloader,
                             struct worker_process *worker,
                             const struct channel_message *message)
 {
-    const struct script_place *place = reloader->phase == RELOADER_FIRST
-                                           ? &reloader->next_place
-                                           : &reloader->live_place;
+    const struct script_place *place = ordered_place(reloader);
 
     if (!worker->switching || reloader->stopped)
         return;
@@ -325,10 +359,12 @@ void reloader_worker_answer(struct reloader *reloader,
         return;
     }
     memcpy(worker->scripts, place->hash, sizeof(worker->scripts));
-    if (reloader->phase == RELOADER_FIRST && worker == reloader->first)
-        go_live(reloader);
-    else
+    if (reloader->phase != RELOADER_FIRST || worker != reloader->first)
         finish_if_done(reloader);
+    else if (is_unchanged(reloader))
+        finish_unchanged(reloader);
+    else
+        go_live(reloader);
 }
 
 void reloader_worker_gone(struct reloader *reloader,
@@ -377,6 +413,13 @@ static bool is_first_check(const struct reloader *reloader)
     return reloader->live.hash[0] == '\0';
 }
 
+static void begin_switch(struct reloader *reloader)
+{
+    reloader->phase = RELOADER_FIRST;
+    reloader->tries = 0;
+    order_first(reloader);
+}
+
 static void take_good(struct reloader *reloader, struct text bundle)
 {
     struct diag diag;
@@ -395,9 +438,7 @@ static void take_good(struct reloader *reloader, struct text bundle)
         start_first_worker(reloader);
         return;
     }
-    reloader->phase = RELOADER_FIRST;
-    reloader->tries = 0;
-    order_first(reloader);
+    begin_switch(reloader);
 }
 
 /* Files changed during an automatic check, so it may have read two versions.
@@ -413,7 +454,6 @@ static void on_checked(void *arg, const struct diag *failure,
                        struct script_version *version, struct text bundle)
 {
     struct reloader *reloader = arg;
-    struct log_about about;
 
     if (reloader->stopped) {
         script_version_free(version);
@@ -431,19 +471,12 @@ static void on_checked(void *arg, const struct diag *failure,
             refuse(reloader, failure);
         return;
     }
-    if (strcmp(reloader->next.hash, reloader->live.hash) != 0) {
+    if (!is_unchanged(reloader))
         take_good(reloader, bundle);
-        return;
-    }
-    about = about_save(reloader);
-    if (reloader->round.reported)
-        log_write(log_of(reloader), LOG_INFO, &about,
-                  "the scripts are unchanged, version %.*s",
-                  SCRIPT_VERSION_SHOWN, reloader->live.hash);
-    if (reloader->refused)
-        record(reloader, "reverted to the running version", NULL);
-    answer(reloader, &reloader->round, STATUS_OK, false, "", "");
-    end_round(reloader);
+    else if (reloader->round.waiting != NULL) /* see reload_terms.again */
+        begin_switch(reloader);
+    else
+        finish_unchanged(reloader);
 }
 
 static void begin_round(struct reloader *reloader)

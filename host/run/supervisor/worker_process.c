@@ -19,7 +19,7 @@
 #define EXIT_RECORD_US      (2 * CLOCK_SECOND)
 #define EXIT_RECORD_POLL_MS 5
 
-#define ARGUMENTS_MAX 16
+#define ARGUMENTS_MAX 17
 
 void worker_process_init(struct worker_process *worker,
                          struct supervisor *supervisor, int number)
@@ -346,6 +346,8 @@ static int spawn(struct worker_process *worker)
      * the worker */
     if (worker->supervisor->started || worker->supervisor->crashes > 0)
         arguments[n++] = "--replaces";
+    if (worker->supervisor->started)
+        arguments[n++] = "--deployed";
     return uv_spawn(&worker->supervisor->loop, &worker->process, &how);
 }
 

@@ -234,6 +234,7 @@ static enum status run_host(struct application *app,
         .slot = worker->slot,
         .supervised = true,
         .replaces = options->replaces,
+        .deployed = options->deployed,
         .wait = wait_for_work,
         .wait_arg = worker,
         .between = follow_orders,
@@ -255,6 +256,7 @@ static enum status run_host(struct application *app,
     if (status == STATUS_STOPPED)
         status = STATUS_OK;
     worker->host = NULL;
+    worker_scripts_free(&worker->scripts);
     closed = host_close(host, &close_diag);
     if (status == STATUS_OK && closed != STATUS_OK) {
         status = closed;
@@ -287,10 +289,11 @@ static enum status open_application(const struct worker_options *options,
     if (status == STATUS_OK)
         status = worker_scripts_read(&place, &bundle, diag);
     if (status == STATUS_OK)
-        status = start_application(&worker->start, options->settings,
-                                   APPLICATION_DATABASE | APPLICATION_SCRIPTS |
-                                       APPLICATION_TABLES,
-                                   buffer_text(&bundle), app, diag);
+        status = start_application(
+            &worker->start, options->settings,
+            APPLICATION_DATABASE | APPLICATION_SCRIPTS |
+                (options->deployed ? 0 : APPLICATION_TABLES),
+            buffer_text(&bundle), app, diag);
     buffer_free(&bundle);
     if (status != STATUS_OK)
         return status;

@@ -25,6 +25,7 @@ struct worker_options {
     const char *scripts; /* their location, from script_place_write */
     bool quiet;          /* warnings and errors only */
     bool replaces;       /* a worker has died, or the host is already running */
+    bool deployed;       /* see host_options */
 };
 
 /**

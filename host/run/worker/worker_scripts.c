@@ -25,16 +25,27 @@ enum status worker_scripts_order(struct worker_scripts *scripts,
                                  const struct channel_message *message,
                                  struct diag *diag)
 {
-    struct buffer text = BUFFER_EMPTY;
+    struct text *instances = NULL;
+    size_t count = 0;
+    char *rest, *place;
     enum status status;
 
-    buffer_append_text(&text, message->text);
-    status = script_place_read(buffer_text(&text).data, &scripts->place, diag);
-    buffer_free(&text);
+    arena_reset(&scripts->arena);
+    rest = (char *)arena_string(&scripts->arena, message->text);
+    place = strsep(&rest, "\n");
+    while (rest != NULL) {
+        instances = arena_grow(&scripts->arena, instances, count,
+                               sizeof(*instances));
+        instances[count++] = text_of(strsep(&rest, "\n"));
+    }
+    status = script_place_read(place, &scripts->place, diag);
     scripts->ordered = status == STATUS_OK;
     scripts->terms = (struct reload_terms){
         .accept = (message->number & CHANNEL_SWITCH_ACCEPT) != 0,
         .checked = (message->number & CHANNEL_SWITCH_FIRST) == 0,
+        .again = (message->number & CHANNEL_SWITCH_AGAIN) != 0,
+        .instances = instances,
+        .ninstances = count,
     };
     return status;
 }
@@ -88,6 +99,10 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
 
     if (!scripts->ordered)
         return STATUS_OK;
+    if (scripts->terms.again && !host_may_redeploy(host, &scripts->terms)) {
+        scripts->ordered = false;
+        return answer(scripts, STATUS_OK, NULL, diag);
+    }
     status = load(scripts, app, &script, &why);
     if (status == STATUS_OK) {
         status = host_switch(host, script, &scripts->terms, &why);
@@ -100,4 +115,9 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
     }
     scripts->ordered = false;
     return answer(scripts, status, &why, diag);
+}
+
+void worker_scripts_free(struct worker_scripts *scripts)
+{
+    arena_free(&scripts->arena);
 }

@@ -14,6 +14,7 @@ struct worker_scripts {
     bool ordered; /* a switch is pending */
     struct script_place place;
     struct reload_terms terms;
+    struct arena arena; /* of the terms */
 };
 
 /** Appends the bundle at `place` to `bundle`. */
@@ -39,5 +40,7 @@ enum status worker_scripts_order(struct worker_scripts *scripts,
 enum status worker_scripts_follow(struct worker_scripts *scripts,
                                   struct application *app, struct host *host,
                                   struct diag *diag) MUST_CHECK;
+
+void worker_scripts_free(struct worker_scripts *scripts);
 
 #endif

@@ -465,8 +465,11 @@ static void take_declaration(struct declare_build *b, size_t index)
         take_saga(b);
     else if (d->kind == DECLARATION_LISTENER)
         take_listener(b);
-    if (declaration_is_projection(d))
-        take_fingerprint(b, normalize_tables(b));
+    take_fingerprint(b, declaration_is_projection(d) ? normalize_tables(b)
+                                                     : TEXT_NONE);
+    fingerprint_version(&d->fingerprint, d->version);
+    if (!declaration_is_projection(d))
+        d->fingerprint = (struct fingerprint){.raw_shape = ""};
     if (d->nsources > 1)
         copy_per_source(d, b->set->arena);
 }

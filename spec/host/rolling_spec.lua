@@ -1,0 +1,204 @@
+-- Rolling deployments: the most recently deployed scripts own a consumer, and other hosts release it.
+local application = require "spec.support.application"
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+
+local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
+  .. 'lease = { duration = "20s", heartbeat = "200ms", rebalance = "200ms" }'
+
+local function handlers(types, handler)
+  local list = {}
+  for i, name in ipairs(types) do list[i] = name .. " = " .. handler end
+  return table.concat(list, ", ")
+end
+
+local NOTE = 'local function note(e, ctx) ctx:execute("INSERT INTO seen VALUES (?, ?)", e.key, e.type) end\n'
+
+local function listener(...)
+  return NOTE .. ('return m.listener "c" { start = "beginning", tables = "seen.sql", on = { %s } }')
+    :format(handlers({ ... }, "note"))
+end
+
+local function saga(...)
+  return NOTE .. ([[return { m.listener "tables" { tables = "seen.sql", on = { Never = function() end } },
+    m.saga "c" { id = m.by "id", starts = { "%s" }, on = { %s } } }]])
+    :format(table.concat({ ... }, '", "'), handlers({ ... }, "function(_, e, ctx) note(e, ctx) end"))
+end
+
+local function projection(options, ...)
+  return ([[local function count(s) s.n = s.n + 1 end
+    return m.projection "c" { table = "totals", initial = function() return { n = 0 } end, %s, on = { %s } }]])
+    :format(options, handlers({ ... }, "count"))
+end
+
+local FIELDS = "fields = { n = m.types.integer() }"
+
+dialect.each(function(database)
+  describe("a rolling deployment", function()
+    local app, hosts
+
+    before_each(function()
+      app, hosts = application.new { database = database, config = CONFIG }, {}
+    end)
+
+    after_each(function() app:close() end)
+
+    local function logs()
+      local texts = {}
+      for name, host in pairs(hosts) do texts[#texts + 1] = name .. ":\n" .. host:err() end
+      return table.concat(texts, "\n")
+    end
+
+    local function wait(condition) process.wait_until(condition, 30, logs) end
+
+    local function number(sql) return tonumber(app.db:value(sql)) end
+
+    -- Each host has a folder of its own, beside the shared configuration.
+    local function write(name, script)
+      app:write(name .. "/handlers/c.lua", 'local m = require "moontide"\n' .. script)
+      app:write(name .. "/seen.sql", "CREATE TABLE IF NOT EXISTS seen (who VARCHAR(20), what VARCHAR(20));")
+      app:write(name .. "/moontide.conf.lua", app:read "moontide.conf.lua")
+    end
+
+    local function on(name, ...) return "--config", name .. "/moontide.conf.lua", ... end
+
+    local function start(name, script, workers)
+      if script then write(name, script) end
+      hosts[name] = app:start(on(name, "run", "--workers", workers or "1"))
+      wait(function() return hosts[name]:err():find "running %d+ consumer" end)
+    end
+
+    local function stop(name)
+      hosts[name]:signal "TERM"
+      assert.equal(0, hosts[name]:wait(30).code, logs())
+    end
+
+    local function await_owners(count)
+      wait(function()
+        return number "SELECT count(DISTINCT instance_id) FROM PARTITION_OWNERSHIP WHERE consumer_name = 'c'" == count
+      end)
+    end
+
+    local function append(...)
+      local events = {}
+      for i = 1, 20 do
+        for _, name in ipairs { ... } do
+          events[#events + 1] = { aggregate_id = "k" .. i, type = name, payload = ('{"id":"k%d"}'):format(i) }
+        end
+      end
+      app:append(events)
+    end
+
+    local function await_seen(what, count)
+      wait(function() return number(("SELECT count(*) FROM seen WHERE what = '%s'"):format(what)) == count end)
+    end
+
+    local function await_total(total)
+      wait(function() return number "SELECT coalesce(sum(n), 0) FROM totals" == total end)
+    end
+
+    for kind, declare in pairs { listener = listener, ["saga #slow"] = saga } do
+      it("lets no old host skip the new event type of a " .. kind, function()
+        start("old", declare "Paid")
+        await_owners(1)
+        start("new", declare("Paid", "Refunded"))
+        append("Refunded", "Paid")
+        await_seen("Paid", 20)
+        assert.equal(20, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+        assert.matches("level=warn[^\n]*from a later deployment", hosts.old:err())
+      end)
+    end
+
+    it("applies reload --accept of one host to all hosts", function()
+      start("old", projection(FIELDS, "Paid"))
+      start("new", projection(FIELDS, "Paid"))
+      append "Paid"
+      await_total(20)
+      await_owners(2)
+      write("new", projection(FIELDS, "Paid", "Refunded"))
+      app:ok(on("new", "reload", "--accept"))
+      append("Refunded", "Paid")
+      await_total(60)
+      write("old", projection(FIELDS, "Paid", "Refunded"))
+      app:ok(on("old", "reload"))
+      await_owners(2)
+    end)
+
+    it("keeps a rebuild when a worker of the old host is replaced #slow", function()
+      start("old", projection('on_change = "rebuild", ' .. FIELDS, "Paid"))
+      append("Paid", "Refunded")
+      await_total(20)
+      start("new", projection('on_change = "rebuild", fields = { n = m.types.integer(), r = m.types.integer '
+        .. "{ optional = true } }", "Paid", "Refunded"))
+      await_total(40)
+      local epoch = number "SELECT epoch FROM CONSUMERS"
+      wait(function() return hosts.old:err():find "from a later deployment" end)
+      process.signal(hosts.old:worker(), "KILL")
+      wait(function() return select(2, hosts.old:err():gsub("from a later deployment", "")) == 2 end)
+      append "Refunded"
+      await_total(60)
+      assert.equal(epoch, number "SELECT epoch FROM CONSUMERS")
+      assert.equal(0, number "SELECT count(r) FROM totals")
+    end)
+
+    it("goes back to older scripts with a restart #slow", function()
+      start("old", listener "Paid")
+      start("new", listener("Paid", "Refunded"))
+      stop "old"
+      start "old"
+      append("Refunded", "Paid")
+      await_seen("Paid", 20)
+      assert.equal(0, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+    end)
+
+    it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
+      start("old", listener "Paid", "2")
+      start("new", listener("Paid", "Refunded"))
+      await_owners(1)
+      app:ok(on("old", "reload"))
+      append("Refunded", "Paid")
+      await_seen("Paid", 20)
+      assert.equal(20, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
+      stop "new"
+      app:ok(on("old", "reload"))
+      append "Paid"
+      await_seen("Paid", 40)
+      await_owners(2)
+    end)
+
+    it("does not fence the other workers of the host that reloads #slow", function()
+      start("one", listener "Paid", "2")
+      await_owners(2)
+      local generations = "SELECT sum(generation) FROM PARTITION_OWNERSHIP"
+      wait(function() return number "SELECT count(instance_id) FROM PARTITION_OWNERSHIP" == 4 end)
+      local before = number(generations)
+      write("one", listener("Paid", "Refunded"))
+      app:ok(on("one", "reload"))
+      append "Refunded"
+      await_seen("Refunded", 20)
+      assert.equal(before, number(generations))
+      assert.not_matches("level=warn", logs())
+    end)
+
+    it("retries a halted listener after a reload that changes its code #slow", function()
+      start("one", (listener "Paid":gsub("ctx:execute", "error"):gsub("start =", "retry = { attempts = 1 }, "
+        .. 'on_error = "halt", %0')))
+      append "Paid"
+      wait(function() return app.db:value "SELECT state FROM CONSUMERS" == "HALTED" end)
+      write("one", listener "Paid")
+      app:ok(on("one", "reload"))
+      await_seen("Paid", 20)
+    end)
+
+    it("needs --accept to remove the handler of a waiting deadline", function()
+      local script = [[return m.saga "c" { id = m.by "id", starts = { "Paid" },
+        on = { Paid = function(s) s:deadline("NAME", "30d") end }, deadlines = { NAME = function() end } }]]
+      start("one", (script:gsub("NAME", "renew")))
+      append "Paid"
+      wait(function() return app:count "SAGA_DEADLINES" == 20 end)
+      write("one", (script:gsub("NAME", "bill")))
+      assert.matches("20 waiting deadlines called 'renew'.*reload %-%-accept", app:fails(3, on("one", "reload")))
+      app:ok(on("one", "reload", "--accept"))
+    end)
+  end)
+end)
