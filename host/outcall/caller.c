@@ -160,7 +160,7 @@ int64_t caller_delay(const struct caller *c)
 static void limit_batch(struct consumer *consumer, size_t limit)
 {
     consumer_limit_batch(consumer, limit);
-    consumer->retries.one_by_one = 1;
+    consumer_retry_one(consumer);
 }
 
 /* Shortens the next batch to what the rate allows. */
@@ -196,11 +196,8 @@ enum status caller_step(struct caller *c, struct consumer *consumer,
         return STATUS_OK;
     c->admitted = c->messages = 0;
     c->closed = c->suspended = c->needs_isolation = false;
-    if (c->isolated > 0) {
-        consumer->batch.one_by_one += consumer->batch.one_by_one == 0;
-        consumer->retries.one_by_one += consumer->retries.one_by_one == 0;
-        consumer->batch.per_unit = true;
-    }
+    if (c->isolated > 0)
+        consumer_isolate(consumer);
     status = step_consumer(consumer, mark, worked, diag);
     if (status == STATUS_BUSY && c->suspended) {
         /* The batch must commit before it takes further messages. */

@@ -142,7 +142,6 @@ static inline bool applier_is_fault(enum status status)
 struct applier {
     const struct applier_ops *ops;
     void *self;
-    int64_t fires_until; /* set by fire_allow; 0: every due deadline fires */
 };
 
 static inline bool applier_drop_cache(const struct applier *applier)

@@ -200,3 +200,17 @@ void consumer_join(struct consumer *c)
 {
     c->declaration.joins = c->declaration.fingerprint != NULL;
 }
+
+void consumer_retry_one(struct consumer *c)
+{
+    c->retries.one_by_one = 1;
+}
+
+void consumer_isolate(struct consumer *c)
+{
+    if (c->batch.one_by_one == 0)
+        c->batch.one_by_one = 1;
+    if (c->retries.one_by_one == 0)
+        c->retries.one_by_one = 1;
+    c->batch.per_unit = true;
+}

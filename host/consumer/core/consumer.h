@@ -59,6 +59,7 @@ struct consumer_retries {
 
 /** The schedule of a saga's deadlines. Written by fire.c and step.c. */
 struct consumer_fire {
+    int64_t allowed_until; /* set by fire_allow; 0: every due deadline fires */
     int64_t next_at; /* deadline_clock of the next deadline; INT64_MAX: none is
                         known; INT64_MIN: poll now */
     int64_t not_before; /* consumer_time; limits the cost of empty polls */
@@ -296,5 +297,11 @@ void consumer_disable_pipeline(struct consumer *consumer);
  * Otherwise a later deployment has renamed it, and it would replay its events
  * onto the renamed projection's rows. */
 void consumer_join(struct consumer *consumer);
+
+/** Limits the next batch of retries to one message. */
+void consumer_retry_one(struct consumer *consumer);
+
+/** Gives the next message, of a page or a retry, a transaction of its own. */
+void consumer_isolate(struct consumer *consumer);
 
 #endif

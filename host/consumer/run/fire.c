@@ -83,16 +83,16 @@ void fire_note(struct consumer *c)
 
 void fire_allow(struct consumer *c, int64_t until)
 {
-    if (until <= c->applier.fires_until)
+    if (until <= c->fire.allowed_until)
         return;
-    c->applier.fires_until = until;
+    c->fire.allowed_until = until;
     c->fire.not_before = 0;
     c->fire.through = CHECKPOINT_NONE;
 }
 
 static bool is_allowed(const struct consumer *c, int64_t due_at)
 {
-    return c->applier.fires_until == 0 || due_at <= c->applier.fires_until;
+    return c->fire.allowed_until == 0 || due_at <= c->fire.allowed_until;
 }
 
 static int64_t time_left(const struct consumer *c)
@@ -438,7 +438,7 @@ static enum status batch_run(struct consumer *c, struct batch *batch,
     arena_reset(&c->arena);
     status = deadline_due(env->db, env->catalog, c->name.name, &c->leases,
                           is_allowed(c, batch->now) ? batch->now
-                                                    : c->applier.fires_until,
+                                                    : c->fire.allowed_until,
                           limit_of(c), env->batch_bytes, &c->arena,
                           &batch->rows, &batch->count, &batch->whole, diag);
     if (status != STATUS_OK)
