@@ -99,6 +99,7 @@ static void swallow(void *arg, const char *message)
 
 /* Later words override earlier ones, and all override the service file and the
  * environment. */
+/* The URL overrides the defaults before it, but not the parameters after it. */
 static void choose_words(const char *url, const struct postgres_hosts *hosts,
                          struct words *words)
 {

@@ -12,7 +12,7 @@
 #define URL_PREFIX  "sqlite:"
 #define MEMORY_PATH ":memory:"
 
-#define DEADLINE_STEPS 20000 /* of SQLite's machine between two looks */
+#define DEADLINE_STEPS 20000 /* VM instructions between deadline checks */
 
 static bool accepts(const char *url)
 {
@@ -41,8 +41,8 @@ static void disconnect(struct db_session *session)
     mem_free(session);
 }
 
-/* A relative name that begins with "file:" or ":" means something else to
- * SQLite; with "./" in front it is a path like any other. */
+/* SQLite gives names that begin with "file:" or ":" a special meaning. A
+ * leading "./" makes them ordinary paths. */
 static char *plain_path(const char *path)
 {
     struct buffer out = BUFFER_EMPTY;
@@ -53,7 +53,8 @@ static char *plain_path(const char *path)
     return out.data;
 }
 
-/* So that the session finds its file again from another working folder. */
+/* Stores the absolute path, so that a reconnect works from another working
+ * directory. */
 static void keep_full_path(struct db_session *session)
 {
     const char *full = sqlite3_db_filename(session->handle, "main");
@@ -71,8 +72,8 @@ const char *sqlite_file_of(const char *url)
     return strcmp(path, MEMORY_PATH) != 0 ? path : NULL;
 }
 
-/* A file that is locked when it is opened: there is no transaction yet that
- * could be run again. */
+/* Replaces CONFLICT for a file that is locked at open, since there is no
+ * transaction to retry yet. */
 static enum status locked_as(enum status status, struct diag *diag)
 {
     if (diag != NULL)
@@ -217,7 +218,7 @@ static enum status begin(struct db_session *session, bool write,
         status = sqlite_statement_run(session, "BEGIN IMMEDIATE", diag);
     } else {
         status = sqlite_statement_run(session, "BEGIN", diag);
-        /* BEGIN reads nothing; the first SELECT fixes the view */
+        /* BEGIN reads nothing; the first SELECT takes the snapshot. */
         if (status == STATUS_OK)
             status = sqlite_statement_run(
                 session, "SELECT 1 FROM sqlite_schema LIMIT 1", diag);
@@ -258,7 +259,7 @@ static enum status run(struct db_session *session,
     return commit(session, diag);
 }
 
-/* Outside of a transaction a statement is one by itself. */
+/* A statement outside a transaction needs its own file checks. */
 static enum status execute(struct db_session *session, const struct db_sql *sql,
                            const struct db_value *params, size_t nparams,
                            int64_t *affected, struct diag *diag)
