@@ -52,8 +52,8 @@ enum status inbox_progress_read(const struct inbox_env *env, const char *inbox,
                                 struct diag *diag)
 {
     char name[ROW_NAME_SIZE];
-    const struct db_value params[] = {db_string(inbox),
-                                      db_string(row_name(inbox, name))};
+    const char *row = row_name(inbox, name);
+    const struct db_value params[] = {db_string(inbox), db_string(row)};
 
     return db_rows_each(env->db,
                         catalog_sql(env->catalog, SQL_INBOX_STATE_TIMES),
