@@ -43,7 +43,7 @@ static int64_t draw(struct ground *g)
     return position;
 }
 
-static void expire(struct ground *g)
+static void expire_mark_lease(struct ground *g)
 {
     run(g->f, "UPDATE HIGH_WATER_MARK_STORE SET lease_expires_at ="
               " (SELECT max(started_at) FROM PARTITION_INSTANCES)"
@@ -80,7 +80,7 @@ static void another_goes_on_when_the_lease_has_lapsed(void **state)
     last = draw(g);
     (void)detect(g, &b);
     assert_true(b.detector.left);
-    expire(g);
+    expire_mark_lease(g);
     assert_int_equal(detect(g, &b), last);
     assert_false(b.detector.left);
     assert_int_equal(detect(g, &a), last);
@@ -119,7 +119,7 @@ static void one_that_was_stopped_moves_nothing(void **state)
     (void)arrive(g);
     (void)draw(g);
     (void)detect(g, &a);
-    expire(g);
+    expire_mark_lease(g);
     (void)draw(g);
     mark = detect(g, &b);
     /* it has read the newest mark, so only the lease stands in its way */
