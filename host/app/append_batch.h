@@ -15,7 +15,7 @@ struct append_batch {
     struct input_place *places;    /* where each event was read */
     size_t count;
     size_t capacity;  /* maximum events per transaction */
-    size_t allocated; /* more when a record has several events */
+    size_t allocated; /* can exceed `capacity` if a record has several events */
     bool unknown;     /* the last write failed, but may have committed */
 };
 

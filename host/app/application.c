@@ -178,7 +178,7 @@ static enum status open_database(struct application *app, unsigned needs,
     return STATUS_OK;
 }
 
-/* Skips a table that a rebuild will recreate; see host_open. */
+/* Prepares a query table, unless a rebuild will recreate it; see host_open. */
 static enum status prepare_query_table(struct application *app,
                                        const struct declaration *declaration,
                                        struct diag *diag)

@@ -34,21 +34,21 @@ struct application {
     struct log log;
     struct telemetry telemetry; /* set by the process that runs a host */
     struct uuid_source ids;
-    struct db *db;             /* NULL unless asked for */
-    struct catalog *catalog;   /* with db */
-    struct event_store *store; /* with db */
-    struct capture *capture;   /* with db */
+    struct db *db;             /* NULL unless `needs` includes the database */
+    struct catalog *catalog;   /* valid if `db` is set */
+    struct event_store *store; /* valid if `db` is set */
+    struct capture *capture;   /* valid if `db` is set */
     struct topics topics;      /* the store, capture and read model topics */
-    struct outbox outbox;      /* with db */
-    struct hlc hlc;            /* of the outbox */
+    struct outbox outbox;      /* valid if `db` is set */
+    struct hlc hlc;            /* the outbox's hybrid logical clock */
     int64_t inbox_sources;     /* see struct inbox_env */
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
-    bool stages_only;      /* the kit relays only on request */
-    struct script *script; /* NULL unless asked for */
+    bool stages_only;      /* the testing kit relays messages only on request */
+    struct script *script; /* NULL unless `needs` includes the scripts */
 };
 
 /** `settings` must outlive the application. */
@@ -74,10 +74,9 @@ enum status application_load(const struct settings *settings, unsigned needs,
  */
 enum status application_reach(struct application *app, unsigned needs,
                               struct diag *diag) MUST_CHECK;
-/**
- * How long a starting host waits for locks that others hold, in microseconds
- * (run/host/start.h). A stalled host has lost its locks by then.
- */
+/** How long a starting host waits for locks that other processes hold, in
+ * microseconds (run/host/start.h). A stalled host has lost its locks by
+ * then. */
 int64_t application_timeout(const struct settings *settings);
 /**
  * Loads a bundle, or with TEXT_NONE the files on disk, into a new Lua state.

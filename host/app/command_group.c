@@ -83,7 +83,8 @@ static void run_alone(struct member *member)
     struct diag diag = group->outage;
     enum status status = diag.status;
 
-    /* The shared commit, or another writer, may have succeeded since. */
+    /* The group's commit or another writer may have stored this command by now,
+     * so its id is not fresh and its preloaded state may be stale. */
     member->command->fresh_id = false;
     member->command->preloaded = NULL;
     if (status == STATUS_OK)
@@ -93,7 +94,8 @@ static void run_alone(struct member *member)
     finish(member, status, &diag);
 }
 
-/* A round has the first remaining command of each aggregate. */
+/* Selects the commands of the next round: the first unfinished command of each
+ * aggregate. */
 static size_t choose_round(struct group *group)
 {
     struct map seen = MAP_EMPTY;

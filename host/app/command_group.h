@@ -1,6 +1,6 @@
 /*
- * Command group -- runs independent commands with one commit. They decide
- * before the transaction begins, so a slow script holds no lock.
+ * Command group -- runs independent commands with one commit. The command
+ * functions run before the transaction begins, so a slow script holds no lock.
  */
 #ifndef HOST_APP_COMMAND_GROUP_H
 #define HOST_APP_COMMAND_GROUP_H

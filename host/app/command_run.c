@@ -5,8 +5,8 @@
 #include "base/json_member.h"
 #include "model/aggregate/command_results.h"
 
-/* Expired results that each command deletes. It adds one, so deleting two
- * drains any backlog. */
+/* Maximum number of expired results that each command deletes. A command adds
+ * one result, so deleting two drains any backlog. */
 #define EXPIRE_LIMIT 2
 
 struct aggregates_options command_options(struct application *app)

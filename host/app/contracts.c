@@ -13,8 +13,9 @@ static const struct db_column COLUMNS[NCOLUMNS] = {
 
 struct contract {
     const struct event_type *type;
-    int64_t revision;    /* of `earlier`; -1: there is none */
-    struct text earlier; /* JSON */
+    /* revision of `earlier`; -1 if no contract is stored */
+    int64_t revision;
+    struct text earlier; /* the earlier contract, as JSON */
 };
 
 struct review {
@@ -83,7 +84,8 @@ static void take_former(struct review *review, const struct script *former)
     }
 }
 
-/* The table is missing, or the user may not use it. */
+/* Whether the status means that the table is missing or the user may not use
+ * it. */
 static bool is_unusable(enum status status)
 {
     return status == STATUS_PERMANENT || status == STATUS_REFUSED ||
@@ -96,7 +98,7 @@ static enum status read_stored(struct review *review, struct diag *diag)
     enum status status = db_lookup(app->db, &review->table, review->names,
                                    review->count, take_stored, review, diag);
 
-    /* A table that this creates is empty. */
+    /* A newly created table is empty, so the lookup need not be repeated. */
     if (is_unusable(status) && app->settings->schema_create)
         return optional_tables_require(app, TABLE_BIT(TABLE_EVENT_CONTRACTS),
                                        diag);
@@ -124,9 +126,9 @@ static bool is_compatible(const struct review *review,
     return false;
 }
 
-/* An incompatible contract is not stored, so its warning repeats until it is
- * resolved. Neither is that of an older revision. Returns the number of rows.
- */
+/* Fills `rows` with the contracts to store, and returns their number. Skips
+ * older revisions. Also skips incompatible contracts, so that their warnings
+ * repeat until they are resolved. */
 static size_t judge(struct review *review, struct db_value *rows)
 {
     size_t nrows = 0;

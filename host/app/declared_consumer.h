@@ -19,10 +19,11 @@ struct sql_projection;
 /** Freed with declared_consumer_free. */
 struct declared_consumer {
     const struct declaration *declaration;
-    struct projection *projection; /* one model is set, by kind */
+    /* only the model for the declaration's kind is set */
+    struct projection *projection;
     struct sql_projection *sql_projection;
     struct listener *listener;
-    struct caller *caller; /* with a listener */
+    struct caller *caller; /* set only for a listener */
     struct saga *saga;
     struct route *route;
     struct consumer consumer;
@@ -31,7 +32,7 @@ struct declared_consumer {
 /** The environment that all consumers of the application share. */
 struct consumer_env declared_consumer_env(const struct application *app);
 
-/** What listeners and sagas may cause. */
+/** Returns the options for the effects of listeners and sagas. */
 struct effects_options declared_consumer_effects(struct application *app);
 
 /** The application must have scripts and a database; it and `env` are

@@ -14,18 +14,19 @@ enum status declared_table_prepare(struct application *app,
                                    const struct declaration *declaration,
                                    struct diag *diag) MUST_CHECK;
 
-/** Creates it, inside db_begin_schema. */
+/** Creates the query table. Call it inside db_begin_schema. */
 enum status declared_table_create(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/** Whether a rebuild must create or alter it. CONFIG if it is no query table.
- */
+/** Sets *unfit if a rebuild must create or alter the query table. CONFIG if the
+ * existing table is not a query table. */
 enum status declared_table_unfit(struct application *app,
                                  const struct declaration *declaration,
                                  bool *unfit, struct diag *diag) MUST_CHECK;
 
-/** CONFIG unless it fits. If it is *missing, the caller writes the message. */
+/** CONFIG unless the query table matches the declaration. If *missing is set,
+ * the caller writes the error message. */
 enum status declared_table_fault(struct application *app,
                                  const struct declaration *declaration,
                                  bool *missing, struct diag *diag) MUST_CHECK;
@@ -41,8 +42,9 @@ enum status declared_table_check_columns(struct application *app,
                                          const struct declaration *declaration,
                                          struct diag *diag) MUST_CHECK;
 
-/** Compares the stored declaration, in a transaction of its own. *runs is false
- * if the projection is new or waits for an operator. */
+/** Compares the declaration with its stored fingerprint, in a separate
+ * transaction. *runs is false if the projection is new or waits for an
+ * operator. */
 enum status declared_table_read_change(struct application *app,
                                        const struct declaration *declaration,
                                        struct fingerprint_change *change,
@@ -62,8 +64,9 @@ enum status declared_table_script(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag) MUST_CHECK;
 
-/** True if `status` was FAILED because of a missing table, which now exists.
- * Otherwise `status` and `diag` change only if creating the table failed. */
+/** Creates a missing table after a failure. Returns true if *status was FAILED
+ * because of a missing table that now exists. Otherwise `status` and `diag`
+ * change only if creating the table failed. */
 bool declared_table_made(struct application *app,
                          const struct declaration *declaration,
                          enum status *status, struct diag *diag);

@@ -11,8 +11,9 @@ static struct consumer_name name_of(const struct declaration *d)
     return (struct consumer_name){declaration_consumer_type(d), d->name};
 }
 
-/* A declaration that cannot run yet leaves the consumer to the older versions:
- * during a side-by-side rebuild, or while sagas need a step that it lacks. */
+/* Chooses the script version that owns the consumer. Older versions keep the
+ * consumer while the declaration cannot run: during a side-by-side rebuild, or
+ * while sagas need a step that the declaration lacks. */
 static enum status choose_version(struct application *app,
                                   const struct declaration *d,
                                   const char **version, struct diag *diag)

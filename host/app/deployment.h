@@ -24,8 +24,8 @@ enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 
 struct deployment_rivals {
-    size_t owned;   /* consumers that another version owns */
-    size_t running; /* of these, the number that a live instance runs */
+    size_t owned;   /* number of consumers that another version owns */
+    size_t running; /* number of those consumers that a live instance runs */
 };
 
 enum status deployment_rivals(const struct deployment *deployment,

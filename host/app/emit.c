@@ -14,8 +14,9 @@ static const struct event_type *typed_type(const struct application *app,
                : NULL;
 }
 
-/* A synchronous listener's idempotency keys derive from the event's id, so it
- * must survive a rollback. */
+/* Assigns the event's id before the transaction. A synchronous listener's
+ * idempotency keys derive from the id, so it must not change after a
+ * rollback. */
 static void pin_id(struct application *app, struct append_event *event)
 {
     if (event->has_id || app->settings->http_allow == NULL ||
@@ -58,7 +59,8 @@ bool emit_can_repeat(const struct application *app,
     return true;
 }
 
-/* A batch, split by store. `origins` has the places in the batch. */
+/* A batch, split into typed and logged events. The `*_origins` arrays hold each
+ * event's index in the batch. */
 struct split {
     struct typed_env env;
     struct typed_event *typed;
@@ -102,7 +104,9 @@ static enum status deliver(struct application *app, const struct split *s,
         status = effects_send(effects, app->db, &failure, diag);
     if (status == STATUS_OK)
         status = db_flush(app->db, NULL, diag);
-    if (status != STATUS_OK) /* the queue borrows from what is freed here */
+    /* Roll back now, because queued statements point into memory freed
+     * below. */
+    if (status != STATUS_OK)
         db_rollback(app->db);
     handler.ops->batch_end(handler.code);
     handler_sql_free(sql);

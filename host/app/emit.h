@@ -7,8 +7,8 @@
 
 #include "app/application.h"
 
-/** Call it before the transaction. Statuses and *bad are those of
- * script_check_events. */
+/** Prepares events for emit_write. Call it before the transaction. Statuses and
+ * *bad are those of script_check_events. */
 enum status emit_prepare(struct application *app, struct append_event *events,
                          size_t count, size_t *bad,
                          struct diag *diag) MUST_CHECK;

@@ -117,7 +117,7 @@ static enum status respond(const struct inbox_item *item, struct buffer *json,
     bool first = true;
 
     *http_status = item->outcome == INBOX_REFUSED ? 400 : 200;
-    if (item->by_database) /* the sender must not see this reason */
+    if (item->by_database) /* do not reveal a database error to the sender */
         *http_status = 503;
     if (item->outcome == INBOX_REFUSED)
         return diag_set(diag, STATUS_INVALID, "%s", item->reason);

@@ -10,12 +10,14 @@
 
 struct inbox_env inboxes_env(struct application *app);
 
-/** Validates sources and secrets, without network or database. CONFIG. */
+/** Validates the inboxes' sources and secrets, without network or database
+ * access. CONFIG if one is invalid. */
 enum status inboxes_check(const struct application *app,
                           const struct script *script,
                           struct diag *diag) MUST_CHECK;
 
-/** The same, and prepares the tables if the script declares an inbox. */
+/** Runs inboxes_check, and prepares the tables if the script declares an
+ * inbox. */
 enum status inboxes_prepare(struct application *app,
                             const struct script *script,
                             struct diag *diag) MUST_CHECK;

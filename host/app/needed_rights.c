@@ -55,7 +55,7 @@ static unsigned rights_of(enum table_id id, const struct declaration *list,
     return rights;
 }
 
-/* Whether only a feature that the scripts lack writes to the table. */
+/* Whether the table is written only by features that the scripts do not use. */
 static bool is_unused(enum table_id id, unsigned rights)
 {
     return rights == S && (NEEDED[id].projections | NEEDED[id].sagas |
@@ -112,7 +112,8 @@ enum status needed_rights_read_models(struct application *app,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < ndeclarations && status == STATUS_OK; i++) {
-        bool unfit = true; /* a rebuild creates the table, and so owns it */
+        /* a rebuild creates an unfit table and then owns it */
+        bool unfit = true;
 
         if (list[i].kind == DECLARATION_PROJECTION)
             status = declared_table_unfit(app, &list[i], &unfit, diag);

@@ -52,7 +52,8 @@ static enum status read_sample(struct search *s, const char *table,
 
 /* --- keyed projections ---------------------------------------------------- */
 
-/* Rows that another program inserted are no problem. A host writes UUIDv7. */
+/* Collects the keys of rows that a host wrote, recognized by their UUIDv7
+ * message id. Rows that another program inserted are ignored. */
 static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct search *s = arg;
@@ -63,8 +64,8 @@ static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Projections often have the same keys, so an undeclared one is the best guess.
- */
+/* Guesses which projection wrote the rows. Several projections often have the
+ * same keys, so a projection that is no longer declared is preferred. */
 static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct search *s = arg;
@@ -90,7 +91,8 @@ static enum status search_keyed(struct search *s, struct diag *diag)
 
     if (status != STATUS_OK || !exists)
         return status;
-    /* The check of the table reports one that is no query table. */
+    /* Skip a table that is not a query table; the table check reports that
+     * error. */
     id = db_shape_find(&shape, "message_id");
     if (id == NULL || db_shape_find(&shape, "read_model_id") == NULL ||
         db_column_fits(db, &(struct db_shape_column){.kind = DB_KIND_UUID},
@@ -107,7 +109,8 @@ static enum status search_keyed(struct search *s, struct diag *diag)
                         &keys, 1, take_owner, s, diag);
 }
 
-/* The first host that meets this state resets the projection. */
+/* Subscribes the projection in the rebuilding state. The first host that sees
+ * this state resets the projection. */
 static enum status subscribe_rebuilding(struct application *app,
                                         const struct declaration *d,
                                         struct diag *diag)
@@ -179,8 +182,9 @@ static enum status find_filled_table(struct search *s, struct diag *diag)
     return status;
 }
 
-/* Nothing records who wrote a row, so this looks for a projection that has just
- * left the scripts. Tables without a `reset` may hold other programs' rows. */
+/* Nothing records which projection wrote a row, so this looks for a projection
+ * that was just removed from the scripts. The tables of a projection without
+ * `reset` may hold other programs' rows. */
 static enum status take_consumer(void *arg, struct db_rows *row,
                                  struct diag *diag)
 {

@@ -44,7 +44,8 @@ static enum status mark_code(struct application *app,
     return status;
 }
 
-/* The workers of a host do this at the same time, so a conflict is retried. */
+/* All workers of a host update the mark at the same time, so a conflict is
+ * retried. */
 static enum status update_mark(struct application *app,
                                const struct declaration *d, struct diag *diag)
 {
@@ -67,7 +68,8 @@ enum status projection_deploy(struct application *app,
         status = projection_rename(app, script, diag);
     if (status == STATUS_OK)
         status = side_by_side_on_change(app, script, diag);
-    /* The code for a side-by-side rebuild is meant for the second table. */
+    /* Skip declarations in a side-by-side rebuild: their code writes to the
+     * second table, not the live one. */
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         bool skip = !declaration_is_projection(&list[i]);
 

@@ -10,13 +10,14 @@
 #include "topic/compaction.h"
 #include "topic/read_model_topic.h"
 
-/* What the pending renames mean for one declaration. */
+/* The effect of the pending renames on one declaration. */
 struct rename {
     const struct declaration *declaration;
-    const char *former;        /* NULL: it keeps its name */
-    struct consumer_row row;   /* under the name that it has now */
-    struct fingerprint before; /* of the declaration under the former names */
-    char table[TABLE_NAME_MAX + 1]; /* to rename, or "" */
+    const char *former;      /* former name; NULL if not renamed */
+    struct consumer_row row; /* stored under the consumer's current name */
+    /* the declaration's fingerprint with the former names */
+    struct fingerprint before;
+    char table[TABLE_NAME_MAX + 1]; /* the table to rename, or "" */
 };
 
 enum status projection_rename_pending(struct application *app,
@@ -115,7 +116,7 @@ static enum status plan(struct application *app, const struct script *script,
         query_table_name(r->former, r->table, sizeof(r->table), diag) !=
             STATUS_OK)
         return status;
-    /* A table that has its name from the projection follows it. */
+    /* A table that is named after the projection is renamed with it. */
     before.table = r->table;
     fingerprint_compute_table(&before, r->before.part[FINGERPRINT_SHAPE]);
     return STATUS_OK;
@@ -132,8 +133,8 @@ static enum status check_table(struct application *app, struct rename *r,
     if (status == STATUS_OK)
         status = table_swap_exists(app->db, r->declaration->table, &taken,
                                    diag);
-    if (status != STATUS_OK ||
-        (taken && !exists)) { /* renamed before a crash */
+    /* If only the new name exists, the table was renamed before a crash. */
+    if (status != STATUS_OK || (taken && !exists)) {
         r->table[0] = '\0';
         return status;
     }
@@ -278,7 +279,8 @@ static enum status move(struct application *app, const struct rename *r,
     return run_steps(app, counter, 2, diag);
 }
 
-/* The new names alone are no change of a declaration. */
+/* Updates the stored fingerprint, so that the rename alone is not reported as a
+ * changed declaration. */
 static enum status store_fingerprint(struct application *app,
                                      const struct rename *r, struct diag *diag)
 {
@@ -294,7 +296,7 @@ static enum status store_fingerprint(struct application *app,
                     3, 1, -1, diag);
 }
 
-/* Locks the former consumers, and reads again what it has locked. */
+/* Locks the checkpoints of the consumers to rename, then rereads their rows. */
 static enum status prepare(struct application *app, const struct script *script,
                            struct rename *list, size_t count,
                            struct arena *arena, struct diag *diag)
@@ -317,7 +319,8 @@ static enum status prepare(struct application *app, const struct script *script,
     return status;
 }
 
-/* Where DDL commits, it releases the locks, so the rows are prepared again. */
+/* If DDL commits implicitly, it releases the locks, so the rows are locked and
+ * read again. */
 static enum status rename_all(struct application *app,
                               const struct script *script, struct rename *list,
                               size_t count, struct arena *arena,

@@ -153,7 +153,7 @@ static void close_script(void *self)
     script_close(self);
 }
 
-/* The function may block, so its thread gets a Lua state of its own. */
+/* A publisher's function may block, so its thread gets a separate Lua state. */
 static enum status open_function(struct application *app,
                                  struct sender_function *function,
                                  struct diag *diag)
@@ -193,7 +193,7 @@ static enum status add_lane(const struct opening *opening,
     return STATUS_OK;
 }
 
-/* Completes the newest lane. */
+/* Creates the relay of the lane that was added last. */
 static void add_relay(const struct opening *opening, struct relay_source source,
                       struct text own_source, const char *prefix,
                       const char *name)

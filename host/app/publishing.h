@@ -16,7 +16,7 @@
 struct publishing_lane {
     struct sender *sender;
     struct relay *relay;             /* NULL for a route */
-    const char *type, *name;         /* of the relay's leases */
+    const char *type, *name;         /* identify the relay's leases */
     const struct declaration *route; /* NULL for a relay */
 };
 
@@ -30,12 +30,14 @@ struct publishing {
 bool publishing_sends(const struct application *app,
                       const struct script *script);
 
-/** Validates the destinations in use, without network or database. CONFIG. */
+/** Validates the destinations in use, without network or database access.
+ * CONFIG if one is invalid. */
 enum status publishing_check(const struct application *app,
                              const struct script *script,
                              struct diag *diag) MUST_CHECK;
 
-/** The same, and prepares the tables that the script's publishing needs. */
+/** Runs publishing_check, and prepares the tables that the script's publishing
+ * needs. */
 enum status publishing_prepare(struct application *app,
                                const struct script *script,
                                struct diag *diag) MUST_CHECK;
@@ -54,7 +56,8 @@ enum status publishing_refresh(struct publishing *publishing,
                                struct application *app,
                                struct diag *diag) MUST_CHECK;
 
-/** The testing kit skips collections, and tables that no spec has created. */
+/** Whether the testing kit skips this outbox. It skips collections, and tables
+ * that no spec has created. */
 bool publishing_skips(const struct application *app,
                       const struct foreign_outbox *declared);
 

@@ -72,12 +72,13 @@ static enum status try_table(struct application *app,
     if (status == STATUS_OK)
         status = declared_table_change(app, d, &change, diag);
     db_rollback(app->db);
-    /* A table that is in use is no reason to refuse: the change waits for it.
-     */
+    /* Ignore a conflict on a table that is in use: the real change waits for
+     * the table. */
     return status == STATUS_CONFLICT ? STATUS_OK : status;
 }
 
-/* With schema.create off, the startup error has the manual steps. */
+/* Returns the startup error as REFUSED. With schema.create off, that error
+ * describes how to change the table manually. */
 static enum status refuse_table(struct application *app,
                                 const struct declaration *d, struct diag *diag)
 {

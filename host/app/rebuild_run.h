@@ -10,11 +10,12 @@
 #include "consumer/run/rebuild.h"
 
 struct rebuild_order {
-    const char *consumer; /* its name */
+    const char *consumer; /* the consumer's name */
     const char *key;      /* NULL: all keys */
     bool cancel;
-    bool restart; /* even during a replay */
-    bool force;   /* even if history, or the users' objects, are lost */
+    bool restart; /* restart even if a replay is running */
+    /* proceed even if history or user-created database objects are lost */
+    bool force;
     bool side_by_side, rollback, finish;
     int64_t keep_us; /* how long the previous table is kept */
 };
@@ -22,8 +23,8 @@ struct rebuild_order {
 struct rebuild_report {
     struct rebuild_result result;
     const char *table; /* see query_table_change.done */
-    int64_t applied;   /* messages of the one key */
-    bool side_by_side; /* then only result.changed and phase are set */
+    int64_t applied;   /* messages applied in a single-key rebuild */
+    bool side_by_side; /* if true, only result.changed and phase are set */
     const char *phase;
 };
 
@@ -35,7 +36,8 @@ enum status rebuild_run(struct application *app,
                         struct rebuild_report *report,
                         struct diag *diag) MUST_CHECK;
 
-/** REFUSED if an in-place rebuild without --force would be. Changes nothing. */
+/** REFUSED if an in-place rebuild without --force would be refused. Changes
+ * nothing. */
 enum status rebuild_run_check(struct application *app,
                               const struct declaration *declaration,
                               struct diag *diag) MUST_CHECK;
@@ -51,10 +53,12 @@ struct rebuild_progress {
     enum consumer_state state;
     int64_t done; /* position that every partition has passed */
     int64_t through;
-    int64_t since_us; /* of the last change of state, usually the reset */
-    int64_t hosts;    /* live instances that run it; only while it replays */
+    int64_t since_us; /* time of the last state change, usually the reset */
+    /* live instances that run the consumer; set only during the replay */
+    int64_t hosts;
     int64_t failed, dead; /* undelivered messages; only after the replay */
-    char id[UUID_TEXT_LEN + 1]; /* side by side: of the newest version */
+    /* in a side-by-side rebuild, the id of the newest version */
+    char id[UUID_TEXT_LEN + 1];
 };
 
 enum status rebuild_progress_read(struct application *app, const char *consumer,

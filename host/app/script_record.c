@@ -6,7 +6,7 @@
 
 #define HOST_NAME_MAX_LEN 255
 
-/* Rows kept per machine. */
+/* Number of script records kept per machine. */
 #define KEPT 50
 
 void script_record_free(struct script_record *record)

@@ -12,7 +12,7 @@
 #include "script/script.h"
 
 struct script_version_consumer {
-    const char *kind; /* "projection" */
+    const char *kind; /* for example "projection" */
     const char *name;
     struct fingerprint fingerprint;
 };

@@ -107,8 +107,9 @@ static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
     return status == STATUS_OK ? rename_tables(s, now, diag) : status;
 }
 
-/* A snapshot from the time of the replay would show the new table partly
- * filled. Later transactions are not awaited, so readers cannot starve it. */
+/* Switches after the transactions that were open during the replay have ended,
+ * because their snapshots would show the new table partly filled. Later
+ * transactions are not awaited, so readers cannot delay the switch forever. */
 static enum status switch_after_snapshots(struct application *app,
                                           struct shadow *s, int64_t now,
                                           struct diag *diag)

@@ -1,6 +1,6 @@
 /*
  * Shadow step -- the transitions of a side-by-side rebuild after its start. Any
- * process can make them, without scripts. Where DDL commits implicitly, it also
+ * process can run them, without scripts. If DDL commits implicitly, it also
  * commits the phase written before it, so the next step resumes after a crash.
  */
 #ifndef HOST_APP_SHADOW_STEP_H
@@ -18,10 +18,11 @@ enum status shadow_step_read(struct shadow *shadow,
 
 bool shadow_step_is_due(const struct application *app,
                         const struct shadow *shadow);
-/** Appends why the rebuild is delayed, if it is. */
+/** If the rebuild is delayed, appends the reason to `out` and returns true. */
 bool shadow_step_obstacle(const struct shadow *shadow, struct buffer *out);
-/** Switches, syncs one batch or drops, and stores any error for `status`.
- * Afterwards, `shadow` must be read again. */
+/** Runs the next step: switches the tables, syncs one batch, or drops the
+ * second table. Stores any error for `moontide status`. Afterwards, `shadow`
+ * must be read again. */
 enum status shadow_step(struct application *app, struct shadow *shadow,
                         struct diag *diag) MUST_CHECK;
 /** Reads `shadow`, and completes a switch that has begun. */
@@ -32,8 +33,8 @@ enum status shadow_step_settle(struct application *app, struct shadow *shadow,
  * phase has changed since the last read. */
 enum status shadow_step_drop(struct shadow *shadow,
                              struct diag *diag) MUST_CHECK;
-/** An unused table name STEM__N, in shadow->arena. A NULL stem is that of
- * shadow->table. */
+/** Finds an unused table name STEM__N, allocated in shadow->arena. If `stem` is
+ * NULL, the stem of shadow->table is used. */
 enum status shadow_step_table_name(struct shadow *shadow, const char *stem,
                                    const char **name,
                                    struct diag *diag) MUST_CHECK;

@@ -25,8 +25,8 @@ static enum fingerprint_verdict verdict(const struct consumer_row *row,
         .verdict;
 }
 
-/* After a rollback, other code with the rejected shape is a corrected version,
- * which must not inherit the rejected rows. */
+/* After a rollback, a declaration with the rejected shape but different code is
+ * a corrected version. It must not inherit the rejected rows. */
 bool side_by_side_is_previous(const struct shadow *s,
                               const struct declaration *d)
 {
@@ -77,7 +77,8 @@ static enum status refuse(const struct request *r, const char *reason,
         r->order->rollback ? "rolled back" : "rebuilt side by side", reason);
 }
 
-/* A replay of part of the history would give a partly filled table. */
+/* Checks that the source has its full history. A partial replay would give a
+ * partly filled table. */
 static enum status check_source(struct request *r, const char *source,
                                 struct diag *diag)
 {
@@ -133,7 +134,7 @@ static enum status name_table(struct shadow *s, const struct declaration *d,
     for (size_t i = 0; i < d->nfields; i++)
         if (strlen(d->fields[i].name) > longest)
             longest = strlen(d->fields[i].name);
-    /* The names of its indexes must fit too. */
+    /* The table's index names must also fit in TABLE_NAME_MAX. */
     longest += strlen("idx___9999_") + strlen(d->table);
     (void)snprintf(hashed, sizeof(hashed), "mt_%08x",
                    hash_fnv1a32(text_of(d->table)));
@@ -152,8 +153,8 @@ static enum status check_swap(struct shadow *s, const char *incoming,
     return status == STATUS_OK ? table_swap_try(&swap, diag) : status;
 }
 
-/* The record comes first and says DROPPING, so that a table left by a crash or
- * a refusal is found again. */
+/* Writes the rebuild record with the phase DROPPING before creating the table,
+ * so that a table left by a crash or a refusal can be found and dropped. */
 static enum status create_table(struct request *r, struct diag *diag)
 {
     struct shadow *s = &r->shadow;
@@ -172,8 +173,8 @@ static enum status create_table(struct request *r, struct diag *diag)
                                : status;
 }
 
-/* Where DDL commits, a later refusal could not restore the second table of the
- * previous rebuild. */
+/* If DDL cannot be rolled back, tests the swap with a probe table first. A
+ * later refusal could not restore the second table of the previous rebuild. */
 static enum status probe_swap(struct request *r, struct diag *diag)
 {
     struct shadow *s = &r->shadow;
@@ -236,7 +237,8 @@ static enum status check_start(struct request *r, struct diag *diag)
     return STATUS_OK;
 }
 
-/* A repeat must discard neither a replay nor the table for a rollback. */
+/* Whether the order repeats an earlier one. A repeated order must not discard a
+ * running replay or the table kept for a rollback. */
 static bool is_repeat(const struct request *r)
 {
     const struct shadow *s = &r->shadow;
@@ -364,7 +366,7 @@ static enum status run_once(struct request *r, struct diag *diag)
         return refuse(
             r, "that creates and renames tables, and schema.create is off",
             diag);
-    /* This refuses a table that is not a query table. */
+    /* Called only to refuse a table that is not a query table. */
     status = declared_table_unfit(r->app, r->declaration, &unfit, diag);
     if (status == STATUS_OK)
         status = optional_tables_require(r->app, TABLE_BIT(TABLE_REBUILDS),
@@ -415,7 +417,8 @@ enum status side_by_side_progress(struct application *app, const char *consumer,
                      (s.phase >= SHADOW_BUILDING && s.phase <= SHADOW_SYNCING),
         .done = s.position,
         .through = s.replay_through > 0 ? s.replay_through : s.position,
-        .hosts = building ? s.hosts : 1, /* any host can complete it */
+        /* after the building phase, any host can complete the rebuild */
+        .hosts = building ? s.hosts : 1,
     };
     if (status == STATUS_OK && building && s.row.state != CONSUMER_RUNNING)
         status = diag_set(diag, STATUS_FAILED,
@@ -426,7 +429,7 @@ enum status side_by_side_progress(struct application *app, const char *consumer,
         (!building || s.replay_through == 0))
         status = rebuild_progress_failures(app, building ? s.row.id : s.live.id,
                                            progress, diag);
-    /* Only an operator can end the wait for a dead letter. */
+    /* A dead letter blocks the rebuild until an operator resolves it. */
     if (status == STATUS_OK && building && progress->dead > 0 &&
         s.unapplied > 0)
         status = diag_set(

@@ -10,22 +10,23 @@
 
 #define SIDE_BY_SIDE_KEEP_US (INT64_C(24) * 3600 * CLOCK_SECOND)
 
-/** Whether the declaration must leave the live table alone, because it is the
- * next or the previous version. */
+/** Whether the declaration must not use the live table, because it is the next
+ * or the previous version of the projection. */
 bool side_by_side_defers(const struct shadow *shadow,
                          const struct declaration *declaration);
-/** The same, read in a transaction of its own. Also true while the tables are
- * being renamed. */
+/** Like side_by_side_defers, but reads the shadow in a separate transaction.
+ * *defers is also true while the tables are being renamed. */
 enum status side_by_side_read_defers(struct application *app,
                                      const struct declaration *declaration,
                                      bool *defers,
                                      struct diag *diag) MUST_CHECK;
-/** Whether the declaration is that of the kept table. */
+/** Whether the declaration is the previous version, whose table is kept for a
+ * rollback. */
 bool side_by_side_is_previous(const struct shadow *shadow,
                               const struct declaration *declaration);
 
-/** Leaves report->side_by_side false if the order is for an in-place rebuild.
- * REFUSED says what prevents it. */
+/** Starts a side-by-side rebuild. Leaves report->side_by_side false if the
+ * order is for an in-place rebuild. REFUSED says what prevents the rebuild. */
 enum status side_by_side_run(struct application *app,
                              const struct declaration *declaration,
                              const struct rebuild_order *order,
@@ -37,7 +38,8 @@ enum status side_by_side_progress(struct application *app, const char *consumer,
                                   struct rebuild_progress *progress,
                                   struct diag *diag) MUST_CHECK;
 
-/** REFUSED for a shadow, because its table would be left behind. */
+/** REFUSED if the consumer is the shadow of a side-by-side rebuild, because
+ * unsubscribing would leave its table behind. */
 enum status side_by_side_check_unsubscribe(struct application *app,
                                            const char *consumer,
                                            struct diag *diag) MUST_CHECK;

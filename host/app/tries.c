@@ -7,7 +7,8 @@
 #include <time.h>
 
 #define TRY_FOR (10 * CLOCK_SECOND)
-/* A read-only server may stay so for long, and has stored nothing. */
+/* Retry time for a read-only server. It is short, because the server may stay
+ * read-only for long and the failed try has stored nothing. */
 #define FENCED_FOR  (3 * CLOCK_SECOND)
 #define FIRST_PAUSE (CLOCK_SECOND / 200)
 #define PAUSE_CAP   (CLOCK_SECOND / 4)

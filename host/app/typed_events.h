@@ -13,7 +13,7 @@ struct typed_env typed_events_env(struct application *app,
                                   const struct script *script,
                                   struct arena *arena);
 
-/** The checks that need no database. */
+/** Runs the typed-event checks that need no database. */
 enum status typed_events_check_names(struct application *app,
                                      const struct script *script,
                                      struct diag *diag) MUST_CHECK;
@@ -23,8 +23,8 @@ enum status typed_events_check_names(struct application *app,
 enum status typed_events_check(struct application *app, int64_t *checked,
                                struct diag *diag) MUST_CHECK;
 
-/** Does nothing for the script that was prepared last. No transaction may be
- * open. */
+/** Prepares the database for the script's typed events, unless this script was
+ * the last one prepared. No transaction may be open. */
 enum status typed_events_prepare(struct application *app,
                                  const struct script *script,
                                  struct diag *diag) MUST_CHECK;

@@ -4,8 +4,8 @@
 #include "model/typed/typed_layout.h"
 #include "sql_statements.h"
 
-/* A busy writer reads the names once a second. A failing query is logged by
- * the server, so it is repeated less often. */
+/* How long the cached names are valid. A failing query is logged by the server,
+ * so it is repeated less often. */
 #define VALID_FOR    CLOCK_SECOND
 #define UNUSABLE_FOR (60 * CLOCK_SECOND)
 
@@ -100,7 +100,8 @@ static enum status change(struct application *app, enum sql_statement statement,
                                     catalog_sql(app->catalog, statement),
                                     &param, 1, &affected, diag);
 
-    /* Another worker was faster, or the user may only read. */
+    /* Ignore the error if another worker wrote first or the user has read-only
+     * access. */
     return status == STATUS_UNIQUE || status == STATUS_CONFLICT ||
                    status == STATUS_PERMANENT
                ? STATUS_OK

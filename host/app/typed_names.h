@@ -19,7 +19,8 @@ struct append_event;
 struct application;
 struct script;
 
-/** A cache, owned by the application. All zero: not read yet. */
+/** A cache of the typed names, owned by the application. It is all zero until
+ * the first read. */
 struct typed_names {
     struct arena arena;
     struct text *items;

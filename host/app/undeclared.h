@@ -29,7 +29,8 @@ void undeclared_add(struct buffer *declared, const char *name);
 /** Logs a warning for each consumer that is not in the list. */
 enum status undeclared_log(struct application *app, struct text declared,
                            struct diag *diag) MUST_CHECK;
-/** The same, for the consumers that the application's scripts declare. */
+/** Like undeclared_log, with the list of consumers that the application's
+ * scripts declare. */
 enum status undeclared_log_scripts(struct application *app,
                                    struct diag *diag) MUST_CHECK;
 
