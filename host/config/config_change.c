@@ -6,8 +6,9 @@
 
 #include <sys/stat.h>
 
-/* A missing file is no change, because a deployment may be replacing it.
- * A pipe cannot be read again. */
+/* Whether the file differs from `content`. A missing file counts as unchanged,
+ * because a deployment may be replacing it. So does a pipe, which cannot be
+ * read again. */
 static bool differs(const char *folder, const char *path, struct text content)
 {
     struct buffer full = BUFFER_EMPTY, now = BUFFER_EMPTY;

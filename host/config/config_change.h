@@ -10,7 +10,7 @@
 struct config_change {
     const struct settings *settings;
     const char *folder; /* relative paths start here */
-    bool logged;        /* the current difference */
+    bool logged;        /* the current difference has been logged */
 };
 
 /** Warns once if the configuration file, or a file that it read, differs. */

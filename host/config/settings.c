@@ -24,7 +24,8 @@
 #define AGGREGATES_KEY   "schema.aggregates."
 #define SAGAS_KEY        "schema.sagas."
 
-/* A configured table name. All are applied together, after the prefix. */
+/* A configured table name. All table names are applied together, after the
+ * prefix. */
 struct table_name {
     char *key; /* CONSUMERS, or the aggregate type */
     char *value;
@@ -38,8 +39,9 @@ struct table_names {
 
 struct load {
     struct settings *settings;
-    const char *where;  /* file, variable or option of the current value */
-    const char *folder; /* base of relative paths; NULL: leave them */
+    const char *where; /* file, variable or option of the current value */
+    /* base of relative paths; if NULL, they are not resolved */
+    const char *folder;
     bool loose;
     char *prefix;
     char *names_where; /* source of the table names, for messages */
@@ -257,7 +259,7 @@ static enum status take_text(struct load *load, const struct settings_key *key,
     load->folder = folder;
     load->loose = true;
     status = take_value(load, key, &entry, diag);
-    load->where = NULL; /* it points into the caller's memory */
+    load->where = NULL; /* `where` pointed into the caller's memory */
     return status;
 }
 
@@ -440,7 +442,8 @@ static enum status default_relay(struct load *load, struct diag *diag)
                      "default with brokers", NULL, diag);
 }
 
-/* Scripts cannot read these, but a response or a payload may quote them. */
+/* Adds the credentials to the secrets to mask. Scripts cannot read them, but a
+ * response or a payload may quote them. */
 static void add_credentials(struct settings *settings)
 {
     char ***secrets = &settings->inputs.secrets;

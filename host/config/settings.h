@@ -43,7 +43,7 @@ struct settings {
     int64_t limit_payload;
     int limit_cascade;            /* longest chain of projections */
     int64_t commands_keep_us;     /* how long results of commands are kept */
-    int64_t sagas_keep_us;        /* the same for completed sagas */
+    int64_t sagas_keep_us;        /* how long completed sagas are kept */
     struct failure_policy policy; /* default for consumers */
     int64_t jobs_keep_us, recorded_keep_us; /* 0: forever */
     char **http_allow;                      /* NULL-terminated */
@@ -61,10 +61,12 @@ struct settings {
     char **grants;    /* NULL-terminated */
     bool prepare;     /* keep prepared statements on the server */
     bool notify;      /* send and receive database notifications */
-    char *notify_url; /* URL for them; "": use `database` */
+    char *notify_url; /* URL for notifications; "": use `database` */
     struct retention_policy retention; /* of the capture topic */
-    int64_t compaction_us;             /* pause between two runs; 0: none */
-    int64_t tombstones_us;             /* how long they are kept; 0: forever */
+    /* pause between compactions; 0: no compaction */
+    int64_t compaction_us;
+    /* how long tombstones are kept; 0: forever */
+    int64_t tombstones_us;
     bool schema_create;
     struct names names;
     struct connector_settings connectors; /* `brokers` and `secrets` */
@@ -78,9 +80,11 @@ struct settings {
 
 struct settings_source {
     const char *config_path; /* --config; NULL: moontide.conf.lua, if any */
-    struct text files;       /* of an earlier load; data NULL: read them */
-    const char *database;    /* --database; NULL: DATABASE_URL, then file */
-    bool in_memory;          /* testing kit: no file, entries only */
+    /* files of an earlier load; if .data is NULL, the files are read from
+     * disk */
+    struct text files;
+    const char *database; /* --database; NULL: DATABASE_URL, then file */
+    bool in_memory;       /* testing kit: no file, entries only */
 };
 
 /**
@@ -98,7 +102,8 @@ void settings_pin_database(struct settings *settings);
 /** Appends what another process needs to load the same settings. */
 void settings_snapshot(const struct settings *settings, struct buffer *out);
 
-/** Loads them. INVALID: the bytes are no snapshot. */
+/** Loads settings from the output of settings_snapshot. INVALID if the bytes
+ * are not a snapshot. */
 enum status settings_restore(struct text snapshot, struct settings *settings,
                              struct diag *diag) MUST_CHECK;
 

@@ -37,12 +37,13 @@ struct admin_settings {
 
 #define SETTINGS_ADMIN_TOKENS "admin.tokens."
 
-/** Takes an entry whose key starts with SETTINGS_ADMIN_TOKENS. */
+/** Stores an entry whose key starts with SETTINGS_ADMIN_TOKENS. */
 enum status settings_admin_take(struct settings *settings,
                                 const struct table_entry *entry,
                                 const char *where,
                                 struct diag *diag) MUST_CHECK;
-/** Called only when the server starts, so other subcommands need no secrets. */
+/** Validates the HTTP server's settings. It is called only when the server
+ * starts, so other subcommands need no secrets. */
 enum status settings_admin_check(const struct admin_settings *admin,
                                  struct diag *diag) MUST_CHECK;
 bool settings_admin_has_tokens(const struct admin_settings *admin);

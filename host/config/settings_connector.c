@@ -4,7 +4,8 @@
 
 #define MASK "***"
 
-/* The rest of a key under `table`: "" for the table itself, else NULL. */
+/* Returns the part of `key` after "TABLE.", "" if `key` equals `table`, and
+ * NULL otherwise. */
 static const char *under(const char *key, const char *table)
 {
     size_t len = strlen(table);
@@ -21,7 +22,8 @@ bool settings_connector_has_key(const char *key)
     return under(key, "brokers") != NULL || under(key, "secrets") != NULL;
 }
 
-/* NULL for a list, or for a string that contains NUL. */
+/* Returns the entry's value as text, or NULL for a list or a string that
+ * contains NUL. */
 static const char *value_of(const struct table_entry *entry,
                             struct arena *arena)
 {
@@ -50,7 +52,8 @@ static void add_pair(struct arena *arena, struct connector_pair **pairs,
         arena_string(arena, text_of(name)), value};
 }
 
-/* The user name is hidden too, because NATS takes a token in its place. */
+/* Masks the URL's credentials, including the user name, because NATS accepts a
+ * token as the user name. */
 static void mask_url(const char *url, struct buffer *out)
 {
     const char *host = url + strcspn(url, ":@?");

@@ -17,8 +17,9 @@ void settings_files_add(struct buffer *files, const char *path,
 bool settings_files_next(struct text *rest, const char **path,
                          struct text *content);
 
-/** Fills the empty buffer `content` from `path`, and reads the file only if
- * `files`, a struct buffer, does not have it yet. CONFIG: it is unreadable. */
+/** Fills the empty buffer `content` with the file at `path`. Reads the disk
+ * only if `files`, a struct buffer, has no copy yet. CONFIG if the file is
+ * unreadable. */
 enum status settings_files_read(void *files, const char *path,
                                 struct buffer *content,
                                 struct diag *diag) MUST_CHECK;

@@ -13,11 +13,11 @@
 
 enum settings_kind {
     SETTINGS_TEXT,     /* char *, not empty */
-    SETTINGS_DATABASE, /* the same, a URL */
-    SETTINGS_NOTIFY,   /* the same, may be empty */
+    SETTINGS_DATABASE, /* char *, a URL, not empty */
+    SETTINGS_NOTIFY,   /* char *, a URL, may be empty */
     SETTINGS_PREFIX,   /* text, may be empty */
     SETTINGS_OPTIONAL, /* char *, may be empty */
-    SETTINGS_SECRET,   /* the same, never printed */
+    SETTINGS_SECRET,   /* char *, may be empty, never printed */
     SETTINGS_INTEGER,  /* int */
     SETTINGS_COUNT,    /* int64_t, a whole number */
     SETTINGS_NUMBER,   /* double */
@@ -45,7 +45,7 @@ struct settings_key {
 extern const struct settings_key settings_keys[];
 #define SETTINGS_KEY_MAX 96
 
-/** The key, or NULL. */
+/** Finds a key by name, or returns NULL. */
 const struct settings_key *settings_key_find(const char *name);
 
 /**
