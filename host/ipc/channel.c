@@ -12,7 +12,7 @@
 struct channel_rule {
     enum channel_type type;
     enum channel_side from;
-    int64_t min, max; /* of the number */
+    int64_t min, max; /* bounds of the message's number */
     size_t text_max;
 };
 

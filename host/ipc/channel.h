@@ -20,8 +20,8 @@
 enum channel_side { CHANNEL_SUPERVISOR, CHANNEL_WORKER };
 
 enum channel_type {
-    /* From a worker. The comments give the meaning, then the number and
-     * text. */
+    /* Sent by a worker. Each comment gives the meaning and, after the
+     * semicolon, the contents of the message's number and text. */
     CHANNEL_READY = 1,    /* running; consumer count, masked database URL */
     CHANNEL_FAILED = 2,   /* exiting; enum status, reason */
     CHANNEL_STOPPED = 3,  /* released everything and is exiting */
@@ -33,10 +33,12 @@ enum channel_type {
     /* From the supervisor. */
     CHANNEL_STOP = 16, /* finish the current batch and exit */
     CHANNEL_WAKE = 17, /* poll now */
-    /* Switch to a script version. The number has enum channel_switch flags
+    /*
+     * Switch to a script version. The number holds enum channel_switch flags
      * (first worker to switch, accept changed declarations), and the text is
-     * the version's place in the script store. For the first worker, the
-     * instance id of each worker follows on a line of its own. */
+     * the version's place in the script store. In the message to the first
+     * worker, the instance ids of all workers follow, one per line.
+     */
     CHANNEL_SWITCH = 18,
 };
 

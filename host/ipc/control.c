@@ -266,13 +266,14 @@ struct reached {
         pid_t pid;
     } * hosts;
     int count;
-    bool denied; /* a host of another user runs */
+    bool denied; /* a running host belongs to another user */
     uid_t other_user;
 };
 
 static bool is_reached(const struct reached *reached, pid_t pid)
 {
-    /* The pid is 0 for every host in another container. */
+    /* Hosts in other containers all have pid 0, so that pid identifies no
+     * host. */
     for (int i = 0; pid != 0 && i < reached->count; i++)
         if (reached->hosts[i].pid == pid)
             return true;

@@ -19,7 +19,8 @@
 struct control;       /* ipc/control.c */
 struct control_asker; /* a connected client */
 
-/** Answer with control_answer, now or later, exactly once. */
+/** Receives a request. It must be answered with control_answer exactly once,
+ * now or later. */
 typedef void (*control_ask_fn)(void *arg, struct control_asker *asker,
                                const char *line);
 

@@ -1,9 +1,8 @@
 /*
- * Control name -- the abstract socket names of an application's hosts.
- *
- * A host has two names. One identifies the folder in which it started, however
- * that is spelled. The other contains the path, which leads to another folder
- * after a deployment has switched a link.
+ * Control name -- the abstract socket names of an application's hosts. A host
+ * has two names. The first identifies the folder in which the host started,
+ * regardless of the path used. The second contains the path, which leads to
+ * another folder after a deployment has switched a symbolic link.
  */
 #ifndef HOST_IPC_CONTROL_NAME_H
 #define HOST_IPC_CONTROL_NAME_H
@@ -18,8 +17,8 @@
 /** Appends the names of a host, each with its NUL. */
 void control_name_own(const char *app_dir, struct buffer *names);
 
-/** Appends those names, and the names of the running hosts whose path now leads
- * to `app_dir`. A name may occur twice. */
+/** Appends the names from control_name_own, and the names of the running hosts
+ * whose path now leads to `app_dir`. A name may occur twice. */
 void control_name_find(const char *app_dir, struct buffer *names);
 
 /** The address of host `number` with this name. Returns its size. */

@@ -26,8 +26,8 @@ struct shared_memory {
 enum status shared_memory_make(const char *name, size_t size, bool writable,
                                struct shared_memory *memory,
                                struct diag *diag) MUST_CHECK;
-/** Maps memory that another process created, and takes ownership of `fd`.
- * INVALID if it is not such memory or has another size. */
+/** Maps memory that another process created with shared_memory_make, and takes
+ * ownership of `fd`. INVALID if `fd` is not such memory or has another size. */
 enum status shared_memory_open(int fd, size_t size, bool writable,
                                struct shared_memory *memory,
                                struct diag *diag) MUST_CHECK;
