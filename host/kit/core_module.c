@@ -42,8 +42,8 @@ static int raise_diag(lua_State *L, const struct diag *diag)
 
 /* --- reading arguments ---------------------------------------------------- */
 
-/* A string member of the table on the top, NULL data when it is nil. The
- * string stays alive with the table. */
+/* Returns a string member of the table on top of the stack; .data is NULL if
+ * the member is nil. The table keeps the string alive. */
 static struct text member_text(lua_State *L, const char *name)
 {
     struct text text = TEXT_NONE;
@@ -159,7 +159,8 @@ typedef enum status (*write_fn)(struct test_host *host,
                                 struct append_result *results,
                                 struct diag *diag);
 
-/* Argument 2: the events -> list of { id, sequence, position, repeated } */
+/* Writes the events in argument 2 and returns a list of { id, sequence,
+ * position, repeated }. */
 static int write_events(lua_State *L, write_fn write)
 {
     struct test_host *host = core_module_host(L, 1);

@@ -119,7 +119,7 @@ static void write_row(struct buffer *out, struct db_rows *rows)
     buffer_append_string(out, out->len > 1 ? ",{" : "{");
     for (size_t i = 0; i < db_columns(rows); i++) {
         if (db_is_null(rows, i))
-            continue; /* NULL is nil */
+            continue; /* omit NULL columns, which read as nil */
         json_write_key(out, &first, db_column_name(rows, i));
         write_cell(out, rows, i);
     }

@@ -107,8 +107,9 @@ static void take_key(void *arg, struct text key)
         key, a->app->settings->partitions);
 }
 
-/* The fix may be in the key function. If it still gives the exported key, the
- * other keys are dropped, because their states were not exported. */
+/* Computes the message's keys again, because the user may have fixed the key
+ * function. If the keys include the exported key, the other keys are dropped,
+ * because their states were not exported. */
 static enum status find_units(struct attempt *a, const struct consumer *c,
                               struct failure *failure)
 {
@@ -171,7 +172,8 @@ static enum status apply(struct attempt *a, const struct declaration *d,
     enum status status;
 
     declared_consumer_init(&c, a->app, &env, d);
-    if (c.listener != NULL) /* mocked calls need no suspension */
+    /* Remove the gate: mocked HTTP calls never suspend the listener. */
+    if (c.listener != NULL)
         listener_set_gate(c.listener, (struct listener_gate){.self = NULL});
     status = find_units(a, &c.consumer, failure);
     for (size_t i = 0; status == STATUS_OK && i < a->count; i++)
@@ -181,7 +183,8 @@ static enum status apply(struct attempt *a, const struct declaration *d,
     return status;
 }
 
-/* Reads the table at the top, which keeps the texts alive. */
+/* Reads a message from the table on top of the stack, which keeps its strings
+ * alive. */
 static struct message check_message(lua_State *L)
 {
     struct append_event e;
@@ -237,7 +240,7 @@ static int method_apply(lua_State *L)
     if (strcmp(d->source, topic) != 0)
         return luaL_error(L, "'%s' no longer reads %s", d->name, topic);
     if (d->nstored > 0 && !declaration_reads(d, message.type))
-        return 0; /* the fix removed the handler */
+        return 0; /* the corrected script has no handler for this message */
     if (apply(&a, d, &failure, &diag) == STATUS_OK)
         return 0;
     lua_pushstring(L,

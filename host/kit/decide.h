@@ -14,7 +14,7 @@ struct decide_command {
     struct text id;        /* aggregate id */
     struct text name;
     struct text args;            /* JSON */
-    struct text metadata;        /* a JSON object, or NULL data */
+    struct text metadata;        /* a JSON object; .data is NULL if absent */
     struct append_event *events; /* the earlier events, in order */
     size_t count;
 };

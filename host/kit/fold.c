@@ -9,7 +9,7 @@
 struct fold_key {
     struct text key;
     bool present;
-    const struct message *last; /* newest message applied to it */
+    const struct message *last; /* newest message applied to this key */
 };
 
 struct fold {
@@ -199,7 +199,8 @@ static enum status remember(void *arg, struct text key, struct text state,
     return STATUS_OK;
 }
 
-/* The message that appending an event as number `i` would give. */
+/* Returns the message that the event would become if it were appended at index
+ * `i`. */
 static struct message message_of(const struct append_event *event, size_t i)
 {
     return (struct message){

@@ -8,19 +8,20 @@
 
 #include "script/script.h"
 
-/** Slices are valid during the call. */
+/** Receives one read model. `key` and `state` are valid only during the
+ * call. */
 typedef enum status (*fold_fn)(void *arg, struct text key, struct text state,
                                struct diag *diag);
 
 /**
- * Calls `fn` for each resulting read model. The events are completed as by an
- * append, and form one stream unless they name others; `expected` is their
- * sequence number.
+ * Calls `fn` for each resulting read model. Missing event fields are filled in
+ * as by an append. The events form one stream unless they name other streams;
+ * `expected` is their sequence number.
  *
- * They are folded twice in one Lua state. FAILED if the results differ, because
- * a handler keeps data in a file-level local, or if a handler fails (names the
- * message). INVALID: an event does not match its type. USAGE: no such
- * projection.
+ * The events are folded twice in one Lua state. FAILED if the results differ,
+ * because a handler keeps data in a file-level local, or if a handler fails
+ * (the error names the message). INVALID: an event does not match its type.
+ * USAGE: no such projection.
  */
 enum status fold_messages(const struct script_options *options,
                           const char *projection, struct append_event *events,

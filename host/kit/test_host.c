@@ -48,7 +48,7 @@ void test_host_close(struct test_host *host)
     if (host == NULL)
         return;
     if (host->host != NULL)
-        (void)host_close(host->host, NULL); /* nothing to report to */
+        (void)host_close(host->host, NULL); /* ignore errors while closing */
     test_publisher_free(&host->publisher);
     application_close(&host->app);
     settings_free(&host->settings);

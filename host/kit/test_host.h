@@ -34,7 +34,7 @@ enum status test_host_append(struct test_host *host,
                              struct append_result *results,
                              struct diag *diag) MUST_CHECK;
 
-/** The same for captured events. */
+/** Like test_host_append, for captured events. */
 enum status test_host_emit(struct test_host *host, struct append_event *events,
                            size_t count, struct append_result *results,
                            struct diag *diag) MUST_CHECK;
@@ -44,10 +44,9 @@ enum status test_host_run(struct test_host *host,
                           struct host_progress *progress,
                           struct diag *diag) MUST_CHECK;
 
-/**
- * Commits the next batch, discards the acknowledgement and reconnects. If there
- * is no such batch, forgets the latest one. Then runs until idle.
- */
+/** Simulates a redelivery: commits the next batch, discards the acknowledgement
+ * and reconnects. If there is no next batch, forgets the latest batch instead.
+ * Then runs until idle. */
 enum status test_host_redeliver(struct test_host *host,
                                 struct diag *diag) MUST_CHECK;
 

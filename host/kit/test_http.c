@@ -64,8 +64,8 @@ static int method_answer_http(lua_State *L)
     luaL_checktype(L, 2, LUA_TFUNCTION);
     lua_settop(L, 2);
     lua_newtable(L);
-    lua_newtable(
-        L); /* its metatable: print and require need the real globals */
+    /* the environment's metatable; print and require need the real globals */
+    lua_newtable(L);
     lua_pushvalue(L, LUA_GLOBALSINDEX);
     lua_setfield(L, 4, "__index");
     lua_setmetatable(L, 3);

@@ -9,9 +9,10 @@
 
 struct lua_State;
 
-/** Without a function, every request fails. */
+/** Routes the client's requests to the testing kit. Every request fails until a
+ * spec sets a function with host:answer_http. */
 void test_http_install(struct http_client *client);
-/** Adds its method to the table at the top. */
+/** Adds the method answer_http to the table on top of the stack. */
 void test_http_register(struct lua_State *L);
 
 #endif

@@ -13,7 +13,8 @@ int test_mock_serve(lua_State *L)
     lua_setfield(L, LUA_REGISTRYINDEX, SERVER);
     lua_getfield(L, LUA_REGISTRYINDEX, THREAD);
     if (lua_isnil(L, -1)) {
-        /* A host may outlive the coroutine that opened it. */
+        /* Use a separate Lua thread, because a host may outlive the coroutine
+         * that opened it. */
         lua_newthread(L);
         lua_setfield(L, LUA_REGISTRYINDEX, THREAD);
     }

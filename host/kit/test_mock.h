@@ -12,7 +12,7 @@
 /** core.serve_mocks(fn): fn takes a request and returns a reply, as strings. */
 int test_mock_serve(lua_State *L);
 
-/** Connects `inputs` to that function, if one was set. */
+/** Connects `inputs` to the function given to core.serve_mocks, if any. */
 void test_mock_connect(lua_State *L, struct script_inputs *inputs);
 
 #endif

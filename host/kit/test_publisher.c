@@ -12,7 +12,7 @@ struct test_sent {
 
 struct test_fault {
     const char *publisher;
-    const char *type; /* NULL: any */
+    const char *type; /* type of the messages that fail; NULL: any type */
     int times;
     bool outage;
 };
@@ -108,7 +108,7 @@ static int method_fail_publisher(lua_State *L)
     return 0;
 }
 
-/* host:relaying(on): whether the next runs relay */
+/* host:relaying(on): sets whether later runs relay messages */
 static int method_relaying(lua_State *L)
 {
     struct test_host *host = core_module_host(L, 1);

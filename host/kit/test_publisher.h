@@ -18,7 +18,7 @@ struct test_publisher {
     size_t nfaults;
 };
 
-/** It must not move afterwards. */
+/** The publisher must not be moved in memory after this call. */
 void test_publisher_init(struct test_publisher *publisher);
 void test_publisher_free(struct test_publisher *publisher);
 
