@@ -26,8 +26,9 @@ struct script {
     struct handler_code *code;
     char version[DIGEST_LEN + 1];
     struct state_options state_options;
-    /* After a memory error: the arena and set of the current `state`. The first
-     * set stays, because consumers point into it. */
+    /* Holds the arena and declaration set of the current `state` after a memory
+     * error has replaced the first state. The first set is kept, because
+     * consumers point into it. */
     struct script *renewed;
 };
 
@@ -270,8 +271,9 @@ static void free_renewed(struct script *renewed)
     mem_free(renewed);
 }
 
-/* Consumers name functions by index, and a script with grants can declare
- * something else on each load. */
+/* Whether two loads declare the same functions. Consumers refer to functions by
+ * index, and a script with grants can declare something different on each
+ * load. */
 static bool declares_same(const struct declare_set *a,
                           const struct declare_set *b)
 {
@@ -287,7 +289,7 @@ static bool declares_same(const struct declare_set *a,
     return same;
 }
 
-/* Loads the same version again, whatever is on disk by now. */
+/* Loads the running version into a new Lua state, ignoring changes on disk. */
 static bool renew(void *owner)
 {
     struct script *script = owner, *fresh = mem_alloc(sizeof(*fresh));
@@ -423,8 +425,8 @@ const char *const *script_warnings(const struct script *script)
     return script->set.warnings;
 }
 
-/* The set whose references are valid in script->state, which this may replace.
- */
+/* Returns the declaration set whose references are valid in script->state.
+ * After a memory error, it replaces that state first. */
 static const struct declare_set *current_set(struct script *script)
 {
     handler_call_recover(script->code);

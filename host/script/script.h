@@ -31,7 +31,8 @@ struct script_limits {
 struct script_options {
     const char *app_dir; /* folder of moontide.conf.lua */
     const char *scripts; /* folder of declarations, relative to app_dir */
-    struct text bundle;  /* load this instead of the disk, unless NULL */
+    /* loaded instead of the files on disk, unless .data is NULL */
+    struct text bundle;
     const char *dialect; /* picks SQL texts given per dialect */
     int partitions;
     struct script_limits limits;
@@ -107,7 +108,8 @@ enum status script_inbox_map(struct script *script, const char *inbox,
                              const struct inbox_input *input,
                              struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/** Like script_check_events. A declared aggregate must also apply the type. */
+/** Like script_check_events, for one event. If the event's aggregate is
+ * declared, it must also have an `apply` for the type. */
 enum status script_inbox_check(struct script *script,
                                struct append_event *event,
                                struct diag *diag) MUST_CHECK;
@@ -115,10 +117,8 @@ enum status script_inbox_check(struct script *script,
 /** User code for the models. */
 struct handler script_handler(struct script *script);
 
-/**
- * Records each later call of user code in the slot, which is borrowed. NULL
- * stops that.
- */
+/** Records each later call of user code in the slot, which is borrowed. A NULL
+ * slot stops the recording. */
 void script_watch(struct script *script, struct attempt_slot *slot);
 
 /** Makes the next `times` calls of the handler fail with "failure asked for

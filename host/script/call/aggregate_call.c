@@ -54,7 +54,7 @@ static int apply_part(lua_State *L, struct handler_job *job)
     handler_parts_push_event(L, job);
     lua_call(L, 2, LUA_MULTRET);
     one = returned_one(L, first, shown, sizeof(shown));
-    if (one && lua_isnil(L, -1)) /* changed in place */
+    if (one && lua_isnil(L, -1)) /* `apply` changed the state in place */
         return 0;
     if (one && lua_istable(L, -1) && native_kind(L, first) == NATIVE_NONE) {
         handler_run_fill(L, job);
@@ -171,7 +171,8 @@ static int bad_decision(lua_State *L, struct handler_job *job, const char *what)
     return handler_run_fail(job);
 }
 
-/* Pops a value and returns its JSON, or NULL data if the job has failed. */
+/* Pops a value and returns its JSON. The result's .data is NULL if the job has
+ * failed. */
 static struct text take_json(lua_State *L, struct handler_job *job,
                              const char *root)
 {
@@ -402,8 +403,9 @@ static int take_rejection(lua_State *L, struct handler_job *job)
     return 0;
 }
 
-/* Converts the results, which start at index `first`. A second value is
- * refused, or `return nil, "why"` would count as an acceptance. */
+/* Converts the command's results, which start at index `first`. A second value
+ * is refused, because `return nil, "why"` would otherwise accept the
+ * command. */
 static int take_decision(lua_State *L, struct handler_job *job, int first)
 {
     char shown[128];
@@ -468,7 +470,8 @@ int aggregate_call_enter_command(lua_State *L)
         return 0;
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_command(job));
     push_state(L, job);
-    /* JSON that Lua cannot represent is the caller's error. */
+    /* If the arguments cannot be decoded, report the command as invalid instead
+     * of as a script error. */
     job->decision->invalid = true;
     push_json(L, job->command->args, "args");
     push_ctx(L, job);

@@ -14,7 +14,7 @@ void aggregate_call_register(struct handler_code *code, lua_State *L);
 int aggregate_call_enter_apply(lua_State *L);
 int aggregate_call_enter_command(lua_State *L);
 
-/** As handler_ops.apply_event and handler_ops.command. */
+/** These implement handler_ops.apply_event and handler_ops.command. */
 enum status aggregate_call_apply(void *self, const struct handler_call *call,
                                  size_t slot,
                                  struct failure *failure) MUST_CHECK;

@@ -239,7 +239,7 @@ static int write_log(lua_State *L, enum log_level level)
         .message_id = id,
         .fields = code->scratch.len > 0 ? code->scratch.data : NULL,
         .alike = text,
-        /* the script chose to log these, so no rate limit */
+        /* the script chose to log these lines, so they are not rate-limited */
         .every = level < LOG_WARN,
     };
     shown = secrets_mask(script_state_of(L)->inputs.secrets, text_of(text),

@@ -134,7 +134,8 @@ static void take_revision(const struct handler_code *code, lua_State *L,
         luaL_error(L, "ctx:emit: this is %s", diag.message);
 }
 
-/* Makes the call fail with the same class as the command. */
+/* Records the failure of a dispatched command or a listener, so that the
+ * running call fails with the same class. */
 static void keep_fault(lua_State *L, struct handler_fault *fault,
                        const struct failure *failure)
 {
@@ -169,7 +170,8 @@ static int raise_failed(struct handler_code *code, lua_State *L,
     return lua_call_raise_host(L, diag);
 }
 
-/* A synchronous listener's idempotency keys derive from the event's id. */
+/* Gives the event a deterministic id, because a synchronous listener's
+ * idempotency keys derive from it. */
 static enum status pin_id(struct handler_code *code, lua_State *L,
                           struct typed_event *event, struct diag *diag)
 {
@@ -207,8 +209,7 @@ static int emit_typed(struct handler_code *code, lua_State *L,
         return status == STATUS_OK
                    ? 0
                    : raise_failed(code, L, status, &failure, &diag);
-    /* The listener's own class and line become those of the emitter's failure.
-     */
+    /* The emitting call fails with the listener's failure class and line. */
     keep_fault(L, &code->fault, &failure);
     diag_set(&diag, STATUS_PERMANENT, "%s",
              failure.reason + strcspn(failure.reason, " ") + 1);

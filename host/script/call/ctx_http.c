@@ -42,7 +42,8 @@ static const char *string_at(lua_State *L, int index, const char *what)
     return "";
 }
 
-/* The value at the top as text. JSON keeps all digits of a number. */
+/* Converts the value on top of the stack to text. Numbers are encoded as JSON,
+ * which keeps all their digits. */
 static const char *scalar(struct handler_code *code, lua_State *L,
                           const char *what)
 {
@@ -57,7 +58,7 @@ static const char *scalar(struct handler_code *code, lua_State *L,
     return json.data;
 }
 
-/* Pushes the option. */
+/* Pushes the option's value, and returns whether the option is set. */
 static bool has_option(lua_State *L, const char *name)
 {
     lua_getfield(L, OPTIONS, name);
@@ -79,7 +80,7 @@ static const char *secret(lua_State *L, const struct http_options *options,
     for (size_t i = 0; i < options->secrets->secret_count; i++)
         if (strcmp(options->secrets->secrets[i].name, name) == 0)
             return options->secrets->secrets[i].value;
-    /* The name is not shown, in case it is the secret itself. */
+    /* The error omits the name, in case the script passed the secret itself. */
     luaL_error(L, "ctx:http: bearer and secret_headers take names from "
                   "`secrets` in moontide.conf.lua, and this name is not set");
     return "";
@@ -161,7 +162,8 @@ static const char *push_with_path(struct handler_code *code, lua_State *L,
     struct buffer *out = &code->scratch;
     int count = 0;
 
-    /* Unlike the length, this count reveals a nil between segments. */
+    /* Count the entries, because the length operator would not reveal a nil
+     * between segments. */
     for (lua_pushnil(L); lua_next(L, -2) != 0; lua_pop(L, 1))
         count++;
     if (count == 0 || count > QUERY_MAX)
@@ -193,7 +195,8 @@ static const char *push_url(struct handler_code *code, lua_State *L)
     if (!has_option(L, "url"))
         luaL_error(L, "ctx:http: url is missing");
     url = string_at(L, -1, "url");
-    /* A fragment is never sent, and would swallow the path and query. */
+    /* Remove the fragment. It is never sent, and an appended path or query
+     * would become part of it. */
     lua_pushlstring(L, url, strcspn(url, "#"));
     url = lua_tostring(L, -1);
     if (has_table(L, "path"))
@@ -253,7 +256,8 @@ static void take_request(struct handler_code *code, lua_State *L,
                          struct http_request *request)
 {
     const struct http_options *options = http_client_options(client);
-    /* Not the current span: a suspended run does not export its span. */
+    /* Use the message's traceparent instead of the current span, because a
+     * suspended run does not export its span. */
     const struct text traceparent = traceparent_get(
         code->call->message->metadata);
 
@@ -371,7 +375,8 @@ void ctx_http_explain(const struct handler_code *code, struct failure *failure)
 
 /* --- the call ------------------------------------------------------------- */
 
-/* An expired time limit unwinds the handler past pcall and ctx:try. */
+/* Suspends the handler by expiring its time limit, because neither pcall nor
+ * ctx:try can catch that error. */
 static int suspend(lua_State *L)
 {
     limits_of(L)->deadline = 0;
@@ -380,7 +385,8 @@ static int suspend(lua_State *L)
     return 0;
 }
 
-/* The script must not take this for a request that was never sent. */
+/* Fails the attempt even if the script catches the error. Otherwise the script
+ * could assume that the request was never sent. */
 static int fail_attempt(struct handler_code *code, lua_State *L,
                         struct diag *diag)
 {
@@ -410,7 +416,8 @@ int ctx_http_finish(struct handler_code *code, lua_State *L)
              "using the result, probably because a row changed%s",
              unused,
              has_effect ? "; check what the service did before you retry" : "");
-    /* A retry would skip the call too, and then succeed without a record. */
+    /* Fail permanently: a retry would also skip the HTTP call, and would
+     * succeed without recording its effect. */
     if (has_effect) {
         code->fault.permanent = true;
         return fail_attempt(code, L, &diag);
@@ -460,8 +467,8 @@ int ctx_http(lua_State *L)
                           CALLS_MAX);
     take_request(code, L, client, ++scope->calls, &request);
     limits_check(L);
-    /* The request may depend on the result of a write, which a second run would
-     * not repeat. */
+    /* The request blocks instead of suspending the handler if it may depend on
+     * the result of a write, which a second run would not repeat. */
     blocks = journal == NULL || scope->depth > 0 ||
              handler_sql_call_wrote(code->call->sql);
     left = limits_of(L)->deadline - clock_monotonic();

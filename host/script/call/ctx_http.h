@@ -8,11 +8,12 @@
 
 int ctx_http(lua_State *L);
 
-/** Call when a handler has returned. Raises if the run left the response to a
- * request with an effect unused. */
+/** Call after a handler has returned. Raises an error if an HTTP request had an
+ * effect and this run did not use its response. */
 int ctx_http_finish(struct handler_code *code, lua_State *L);
 
-/** Adds to an error about a nil value why the last response had no `json`. */
+/** If the failure is about a nil value, appends the reason why the last
+ * response had no `json` field. */
 void ctx_http_explain(const struct handler_code *code, struct failure *failure);
 
 /** The journal of the running listener, or NULL. */

@@ -8,7 +8,8 @@
 #include "model/effect/effects.h"
 #include "script/call/handler_code.h"
 
-/** The effects of the running call. Raises an error if it may have none. */
+/** Returns the effects of the running call. Raises an error if the handler may
+ * not cause effects. */
 struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
                                    const char *method);
 
@@ -19,10 +20,8 @@ struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
 void ctx_option_check(lua_State *L, int index, const char *method,
                       const char *const *names);
 
-/**
- * Reads a text option; NULL data if absent. Pushes one value, which keeps the
- * text alive.
- */
+/** Reads a text option; .data is NULL if it is absent. Pushes one value, which
+ * keeps the text alive. */
 struct text ctx_option_text(lua_State *L, int options, const char *name);
 
 /** Reads a UUID option. Returns false if it is absent. */

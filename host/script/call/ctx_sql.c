@@ -122,7 +122,8 @@ static const struct sql_text *check_statement(struct handler_code *code,
     return statement;
 }
 
-/* ctx:execute(sql, ...): queued; a failure names this line */
+/* ctx:execute(sql, ...): queues the statement; a later failure names the
+ * calling line */
 int ctx_sql_execute(lua_State *L)
 {
     struct handler_code *code = ctx_check(L, "execute");
@@ -180,7 +181,8 @@ static bool next_row(struct handler_code *code, lua_State *L)
  * error. The column names are pushed once, starting at index `names`. */
 static void push_rows(struct handler_code *code, lua_State *L)
 {
-    bool more = next_row(code, L); /* a stream has no columns before it */
+    /* A streamed result has no columns until its first row is read. */
+    bool more = next_row(code, L);
     size_t ncolumns = more ? db_columns(code->rows) : 0;
     int names, list, count = 0;
 
@@ -360,7 +362,8 @@ static bool is_statement_fault(enum status status)
            status == STATUS_INVALID;
 }
 
-/* The call's buffered requests, which a savepoint does not undo. */
+/* Marks the call's buffered effects and deadlines, which a savepoint does not
+ * undo. */
 struct asked {
     struct effects_mark effects;
     size_t ndeadlines;

@@ -57,8 +57,8 @@ static void push_text(lua_State *L, struct text text)
         lua_pushlstring(L, text.data, text.len);
 }
 
-/* Undecodable JSON is the message's fault, not the handler's. decode_failed
- * makes the failure say so. */
+/* Undecodable JSON is the message's fault, not the handler's. Setting
+ * decode_failed reports the failure that way. */
 static void push_json(struct handler_code *code, lua_State *L, struct text json,
                       const char *root)
 {

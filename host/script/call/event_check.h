@@ -21,7 +21,8 @@ enum status event_check(struct script_state *state,
                         struct append_event *event,
                         struct diag *diag) MUST_CHECK;
 
-/** Checks JSON against a record, whose name starts the path in the error. */
+/** Checks JSON against a record type. Error paths start with the record's
+ * name. */
 enum status event_check_record(struct script_state *state,
                                const struct declaration_field *record,
                                struct text json, struct diag *diag) MUST_CHECK;

@@ -7,12 +7,13 @@
 struct trial {
     const char *type;
     struct text payload;
-    int step;     /* registry reference */
-    bool renamed; /* the step leaves no part of the event's own type */
+    int step; /* registry reference */
+    /* the step replaces the event with events of other types only */
+    bool renamed;
 };
 
-/* Only running the step shows whether it keeps the type: `into` need not list
- * the type itself. */
+/* Runs the upcast step to see whether its result keeps the event's type. `into`
+ * cannot show this, because it need not list the type itself. */
 static int try_step(lua_State *L)
 {
     struct trial *trial = lua_touserdata(L, 1);
@@ -78,7 +79,8 @@ static enum verdict try_last_step(struct script_state *state,
         return trial.renamed ? RENAMED : KEPT;
     case LUA_CALL_TIMEOUT:
     case LUA_CALL_MEMORY:
-        return RENAMED; /* a limit must fail the message, not skip it */
+        /* exceeding a limit must fail the message, not skip it */
+        return RENAMED;
     default:
         return STEP_FAILED;
     }

@@ -138,7 +138,8 @@ static int apply_state_part(lua_State *L, struct handler_job *job)
 {
     int first = lua_gettop(L) + 1;
 
-    if (job->outcome == HANDLER_DELETED) { /* by the previous part */
+    /* the previous part deleted the state */
+    if (job->outcome == HANDLER_DELETED) {
         fill_initial(L, job);
         if (job->failed)
             return 0;

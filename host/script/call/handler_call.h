@@ -26,11 +26,13 @@ struct handler_call_options {
 enum status handler_call_open(const struct handler_call_options *options,
                               struct handler_code **code,
                               struct diag *diag) MUST_CHECK;
-/** Call before the Lua state closes. NULL is allowed. */
+/** Frees the handler code. Call it before the Lua state closes. NULL is
+ * allowed. */
 void handler_call_close(struct handler_code *code);
 
-/** Continues in another state that has loaded the same scripts, with the states
- * of the running batch. False: nothing has changed. */
+/** Moves to another Lua state that has loaded the same scripts, and copies the
+ * running batch's states to it. On failure, returns false and changes
+ * nothing. */
 bool handler_call_move(struct handler_code *code, struct script_state *state,
                        const struct declare_set *set);
 
@@ -39,7 +41,8 @@ void handler_call_recover(struct handler_code *code);
 
 extern const struct handler_ops handler_call_ops;
 
-/** Records all later calls in the slot, which is borrowed. NULL stops that. */
+/** Records all later calls in the slot, which is borrowed. A NULL slot stops
+ * the recording. */
 void handler_call_watch(struct handler_code *code, struct attempt_slot *slot);
 
 /** Implements script_fail_next. */

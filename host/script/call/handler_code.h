@@ -38,7 +38,8 @@ struct handler_code {
     int64_t payload;
     bool (*renew)(void *owner);
     void *owner;
-    bool renew_failed; /* not tried again until the batch ends */
+    /* replacing the Lua state failed; not retried until the batch ends */
+    bool renew_failed;
 
     /* registry references, created once */
     int entries[12]; /* C functions of handler_call.c */
@@ -54,17 +55,21 @@ struct handler_code {
     /* "file:line" of each declaration's functions, in this order: handlers by
      * type, one per enum handler_entry, commands, deadlines */
     const char ***wheres;
-    struct arena arena;        /* holds those strings */
+    struct arena arena;        /* holds the strings of `wheres` */
     struct attempt_slot *slot; /* records each call; may be NULL */
 
     /* the running call; NULL between calls */
     const struct handler_call *call;
-    const void *event;         /* address of its event, to detect a stale one */
-    int part;                  /* part of its message, from 1; 0: not split */
-    const void *context;       /* address of its ctx, to detect a stale one */
+    /* address of the call's event, to detect a stale event */
+    const void *event;
+    /* part of the call's message, from 1; 0: not split */
+    int part;
+    /* address of the call's ctx, to detect a stale ctx */
+    const void *context;
     struct handler_saga *saga; /* the request to a saga function, or NULL */
-    const void *saga_object;   /* address of its saga object */
-    bool decode_failed;        /* its payload or metadata could not be read */
+    const void *saga_object;   /* address of the call's saga object */
+    /* the message's payload or metadata is unreadable */
+    bool decode_failed;
     /* the event type, if the message needs an upcast without a split; NULL if
      * it is read as stored */
     const struct event_type *older;
@@ -75,7 +80,8 @@ struct handler_code {
     struct buffer scratch; /* used by ctx.log */
     struct sql_texts texts;
     struct journal unscoped; /* the last HTTP call of a synchronous listener */
-    char json_error[200];    /* of the running handler's last response, or "" */
+    /* why the running handler's last HTTP response had no `json`, or "" */
+    char json_error[200];
     struct handler_failure_asked *asked;
     size_t nasked;
 };

@@ -91,7 +91,8 @@ static void drop_repeated(lua_State *L, int first)
 static void spread_lists(lua_State *L, int first)
 {
     int last = lua_gettop(L);
-    bool moving = false; /* values after a list follow its items */
+    /* after the first list, move every value to keep the order */
+    bool moving = false;
 
     for (int i = first; i <= last; i++) {
         int count;
@@ -224,8 +225,9 @@ static bool is_read_as_stored(const struct handler_code *code,
             handler_code_find(code, call->declaration, m->type) != MAP_ABSENT);
 }
 
-/* The key of moontide.by without decoding, for plain strings and unsigned
- * integers. The Lua function handles all other values and every error. */
+/* Fast path for moontide.by: finds a key that is a plain string or an unsigned
+ * integer without decoding the payload. The Lua function handles all other
+ * values and every error. */
 static bool find_key(const struct handler_code *code,
                      const struct handler_call *call, struct text *key)
 {

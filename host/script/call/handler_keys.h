@@ -18,7 +18,7 @@ int handler_keys_enter(lua_State *L);
  */
 bool handler_keys_match(lua_State *L, struct handler_job *job);
 
-/** As handler_ops.keys. */
+/** Implements handler_ops.keys. */
 enum status handler_keys_report(void *self, const struct handler_call *call,
                                 handler_key_fn emit, void *arg,
                                 struct failure *failure) MUST_CHECK;

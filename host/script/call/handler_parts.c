@@ -16,7 +16,8 @@ static void push_parts(lua_State *L, struct handler_job *job)
         luaL_error(L, "%s; an event that is split must be readable",
                    diag.message);
     }
-    /* At the newest revision it was renamed: script/call/event_renamed.h. */
+    /* An event that is split at its newest revision has a renamed type, and is
+     * read as the previous revision; see script/call/event_renamed.h. */
     upcast_parts(job->code, L, job->splits,
                  message->revision -
                      (message->revision == job->splits->revision));
@@ -48,8 +49,10 @@ void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,
     int top = lua_gettop(L);
 
     if (job->splits == NULL) {
+        /* this type is read only because its older revisions split into handled
+         * types */
         if (job->declared && !job->needs_all && !is_wanted(job))
-            return; /* read only for older, split revisions */
+            return;
         fn(L, job);
         return;
     }

@@ -449,7 +449,8 @@ enum status handler_run(struct handler_code *code, enum handler_entry entry,
         frame_restore(code, &frame);
         return STATUS_OK;
     }
-    /* The half-changed state is undefined and may be what fills the memory. */
+    /* Drop the partly changed state: it is undefined, and it may be what
+     * exhausted the memory. */
     if (outcome == LUA_CALL_MEMORY &&
         (entry == ENTRY_APPLY_STATE || entry == ENTRY_APPLY_EVENT ||
          entry == ENTRY_SAGA))

@@ -31,13 +31,16 @@ struct handler_job {
     struct handler_code *code;
     const struct handler_call *call;
     struct failure *failure;
-    bool failed; /* *failure describes an invalid result; nothing was raised */
+    /* the result was invalid (see `failure`); no error was raised */
+    bool failed;
     /* the message as the running function sees it (handler_parts.h) */
     struct text type;
-    bool declared;                   /* the script declares its type */
-    const struct event_type *splits; /* its type, if upcasting may split it */
-    int part;                        /* from 1; 0: not split */
-    int part_at;                     /* stack index of the part */
+    /* the script declares the message's type */
+    bool declared;
+    /* the message's type, if upcasting may split it */
+    const struct event_type *splits;
+    int part;       /* part number, from 1; 0: not split */
+    int part_at;    /* stack index of the part */
     bool needs_all; /* a missing handler is an error instead of a skip */
     size_t slot;
     struct text json;
@@ -52,8 +55,8 @@ struct handler_job {
     struct buffer *out;
     struct db_value *fields;
     struct arena *arena;
-    struct handler_saga *saga;  /* SAGA */
-    struct handler_part *parts; /* SAGA_PARTS: the result */
+    struct handler_saga *saga;  /* for ENTRY_SAGA */
+    struct handler_part *parts; /* the result of ENTRY_SAGA_PARTS */
     size_t nparts;
 };
 

@@ -74,8 +74,8 @@ bool handler_slots_copy(const struct handler_code *from,
     struct lua_failure failure;
     bool copied;
 
-    limits->memory = 2 *
-                     memory; /* it may be full, and sorting keys allocates */
+    /* The old state may be at its memory limit, and sorting keys allocates. */
+    limits->memory = 2 * memory;
     copied = lua_call_run(from->state, read_slots, &copy, &failure) ==
              LUA_CALL_OK;
     copy.aggregates = true;

@@ -7,11 +7,13 @@
 
 #include "script/call/handler_code.h"
 
-/** Between calls only. False: a state is not valid JSON or does not fit. */
+/** Copies the slots' states. Call it only between handler calls. Returns false
+ * if a state cannot be encoded as JSON or does not fit in memory. */
 bool handler_slots_copy(const struct handler_code *from,
                         const struct handler_code *to);
 
-/** Empties a slot of the table that the reference names. Never raises. */
+/** Empties a slot of the table with the registry reference `slots`. Never
+ * raises an error. */
 void handler_slots_drop(lua_State *L, int slots, size_t slot);
 
 #endif

@@ -25,7 +25,8 @@ static void set_text(lua_State *L, const char *name, struct text text)
     lua_setfield(L, -2, name);
 }
 
-/* Leaves out what is not JSON, because `map` may read another format. */
+/* Sets the field to the decoded JSON. Omits the field if the text is not JSON,
+ * because `map` may parse another format. */
 static void set_json(lua_State *L, const struct mapping *m, const char *name,
                      struct text json, struct diag *why)
 {
@@ -53,7 +54,8 @@ static void set_fields(lua_State *L, const struct wire_message *message)
     lua_setfield(L, -2, "fields");
 }
 
-/* Backwards, so that the first of several headers with one name wins. */
+/* Iterates backwards, so that the first of several headers with the same name
+ * wins. */
 static void push_headers(lua_State *L, const struct wire_message *message)
 {
     lua_newtable(L);
@@ -131,7 +133,8 @@ static int enter_map(lua_State *L)
         return 0;
     if (!lua_istable(L, RESULT))
         return luaL_error(L, MAP_RULE ", not a %s", value_type_name(L, RESULT));
-    for (size_t i = 0; raw[i] != NULL; i++) { /* allows `return message` */
+    /* Remove the raw fields, so that `map` can return the message itself. */
+    for (size_t i = 0; raw[i] != NULL; i++) {
         lua_pushnil(L);
         lua_setfield(L, MESSAGE, raw[i]);
     }

@@ -14,7 +14,8 @@
 
 #define MAP_RULE "map must return { type = ..., payload = ... } or nothing"
 
-/* The text stays on the stack. */
+/* Returns a table field as JSON, or `absent`. The text stays on the Lua
+ * stack. */
 static struct text json_field(lua_State *L, struct handler_code *code,
                               int table, const char *name, struct text absent)
 {

@@ -88,8 +88,8 @@ void request_call_stage(struct handler_code *code, lua_State *L,
         luaL_error(L, "saga:request: %s", diag.message);
 }
 
-/* The sender chooses the address, so it can only select a declared publisher.
- */
+/* The request's sender chooses the reply address, so the address may only
+ * select a declared publisher. */
 static enum status find_route(const struct publishers *publishers,
                               struct text *route, struct diag *diag)
 {

@@ -6,8 +6,8 @@
 
 #include "script/call/handler_code.h"
 
-/** Stages the request of the arguments 2 to 5 and fills in its deadline, or
- * raises. */
+/** Stages the request given by the Lua arguments 2 to 5 and fills in its
+ * deadline. Raises an error on failure. */
 void request_call_stage(struct handler_code *code, lua_State *L,
                         struct handler_deadline *deadline);
 

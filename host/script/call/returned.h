@@ -24,11 +24,9 @@ bool returned_one(lua_State *L, int first, char *shown, size_t size);
 int returned_nothing(lua_State *L, struct handler_job *job, int function,
                      int first, const char *rule);
 
-/**
- * The same, but accepts the results of ctx methods, as in `return
+/** Like returned_nothing, but accepts the results of ctx methods, as in `return
  * ctx:update(...)`. It fails the job only for an error result (false, or nil
- * with a reason) or a request (an event, moontide.delete).
- */
+ * with a reason) or a request (an event, moontide.delete). */
 int returned_by_ctx(lua_State *L, struct handler_job *job, int function,
                     int first, const char *rule);
 

@@ -139,8 +139,8 @@ static size_t check_name(struct handler_code *code, lua_State *L,
     return 0;
 }
 
-/* Whether the text is a duration that is merely too large. It then parses after
- * its number is cut to one digit. */
+/* Whether the text is a well-formed duration that is too large. The test is
+ * whether it parses after its number is cut to one digit. */
 static bool is_far(struct text text)
 {
     size_t digits = 0;
@@ -165,7 +165,8 @@ static bool is_negative(struct text text)
            (is_far(rest) || clock_parse_duration(rest, &us, NULL) == STATUS_OK);
 }
 
-/* Seconds, text like "30m", or a point in time. */
+/* Reads the due time: a number of seconds, a duration such as "30m", or a
+ * timestamp. */
 static void take_when(lua_State *L, struct handler_deadline *deadline)
 {
     struct text text;
@@ -236,7 +237,7 @@ static void keep(struct handler_code *code,
     saga->deadlines[saga->ndeadlines++] = *deadline;
 }
 
-/* saga:deadline(name, when[, payload]): sets it, or moves it */
+/* saga:deadline(name, when[, payload]): sets or reschedules the deadline */
 static int saga_deadline(lua_State *L)
 {
     struct handler_code *code = check_saga(L, "deadline");
@@ -400,7 +401,7 @@ static void push_saga(lua_State *L, struct handler_job *job)
     handler_run_fill(L, job);
 }
 
-/* deadline: name, payload, due_at */
+/* Pushes the deadline as a table with name, payload and due_at. */
 static void push_deadline(lua_State *L, struct handler_job *job)
 {
     const struct handler_saga *saga = job->saga;

@@ -8,7 +8,7 @@
 
 #include "script/call/handler_run.h"
 
-/** As handler_ops.saga_parts and handler_ops.saga. */
+/** These implement handler_ops.saga_parts and handler_ops.saga. */
 enum status saga_call_parts(void *self, const struct handler_call *call,
                             struct arena *arena, struct handler_part **parts,
                             size_t *count, struct failure *failure) MUST_CHECK;

@@ -6,9 +6,10 @@
 
 #include <strings.h>
 
-#define KEPT_MAX 512 /* statements that survive a batch */
+#define KEPT_MAX 512 /* most statements that stay cached after a batch */
 
-/* One allocation: the statement, its text as written, its text rewritten. */
+/* Allocates one block for the statement, its original text and its rewritten
+ * text. */
 static struct sql_text *make(struct text written, struct text rewritten,
                              size_t parameters)
 {
@@ -65,7 +66,8 @@ static bool is_word(char c)
            ((unsigned char)c & 0x80) != 0;
 }
 
-/* The quoted name that starts at `at`, or NULL data. */
+/* Returns the quoted name that starts at `at`; .data is NULL if there is
+ * none. */
 static struct text quoted_name(const char *at, const char *end)
 {
     char close = *at == '[' ? ']' : *at;
@@ -98,8 +100,8 @@ static const char *skip_quiet(const char *at, const char *end)
     return close != NULL ? close + 1 : end;
 }
 
-/* Skips the next name and stores it in *name, or skips other text and sets NULL
- * data. */
+/* Skips the next name and stores it in *name. For other text, skips it and sets
+ * name->data to NULL. */
 static const char *next_name(const char *at, const char *end, struct text *name)
 {
     const char *behind = skip_quiet(at, end);
@@ -141,12 +143,12 @@ static bool is_any(struct text name, const char *const *words)
     return *words != NULL;
 }
 
-#define DEPTH_MAX 64 /* of parentheses that are followed */
+#define DEPTH_MAX 64 /* deepest nesting of parentheses that is tracked */
 
 /* The clause at one depth of parentheses. */
 struct clause {
-    bool statement; /* FROM begins a list of tables, unlike in EXTRACT */
-    bool from;      /* inside that list */
+    bool statement; /* FROM begins a table list here, unlike in EXTRACT */
+    bool from;      /* inside the table list of FROM */
 };
 
 /* Updates the clause after a keyword. Returns whether a table's name follows.
@@ -190,7 +192,7 @@ bool sql_text_reads(struct text sql, const char *table)
         at = next_name(at, end, &name);
         if (quiet)
             continue;
-        if (matched && c != '.') /* otherwise it was a schema */
+        if (matched && c != '.') /* a name before a dot is a schema */
             return true;
         matched = expected && is(name, table);
         if (name.data != NULL) {

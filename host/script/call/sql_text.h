@@ -35,8 +35,8 @@ enum status sql_text_find(struct sql_texts *texts, struct text text,
  */
 bool sql_text_names(struct text sql, const char *table);
 
-/** The same, but only where a table can stand. Columns and aliases with that
- * name do not count. */
+/** Like sql_text_names, but matches only where a table name is expected.
+ * Columns and aliases with that name do not match. */
 bool sql_text_reads(struct text sql, const char *table);
 
 /**
@@ -45,8 +45,9 @@ bool sql_text_reads(struct text sql, const char *table);
  */
 bool sql_text_next_table(struct text *rest, struct text *table);
 
-/** Takes the next qualified name, `left.right`, off the front. It also searches
- * strings and comments, because a string can be the body of a function. */
+/** Finds the next qualified name, `left.right`, and advances *rest past it. It
+ * also searches strings and comments, because a string can be the body of a
+ * function. */
 bool sql_text_next_pair(struct text *rest, struct text *left,
                         struct text *right);
 

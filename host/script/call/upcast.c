@@ -20,7 +20,8 @@ static int refuse(lua_State *L, const struct event_type *type, int revision,
                       type->line, type->name, revision - 1, what);
 }
 
-/* A boolean is refused, because it usually comes from a comparison or `and`. */
+/* Whether the top value is a valid result of an upcast step. A boolean is
+ * refused, because it usually comes from a comparison or `and` by mistake. */
 static bool is_payload(lua_State *L)
 {
     int64_t integer;
@@ -68,7 +69,8 @@ static bool has_field(const struct event_type *type, const char *name)
 }
 
 /* Whether the top value is an event that this type may split into, or a list
- * that starts with one. A payload looks like that only if it is declared so. */
+ * that starts with such an event. Always false if the type declares a `payload`
+ * field, because its payloads can look like events. */
 static bool is_part(lua_State *L, const struct event_type *type)
 {
     int top = lua_gettop(L);

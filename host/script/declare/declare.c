@@ -210,7 +210,8 @@ static void take_tables(const struct declare_build *b)
     }
 }
 
-/* Returns the bytes as they were read if they differ, otherwise TEXT_NONE. */
+/* Normalizes the text of the DDL file. Returns the original bytes if that
+ * changed them, otherwise TEXT_NONE. */
 static struct text normalize_tables(const struct declare_build *b)
 {
     struct declaration *d = b->declaration;
@@ -223,7 +224,8 @@ static struct text normalize_tables(const struct declare_build *b)
         return TEXT_NONE;
     buffer_append_text(&text, raw);
     status = encoding_normalize(&text, d->tables_file, &diag);
-    /* With CR line endings, the first comment would hide the whole file. */
+    /* Convert CR line endings, or the first SQL comment would extend to the end
+     * of the file. */
     if (text.len > 0 && memchr(text.data, '\n', text.len) == NULL)
         for (char *cr = text.data; (cr = strchr(cr, '\r')) != NULL;)
             *cr = '\n';
@@ -260,7 +262,7 @@ static enum declaration_kind kind_of(const struct declare_build *b)
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
         if (text_equal(text_of(declaration_kind_word(kinds[i])), word))
             return kinds[i];
-    return DECLARATION_PROJECTION; /* declare.lua gives no other word */
+    return DECLARATION_PROJECTION; /* declare.lua allows no other value */
 }
 
 /* Copies the fields that all kinds have. */
@@ -298,7 +300,7 @@ static enum saga_unknown unknown_of(struct text word)
     for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++)
         if (text_equal(text_of(declaration_unknown_word(all[i])), word))
             return all[i];
-    return SAGA_UNKNOWN_IGNORE; /* declare_saga.lua gives no other word */
+    return SAGA_UNKNOWN_IGNORE; /* declare_saga.lua allows no other value */
 }
 
 /* Pushes the member `name` of the table on top of the stack. */
@@ -380,7 +382,9 @@ static void take_route(const struct declare_build *b)
     d->publisher = publishers_find(&b->set->publishers, declare_text(b, "to"));
     b->code->map = declare_function(b, "map");
     d->maps = b->code->map != LUA_NOREF;
-    if (!d->maps) /* it forwards events as stored, without splitting them */
+    /* a route without `map` forwards events as stored, without splitting
+     * them */
+    if (!d->maps)
         d->nstored = d->ntypes;
 }
 
@@ -417,7 +421,8 @@ static void take_sources(const struct declare_build *b)
     d->sources = names;
 }
 
-/* The declaration must be complete. */
+/* Makes one copy of the declaration per source. All other fields must already
+ * be set. */
 static void copy_per_source(struct declaration *d, struct arena *arena)
 {
     struct declaration *copies = arena_alloc(arena, d->nsources * sizeof(*d));

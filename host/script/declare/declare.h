@@ -19,7 +19,8 @@
 
 /** The user's functions of one declaration, as registry references. */
 struct declare_code {
-    struct text key_field; /* of moontide.by; NULL data otherwise */
+    /* the field of moontide.by; otherwise .data is NULL */
+    struct text key_field;
 
     int key;        /* LUA_NOREF: the message's own key */
     int initial;    /* LUA_NOREF: an empty table */
@@ -29,7 +30,7 @@ struct declare_code {
     int *commands;  /* one per declaration.commands */
     int *deadlines; /* one per declaration.deadlines */
     int *messages;  /* two per step: command and compensation */
-    int map;        /* of a route; LUA_NOREF: none */
+    int map;        /* a route's `map`; LUA_NOREF: none */
     int on_end;     /* LUA_NOREF: none */
 };
 
@@ -44,7 +45,9 @@ struct declare_set {
     struct failure_policy policy; /* set by the caller; the default policy */
     struct declaration *items;
     struct declare_code *code; /* one per item */
-    size_t count; /* consumers; then come aggregates and typed listeners */
+    /* number of consumers; aggregates and typed listeners follow them in
+     * `items` */
+    size_t count;
     size_t total;
     struct event_types event_types;
     struct publishers publishers;
@@ -59,7 +62,7 @@ void declare_begin(lua_State *L);
 /** Pops the `count` values that the file's chunk returned, and records them. */
 void declare_file(lua_State *L, const char *file, int count);
 
-/** Checks the set as a whole and fills it. */
+/** Checks the declarations of all files together, and fills `set`. */
 void declare_end(lua_State *L, struct declare_set *set);
 
 #endif

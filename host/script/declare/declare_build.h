@@ -20,11 +20,12 @@ struct declare_build {
 /** Raises "file:line: kind "name": message". Never returns. */
 int declare_fail(const struct declare_build *b, const char *message);
 
-/** A copy of the string at the top, which is popped; NULL data for nil. */
+/** Pops a string and returns a copy; .data is NULL for nil. */
 struct text declare_pop_text(const struct declare_build *b);
 
 struct text declare_text(const struct declare_build *b, const char *key);
-/** A list of texts; NULL and 0 for nil. */
+/** Copies the list of strings under `key`. For nil, returns NULL and sets
+ * *count to 0. */
 const struct text *declare_texts(const struct declare_build *b, const char *key,
                                  size_t *count);
 int64_t declare_integer(const struct declare_build *b, int at, const char *key);

@@ -36,7 +36,8 @@ static void take_event_type(const struct declare_build *b,
     type->fields = declare_fields(b, &type->nfields);
 }
 
-/* The last of the types is new. */
+/* Builds the table layout of the last entry in `types`, and checks that its
+ * table name is unused. */
 static void take_layout(const struct declare_build *b, struct event_type *types,
                         size_t count)
 {

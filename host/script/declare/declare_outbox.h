@@ -6,7 +6,8 @@
 
 #include "script/declare/declare_build.h"
 
-/** Reads the field `outboxes` of the list of publishers, after those. */
+/** Reads the field `outboxes` of the publisher list at stack index
+ * `publishers`. Call it after the publishers are copied. */
 void declare_outboxes(struct declare_build *b, int publishers);
 
 #endif

@@ -77,7 +77,8 @@ struct function_scan {
     int first, last; /* line range reported by Lua */
     struct function open[FUNCTIONS_MAX];
     size_t nopen;
-    /* last match on these lines; last after "key =" */
+    /* the last function on these lines, and the last one that follows "key
+     * =" */
     struct function any, key;
     size_t nany, nkey;
     int depth;

@@ -10,8 +10,8 @@
 
 /** Where the code of a declaration comes from. */
 struct fingerprint_code {
-    const char *file;       /* chunk of the file that returned it */
-    const char *key_field;  /* of moontide.by, else NULL */
+    const char *file;       /* chunk name of the declaring file */
+    const char *key_field;  /* the field of moontide.by, or NULL */
     int key;                /* reference of the key function, or LUA_NOREF */
     struct text raw_tables; /* the DDL file before conversion, if it differs */
 };

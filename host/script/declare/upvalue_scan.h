@@ -24,11 +24,13 @@ struct upvalue_function {
 
 typedef void (*upvalue_fn)(void *arg, const char *variable, int line);
 
-/** Returns NULL without memory or jit.util. There are then no warnings. */
+/** Returns NULL if memory runs out or jit.util is missing. No warnings are
+ * produced in that case. */
 struct upvalue_scan *upvalue_scan_open(const char *app_dir);
 void upvalue_scan_close(struct upvalue_scan *scan); /* NULL is allowed */
 
-/** Calls fn for each assignment. A file that cannot be read has none. */
+/** Calls fn for each assignment to an upvalue in the function. Does nothing if
+ * the file cannot be read. */
 void upvalue_scan_function(struct upvalue_scan *scan,
                            const struct upvalue_function *function,
                            upvalue_fn fn, void *arg);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Their addresses are registry keys. */
+/* The addresses of these variables are registry keys. */
 static const char MAKER_KEY, READER_KEY, FFI_KEY;
 
 /* The LL suffix makes LuaJIT load its ffi library. Only its cdata arithmetic is

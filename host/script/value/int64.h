@@ -27,14 +27,12 @@ void int64_push(lua_State *L, int64_t value);
 
 enum int64_kind {
     INT64_NOT,   /* not an integer */
-    INT64_VALUE, /* *value holds it */
+    INT64_VALUE, /* the integer is in *value */
     INT64_RANGE, /* a uint64 beyond int64, or a double beyond 2^53 */
 };
 
-/**
- * Reads an integral number, or int64 or uint64 cdata. Only cdata may raise the
- * errors of int64_push.
- */
+/** Reads an integral number, or int64 or uint64 cdata. Reading cdata may raise
+ * the same errors as int64_push. */
 enum int64_kind int64_read(lua_State *L, int index, int64_t *value);
 
 #endif

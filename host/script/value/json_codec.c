@@ -49,7 +49,8 @@ static void take_table(lua_State *L)
         return;
     }
     luaL_checktype(L, 1, LUA_TTABLE);
-    if (lock_push_real(L, 1)) /* a tag would replace its metatable */
+    /* tagging a locked table would replace its metatable */
+    if (lock_push_real(L, 1))
         luaL_argerror(L, 1, "this table is read-only");
     lua_settop(L, 1);
 }

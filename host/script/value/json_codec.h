@@ -47,11 +47,9 @@ enum status json_codec_decode(lua_State *L, struct text json, const char *root,
 enum status json_codec_encode(lua_State *L, int index, const char *root,
                               struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/**
- * The same, but also refuses a table that is reached twice. JSON would turn it
- * into two tables, so a script's behaviour would depend on whether the value
- * had been stored and reloaded.
- */
+/** Like json_codec_encode, but also refuses a table that is reached twice. JSON
+ * would turn it into two tables, so a script's behaviour would depend on
+ * whether the value had been stored and reloaded. */
 enum status json_codec_encode_tree(lua_State *L, int index, const char *root,
                                    struct buffer *out,
                                    struct diag *diag) MUST_CHECK;

@@ -193,7 +193,7 @@ static enum status decode_string(struct decoder *d,
     return STATUS_OK;
 }
 
-/* Exact for any number of digits, and the locale does not matter. */
+/* Parses a double exactly, for any number of digits and in any locale. */
 static double read_double(struct decoder *d, const char *start, size_t len)
 {
     char small[NUMBER_SIZE], *copy = small;

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 
 #define STACK_MEMBERS 16 /* larger objects are sorted in a userdata */
-#define STACK_DEPTH   16 /* deeper objects spare the Lua and C stacks */
+/* Objects nested deeper than this use less Lua and C stack space. */
+#define STACK_DEPTH 16
 
 struct encoder {
     lua_State *L;
@@ -256,8 +257,9 @@ static enum status encode_large_object(struct encoder *e, int index,
     return status;
 }
 
-/* Keeps keys and values on the Lua stack, so that nothing is looked up.
- * Inlined, its array would enlarge the frame of every level. */
+/* Keeps keys and values on the Lua stack to avoid table lookups. It is not
+ * inlined, because its array would enlarge the stack frame at every nesting
+ * level. */
 __attribute__((noinline)) static enum status
 encode_object(struct encoder *e, int index, struct json_place *place)
 {
@@ -382,8 +384,8 @@ static enum status encode_value(struct encoder *e, int index,
                            lua_typename(e->L, lua_type(e->L, index)));
 }
 
-/* Reports both paths of a shared table. A second walk in the same order finds
- * the first one. */
+/* Reports both paths of a table that was reached twice. A second walk in the
+ * same order finds the first path. */
 static enum status refuse_alias(struct encoder *e, int index)
 {
     struct encoder walk = *e;

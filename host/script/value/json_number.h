@@ -12,7 +12,8 @@
 
 void json_number_write_integer(struct buffer *out, int64_t value);
 
-/** False (nothing appended) for NaN and infinities. */
+/** Appends the number. For NaN and infinities, returns false and appends
+ * nothing. */
 bool json_number_write(struct buffer *out, lua_Number number);
 
 #endif

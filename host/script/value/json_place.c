@@ -17,7 +17,8 @@ static bool is_identifier(struct text key)
     return true;
 }
 
-/* Returns the new end. A path that gets too long ends with "...". */
+/* Appends one step of the path and returns the new end offset. A path that gets
+ * too long ends with "...". */
 static size_t write_step(const struct json_place *place, char *out, size_t at,
                          size_t size)
 {

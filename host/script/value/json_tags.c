@@ -2,10 +2,11 @@
 
 #include <pthread.h>
 
-/* For the innermost value, an error message and a signal handler. */
+/* C stack space reserved for the innermost value, an error message and a signal
+ * handler. */
 #define STACK_RESERVE ((uintptr_t)32 * 1024)
 
-/* Their addresses are registry keys. */
+/* The addresses of these variables are registry keys. */
 static const char TAGS_KEY, ARRAY_KEY, OBJECT_KEY;
 
 static int free_tags(lua_State *L)

@@ -26,9 +26,9 @@ struct json_tags *json_tags_get(lua_State *L);
 bool json_tags_is_list(lua_State *L, int index);
 /**
  * Tags the non-empty lists in the table at `index`, as storing and loading it
- * would. A list that a later event empties then stays an array, wherever the
- * batch ends. Looks at the 1,000 values nearest to the root, so that an event
- * does not cost time in proportion to a large state.
+ * would. A list that a later event empties then stays an array, regardless of
+ * batch boundaries. Only the 1,000 values nearest to the root are visited, so
+ * that the cost per event does not grow with the state.
  */
 void json_tags_mark_lists(lua_State *L, int index);
 /** Push the metatable of arrays or of objects. */

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Their addresses are the registry keys of the metatables. */
+/* The addresses of these variables are the registry keys of the metatables. */
 static const char DELETE_KEY, ADD_KEY, BYTES_KEY, SPLIT_KEY, REJECT_KEY;
 
 static void push_metatable(lua_State *L, const char *key)
@@ -277,7 +277,7 @@ void native_open(lua_State *L, bool sandboxed)
     lua_pushcclosure(L, native_reject, 1);
     lua_setfield(L, -2, "reject");
     if (sandboxed) {
-        /* its errors are known to script/vm/lua_call.c */
+        /* defined in script/vm/lua_call.c, which recognizes these errors */
         lua_pushcfunction(L, lua_call_permanent);
         lua_setfield(L, -2, "permanent");
     }

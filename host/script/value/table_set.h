@@ -13,8 +13,9 @@
 
 struct table_set {
     const void *few[TABLE_SET_FEW]; /* used while the set is small */
-    const void **slots;             /* used after that; open addressing */
-    size_t capacity;                /* a power of two; 0: no slots yet */
+    /* used once `few` is full; open addressing */
+    const void **slots;
+    size_t capacity; /* a power of two; 0: no slots yet */
     size_t count;
 };
 

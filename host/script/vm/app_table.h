@@ -18,10 +18,12 @@ struct app_table {
     size_t nexternal, nsecrets;
 };
 
-/** Notes a result of `env` or `file`, which is a secret if the table has it. */
+/** Records a result of `env` or `file`. The value is treated as a secret if the
+ * `app` table contains it. */
 void app_table_note(struct app_table *app, struct text value);
 
-/** Reads the value at the positive `index`. Returns NULL, or the problem. */
+/** Reads the `app` table at the positive stack `index`. Returns NULL on
+ * success, or an error description. */
 const char *app_table_read(struct app_table *app, lua_State *L, int index);
 
 void app_table_free(struct app_table *app);

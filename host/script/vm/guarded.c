@@ -116,7 +116,8 @@ int guarded_randomseed(lua_State *L)
                          "message, so that a replay gives the same numbers");
 }
 
-/* For a huge result, the original returns "" or exhausts memory. */
+/* Limits the length of the result. For a huge result, the original string.rep
+ * returns "" or exhausts memory. */
 int guarded_rep(lua_State *L)
 {
     size_t len;
@@ -194,7 +195,8 @@ void guarded_push_calls(lua_State *L, int hidden)
     lua_call(L, 2, 2);
 }
 
-/* Lua prints 14 digits, which makes different ids the same text. */
+/* Lua's tostring prints only 14 digits, so different ids could give the same
+ * text. */
 static const char EXACT_TOSTRING[] =
     "local base, type, format = tostring, type, string.format\n"
     "return function(...)\n"

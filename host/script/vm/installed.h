@@ -7,8 +7,9 @@
 
 #include "script/vm/state.h"
 
-/** Completes the original globals if `modules` is set. The arguments are the
- * stack indexes of those and of the sandbox's globals. May raise. */
+/** If `modules` is set, prepares the original globals for installed modules.
+ * `hidden` and `globals` are the stack indexes of the original globals and the
+ * sandbox's globals. May raise an error. */
 void installed_open(lua_State *L, int hidden, int globals);
 
 /** Whether `modules` lists the name or one of its parents. */

@@ -43,7 +43,8 @@ static const char ITERATORS[] =
     "  if key == nil then return nil end\n"
     "  return key, value\n"
     "end\n"
-    /* A test for an empty table should not have to sort. */
+    /* Finds the first key without sorting, so that testing for an empty table
+     * is cheap. */
     "local function first(t)\n"
     "  local least\n"
     "  snapshots[t] = nil\n"

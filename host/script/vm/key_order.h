@@ -1,7 +1,8 @@
 /*
  * Key order -- replaces `pairs` and `next` with versions that can visit keys in
- * sorted order. LuaJIT's own order differs between runs and processes, which
- * would move the idempotency keys of HTTP calls to other requests.
+ * sorted order. LuaJIT's own order differs between runs and processes, so a
+ * rerun could assign the idempotency key of an HTTP call to a different
+ * request.
  */
 #ifndef HOST_SCRIPT_VM_KEY_ORDER_H
 #define HOST_SCRIPT_VM_KEY_ORDER_H

@@ -17,8 +17,8 @@
 
 #define STALL   (CLOCK_SECOND / 10)  /* shorter gaps are ignored */
 #define CPU_AGE (CLOCK_SECOND / 100) /* refresh interval of the CPU time */
-/* Limits the extensions, because a granted library can also wait without
- * CPU. */
+/* Maximum number of deadline extensions per call. A limit is needed because a
+ * granted library can also wait without using CPU time. */
 #define STALLS_MAX 10
 
 /* The collector's pause, in percent of the memory in use. The handlers' heap is
@@ -28,8 +28,8 @@
 
 static void hook(lua_State *L, lua_Debug *at);
 
-/* Where the next collection is due: halfway to the limit or, beyond the limit,
- * to the end of the overdraft. */
+/* Returns the memory use at which the next collection starts: halfway to the
+ * limit or, if the limit is exceeded, halfway to the end of the overdraft. */
 static size_t halfway(const struct limits *limits)
 {
     size_t end = limits->memory;
@@ -40,8 +40,9 @@ static size_t halfway(const struct limits *limits)
                               : limits->used;
 }
 
-/* Part of what is in use may be garbage, and an allocator cannot collect. The
- * limit can therefore be exceeded by half until limits_settle decides. */
+/* Some of the memory in use may be garbage, and an allocator cannot run the
+ * collector. The limit can therefore be exceeded by half until limits_settle
+ * collects and checks it. */
 static bool may_grow(const struct limits *limits, size_t by)
 {
     size_t most = limits->memory;
@@ -81,8 +82,8 @@ static void *counted(void *data, void *old, size_t had, size_t want)
     return got;
 }
 
-/* Each collection halves the buffer in which strings are built, however large
- * a script has made it. */
+/* Collects repeatedly, because each collection only halves LuaJIT's string
+ * buffer, which a script may have made very large. */
 void limits_collect(lua_State *L)
 {
     const struct limits *limits = limits_of(L);
@@ -173,8 +174,9 @@ void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
     for (int level = 0; lua_getstack(L, level, &frame) != 0; level++) {
         if (!limits_frame_where(L, &frame, out))
             continue;
+        /* the frame belongs to the caller of the nested call */
         if (lua_getstack(L, level + outer, &frame) == 0)
-            out[0] = '\0'; /* this frame called the host */
+            out[0] = '\0';
         return;
     }
 }
@@ -205,8 +207,9 @@ static void note_cpu(struct limits *limits, int64_t now)
     limits->cpu_seen = now;
 }
 
-/* Extends the deadline by an idle gap. The CPU time was read shortly before the
- * gap began, so the extension errs on the short side. */
+/* Extends the deadline by the length of a gap in which no CPU time was used.
+ * The CPU time was read shortly before the gap began, so the extension may be
+ * slightly too short. */
 static void check_clock(struct limits *limits, int64_t now)
 {
     int64_t gap = now - limits->seen;
@@ -283,7 +286,8 @@ void limits_install(lua_State *L, struct limits *limits)
     lua_setallocf(L, counted, limits);
     lua_sethook(L, hook, LUA_MASKCOUNT, HOOK_COUNT);
     lua_gc(L, LUA_GCSETPAUSE, PAUSE);
-    /* A step is a whole cycle. Small steps fall behind large allocations. */
+    /* Make each collector step a whole cycle. Small steps cannot keep up with
+     * large allocations. */
     lua_gc(L, LUA_GCSETSTEPMUL, 0);
 }
 

@@ -67,7 +67,8 @@ static inline struct limits *limits_of(lua_State *L)
 
 /** Installs the counting allocator and the hook in a new state. */
 void limits_install(lua_State *L, struct limits *limits);
-/** Removes both, so that lua_close frees with the original allocator. */
+/** Removes the counting allocator and the hook, so that lua_close frees with
+ * the original allocator. */
 void limits_remove(lua_State *L, const struct limits *limits);
 
 /**
@@ -83,8 +84,9 @@ void limits_disarm(lua_State *L, struct limits *limits);
 
 /** Frees all garbage. A finalizer may raise. */
 void limits_collect(lua_State *L);
-/** If `overdrawn`: collects, and raises if live data exceeds the limit. The
- * hook does this, except in compiled code and at the end of a call. */
+/** Call it if `overdrawn` is set. Collects garbage, and raises an error if live
+ * data exceeds the limit. The hook calls it; explicit calls cover compiled code
+ * and the end of a call, where no hook runs. */
 void limits_settle(lua_State *L);
 
 /**
@@ -103,14 +105,15 @@ void limits_spent(lua_State *L);
  * chunks, or "". Allocates nothing.
  */
 void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE]);
-/** The same for one frame. Returns false if it is not in a script file. */
+/** Like limits_where, for one frame. Returns false if the frame is not in a
+ * script file. */
 bool limits_frame_where(lua_State *L, lua_Debug *frame,
                         char out[LIMITS_TEXT_SIZE]);
 
 /** For C functions that call back into a script: raises "C stack overflow"
  * when calls are nested too deeply. */
 void limits_check_stack(lua_State *L);
-/** The same test, without raising an error. */
+/** Whether limits_check_stack would raise an error. */
 bool limits_is_deep(const struct limits *limits);
 
 /**

@@ -57,7 +57,8 @@ void lock_members(lua_State *L, const char *name)
     for (lua_pushnil(L); lua_next(L, table) != 0; lua_settop(L, key)) {
         const char *path;
 
-        /* A lock would hide the settings from pairs and the JSON encoder. */
+        /* `config` is not locked, because a lock would hide the settings from
+         * pairs and the JSON encoder. */
         if (!lua_istable(L, value) ||
             strcmp(lua_tostring(L, key), "config") == 0 ||
             lock_push_real(L, value))

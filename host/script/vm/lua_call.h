@@ -19,8 +19,8 @@ enum lua_outcome {
     LUA_CALL_OK,
     LUA_CALL_ERROR,     /* the script raised */
     LUA_CALL_PERMANENT, /* the script raised moontide.permanent */
-    LUA_CALL_TIMEOUT,   /* limits.time; sticky in all outer calls */
-    LUA_CALL_MEMORY,    /* limits.memory; sticky in all outer calls */
+    LUA_CALL_TIMEOUT,   /* limits.time; also fails all outer calls */
+    LUA_CALL_MEMORY,    /* limits.memory; also fails all outer calls */
     LUA_CALL_HOST, /* lua_call_raise_host; the original diag is in `host` */
 };
 
@@ -57,10 +57,8 @@ enum lua_outcome lua_call_run(struct script_state *state, lua_CFunction fn,
                               void *arg,
                               struct lua_failure *failure) MUST_CHECK;
 
-/**
- * The same for a foreign state (the testing kit), without limits. An error's
- * text goes to `diag`.
- */
+/** Like lua_call_run, for a foreign state (the testing kit) and without limits.
+ * An error's text goes to `diag`. */
 enum status lua_call_foreign(lua_State *L, lua_CFunction fn, void *arg,
                              struct diag *diag) MUST_CHECK;
 

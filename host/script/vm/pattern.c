@@ -27,7 +27,8 @@ static void push_capture(struct pattern_match *m, int index, const char *s,
         lua_pushlstring(m->L, m->captures[index].start, (size_t)len);
 }
 
-/* Pushes all captures; `whole`: the match itself when there are none. */
+/* Pushes all captures. If there are none and `whole` is set, pushes the whole
+ * match. */
 static int push_captures(struct pattern_match *m, const char *s, const char *e,
                          bool whole)
 {

@@ -19,14 +19,14 @@
 struct pattern_match {
     lua_State *L;
     const char *subject;
-    const char *end; /* of the subject */
+    const char *end; /* end of the subject */
     const char *pattern_end;
     unsigned steps;
     int depth;
     int count; /* captures, open ones included */
     struct {
         const char *start;
-        ptrdiff_t len; /* or PATTERN_OPEN, PATTERN_POSITION */
+        ptrdiff_t len; /* length, or PATTERN_OPEN or PATTERN_POSITION */
     } captures[PATTERN_CAPTURES_MAX];
 };
 

@@ -15,7 +15,7 @@
 
 #define NAME_MAX_LEN 200
 #define HERE_CPATH   "./?.so;"
-#define LOADER_OF_C  3 /* in package.loaders */
+#define LOADER_OF_C  3 /* index of the C loader in package.loaders */
 
 /* its address marks a module that is being loaded */
 static const char LOADING_KEY;

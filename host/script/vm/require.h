@@ -24,7 +24,8 @@ bool require_find(const struct script_state *state, const char *name,
 void require_chunk_name(const struct script_state *state, const char *path,
                         char *out, size_t size);
 
-/** require_module, without the modules that hold all files' declarations. */
+/** Like require_module, but refuses the internal modules that hold the
+ * declarations of all files. */
 int require_from_script(lua_State *L);
 
 #endif

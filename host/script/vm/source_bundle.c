@@ -49,7 +49,7 @@ static void put_file(struct buffer *out, const struct source_file *file)
         put_text(out, text_of(w->module));
 }
 
-/* From 1; 0 for no file. */
+/* Returns the file's number, starting at 1, or 0 for no file. */
 static size_t number_of(const struct source_set *set,
                         const struct source_file *file)
 {

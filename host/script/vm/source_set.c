@@ -293,7 +293,7 @@ static const struct module *module_of(struct source_set *set,
 }
 
 struct reached {
-    const struct module **modules; /* those that have a file */
+    const struct module **modules; /* the modules that have a file */
     size_t count, capacity;
 };
 

@@ -20,7 +20,7 @@ struct source_file {
     bool declares; /* directly in the scripts folder */
     bool other;    /* not Lua */
     bool late;     /* named in source text, but not yet required */
-    char digest[DIGEST_LEN + 1]; /* of the tokens */
+    char digest[DIGEST_LEN + 1]; /* digest of the file's tokens */
     struct wanted *wanted;
     struct source_file *next;
 };

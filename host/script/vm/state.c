@@ -89,7 +89,8 @@ static int build(lua_State *L)
     script_inputs_register(L);
     state->native_ref = luaL_ref(L, LUA_REGISTRYINDEX);
     sandbox_open(L, options->grants, options->jit);
-    /* Opening a library may turn the engine on again, so this comes last. */
+    /* Opening a library may turn the JIT compiler on again, so the mode is set
+     * last. */
     (void)luaJIT_setmode(L, 0,
                          LUAJIT_MODE_ENGINE |
                              (options->jit ? LUAJIT_MODE_ON : LUAJIT_MODE_OFF));

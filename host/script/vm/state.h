@@ -30,9 +30,8 @@ struct state_options {
     struct script_inputs inputs;
 };
 
-/**
- * Files in this folder may read the fields. The comments name their writers.
- */
+/** Files in this folder may read the fields. A comment names the file that
+ * writes a field or a group of fields. */
 struct script_state {
     struct limits limits; /* must be first: the allocator's data (limits.c) */
     lua_State *L;         /* main thread */
@@ -55,8 +54,8 @@ struct script_state {
     int runner_ref;        /* runs the C function of lua_call_run */
     int depth;             /* protected calls that are open */
     bool out_of_memory;    /* a call has ended with a memory error */
-    bool host_failed;      /* lua_call_raise_host in the innermost call */
-    struct diag host_diag; /* the diag that it raised */
+    bool host_failed;      /* the innermost call used lua_call_raise_host */
+    struct diag host_diag; /* the diag passed to lua_call_raise_host */
     char error_where[LIMITS_TEXT_SIZE]; /* "file:line" of the last error */
     char error_trace[STATE_TRACE_SIZE];
 };

@@ -22,7 +22,7 @@ struct flat {
     struct table_entry *entries;
     size_t count, capacity;
     struct buffer path; /* path of the current table */
-    bool bad;           /* diag says why */
+    bool bad;           /* an error occurred; see `diag` */
     struct diag diag;
 };
 

@@ -54,10 +54,9 @@ struct table_file_reader {
     void *arg;
 };
 
-/**
- * The same in two steps: read the file, then evaluate its bytes. `path` is the
- * origin of `source`. Without a `reader`, `file` calls table_file_read.
- */
+/** table_file_load in two steps: table_file_read reads the file, and
+ * table_file_run evaluates its bytes. `path` is the origin of `source`. Without
+ * a `reader`, `file` calls table_file_read. */
 enum status table_file_read(const char *path, struct buffer *source,
                             struct diag *diag) MUST_CHECK;
 enum status table_file_run(const char *path, struct text source,
@@ -65,8 +64,8 @@ enum status table_file_run(const char *path, struct text source,
                            table_entry_fn fn, void *arg,
                            struct diag *diag) MUST_CHECK;
 
-/** The same for a table on the stack of a Lua state (testing kit). Raises
- * nothing but a memory error. */
+/** Like table_file_load, for a table on the stack of a Lua state (testing kit).
+ * It can raise only a memory error. */
 enum status table_file_visit(struct lua_State *L, int index, const char *name,
                              table_entry_fn fn, void *arg,
                              struct diag *diag) MUST_CHECK;
