@@ -27,7 +27,8 @@ enum status entries_record(struct consumer *consumer, bool halt,
  * retries. */
 void entries_report(struct consumer *consumer);
 
-/** The same for one row. */
+/** After the commit: counts and logs one row's failure, and schedules its
+ * retry. */
 void entries_report_one(struct consumer *consumer,
                         const struct undelivered_entry *entry);
 

@@ -10,8 +10,8 @@ static bool is_tried_here(const struct consumer *c,
            row->reason.data != NULL && leases_hold(&c->leases, row->partition);
 }
 
-/* The higher failure count wins, then a known error over a crash, then the
- * later retry time. */
+/* Ranks two rows of one message. The higher failure count wins, then a known
+ * error over a crash, then the later retry time. */
 static bool outranks(const struct undelivered_recorded *a,
                      const struct undelivered_recorded *b)
 {

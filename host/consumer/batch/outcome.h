@@ -8,9 +8,11 @@
 #include "consumer/core/consumer.h"
 
 struct outcome {
-    bool skip;                      /* it is skipped, and has no row */
-    struct undelivered_entry entry; /* its row, unless skipped */
-    enum key_hold hold;             /* for the later messages of its key */
+    bool skip; /* the message is skipped and gets no row */
+    /* the undelivered row to record, unless `skip` is set */
+    struct undelivered_entry entry;
+    /* how later messages of the key are blocked */
+    enum key_hold hold;
 };
 
 /** The time of the next attempt after `failures` failures. */

@@ -6,7 +6,7 @@
 #include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
 
-/* A page ends early when it has this many units per message of the batch
+/* A page ends early when its number of units reaches this multiple of the batch
  * limit. */
 #define UNITS_PER_MESSAGE 4
 

@@ -20,8 +20,8 @@ enum status page_units(struct consumer *consumer, const struct poll *poll,
                        const struct recorded *recorded, int64_t *through,
                        struct diag *diag) MUST_CHECK;
 
-/** The unit's key for a consumer without a key function, or NULL data. It lives
- * as long as the page. */
+/** Returns the key of a message for a consumer without a key function; .data is
+ * NULL if there is no key. The text lives as long as the page. */
 struct text page_units_key(struct consumer *consumer,
                            const struct message *message);
 

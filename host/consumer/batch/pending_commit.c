@@ -16,7 +16,9 @@ static int64_t stored_at(const struct consumer *c)
     return c->checkpoints.stored.position[c->leases.mine[0]];
 }
 
-/* The conditional update compares all checkpoints with one position. */
+/* Whether all leased partitions have the same stored checkpoint. The
+ * conditional update requires this, because it compares them with one
+ * position. */
 static bool all_stand_together(const struct consumer *c)
 {
     for (size_t i = 1; i < c->leases.count; i++)
@@ -124,8 +126,8 @@ enum status pending_commit_wait(struct pending_commit *pending_commit,
     applier_drop_cache(&c->applier);
     move_to(c, pending_commit->stored, pending_commit->after);
     c->batch.may_pipeline = false;
-    /* Repeat the page on the locked path. It isolates a unit's fault, or finds
-     * out what another process has changed. */
+    /* Repeat the page on the locked path, which isolates a failing unit or
+     * reads the changes of another process. */
     c->batch.per_unit = applier_is_fault(status);
     return c->batch.per_unit || status == STATUS_CONFLICT ? STATUS_OK : status;
 }

@@ -65,8 +65,8 @@ enum status transaction_commit(struct consumer *c, bool per_unit,
     return status;
 }
 
-/* A batch is split after CONFLICTS_WHOLE conflicts. A single message counts as
- * failed after CONFLICTS_ALONE more. */
+/* A batch is split after CONFLICTS_WHOLE conflicts. A single message is
+ * recorded as failed after CONFLICTS_ALONE further conflicts. */
 #define CONFLICTS_WHOLE 3
 #define CONFLICTS_ALONE 10
 
@@ -74,7 +74,8 @@ enum status transaction_commit(struct consumer *c, bool per_unit,
  * single message has failed. */
 static bool one_more_conflict(int *count, bool alone)
 {
-    /* A message that starts alone skips the allowance for whole batches. */
+    /* A batch of one message cannot be split, so its conflict count starts at
+     * CONFLICTS_WHOLE. */
     if (alone && *count < CONFLICTS_WHOLE)
         *count = CONFLICTS_WHOLE;
     if (alone || *count < CONFLICTS_WHOLE)
@@ -82,8 +83,9 @@ static bool one_more_conflict(int *count, bool alone)
     return *count >= CONFLICTS_WHOLE + (alone ? CONFLICTS_ALONE : 0);
 }
 
-/* Lost connections count like conflicts, because a message's statement may be
- * what ends the connection each time. */
+/* Whether the error may be transient. A lost connection is counted as a
+ * conflict, because a message's statement may end the connection on every
+ * attempt. */
 static bool may_pass(enum status status)
 {
     return status == STATUS_CONFLICT || status == STATUS_LOST;
@@ -108,7 +110,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     db_rollback(c->env->db);
     c->row.state = CONSUMER_RUNNING;
     c->row.halt_reason = HALT_NONE;
-    /* A cached state may be outdated: repeat at once with the stored ones. */
+    /* A cached state may be outdated, so repeat the batch at once with the
+     * stored states. */
     if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
         return STATUS_OK;
     if (may_pass(status) && pass->refused == NULL) {
@@ -117,7 +120,7 @@ static enum status escalate(struct consumer *c, struct transaction *t,
         if (enough && !single)
             t->outcome = TRANSACTION_SPLIT;
         if (!enough || !single || status == STATUS_LOST)
-            return status; /* the count survives a reconnect */
+            return status; /* The conflict count is kept across a reconnect. */
         refuse_after_conflicts(t, diag->message);
         return STATUS_OK;
     }

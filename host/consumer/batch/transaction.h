@@ -19,8 +19,10 @@
 
 enum transaction_batch {
     TRANSACTION_BATCH_COMPLETE,
-    TRANSACTION_BATCH_EMPTY, /* nothing was due; it is rolled back */
-    /* Only records an attempt. It commits, and the next batch follows. */
+    /* nothing was due; the transaction is rolled back */
+    TRANSACTION_BATCH_EMPTY,
+    /* The batch only records an attempt. It is committed, and the next batch
+     * follows. */
     TRANSACTION_BATCH_PREPARATORY,
 };
 
@@ -59,7 +61,7 @@ struct transaction {
 
     /* Results. */
     enum transaction_outcome outcome;
-    struct transaction_pass pass; /* the last one */
+    struct transaction_pass pass; /* the last pass that ran */
     struct failure failure;       /* storage for pass.refused */
 };
 

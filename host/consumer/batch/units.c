@@ -212,7 +212,7 @@ static enum status run_alone(struct consumer *c, size_t unit,
     struct db *db = c->env->db;
     int outside = db_savepoints(db);
     int64_t tag = -1;
-    bool has_failure = false; /* *failure is set */
+    bool has_failure = false; /* whether `failure` is set */
     enum status status;
 
     *verdict = APPLY_DONE;

@@ -12,16 +12,18 @@
 struct units_run {
     bool per_unit;
     const struct failure
-        *refused; /* if not NULL, each unit fails with it, without a call */
+        /* If not NULL, each unit fails with this failure, and no handler is
+         * called. */
+        *refused;
     const struct undelivered_keys *held; /* may be NULL */
     void (*done)(struct consumer *consumer, void *arg, size_t unit);
     enum key_hold (*fails)(struct consumer *consumer, void *arg, size_t unit,
                            const struct failure *failure);
     void (*waits)(struct consumer *consumer, void *arg, size_t unit,
                   enum key_hold hold);
-    /* Called after the handlers and before the applier queues its writes, which
-     * may therefore override what it queues. The batch may still be
-     * repeated. */
+    /* Called after the handlers and before the applier queues its writes. Those
+     * writes may therefore override the statements that this callback queues.
+     * The batch may still be repeated. */
     enum status (*ran)(struct consumer *consumer, void *arg, struct diag *diag);
     void *arg; /* passed to the callbacks; `done` and `ran` may be NULL */
 };

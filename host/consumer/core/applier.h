@@ -23,10 +23,10 @@ struct undelivered_recorded; /* consumer/store/undelivered.h */
 
 struct unit {
     const struct message *message;
-    struct text key; /* NULL data: applied without a key */
+    struct text key; /* if .data is NULL, the unit has no key */
     int partition;   /* the key's partition */
     int attempt;     /* from 1 */
-    size_t origin;   /* the caller's index of its row or message */
+    size_t origin;   /* the caller's index of the unit's row or message */
     /* An undelivered row that the message already has, or NULL. */
     const struct undelivered_recorded *recorded;
     /* The deadline to fire, or NULL for a message of the topic. For a deadline,
@@ -36,17 +36,19 @@ struct unit {
 
 enum apply_verdict {
     APPLY_DONE,
-    APPLY_FAILED, /* *failure says why; its effects are undone */
+    /* `failure` gives the reason; the unit's effects are undone */
+    APPLY_FAILED,
     APPLY_STUCK, /* failed, and the transaction must be rolled back and repeated
                     unit by unit */
 };
 
 /** Selects the read models that a rebuild has not written again. */
 struct applier_stale {
-    int64_t epoch; /* of the rebuild */
+    int64_t epoch; /* epoch of the rebuild */
     size_t limit;  /* rows per call */
-    /* NULL selects all. A consumer id selects only the keys that have
-     * undelivered messages in `source`, or in any topic if that is NULL. */
+    /* If `held_by` is NULL, all stale read models are selected. If it is a
+     * consumer id, only the keys with undelivered messages of that consumer in
+     * `source` are selected. A NULL `source` means any topic. */
     const char *held_by;
     const char *source;
 };
@@ -62,8 +64,8 @@ struct applier_ops {
      * first batch and after each takeover. Runs in a transaction. REFUSED:
      * nothing may be applied. */
     enum status (*fits)(void *self, struct db *db, struct diag *diag);
-    /** Optional. Whether the consumer declares this table. A missing table of
-     * its own is not the fault of a message. */
+    /** Optional. Whether the consumer declares this table. If a declared table
+     * is missing, the error is not attributed to a message. */
     bool (*owns)(void *self, const char *table);
     /** Calls `emit` for each key of a message. Returns FAILED and sets *failure
      * if the key function fails. */
@@ -114,9 +116,9 @@ struct applier_ops {
     /** Optional. Queues the deletion of one read model. */
     enum status (*remove)(void *self, struct db *db, struct text key,
                           struct diag *diag);
-    /** After begin, for a single key: continues from the state of the previous
-     * batch, whose write was refused. FAILED with *failure. Set with `remove`.
-     */
+    /** Called after begin, for a single key. Continues from the state of the
+     * previous batch, whose write the database refused. Can return FAILED with
+     * *failure. An applier that has `remove` must also have this function. */
     enum status (*resume)(void *self, struct failure *failure);
     /** Returns the earliest due time (deadline_clock) of the deadlines set
      * since the last call, or INT64_MAX. NULL if the consumer has no

@@ -40,7 +40,8 @@ static int64_t coarse_now(void)
     return (int64_t)now.tv_sec * CLOCK_SECOND + now.tv_nsec / 1000;
 }
 
-/* Truncates to `room`, which is at least the size of the matching column. */
+/* Copies `t` and returns the copied length. Truncates to `room`, which is at
+ * least the size of the matching column. */
 static uint16_t put(char *to, size_t room, struct text t)
 {
     size_t len = t.len < room ? t.len : room;

@@ -22,7 +22,7 @@
 /** The value of `after` for a batch of retries or deadlines. */
 #define ATTEMPT_RETRY INT64_MIN
 
-/* A column of 255 characters, in UTF-8. */
+/* Maximum bytes of a 255-character column in UTF-8. */
 #define ATTEMPT_TEXT_MAX  1020
 #define ATTEMPT_TYPE_MAX  32
 #define ATTEMPT_WHERE_MAX 160
@@ -67,23 +67,26 @@ struct attempt_slot {
 _Static_assert(sizeof(struct attempt_slot) <= ATTEMPT_SLOT_SIZE,
                "the slot is one page");
 
-/** The consumer of the following calls. Borrowed during the call. */
+/** Identifies the consumer that makes the following handler calls. The strings
+ * are borrowed during attempt_slot_consumer. */
 struct attempt_consumer {
     const char *type, *name, *source;
-    const char *id; /* of its row, UUID_TEXT_LEN characters */
+    const char *id; /* the consumer's row id, UUID_TEXT_LEN characters */
     int64_t epoch;
     int64_t after; /* position before the page, or ATTEMPT_RETRY */
     struct retry_policy retry;
 };
 
-/** One call. Borrowed during attempt_slot_start. */
+/** One call of a user function. Borrowed during attempt_slot_start. */
 struct attempt_call {
     enum attempt_kind kind;
-    const struct message *message; /* RESET: any */
-    struct text key;               /* NULL data: none */
+    const struct message *message; /* for ATTEMPT_RESET, any message */
+    struct text key;               /* if .data is NULL, there is no key */
     int partition;
-    int attempt;       /* from 1; ON_ERROR: the number of failures */
-    const char *where; /* "handlers/x.lua:12": the function; NULL: unknown */
+    int attempt; /* from 1; ON_ERROR: the number of failures */
+    /* Location of the function, such as "handlers/x.lua:12"; NULL if
+     * unknown. */
+    const char *where;
 };
 
 /** The worker's side; `slot` may be NULL. The main loop ticks between steps and

@@ -9,12 +9,14 @@
  * grow until they take this long. */
 #define TARGET_US (40 * CLOCK_SECOND / 1000)
 
-/* No other work waits for the rows of a replay, unless the database has a
- * single writer. Larger batches write each read model less often. */
+/* Target duration of a batch during a replay. No other work waits for its rows,
+ * unless the database has a single writer. Larger batches write each read model
+ * less often. */
 #define REPLAY_TARGET_US (100 * CLOCK_SECOND / 1000)
 
-/* With more than a full batch waiting, a projection's throughput matters most:
- * a larger batch writes each read model less often. */
+/* Target duration of a projection's batch when more than a full batch is
+ * waiting. Throughput then matters most, and a larger batch writes each read
+ * model less often. */
 #define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
 
 /* Size of the first page, before the cost of a message is known. */

@@ -36,25 +36,26 @@ struct consumer_env {
     size_t batch;       /* maximum messages per transaction */
     int64_t time_limit; /* per handler call, in microseconds */
     size_t batch_bytes; /* approximate payload bytes per transaction */
-    struct pending_commit *pending_commit; /* of the connection */
+    struct pending_commit *pending_commit; /* the connection's pending commit */
     struct page_cache *pages;              /* may be NULL */
-    size_t *cached_bytes;      /* of all appliers; NULL disables caching */
+    /* Total size of all appliers' caches; NULL disables caching. */
+    size_t *cached_bytes;
     struct attempt_slot *slot; /* shows the supervisor each call; may be NULL */
 };
 
 /** The schedule of retries. Written by retry_turn.c, retry.c and entries.c. */
 struct consumer_retries {
     bool any;           /* there may be undelivered messages */
-    bool yields;        /* the last step fired, so a page goes next */
+    bool yields;        /* the last step retried, so a page goes next */
     int64_t next_at;    /* consumer_clock of the next retry, or INT64_MAX */
     int64_t polled_at;  /* consumer_time of the last poll */
     int64_t not_before; /* consumer_time; limits the cost of empty polls */
-    int64_t gathers;    /* consumer_time until which pages go first */
+    int64_t gathers;    /* consumer_time until which pages take priority */
     bool doubtful; /* messages were queued behind a failure that an operator may
                       have resolved since */
     bool cut;      /* the last batch did not include all due rows */
     size_t one_by_one; /* rows left to retry in a transaction each */
-    int conflicts;     /* consecutive */
+    int conflicts;     /* number of consecutive conflicts */
 };
 
 /** The schedule of a saga's deadlines. Written by fire.c and step.c. */
@@ -63,14 +64,15 @@ struct consumer_fire {
     int64_t next_at; /* deadline_clock of the next deadline; INT64_MAX: none is
                         known; INT64_MIN: poll now */
     int64_t not_before; /* consumer_time; limits the cost of empty polls */
-    int64_t gathers;    /* consumer_time until which pages go first */
+    int64_t gathers;    /* consumer_time until which pages take priority */
     bool yields;        /* the last step fired, so a page goes next */
-    int64_t through; /* messages up to here are applied first; CHECKPOINT_NONE
-                        until a deadline is found due */
+    /* Messages up to this position are applied before deadlines fire.
+     * CHECKPOINT_NONE until a deadline is found due. */
+    int64_t through;
     int64_t noticed_at; /* clock_monotonic when `through` was set */
     size_t limit;       /* deadlines per transaction; adapts to keep it short */
     size_t one_by_one;  /* deadlines left to fire in a transaction each */
-    int conflicts;      /* consecutive */
+    int conflicts;      /* number of consecutive conflicts */
     /* Number of due deadlines that are still suspect after a crash. */
     size_t recovering;
     /* The deadline whose attempt was counted in advance, and its count (0:
@@ -120,9 +122,11 @@ struct consumer_options {
 struct consumer_sources {
     const char *const *names;
     size_t count;
-    struct consumer *first; /* NULL in the first source's consumer */
+    /* The consumer of the first source; NULL in that consumer itself. */
+    struct consumer *first;
     struct consumer *next;
-    const struct high_water_mark *mark; /* of this source; owned by the host */
+    /* the source's mark; owned by the host */
+    const struct high_water_mark *mark;
 };
 
 /** The loaded declaration. Written by declared.c, start.c, checkpoint_cache.c
@@ -139,18 +143,21 @@ struct consumer_declaration {
     bool superseded;   /* another version owns the consumer */
 };
 
-/** Written by checkpoint_cache.c, page.c, pending_commit.c and step.c. */
+/** The cached checkpoints. Written by checkpoint_cache.c, page.c,
+ * pending_commit.c and step.c. */
 struct consumer_checkpoints {
-    struct checkpoints stored;  /* as committed */
-    struct checkpoints reached; /* `stored`, plus unsaved irrelevant messages */
-    struct checkpoints before;  /* `stored` before the latest batch */
-    int64_t saved_at;           /* consumer_time of the latest save */
+    struct checkpoints stored; /* as committed */
+    /* `stored`, plus unsaved progress past irrelevant messages */
+    struct checkpoints reached;
+    struct checkpoints before; /* `stored` before the latest batch */
+    int64_t saved_at;          /* consumer_time of the latest save */
 };
 
 /** The replay of a rebuild. Written by checkpoint_cache.c and rebuild.c. */
 struct consumer_replay {
-    int64_t through;     /* last position to replay, or CHECKPOINT_NONE */
-    int64_t finish_at;   /* consumer_time of the next poll of other owners */
+    int64_t through; /* last position to replay, or CHECKPOINT_NONE */
+    /* consumer_time at which to poll the progress of other instances */
+    int64_t finish_at;
     bool incomplete;     /* missing history was skipped */
     struct buffer swept; /* last key that the final deletion has examined */
 };
@@ -193,11 +200,12 @@ struct consumer_recovery {
 
 /** Totals since consumer_init. Written by observe.c, retry.c and fire.c. */
 struct consumer_counters {
-    struct metrics_histogram durations; /* of handler calls */
+    struct metrics_histogram durations; /* durations of handler calls */
     int64_t applied; /* messages passed by pages, and successful retries */
-    int64_t retried; /* position of the latest keyless retry in `applied` */
-    int64_t failed;  /* recorded failures */
-    int64_t fired;   /* deadlines */
+    /* Position of the latest keyless retry that was counted in `applied`. */
+    int64_t retried;
+    int64_t failed; /* recorded failures */
+    int64_t fired;  /* deadlines fired */
 };
 
 /** Code outside host/consumer may read the fields, but does not assign them. */
@@ -249,8 +257,9 @@ void consumer_init(struct consumer *consumer, const struct consumer_env *env,
                    const struct applier *applier);
 void consumer_free(struct consumer *consumer);
 
-/** Sets what consumer/core/declared.h compares with the stored declaration.
- * The arguments are borrowed, and `fingerprint` may be NULL. */
+/** Sets the version and fingerprint that consumer/core/declared.h compares with
+ * the stored declaration. The arguments are borrowed, and `fingerprint` may be
+ * NULL. */
 void consumer_declare(struct consumer *consumer, const char *version,
                       const struct fingerprint *fingerprint,
                       bool rebuild_on_change);
@@ -278,8 +287,8 @@ bool consumer_is_at(const struct consumer *consumer,
 /** Makes the next start accept a changed declaration instead of halting. */
 void consumer_accept_change(struct consumer *consumer);
 
-/** Makes the next start leave a halted message alone, because the code that
- * failed has not changed. */
+/** Prevents the next start from retrying a halted message, because the code
+ * that failed has not changed. */
 void consumer_keep_halt(struct consumer *consumer);
 
 /** After a reload: copies the batch size and the recovery state of the consumer

@@ -2,8 +2,9 @@
 
 #include "consumer/store/owner.h"
 
-/* Locks the checkpoints first, as every state change does, so that it cannot
- * overlap a batch or an operator action. */
+/* Changes the consumer's state. Locks the checkpoints first, as every state
+ * change does, so that the change cannot overlap a batch or an operator
+ * action. */
 static enum status set_state(struct consumer *c, enum consumer_state state,
                              enum halt_reason reason, struct diag *diag)
 {
@@ -215,7 +216,8 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
     if (status == STATUS_OK)
         status = check_fits(c, diag);
     if (status == STATUS_OK) {
-        row.epoch = c->row.epoch; /* changes only with the checkpoints */
+        /* The cached epoch changes only when the checkpoints are reloaded. */
+        row.epoch = c->row.epoch;
         c->row = row;
         status = declared_check(c, false, &outcome, diag);
     }

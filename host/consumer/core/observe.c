@@ -6,7 +6,8 @@ static enum status apply_traced(struct consumer *c, const struct unit *unit,
                                 size_t index, enum apply_verdict *verdict,
                                 struct failure *failure, struct diag *diag)
 {
-    /* Appliers keep this pointer, so a modified copy would not reach them. */
+    /* The message is modified in place, because appliers keep this pointer and
+     * would not see a modified copy. */
     struct message *message = (struct message *)unit->message;
     char id[UUID_TEXT_LEN + 1];
     const char *error = NULL;
@@ -47,7 +48,8 @@ enum status observe_apply(struct consumer *c, const struct unit *unit,
     int64_t began = telemetry->metrics != NULL ? clock_monotonic() : 0;
     enum status status;
 
-    /* A rebuild would add a span to every old trace. */
+    /* Replayed messages are not traced, because a rebuild would add a span to
+     * every old trace. */
     if (telemetry->tracer != NULL &&
         (c->replay.through == CHECKPOINT_NONE ||
          unit->message->position > c->replay.through))

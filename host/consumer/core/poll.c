@@ -41,8 +41,9 @@ static struct event_range range_of(const struct consumer *consumer,
     };
 }
 
-/* A key function may send any message to any partition, so only the message's
- * own key lets the database leave partitions out. */
+/* Builds the page's filter. The database can filter by partition only without a
+ * key function, because a key function may send any message to any
+ * partition. */
 static struct event_filter filter_of(const struct consumer *consumer,
                                      const int64_t *partitions, size_t count)
 {
@@ -56,8 +57,9 @@ static struct event_filter filter_of(const struct consumer *consumer,
     return filter;
 }
 
-/* Only a page for all leased partitions is prefetched, because only their list
- * outlives the arena. */
+/* Whether the page covers all leased partitions. Only such a page is
+ * prefetched, because only the list of all leased partitions outlives the
+ * arena. */
 static bool is_of_all(const struct consumer *consumer, const struct poll *poll)
 {
     return poll->npartitions == consumer->leases.count;

@@ -2,7 +2,8 @@
 
 #include "consumer/store/failure.h"
 
-/* Progress past irrelevant messages is saved late, and a row may lie in that
+/* Returns the lowest stored checkpoint of the polled partitions. Progress past
+ * irrelevant messages is saved late, and an undelivered row may lie in the
  * unsaved range. */
 static int64_t lowest_stored(const struct consumer *c, const struct poll *poll)
 {

@@ -31,8 +31,9 @@ const struct undelivered_recorded *recorded_of(const struct recorded *recorded,
                                                const struct message *message,
                                                struct text key, int partition);
 
-/** The row of a keyless message in a polled partition, or NULL. A crash counts
- * in any partition, so that the key function is not called again. */
+/** The row of a keyless message in a polled partition, or NULL. A row that
+ * records a crash matches in any partition, so that the key function is not
+ * called again. */
 const struct undelivered_recorded *
 recorded_without_key(const struct recorded *recorded,
                      const struct message *message, const struct poll *poll);

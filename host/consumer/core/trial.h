@@ -11,7 +11,7 @@ struct trial {
     struct applier applier;
     struct db *db;
     int64_t epoch;       /* positive in a replay */
-    struct arena *arena; /* of the reasons */
+    struct arena *arena; /* holds the failure reasons */
 };
 
 /** Applies the units in one transaction, and sets the reason of each unit that

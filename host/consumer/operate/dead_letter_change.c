@@ -35,7 +35,8 @@ enum status dead_letters_retry(const struct operate_env *env,
                        letters, arena, &affected, diag);
 }
 
-/* A message with unknown keys has a row, and gets a skip, in each partition. */
+/* Records the skips. A message with unknown keys has a row in each partition,
+ * and gets a skip in each partition. */
 static enum status record_skips(const struct operate_env *env,
                                 const struct letters *letters, bool every_key,
                                 struct arena *arena, struct diag *diag)

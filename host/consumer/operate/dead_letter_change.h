@@ -19,7 +19,8 @@ enum status dead_letters_retry(const struct operate_env *env,
 /**
  * Deletes the rows and records skips for their keys. With `every_key`, it skips
  * the messages for all keys and also deletes their rows for other keys. All
- * must belong to one consumer and topic. *deleted counts rows.
+ * dead letters must belong to one consumer and topic. *deleted is the number of
+ * deleted rows.
  */
 enum status dead_letters_skip(const struct operate_env *env,
                               const struct letters *letters, bool every_key,

@@ -105,7 +105,7 @@ struct resume {
     struct place from, at;          /* before and after this transaction */
     bool more;                      /* another transaction is needed */
     int64_t messages, rows;         /* settled by this transaction */
-    int64_t all_messages, all_rows; /* settled by earlier ones */
+    int64_t all_messages, all_rows; /* settled by earlier transactions */
 };
 
 static enum status settle(struct operation *op, struct resume *resume,

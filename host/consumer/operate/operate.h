@@ -31,7 +31,7 @@ struct operate_env {
     /** NULL-terminated names of the declared consumers. NULL if the scripts
      * could not be loaded. */
     const char *const *declared;
-    /** The type of each, in the same order. */
+    /** The type of each consumer in `declared`, in the same order. */
     const char *const *types;
     /** The topics that each consumer reads. */
     const char *const *const *sources; /* NULL-terminated lists */
@@ -66,7 +66,8 @@ struct operate_resume {
 
 struct operate_unsubscribe {
     const char *source; /* NULL: all sources */
-    bool force;         /* even if it is declared and not paused */
+    /* unsubscribe even if the consumer is declared and not paused */
+    bool force;
 };
 
 /*

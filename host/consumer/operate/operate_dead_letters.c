@@ -103,7 +103,8 @@ static enum status take_part(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Fixes the ranges to change up front, because a host may keep adding rows. */
+/* Determines the position ranges before any change is made, because a host may
+ * keep adding rows. */
 static enum status find_parts(struct operation *op, void *arg,
                               struct diag *diag)
 {
@@ -124,7 +125,7 @@ static enum status find_parts(struct operation *op, void *arg,
 
 /* --- retry and delete ----------------------------------------------------- */
 
-/* One transaction, which may be run more than once. */
+/* The state of one transaction, which may be run more than once. */
 struct page {
     const struct change *change;
     const struct dead_letters_consumer *consumer;

@@ -21,7 +21,7 @@ struct dead_letters_consumer {
     enum halt_reason halt_reason;
     int64_t changed; /* messages that were retried or deleted */
     int64_t due;     /* retry: messages that were already due */
-    int64_t waiting; /* retry: messages that wait for another one */
+    int64_t waiting; /* retry: messages that wait for an earlier message */
 };
 
 struct dead_letters_result {

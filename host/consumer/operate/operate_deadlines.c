@@ -63,7 +63,8 @@ static struct text take(struct listing *l, struct db_rows *row, size_t column)
                : arena_copy(l->arena, db_get_text(row, column));
 }
 
-/* Is lenient, so that rows edited by hand are listed too. */
+/* Reads one row. Only the ids and the status are validated, so that rows edited
+ * by hand are listed too. */
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct listing *l = arg;
@@ -170,7 +171,7 @@ struct left_alone {
     struct deadline_changed *changed;
 };
 
-/* Counts the matching deadlines that the order leaves unchanged. */
+/* Counts the matching deadlines that the requested action leaves unchanged. */
 static enum status count_left(struct operation *op, void *arg,
                               struct diag *diag)
 {

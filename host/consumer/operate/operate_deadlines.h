@@ -50,8 +50,9 @@ enum status operate_deadlines_count(const struct operate_env *env,
                                     struct diag *diag) MUST_CHECK;
 
 enum deadline_order {
-    DEADLINE_FIRE,   /* make them due now; dead letters are not changed */
-    DEADLINE_RETRY,  /* reset the attempts of failed ones and make them due */
+    DEADLINE_FIRE, /* make them due now; dead letters are not changed */
+    /* reset the attempts of failed deadlines and make them due */
+    DEADLINE_RETRY,
     DEADLINE_DELETE, /* delete all but the host's internal deadlines */
 };
 

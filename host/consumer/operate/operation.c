@@ -42,8 +42,8 @@ static bool is_declared_as(const struct operate_env *env, const char *type,
 }
 
 /* Ranks consumers with the same name, which arise when a declaration changes
- * its type. The declared one ranks first (the undeclared one with left_first),
- * and a projection wins a tie. */
+ * its type. The declared consumer ranks first, or the undeclared one with
+ * `left_first`. A projection wins a tie. */
 static int rank(const struct operation *op, const char *type, const char *name)
 {
     bool declared = is_declared_as(op->env, type, name);
@@ -144,7 +144,8 @@ static void note_position(struct operation *op, struct text source,
         return;
     }
     if ((op->nsources & (op->nsources - 1)) == 0) {
-        /* the array is full at 0, 1, 2, 4 ... */
+        /* the capacity doubles, so the array is full at 0, 1, 2, 4 ...
+         * elements */
         size_t room = op->nsources == 0 ? 1 : 2 * op->nsources;
         struct operation_source *bigger = arena_alloc(&op->arena,
                                                       room * sizeof(*bigger));

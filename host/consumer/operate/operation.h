@@ -18,7 +18,8 @@ struct operation_source {
 struct operation {
     const struct operate_env *env;
     struct arena arena; /* reset for each attempt */
-    bool left_first;    /* prefer the undeclared one of same-named consumers */
+    /* if consumers share the name, prefer the undeclared one */
+    bool left_first;
     const char *type;
     const char *name;
     struct consumer_row row; /* read under the lock */

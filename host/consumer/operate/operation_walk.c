@@ -8,7 +8,7 @@
 /* Sorts before all ids. */
 #define ID_NONE "00000000-0000-0000-0000-000000000000"
 
-/* One transaction, which may be run more than once. */
+/* The state of one transaction, which may be run more than once. */
 struct page {
     const struct operation_walk *walk;
     char after[UUID_TEXT_LEN + 1];

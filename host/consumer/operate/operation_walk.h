@@ -11,10 +11,13 @@
 
 /** The statements of a walk and their parameters. All are borrowed. */
 struct operation_walk {
-    /** These select the rows, with the parameters in `find`. `last` returns the
-     * highest matching id. `page_end` takes three more parameters: the id to
-     * start after, the highest id, and the page size minus one. It returns the
-     * page's last id, or no row if the page is not full. */
+    /**
+     * These two statements select the rows, with the parameters in `find`.
+     * `last` returns the highest matching id. `page_end` takes three more
+     * parameters: the id to start after, the highest id, and the page size
+     * minus one. It returns the page's last id, or no row if the page is not
+     * full.
+     */
     enum sql_statement last;
     enum sql_statement page_end;
     const struct db_value *find;
@@ -24,7 +27,7 @@ struct operation_walk {
     enum sql_statement change;
     const struct db_value *values;
     size_t nvalues;
-    const char *done; /* "deadlines were deleted" */
+    const char *done; /* for error messages, such as "deadlines were deleted" */
 };
 
 /** Maximum of nfind and of nvalues. */

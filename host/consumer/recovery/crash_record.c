@@ -17,15 +17,16 @@ struct crash {
     struct consumer_row row;
     struct checkpoints stored;
     struct checkpoint_lock lock;
-    bool *held; /* by partition: the dead instance holds it */
+    bool *held; /* per partition: whether the dead instance leases it */
     size_t nheld;
     struct event_page page;
-    struct undelivered_recorded *rows; /* at the message's position */
+    /* existing rows at the message's position */
+    struct undelivered_recorded *rows;
     size_t nrows;
     struct arena arena;
-    struct undelivered_entry *entries; /* to insert */
+    struct undelivered_entry *entries; /* rows to insert */
     size_t nentries;
-    struct undelivered_failed *failed; /* to update */
+    struct undelivered_failed *failed; /* rows to update */
     size_t nfailed;
     int64_t now; /* deadline_clock */
 };
@@ -143,7 +144,7 @@ static enum status check_owner(struct crash *crash, const char *instance_id,
         return status;
     status = checkpoint_lock(env->db, env->catalog, crash->row.id, a->source,
                              &crash->stored, &crash->lock, diag);
-    if (status == STATUS_REFUSED) /* it was unsubscribed meanwhile */
+    if (status == STATUS_REFUSED) /* the consumer was unsubscribed */
         return STATUS_OK;
     if (status != STATUS_OK || crash->lock.epoch != a->epoch)
         return status;
@@ -243,7 +244,8 @@ static enum status record_unresolved(struct crash *crash,
 
         if (!is_ours_without_key(crash, row))
             continue;
-        keys.blocked[row->partition] = true; /* it has its row */
+        /* the partition already has a row */
+        keys.blocked[row->partition] = true;
         raise_row(crash, row, entry);
     }
     for (int p = 0; status == STATUS_OK && p < env->partitions; p++)
@@ -254,8 +256,8 @@ static enum status record_unresolved(struct crash *crash,
     return status;
 }
 
-/* Finds the attempt's row. During a retry, a keyless row stands for the keys
- * that its key function now returns. */
+/* Finds the attempt's row. During a retry, a keyless row represents all keys
+ * that the key function now returns for its message. */
 static const struct undelivered_recorded *row_of(const struct crash *crash)
 {
     const struct attempt *a = crash->attempt;
@@ -364,7 +366,7 @@ static enum status record(struct crash *crash, const struct message *message,
     else
         record_key(crash, &entry);
     if (message == NULL)
-        crash->nentries = 0; /* no page will read it again */
+        crash->nentries = 0; /* no page will read the deleted message */
     if (status == STATUS_OK)
         status = undelivered_fail(env->db, env->names, crash->failed,
                                   crash->nfailed, &crash->arena, diag);

@@ -16,7 +16,7 @@
 struct attempt_end {
     bool hung;        /* killed for exceeding limits.time */
     int64_t limit_us; /* limits.time */
-    int signal;       /* otherwise the fatal signal, or 0 */
+    int signal;       /* if not `hung`: the fatal signal, or 0 */
     int exit_code;    /* if `signal` is 0 */
 };
 

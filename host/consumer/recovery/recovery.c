@@ -161,8 +161,9 @@ static enum status find_end(struct consumer *c, const struct poll *poll,
     return STATUS_OK;
 }
 
-/* Cuts the page to its first message. Notes the second as `next` if its key is
- * known, since only then can its attempt be counted in this transaction. */
+/* Cuts the page to its first message. Stores the second message in `next` if
+ * its key is known, because only then can its attempt be counted in this
+ * transaction. */
 static void take_one(struct consumer *c, const struct poll *poll)
 {
     const struct message *m = c->page.messages;
@@ -176,8 +177,8 @@ static void take_one(struct consumer *c, const struct poll *poll)
     c->page.through = m[0].position;
 }
 
-/* A count that this process did not write shows that a recovering instance has
- * also died here. */
+/* Whether a recovering instance has also died in these partitions. An attempt
+ * count that this process did not write shows such a second crash. */
 static bool is_second_death(const struct consumer *c, const struct poll *poll,
                             const struct recorded *recorded)
 {
@@ -208,8 +209,9 @@ static enum status count_first(struct consumer *c, const struct poll *poll,
     return recovery_count_message(c, poll, m, diag);
 }
 
-/* A page must fit the range that a successor would treat as suspect. One by
- * one, it includes the next message, to count that in advance. */
+/* Returns the page size during recovery. A page must fit the range that a
+ * successor would treat as suspect. In one-by-one mode, the page also includes
+ * the next message, so that its attempt can be counted in advance. */
 static size_t page_limit(const struct consumer *c)
 {
     if (c->recovery.one_by_one)
@@ -241,8 +243,8 @@ static int64_t read_to(const struct consumer *c, const struct poll *poll)
                : upto;
 }
 
-/* Counts the page in advance, or only its first message after a second
- * crash. */
+/* Counts an attempt of the page in advance. After a second crash, counts an
+ * attempt of only its first message. */
 static enum status count_page(struct consumer *c, const struct poll *poll,
                               struct recorded *recorded, struct diag *diag)
 {
@@ -322,8 +324,8 @@ static bool is_free(const struct consumer *c, const struct message *next)
            undelivered_keys_held(&c->batch.newly, next->key) == KEY_FREE;
 }
 
-/* Whether this transaction can also count the next message. That message must
- * be suspect, and must be attempted in this step. */
+/* Whether this transaction can also count the attempt of the next message. That
+ * message must be suspect, and must be attempted in this step. */
 static bool may_ride(const struct consumer *c, const struct poll *poll,
                      const struct undelivered_recorded *rows, size_t count)
 {

@@ -36,23 +36,23 @@ void recovery_settle(struct consumer *consumer, int64_t mark);
 /** Whether any partition of the page is recovering. */
 bool recovery_is_of(const struct consumer *consumer, const struct poll *poll);
 
-/** Reads the page of `poll` again, and counts it or its first message in a
- * separate transaction. *go is false if nothing can be applied, for example
- * after a pause. Statuses as page_apply. */
+/** Reads the page of `poll` again, and counts an attempt of the page or of its
+ * first message in a separate transaction. *go is false if nothing can be
+ * applied, for example after a pause. Statuses as page_apply. */
 enum status recovery_begin_page(struct consumer *consumer,
                                 const struct poll *poll, bool *go,
                                 struct diag *diag) MUST_CHECK;
 
-/** If the last transaction counted the next message, makes that message the
- * page and sets *go. */
+/** If the last transaction counted the attempt of the next message, makes that
+ * message the page and sets *go. */
 enum status recovery_next(struct consumer *consumer, const struct poll *poll,
                           bool *go, struct diag *diag) MUST_CHECK;
 
 /** The position up to which a page must read undelivered rows. */
 int64_t recovery_reads_to(const struct consumer *consumer);
 
-/** At the end of one message's transaction: queues the count of the next
- * message, if that follows in this step. */
+/** At the end of one message's transaction: queues the attempt count of the
+ * next message, if that message follows in this step. */
 enum status recovery_count_next(struct consumer *consumer,
                                 const struct poll *poll,
                                 const struct undelivered_recorded *rows,
@@ -64,7 +64,7 @@ enum status recovery_undo_count(struct consumer *consumer,
                                 struct undelivered_recorded *rows,
                                 size_t *count, struct diag *diag) MUST_CHECK;
 
-/** After the commit of a page. */
+/** Updates the recovery state after the commit of a page. */
 void recovery_passed(struct consumer *consumer, const struct poll *poll,
                      int64_t through);
 
@@ -73,9 +73,10 @@ void recovery_passed(struct consumer *consumer, const struct poll *poll,
 enum status recovery_end(struct consumer *consumer,
                          struct diag *diag) MUST_CHECK;
 
-/* For consumer/run/retry.c, which retries a suspect row alone. */
+/* The following functions are for consumer/run/retry.c, which retries a suspect
+ * row alone. */
 
-/** Takes the number of due rows. Retries stop being suspect when none is
+/** Records the number of due rows. Retries stop being suspect when no row is
  * due. */
 void recovery_saw_due(struct consumer *consumer, size_t count);
 
@@ -84,7 +85,7 @@ void recovery_saw_due(struct consumer *consumer, size_t count);
 bool recovery_is_of_row(const struct consumer *consumer,
                         const struct undelivered_row *row);
 
-/** After the commit of a retry. */
+/** Updates the recovery state after the commit of a retry. */
 void recovery_retried(struct consumer *consumer);
 
 #endif

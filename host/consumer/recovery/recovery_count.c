@@ -21,8 +21,9 @@ static void keep(struct consumer *c, int64_t position, int partition,
     buffer_append_text(&own->key, key);
 }
 
-/* With a key function, the count is written for one partition. A page that
- * finds the row copies it to the others. */
+/* Returns the key under which the attempt is counted. With a key function, the
+ * row is keyless and is written for one partition. A page that finds the row
+ * copies it to the other partitions. */
 static struct text counted_key(struct consumer *c, const struct message *m)
 {
     return c->options.own_key ? TEXT_NONE : page_units_key(c, m);
@@ -47,9 +48,12 @@ static void set_reason(struct failure *failure)
     failure_recorded(failure, text_of(FAILURE_UNFINISHED));
 }
 
-/* A keyless retry counts for all partitions of this process. Another host that
- * finds a count copies it to its own partitions and advances past the message,
- * so that row is its only record there. */
+/*
+ * Whether the counted attempt applies to the partition. The count of a keyless
+ * retry applies to all partitions of this process. Another host that finds a
+ * count copies the row to its own partitions and advances past the message, so
+ * that copy is the only record of the message there.
+ */
 static bool counts_for(const struct consumer *c, int partition)
 {
     return c->recovery.counted.partition == partition ||
@@ -57,7 +61,8 @@ static bool counts_for(const struct consumer *c, int partition)
             leases_hold(&c->leases, partition));
 }
 
-/* Compares all fields, because another process may have changed the row. */
+/* Whether a row is the attempt count that this process wrote. Compares all
+ * fields, because another process may have changed the row. */
 static bool is_own(const struct consumer *c, int64_t position, int partition,
                    struct text key, bool unresolved, int failures)
 {
@@ -131,13 +136,14 @@ enum status recovery_count_message(struct consumer *c, const struct poll *poll,
 
 void recovery_count_mark(const struct consumer *c, struct undelivered_row *row)
 {
-    /* A row with a real error has finished its counted attempt. */
+    /* If the row's reason is an error other than a crash, its counted attempt
+     * has already finished. */
     row->counted = failure_is_crash(row->reason) &&
                    is_own(c, row->message.position, row->partition, row->key,
                           row->unresolved, row->failure_count);
 }
 
-/* All rows of a keyless message are counted together. */
+/* Counts the attempt in all rows of a keyless message together. */
 enum status recovery_count_row(struct consumer *c,
                                const struct undelivered_row *row,
                                struct diag *diag)

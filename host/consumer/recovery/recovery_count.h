@@ -27,17 +27,19 @@ enum status recovery_count_queue(struct consumer *consumer,
                                  const struct message *message,
                                  struct diag *diag) MUST_CHECK;
 
-/** After that count has committed: remembers it as the current attempt. */
+/** Call it after the count from recovery_count_queue has committed. Remembers
+ * that count as the current attempt. */
 void recovery_count_keep(struct consumer *consumer, const struct poll *poll,
                          const struct message *message);
 
-/** Queues, commits and remembers the count. */
+/** Queues, commits and remembers the count of a message's first attempt. */
 enum status recovery_count_message(struct consumer *consumer,
                                    const struct poll *poll,
                                    const struct message *message,
                                    struct diag *diag) MUST_CHECK;
 
-/* For consumer/run/retry.c, which retries a suspect row alone. */
+/* The following functions are for consumer/run/retry.c, which retries a suspect
+ * row alone. */
 
 /** Sets row->counted if this process has counted the coming attempt. */
 void recovery_count_mark(const struct consumer *consumer,

@@ -7,8 +7,9 @@
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/store/failure.h"
 
-/* A row at or before the checkpoint is the only record of its message, because
- * an older program has passed it without knowing page counts. */
+/* A row at or before the checkpoint is not treated as a page count. An older
+ * version without page counts has advanced past it, so the row is the only
+ * record of its message. */
 bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
                           const struct undelivered_recorded *row)
 {
@@ -20,7 +21,7 @@ bool recovery_page_is_row(const struct consumer *c, const struct poll *poll,
 
 struct count {
     struct consumer *consumer;
-    bool *done; /* by partition: it has its row */
+    bool *done; /* per partition: whether it has a page count row */
     struct undelivered_entry *entries;
     size_t nentries;
     const struct failure *failure;
@@ -101,8 +102,8 @@ enum status recovery_page_count(struct consumer *c, const struct poll *poll,
                                 consumer_clock(env), &c->arena, diag);
     if (status != STATUS_OK)
         return status;
-    /* Set before the commit, whose result may be lost. While this process holds
-     * the lease, any count found there is its own. */
+    /* Set `counted` before the commit, whose result may be lost. While this
+     * process holds the lease, any page count in the partition is its own. */
     for (size_t i = 0; i < count.nentries; i++)
         c->recovery.at[count.entries[i].partition].counted = true;
     if (c->recovery.counted.page_through < c->page.through)

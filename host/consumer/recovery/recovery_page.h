@@ -36,7 +36,7 @@ enum status recovery_page_undo_count(struct consumer *consumer,
                                      struct recorded *recorded,
                                      struct diag *diag) MUST_CHECK;
 
-/** After that deletion has committed. */
+/** Call it after the deletion from recovery_page_undo_count has committed. */
 void recovery_page_passed(struct consumer *consumer, const struct poll *poll);
 
 /** Before a stop: deletes this process's counts of pages that it has not

@@ -62,8 +62,8 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
     event_page_forget(&c->page);
     page_cache_clear(env->pages);
     applier_drop_cache(&c->applier);
-    /* Without progress, the same messages caused the conflicts, so their count
-     * survives a reconnect. */
+    /* If the checkpoints have not moved, the same messages caused the
+     * conflicts, so the conflict count is kept across a reconnect. */
     if (!consumer_is_at(c, &c->checkpoints.before))
         c->batch.conflicts = 0;
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
@@ -78,8 +78,8 @@ enum status checkpoint_cache_load(struct consumer *c, struct diag *diag)
 }
 
 /* Starts recovery in partitions that were taken from an expired instance, and
- * forgets it in those that were lost. A deployment also changes the leases, so
- * the declaration must be checked again. */
+ * cancels recovery in partitions whose leases were lost. A deployment also
+ * changes the leases, so the declaration must be checked again. */
 static void take_leases(struct consumer *c)
 {
     for (int p = 0; c->leases.changed && p < c->leases.partitions; p++) {
@@ -198,7 +198,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     if (!has_unsaved(c) || !consumer_runs(c))
         return STATUS_OK;
     status = transaction_begin(c, &run, &lock, diag);
-    if (status == STATUS_FENCED) /* the new owner saves them */
+    if (status == STATUS_FENCED) /* another instance owns them now */
         return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK || !run)
         return status;
@@ -211,7 +211,8 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
         size_t count = unsaved_at(c, c->checkpoints.reached.position[p],
                                   partitions);
 
-        /* One statement per position, at its lowest partition. */
+        /* Queue one statement per position, when the loop reaches the lowest
+         * partition at that position. */
         if (count > 0 && partitions[0] == p)
             status = checkpoint_advance(
                 env->db, env->catalog, c->row.id, c->source, partitions, count,

@@ -35,13 +35,14 @@
 
 struct batch {
     struct deadline *rows;
-    struct deadline_failed *failed; /* by row, where `fails` says so */
+    struct deadline_failed *failed; /* per row; valid where `fails` is set */
     bool *fails;
-    size_t count;  /* rows of this transaction */
-    int64_t now;   /* deadline_clock */
-    bool whole;    /* no other deadline is due */
-    bool counts;   /* it only counts the next batch's attempt */
-    bool counted;  /* the one row's attempt is counted already */
+    size_t count; /* rows of this transaction */
+    int64_t now;  /* deadline_clock */
+    bool whole;   /* no other deadline is due */
+    bool counts;  /* the batch only counts the attempt of the next batch */
+    /* the attempt of the batch's single row is already counted */
+    bool counted;
     bool recorded; /* the failures have been queued */
 };
 
@@ -65,8 +66,8 @@ void fire_set_next(struct consumer *c, int64_t due_at)
         c->fire.next_at = due_at;
 }
 
-/* A poll for a deadline that this process has set will not be empty, so it is
- * not delayed. */
+/* The poll for a deadline that this process has set is not delayed, because
+ * that poll will not be empty. */
 void fire_note(struct consumer *c)
 {
     int64_t due_at;
@@ -133,7 +134,8 @@ static bool has_caught_up(struct consumer *c,
         f->through = mark->end > mark->mark ? mark->end : mark->mark;
         f->noticed_at = now;
     }
-    /* An open transaction must not delay deadlines for ever. */
+    /* Limit the wait for the mark, so that an open transaction cannot delay
+     * deadlines forever. */
     if (f->through > mark->mark && now - f->noticed_at >= MARK_FOR_US)
         f->through = mark->mark;
     *waits = f->through > mark->mark;
@@ -195,11 +197,12 @@ static enum key_hold unit_fails(struct consumer *c, void *arg, size_t unit,
     const struct unit *u = &c->batch.units[unit];
 
     fails(c, batch, u->origin, u->attempt, failure);
-    return KEY_FREE; /* neither messages nor other deadlines wait for it */
+    /* A failed deadline blocks neither messages nor other deadlines. */
+    return KEY_FREE;
 }
 
-/* Postpones a deadline without using an attempt. One that was counted in
- * advance is given back. */
+/* Postpones a deadline without using an attempt. An attempt that was counted in
+ * advance is subtracted again. */
 static void waits(struct consumer *c, struct batch *batch, size_t i,
                   const char *why)
 {
@@ -240,8 +243,8 @@ static bool is_counted(const struct consumer *c, const struct deadline *row)
            uuid_equal(&row->id, &c->fire.counted);
 }
 
-/* A keyless message blocks its partition, and the reply that this deadline
- * waits for may come after it. */
+/* Whether a keyless message blocks the deadline's partition in any source. The
+ * reply that the deadline waits for may come after that message. */
 static bool is_blocked(const struct consumer *c, const struct deadline *row)
 {
     for (; c != NULL; c = c->sources.next)
@@ -285,9 +288,9 @@ static void take_suspect(const struct consumer *c, struct batch *batch)
     batch->count = count;
 }
 
-/* Unit by unit, a handler's changes to its saga's deadlines are written at once
- * and would outdate the rows that were read. The batch therefore ends before a
- * saga's second deadline. */
+/* Ends the batch before a saga's second deadline. When units run one by one, a
+ * handler's changes to its saga's deadlines are written at once, and would make
+ * the rows that were read outdated. */
 static void take_one_each(struct batch *batch)
 {
     for (size_t i = 1; i < batch->count; i++)
@@ -300,7 +303,8 @@ static void take_one_each(struct batch *batch)
             }
 }
 
-/* Keeps the due time, so that the next batch starts with the same deadline. */
+/* Counts the deadline's attempt in advance. Keeps the due time, so that the
+ * next batch starts with the same deadline. */
 static enum status count_attempt(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
@@ -357,8 +361,9 @@ static void rows_to_units(struct consumer *c, struct batch *batch)
     }
 }
 
-/* Runs before the applier's writes, because a later deadline of the batch may
- * have moved or cancelled one that failed. */
+/* Queues the updates of failed deadlines. Runs before the applier's writes,
+ * because a later deadline of the batch may have moved or cancelled a failed
+ * deadline. */
 static enum status record_failed(struct consumer *c, void *arg,
                                  struct diag *diag)
 {

@@ -35,15 +35,16 @@ void fire_note(struct consumer *consumer);
 /** Schedules a poll at `due_at` (deadline_clock), unless one comes earlier. */
 void fire_set_next(struct consumer *consumer, int64_t due_at);
 
-/** From now on only deadlines that are due by `until` fire. The time can only
- * rise. The marks must include the messages that go before those deadlines. */
+/** From now on, only deadlines that are due by `until` fire. This limit can
+ * only increase. The high-water marks must include the messages that precede
+ * those deadlines. */
 void fire_allow(struct consumer *consumer, int64_t until);
 
 /** Whether a due deadline waits for fire_allow. */
 bool fire_is_held(const struct consumer *consumer);
 
-/** Microseconds until a deadline is due: 0 or less if one is, and INT64_MAX if
- * none is known or it is held. */
+/** Microseconds until the next deadline is due; 0 or less if one is due now.
+ * INT64_MAX if no deadline is known or the deadline waits for fire_allow. */
 int64_t fire_left(const struct consumer *consumer);
 
 /**

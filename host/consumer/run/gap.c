@@ -51,8 +51,8 @@ static void log_gap(const struct consumer *c, int64_t start)
                   (long long)start, c->name.name);
 }
 
-/* The decision applies to all partitions, including those of other
- * processes. */
+/* Halts the consumer or skips the gap, for all partitions, including those of
+ * other processes. */
 static enum status settle(struct consumer *c, int64_t start, bool *settled,
                           struct diag *diag)
 {
@@ -64,7 +64,8 @@ static enum status settle(struct consumer *c, int64_t start, bool *settled,
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
     status = checkpoint_lock(env->db, env->catalog, c->row.id, c->source,
                              &stored, &lock, diag);
-    /* Otherwise another process has handled the gap or changed the consumer. */
+    /* If the state, epoch or checkpoints differ, another process has handled
+     * the gap or changed the consumer. */
     *settled = status == STATUS_OK && lock.state == CONSUMER_RUNNING &&
                lock.epoch == c->row.epoch && consumer_is_at(c, &stored);
     checkpoints_free(&stored);

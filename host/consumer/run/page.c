@@ -80,8 +80,9 @@ static void end_early(struct consumer *c, const struct page_end *end,
     *through = c->batch.units[c->batch.nunits - 1].message->position;
 }
 
-/* Only a page that is applied as a whole uses cached states. Another source
- * would outdate them. */
+/* Offers the state cache to the applier. Only a page that is applied as a whole
+ * uses cached states, and only with a single source, because another source
+ * would make them outdated. */
 static void offer_cache(struct consumer *c, const struct poll *poll,
                         const struct transaction_pass *pass)
 {
@@ -122,8 +123,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     c->batch.met_recorded = false;
     undelivered_keys_clear(&c->batch.newly);
-    /* Another process may have deleted undelivered rows, but only this one adds
-     * them. */
+    /* Another process may have deleted undelivered rows, but only this process
+     * adds them. */
     c->retries.any = lock->undelivered;
     if (!lock->undelivered)
         undelivered_keys_clear(&c->held);
@@ -152,8 +153,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
     if (status != STATUS_OK || pass->repeat)
         return status;
     if (c->batch.nunits < end.units) {
-        pass->repeat = locked ==
-                       NULL; /* the queued checkpoint is now too far */
+        /* On the pipelined path, the queued checkpoint is now too high. */
+        pass->repeat = locked == NULL;
         if (pass->repeat)
             return STATUS_OK;
         end_early(c, &end, through);
@@ -208,7 +209,7 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     keep_holds(c);
     entries_report(c);
     consumer_committed(c);
-    if (c->batch.met_recorded) { /* its row now blocks the key */
+    if (c->batch.met_recorded) { /* a stored row now blocks its key */
         c->held_known = false;
         retry_turn_now(c);
     }
@@ -348,7 +349,9 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     if (again || (status == STATUS_OK && !pass.repeat))
         return status;
     if (status == STATUS_LOST && c->batch.conflicts == 0)
-        c->batch.conflicts = 1; /* only the locked path counts further losses */
+        /* Count the first lost connection here; only the locked path counts
+         * further ones. */
+        c->batch.conflicts = 1;
     if (status != STATUS_OK && status != STATUS_CONFLICT &&
         !applier_is_fault(status))
         return status;

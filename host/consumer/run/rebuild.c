@@ -79,7 +79,8 @@ static enum status set_state(struct consumer *c, enum consumer_state state,
                               HALT_NONE, clock_now(c->env->clock), diag);
 }
 
-/* Does what the table of transitions says; true when it changes something. */
+/* Applies the transition for `action`, and sets result->changed if the state
+ * changes. */
 static enum status move(struct consumer *c, const struct checkpoint_lock *lock,
                         enum operator_action action,
                         struct rebuild_result *result, struct diag *diag)
@@ -92,8 +93,9 @@ static enum status move(struct consumer *c, const struct checkpoint_lock *lock,
     return result->changed ? set_state(c, t->state, diag) : STATUS_OK;
 }
 
-/* A message that had halted the consumer before would hold its key with nobody
- * left to try it again: the consumer is not halted any more. */
+/* Cancels the rebuild request and makes halted messages due again. The consumer
+ * is no longer halted, so such a message would otherwise block its key and
+ * never be retried. */
 static enum status move_back(struct consumer *c,
                              const struct checkpoint_lock *lock,
                              struct rebuild_result *result, struct diag *diag)
@@ -127,9 +129,12 @@ enum status rebuild_cancel(struct consumer *c, struct rebuild_result *result,
 
 /* --- the reset ------------------------------------------------------------ */
 
-/* As far as any partition was read, or a replay under way has to go. A topic
- * that the consumer has not begun to read is replayed as far as it goes: there
- * may be read models of another topic, or of a former life. */
+/*
+ * Sets *end to the highest checkpoint, or to the end of a running replay if
+ * that is higher. A topic that the consumer has never read is replayed to its
+ * end, because read models may exist from another topic or from an earlier
+ * subscription.
+ */
 static enum status end_of_replay(const struct consumer *c, const char *source,
                                  const struct checkpoints *stored,
                                  const struct checkpoint_lock *lock,
@@ -146,7 +151,7 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
     if (*end != CHECKPOINT_NONE)
         return STATUS_OK;
     status = high_water_mark_read(env->db, env->catalog, source, &mark, diag);
-    if (status == STATUS_OK && mark.end > 0) /* the mark comes to it */
+    if (status == STATUS_OK && mark.end > 0) /* the mark will reach the end */
         *end = mark.end;
     return status;
 }
@@ -182,7 +187,8 @@ static enum status check_history(const struct consumer *c, bool force,
                                  c->sources.names, c->sources.count, diag);
 }
 
-/* Otherwise a forced replay would halt at once with MISSING_HISTORY. */
+/* Moves the checkpoints past deleted history. A forced replay would otherwise
+ * halt at once with MISSING_HISTORY. */
 static enum status accept_gap(const struct consumer *c, const char *source,
                               struct diag *diag)
 {
@@ -201,7 +207,8 @@ static enum status accept_gap(const struct consumer *c, const char *source,
                     params, 3, DB_ANY_ROWS, -1, diag);
 }
 
-/* *total is the sum of the positions to replay, or NONE. */
+/* Resets the checkpoints of all sources. *total is the sum of the positions to
+ * replay, or CHECKPOINT_NONE. */
 static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
                                      bool force, int64_t *total,
                                      struct diag *diag)
@@ -233,7 +240,8 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
     return status;
 }
 
-/* Without a replay nothing comes to what an older epoch has made. */
+/* Deletes all read models of older epochs. If there is nothing to replay, no
+ * later step would delete them. */
 static enum status drop_all(struct consumer *c, int64_t epoch,
                             struct diag *diag)
 {
@@ -288,8 +296,8 @@ static enum status clear(struct consumer *c, enum sql_statement statement,
                     DB_ANY_ROWS, -1, diag);
 }
 
-/* A new epoch lies above that of every read model there is, also of those that
- * are left from a consumer of that name that was unsubscribed. */
+/* Chooses an epoch above that of every existing read model, including read
+ * models left by an unsubscribed consumer of the same name. */
 static enum status next_epoch(struct consumer *c, int64_t known, int64_t *epoch,
                               struct diag *diag)
 {
@@ -328,7 +336,7 @@ static enum status reset_all(struct consumer *c,
     result->changed = true;
     result->epoch = epoch;
     result->replay_through = end;
-    /* what it was derived with is compared and replaced under the lock */
+    /* the stored fingerprint is compared and replaced under the lock */
     status = registry_read(env->db, env->catalog, &c->name, &c->row, diag);
     if (status == STATUS_OK)
         status = code_mark_clear(env->db, env->catalog, &c->row, diag);
@@ -443,8 +451,9 @@ static const char *needless(const struct consumer *c,
                : NULL;
 }
 
-/* Where DDL commits, it commits this halt first. No declaration has the stored
- * shape, so only another rebuild can end the halt after a crash. */
+/* Halts the consumer before its table is changed. On databases where DDL
+ * commits implicitly, this halt is committed first. No declaration matches the
+ * stored shape, so only another rebuild can end the halt after a crash. */
 static enum status hold(struct consumer *c, struct diag *diag)
 {
     const struct consumer_env *env = c->env;

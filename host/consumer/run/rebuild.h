@@ -16,18 +16,21 @@
 #define REBUILD_SWEEP_LIMIT 1000
 
 struct rebuild_result {
-    bool changed;            /* false: it was so already */
-    const char *unchanged;   /* why; follows the consumer's name */
-    enum consumer_state was; /* state before */
-    enum halt_reason reason; /* of that state */
-    int64_t epoch;           /* of the consumer now */
-    int64_t replay_through;  /* end of the replay, or NONE */
+    /* false: the consumer was already in the requested state */
+    bool changed;
+    /* why nothing changed; printed after the consumer's name */
+    const char *unchanged;
+    enum consumer_state was; /* state before the action */
+    enum halt_reason reason; /* halt reason of `was` */
+    int64_t epoch;           /* the consumer's current epoch */
+    int64_t replay_through;  /* end of the replay, or CHECKPOINT_NONE */
 };
 
 struct rebuild_terms {
-    bool restart;         /* even during a replay */
-    bool force;           /* even if history was deleted */
-    bool only_if_changed; /* only if the stored declaration still differs */
+    bool restart; /* start again even during a replay */
+    bool force;   /* rebuild even if history was deleted */
+    /* rebuild only if the stored declaration still differs */
+    bool only_if_changed;
     /** Runs inside db_begin_schema while no batch runs, or is NULL. It sets
      * *changed once the table has changed. */
     enum status (*change_table)(void *arg, bool *changed, struct diag *diag);
@@ -51,9 +54,9 @@ enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
                                   const char *const *sources, size_t count,
                                   struct diag *diag) MUST_CHECK;
 
-/** Takes the question back, as long as the progress was not reset. REFUSED
- * once it was: what is there is a part of the new read models, and only the
- * end of the replay makes it whole. */
+/** Cancels a rebuild that has not reset the checkpoints yet. Returns REFUSED
+ * after the reset, because the new read models are incomplete until the replay
+ * ends. */
 enum status rebuild_cancel(struct consumer *consumer,
                            struct rebuild_result *result,
                            struct diag *diag) MUST_CHECK;

@@ -5,11 +5,13 @@
 #include "consumer/run/rebuild.h"
 #include "topic/compaction.h"
 
-/* How often a process that has ended its part of a replay polls the others. */
+/* How often a process that has finished its part of a replay polls the progress
+ * of the other processes. */
 #define FINISH_PAUSE_US (CLOCK_SECOND / 10)
 
-/* The same of every source and partition, as stored; else somebody reads on, or
- * has ended the replay, or has begun another. */
+/* Sets *read if the stored checkpoints of all sources and partitions have
+ * reached the end of this replay. If not, another process is still replaying,
+ * has finished the replay, or has started a new one. */
 static enum status all_have_read(const struct consumer *c,
                                  const struct checkpoint_lock *lock,
                                  struct sources_replay *replay, bool *read,
@@ -34,9 +36,10 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
     *more = false;
     if (c->applier.ops->sweep == NULL)
         return STATUS_OK;
-    /* What was derived from history that is gone cannot be made anew. Where the
-     * replay has come to a read model its retry begins it anew, as always: the
-     * old one holds that message already. */
+    /* Read models built from deleted history cannot be recreated, so they are
+     * kept. Only those of keys with undelivered messages are deleted. The old
+     * read model already includes such a message, so the retry must start from
+     * an empty one. */
     if (c->replay.incomplete) {
         stale.held_by = c->row.id;
         stale.source = c->sources.count > 1 ? NULL : c->source;
@@ -45,8 +48,9 @@ static enum status sweep(struct consumer *c, bool *more, struct diag *diag)
                                  &c->replay.swept, more, diag);
 }
 
-/* Under the lock of all partitions nobody is in a batch, and of several who see
- * the end one comes after the other. */
+/* Deletes one batch of old read models, or ends the replay. Locking all
+ * partitions excludes running batches, and serializes the processes that reach
+ * the end together. */
 static enum status finish(struct consumer *c, bool *read, bool *more,
                           struct diag *diag)
 {
@@ -64,7 +68,8 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
     checkpoints_free(&stored);
     if (!*read)
         return status;
-    c->replay.incomplete = replay.incomplete; /* others may have met a gap */
+    /* Another process may have skipped a gap. */
+    c->replay.incomplete = replay.incomplete;
     status = sweep(c, more, diag);
     if (status == STATUS_OK && !*more &&
         fingerprint_was_replaced(registry_fingerprint(&c->row)))
@@ -77,7 +82,9 @@ static enum status finish(struct consumer *c, bool *read, bool *more,
     return status;
 }
 
-/* Others are asked now and then, and what they have done is taken over. */
+/* Periodically checks whether the other processes have finished replaying.
+ * Reloads the checkpoint cache if one of them has ended or restarted the
+ * replay. */
 static enum status await_others(struct consumer *c, bool *read,
                                 struct diag *diag)
 {

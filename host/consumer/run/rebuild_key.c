@@ -26,8 +26,9 @@ static void take_key(void *arg, struct text key)
                                     });
 }
 
-/* What of the page waits until its keys can be told, in the order of positions:
- * its retry applies it, and would do so a second time. */
+/* Reads the keyless undelivered rows of the page's messages, in position order.
+ * The rebuild must leave these messages out, because their retry would apply
+ * them a second time. */
 static enum status read_keyless(struct consumer *c, struct recorded *keyless,
                                 struct diag *diag)
 {
@@ -43,7 +44,8 @@ static enum status read_keyless(struct consumer *c, struct recorded *keyless,
                                &keyless->rows, &keyless->count, diag);
 }
 
-/* The messages of the page that have the key, less what is skipped or waits. */
+/* Adds a unit for each message of the page that has the key, except for skipped
+ * messages and those in `keyless`. */
 static enum status key_units(struct consumer *c, struct text key, int partition,
                              const struct recorded *keyless,
                              struct failure *failure, struct diag *diag)
@@ -165,8 +167,9 @@ static enum status key_pages(struct consumer *c, struct text key,
     return refused.status;
 }
 
-/* One read model by another declaration than its neighbours would be the
- * mixture that a start halts the consumer for. */
+/* Refuses to rebuild one key after the declaration has changed. That would mix
+ * read models of two declarations, which the halt at startup exists to
+ * prevent. */
 static enum status refuse_change(const struct consumer *c, struct diag *diag)
 {
     struct fingerprint_change change = fingerprint_compare(
@@ -185,7 +188,8 @@ static enum status refuse_change(const struct consumer *c, struct diag *diag)
     return STATUS_REFUSED;
 }
 
-/* What messages that are gone have made cannot be made again. */
+/* Refuses the rebuild if the topic has deleted messages, because their effects
+ * cannot be recreated. */
 static enum status refuse_gap(const struct consumer *c, struct text key,
                               struct diag *diag)
 {

@@ -1,6 +1,6 @@
 /*
- * Rebuild key -- derives one read model of a consumer anew, while the others
- * stay as they are and the consumer runs on.
+ * Rebuild key -- rebuilds one read model of a consumer. The other read models
+ * are unchanged, and the consumer keeps running.
  */
 #ifndef HOST_CONSUMER_RUN_REBUILD_KEY_H
 #define HOST_CONSUMER_RUN_REBUILD_KEY_H
@@ -8,10 +8,10 @@
 #include "consumer/core/consumer.h"
 
 /**
- * Derives the read model of one key anew, up to the checkpoint of its
- * partition, in one transaction; undelivered messages of the key go with it.
- * *applied is the number of its messages. FAILED: a handler failed, *failure
- * says why, and nothing has changed. REFUSED: it cannot be done now.
+ * Rebuilds the read model of one key up to the checkpoint of its partition, in
+ * one transaction, and deletes the key's undelivered messages. *applied is the
+ * number of messages applied. FAILED: a handler failed, *failure gives the
+ * reason, and nothing has changed. REFUSED: the key cannot be rebuilt now.
  */
 enum status rebuild_key(struct consumer *consumer, struct text key,
                         int64_t *applied, struct failure *failure,

@@ -30,8 +30,8 @@ struct batch {
     struct retry *attempts;
     size_t count;
     bool whole;    /* no other row is due */
-    bool behind;   /* later rows block some of these keys */
-    bool prepares; /* it only prepares rows for the next batch */
+    bool behind;   /* later rows block some keys of this batch */
+    bool prepares; /* the batch only prepares rows for the next batch */
 };
 
 struct key_sink {
@@ -61,7 +61,8 @@ static void add_unit(struct consumer *c, struct retry *attempt, size_t origin,
     attempt->units++;
 }
 
-/* A keyless row stands only for the keys of its own partition. */
+/* Adds a unit for a key of a keyless row. The row represents only the keys of
+ * its own partition. */
 static void take_key(void *arg, struct text key)
 {
     const struct key_sink *sink = arg;
@@ -135,7 +136,7 @@ static void unit_waits(struct consumer *c, void *arg, size_t unit,
     struct retry *attempt = &batch->attempts[u->origin];
 
     if (!attempt->row->unresolved)
-        return; /* its row stays as it is */
+        return; /* the undelivered row is unchanged */
     entries_add_waiting(c, u, hold);
     attempt->apart = true;
     attempt->done++;
@@ -195,8 +196,8 @@ static bool fails_as_before(struct batch *batch, size_t i)
     return true;
 }
 
-/* Turns rows into units. A row without a copy of its message has none, and
- * counts as done. */
+/* Turns rows into units. A row without a copy of its message gets no unit, and
+ * is treated as applied. */
 static enum status rows_to_units(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
@@ -214,7 +215,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         if (row->damage != NULL || is_spent(c, row)) {
             enum key_hold hold;
 
-            if (is_behind(c, row->key)) { /* the batch ends before it */
+            if (is_behind(c, row->key)) { /* end the batch before this row */
                 batch->count = i;
                 batch->whole = false;
                 break;
@@ -397,7 +398,8 @@ static enum status run_retries(struct consumer *c, void *arg,
     return status;
 }
 
-/* A keyless message counts once, although it has a row in each partition. */
+/* Counts an applied message. A keyless message is counted once, although it has
+ * a row in each partition. */
 static void count_applied(struct consumer *c, const struct retry *a)
 {
     int64_t position = a->row->message.position;
@@ -423,8 +425,8 @@ static void let_go(struct consumer *c, const struct batch *batch)
         enum key_hold hold = undelivered_keys_held(&c->batch.newly, row->key);
 
         if (row->unresolved)
-            c->held_known =
-                false; /* it may unblock a partition or block keys */
+            /* A keyless row may unblock a partition or block keys. */
+            c->held_known = false;
         else if (batch->whole || hold != KEY_FREE)
             undelivered_keys_hold(&c->held, row->key, hold);
     }

@@ -7,7 +7,8 @@
 
 #include "consumer/core/consumer.h"
 
-/** *worked is false if nothing was due. Statuses as step_consumer. */
+/** Retries one batch. *worked is false if nothing was due. Statuses as
+ * step_consumer. */
 enum status retry_due(struct consumer *consumer, bool *worked,
                       struct diag *diag) MUST_CHECK;
 

@@ -67,7 +67,8 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
     enum status status = retry_due(c, worked, diag);
 
     if (status != STATUS_OK) {
-        /* Its rows are still due, for example after a route has sent them. */
+        /* The rows of the failed batch are still due, for example after a route
+         * has sent them. */
         r->next_at = 0;
         return status;
     }
@@ -78,8 +79,8 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
                         : r->polled_at + POLL_SHARE * (r->polled_at - began);
     if (blocked && !*worked)
         c->held_known = false;
-    /* Pages go next, unless a partition was blocked: it would fall behind the
-     * others and need its own pages. */
+    /* A page goes next, unless a partition was blocked. That partition would
+     * fall behind the other partitions and need separate pages. */
     r->yields = *worked && !blocked;
     r->gathers = r->yields && !r->cut ? gather_until(r, r->polled_at - began)
                                       : 0;

@@ -16,8 +16,8 @@ enum status step_check(struct consumer *c, struct diag *diag)
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
 }
 
-/* A worker's consumers take turns, so they need the memory of only one batch.
- */
+/* Frees the batch's memory. A worker's consumers take turns, so together they
+ * need the memory of only one batch. */
 static void trim(struct consumer *c)
 {
     if (c->applier.ops->trim == NULL || c->env->pages == NULL ||
@@ -80,7 +80,7 @@ static enum status handle_gap(struct consumer *c, int64_t topic_start,
     return gap_settle(c, topic_start, diag);
 }
 
-/* All partitions have reached the mark. */
+/* Handles a step in which all partitions have reached the mark. */
 static enum status handle_idle(struct consumer *c, int64_t topic_start,
                                bool *worked, struct diag *diag)
 {
@@ -156,7 +156,7 @@ static enum status next_page(struct consumer *c,
     return apply_page(c, &poll, recovering, diag);
 }
 
-/* Whether the previous phase has left the step to the next one. */
+/* Whether the step continues with its next phase. */
 static bool continues(const struct consumer *c, enum status status, bool worked)
 {
     return status == STATUS_OK && !worked && consumer_runs(c);

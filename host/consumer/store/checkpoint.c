@@ -41,7 +41,7 @@ static enum status row_take_of(struct db_rows *rows, bool first, int expected,
         lock->replay_through = db_get_int64(rows, 2);
     lock->incomplete |= !db_is_null(rows, 3);
     if (!first)
-        return STATUS_OK; /* the rest is the same in every row */
+        return STATUS_OK; /* The remaining columns are the same in every row. */
     lock->epoch = db_is_null(rows, 6) ? 0 : db_get_int64(rows, 6);
     lock->undelivered = db_get_bool(rows, 7);
     lock->skipped = db_get_bool(rows, 8);

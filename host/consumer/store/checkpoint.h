@@ -17,7 +17,7 @@
 /** The checkpoints of one consumer and source, indexed by partition. */
 struct checkpoints {
     int partitions;
-    int64_t *position; /* as stored */
+    int64_t *position; /* the stored positions */
 };
 
 /** The consumer's state, read together with its checkpoints. */

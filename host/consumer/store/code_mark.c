@@ -14,7 +14,7 @@ bool code_mark_is_set(struct text stored)
     return comma != NULL && comma + 1 < text_end(stored) && comma[1] == '+';
 }
 
-/* Takes over `text`. */
+/* Queues `text` as the stored fingerprint, and frees the buffer. */
 static enum status store(struct db *db, const struct catalog *catalog,
                          struct consumer_row *row, struct buffer *text,
                          struct diag *diag)
@@ -33,7 +33,8 @@ static enum status store(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* A second half that exists only for the mark has "-" in its other parts. */
+/* Placeholder for the fingerprint's second half, used when that half exists
+ * only to hold the mark. */
 #define NO_HALF ";-,-,-"
 
 enum status code_mark_clear(struct db *db, const struct catalog *catalog,

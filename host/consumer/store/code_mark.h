@@ -1,10 +1,11 @@
 /*
- * Code mark -- records that a projection has run with other code than that of
- * its fingerprint, so that `status` can still say so after a revert.
+ * Code mark -- records that a projection has run with code that differs from
+ * its stored fingerprint, so that `status` can still report this after the code
+ * is reverted.
  *
  * The mark is "+POSITIONS" in the last part of the stored fingerprint's second
  * half, which no version compares. POSITIONS is the sum of the checkpoints when
- * the other code was deployed. Functions that write need a transaction.
+ * the different code was deployed. Functions that write need a transaction.
  */
 #ifndef HOST_CONSUMER_STORE_CODE_MARK_H
 #define HOST_CONSUMER_STORE_CODE_MARK_H
@@ -13,8 +14,10 @@
 
 bool code_mark_is_set(struct text stored);
 
-/** For a deployment. Other code sets the mark. The stored code removes it if no
- * checkpoint has moved since. CONFLICT if the row has changed. */
+/** Updates the mark for a deployment. Deploying code that differs from the
+ * stored fingerprint sets the mark. Deploying the original code again removes
+ * the mark, if no checkpoint has moved since. CONFLICT if the row has
+ * changed. */
 enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
                              struct consumer_row *row,
                              const struct fingerprint *declared,

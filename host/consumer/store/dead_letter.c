@@ -32,8 +32,9 @@ struct reading {
     struct letters *letters;
     struct arena scratch;   /* holds the current row */
     struct message message; /* the current row's copy; position 0: none */
-    struct letter letter;   /* the last one read; more rows may follow */
-    bool matched;           /* one of its rows matches the filter */
+    /* the last dead letter read; it may have more rows */
+    struct letter letter;
+    bool matched; /* a row of `letter` matches the filter */
 };
 
 /* Makes room for one more element in an arena array, doubling it if full. */

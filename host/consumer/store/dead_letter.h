@@ -16,7 +16,7 @@
  * or status is set, messages that only wait for another one are excluded.
  */
 struct dead_letter_filter {
-    const char *consumer_id; /* NULL: of any consumer */
+    const char *consumer_id; /* NULL matches any consumer */
     const char *id;          /* row id or message id, in lower case */
     int64_t position;        /* 0: any */
     const char *type;        /* message type */
@@ -46,9 +46,11 @@ struct letter {
     int64_t recorded_at;
     const char *reason; /* NULL: the message itself has not failed */
     const char *type;   /* message type; "" if unknown */
-    /* Set with the highest detail only. Position 0 means no readable copy. */
+    /* The message, set only with DEAD_LETTER_WHOLE. Position 0 means that there
+     * is no readable copy. */
     struct message message;
-    struct dead_letter_row *rows; /* more than one when unresolved */
+    /* Several rows if the message's keys are unknown. */
+    struct dead_letter_row *rows;
     size_t nrows;
 };
 

@@ -45,8 +45,8 @@ struct deadline {
     int64_t due_at;
     int64_t next_at;     /* due_at, or the time of the next retry */
     int attempts;        /* failed attempts so far */
-    struct text payload; /* JSON; NULL data: set without one */
-    struct text reason;  /* of the last failure; NULL data: none */
+    struct text payload; /* JSON; .data is NULL if there is no payload */
+    struct text reason;  /* reason of the last failure; .data is NULL if none */
     /** The deadline as handlers, limits and effects see it. The id is the
      * deadline's id, the position is 0, the type is the name, and occurred_at
      * is the due time. Payload ("null" if absent) and metadata are those that

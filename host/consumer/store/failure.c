@@ -39,7 +39,8 @@ void failure_add(struct failure *failure, const char *format, ...)
     text_clean(text_of(raw), added, sizeof(added));
     chars = text_utf8_length(text_of(added));
     if (chars + sizeof(cut) > FAILURE_REASON_CHARS)
-        return; /* keep the reason, which is more useful */
+        /* The addition is too long. Keep the reason, which is more useful. */
+        return;
     if (text_utf8_length(text_of(failure->reason)) + chars >
         FAILURE_REASON_CHARS) {
         len = text_utf8_prefix_chars(text_of(failure->reason),

@@ -29,8 +29,9 @@ enum fingerprint_part {
 
 struct fingerprint {
     char part[FINGERPRINT_PARTS][FINGERPRINT_PART_MAX + 1];
-    /* Not stored. Version 0.1.0 hashed the byte order mark of a tables file, so
-     * this shape matches too; "" if the file has no mark. */
+    /* The shape hash as version 0.1.0 computed it, including the byte order
+     * mark of a tables file. A stored shape also matches this hash. It is never
+     * written, and is "" if the file has no byte order mark. */
     char raw_shape[FINGERPRINT_PART_MAX + 1];
 };
 
@@ -38,15 +39,17 @@ struct fingerprint {
 enum fingerprint_verdict {
     FINGERPRINT_EQUAL,
     FINGERPRINT_NEW,         /* nothing is stored yet */
-    FINGERPRINT_OLDER_CODE,  /* history was applied by other code */
-    FINGERPRINT_REBUILD_DUE, /* the same, and the revision was raised */
+    FINGERPRINT_OLDER_CODE,  /* history was applied by different code */
+    FINGERPRINT_REBUILD_DUE, /* the code differs, and the revision was raised */
     FINGERPRINT_CHANGED,     /* sources, key or shape differ */
 };
 
 struct fingerprint_change {
     enum fingerprint_verdict verdict;
     bool part[FINGERPRINT_PARTS]; /* true for the parts that differ */
-    bool reverted; /* CHANGED: back to the set before the last rebuild */
+    /* With CHANGED: the declaration equals the one from before the last
+     * rebuild. */
+    bool reverted;
 };
 
 /** "sources", "key", "shape", "code". */
@@ -56,8 +59,9 @@ const char *fingerprint_part_word(enum fingerprint_part part);
 void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
                           const char *digest);
 
-/** Compares with the stored text (NULL data for SQL NULL). If that is not a
- * valid fingerprint, all parts count as changed. */
+/** Compares `declared` with the stored text, whose .data is NULL for SQL NULL.
+ * If the stored text is not a valid fingerprint, all parts are reported as
+ * changed. */
 struct fingerprint_change
 fingerprint_compare(struct text stored, const struct fingerprint *declared);
 
@@ -71,8 +75,9 @@ void fingerprint_accept(struct text stored, const struct fingerprint *declared,
 void fingerprint_rebuild(struct text stored, const struct fingerprint *declared,
                          char out[FINGERPRINT_MAX + 1]);
 
-/** The column's text with the sources and shape of `to` where it has those of
- * `from`. False if that changes nothing. */
+/** Writes `stored` to `out`, replacing each part that equals the part of `from`
+ * with the part of `to`. The code part is kept. Returns false if nothing
+ * changes. */
 bool fingerprint_rename(struct text stored, const struct fingerprint *from,
                         const struct fingerprint *to,
                         char out[FINGERPRINT_MAX + 1]);

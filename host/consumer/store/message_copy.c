@@ -83,7 +83,8 @@ static int hex_digit(char c)
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* Returns NULL data if the text is not hexadecimal. */
+/* Decodes hexadecimal text. The result's .data is NULL if the text is
+ * invalid. */
 static struct text take_hex(struct text hex, struct arena *arena)
 {
     char *bytes = arena_alloc(arena, hex.len / 2 + 1);

@@ -20,8 +20,9 @@
 #define OWNER_ANY "*"
 
 struct owner {
-    char consumer_id[UUID_TEXT_LEN + 1]; /* empty: it is not registered */
-    char version[DIGEST_LEN + 1];        /* empty: none is stored */
+    /* Empty if the consumer is not registered. */
+    char consumer_id[UUID_TEXT_LEN + 1];
+    char version[DIGEST_LEN + 1]; /* empty if no owner is stored */
 };
 
 enum status owner_read(struct db *db, const struct catalog *catalog,

@@ -230,7 +230,8 @@ enum status registry_fingerprint_set(struct db *db,
     return status;
 }
 
-/* The declaration that the read models belong to also owns the consumer. */
+/* Stores the fingerprint, and makes that declaration the consumer's owner,
+ * because the read models belong to it. */
 static enum status set_declaration(struct db *db, const struct catalog *catalog,
                                    struct consumer_row *row,
                                    const struct fingerprint *declared,

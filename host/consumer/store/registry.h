@@ -46,15 +46,15 @@ struct consumer_row {
     enum halt_reason halt_reason;
     int64_t epoch; /* 0: never rebuilt (NULL) */
     int64_t state_since;
-    bool has_fingerprint; /* false: NULL */
+    bool has_fingerprint; /* false: the column is NULL */
     char fingerprint[CONSUMER_FINGERPRINT_SIZE];
 };
 
 const char *consumer_state_word(enum consumer_state state); /* "RUNNING" ... */
 const char *halt_reason_word(enum halt_reason reason);      /* "" for NONE */
 
-/** Parses the stored state and halt reason; NULL data is SQL NULL. PERMANENT
- * for a word that this version does not know. */
+/** Parses the stored state and halt reason; a text whose .data is NULL means
+ * SQL NULL. PERMANENT for a word that this version does not know. */
 enum status consumer_state_parse(struct text state, struct text reason,
                                  enum consumer_state *state_out,
                                  enum halt_reason *reason_out,

@@ -237,7 +237,8 @@ enum status shadow_swap(const struct shadow *s, int64_t now_us,
                         struct diag *diag)
 {
     const struct change renames[] = {
-        {SQL_CONSUMER_RENAME, 2, s->live.id, s->live.id}, /* names are unique */
+        /* Names must be unique, so use the id as a temporary name. */
+        {SQL_CONSUMER_RENAME, 2, s->live.id, s->live.id},
         {SQL_CONSUMER_RENAME, 2, s->row.id, s->projection},
         {SQL_CONSUMER_RENAME, 2, s->live.id, s->name},
     };

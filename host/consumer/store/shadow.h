@@ -16,8 +16,9 @@ enum shadow_phase {
     SHADOW_NONE,
     SHADOW_BUILDING,
     SHADOW_SWITCHING, /* the consumers are swapped; the tables may not be */
-    SHADOW_SYNCING,   /* the topic and the epochs follow the new table */
-    SHADOW_KEPT,      /* the previous table is available for a rollback */
+    /* the topic and the epochs are being updated to match the new table */
+    SHADOW_SYNCING,
+    SHADOW_KEPT, /* the previous table is available for a rollback */
     SHADOW_DROPPING,
 };
 
@@ -26,25 +27,27 @@ struct shadow {
     const struct catalog *catalog;
     const struct names *names;
     const char *projection;
-    struct arena arena; /* the strings below, until the next read */
-    const char *name;   /* of the second consumer */
+    struct arena arena; /* holds the strings below, until the next read */
+    const char *name;   /* name of the second consumer */
     struct consumer_row live, row;
 
     enum shadow_phase phase;
     const char *live_table, *table;
-    const char *incoming; /* SWITCHING */
+    const char *incoming; /* while SWITCHING: the table that becomes live */
     bool rollback;
     int64_t keep_us, since_us;
-    const char *synced_through; /* NULL: no key yet */
-    const char *error;          /* of the last step, or NULL */
-    /* The transactions that were open when the shadow caught up, and still
-     * are. NULL: it has not caught up. */
+    const char *synced_through; /* last key synced; NULL before the first */
+    const char *error;          /* error of the last step, or NULL */
+    /* The transactions that were open when the shadow caught up and are still
+     * open. NULL if the shadow has not caught up. */
     const char *old_snapshots;
 
     int64_t position;
     int64_t replay_through; /* 0: the replay has ended */
-    int64_t behind;         /* positions, relative to the live version */
-    int64_t unapplied;      /* undelivered, but applied by the live version */
+    int64_t behind;         /* positions behind the live version */
+    /* Messages that are undelivered in the shadow, but that the live version
+     * has applied. */
+    int64_t unapplied;
     int64_t hosts;
 };
 
@@ -52,13 +55,15 @@ const char *shadow_phase_word(enum shadow_phase phase);
 /** The length of NAME in NAME@shadow; 0 for any other consumer. */
 size_t shadow_name_stem(const char *consumer);
 
-/** Needs the first four fields. It reads the optional table only if the second
+/** Reads the rebuild's state. The caller sets db, catalog, names and
+ * projection. The optional table MOONTIDE_REBUILDS is read only if the second
  * consumer exists. */
 enum status shadow_read(struct shadow *shadow, struct diag *diag) MUST_CHECK;
-/** Always reads the optional table. */
+/** Like shadow_read, but always reads MOONTIDE_REBUILDS. */
 enum status shadow_read_record(struct shadow *shadow,
                                struct diag *diag) MUST_CHECK;
-/** Excludes other steps and the batches of both consumers, then reads. */
+/** Locks out other rebuild steps and the batches of both consumers, then reads
+ * the rebuild's state. */
 enum status shadow_lock(struct shadow *shadow, struct diag *diag) MUST_CHECK;
 void shadow_free(struct shadow *shadow);
 

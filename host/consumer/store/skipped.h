@@ -23,7 +23,7 @@ struct skips {
 struct skip {
     int partition;
     int64_t position;
-    struct text key; /* NULL data: none */
+    struct text key; /* if .data is NULL, there is no key */
     bool every_key;  /* for all keys of the message */
     /* For the log. NULL unless an error policy caused the skip. */
     const struct message *message;
@@ -56,8 +56,8 @@ enum status skips_read(struct db *db, const struct catalog *catalog,
                        const char *consumer_id, const char *source,
                        int64_t after, int64_t upto, struct skips *skips,
                        struct diag *diag) MUST_CHECK;
-/** Whether the message at `position` is skipped for `key` (NULL data: for
- * all its keys). */
+/** Whether the message at `position` is skipped for `key`. If key.data is NULL,
+ * whether it is skipped for all its keys. */
 bool skips_hold(const struct skips *skips, int64_t position, struct text key);
 void skips_clear(struct skips *skips);
 void skips_free(struct skips *skips);

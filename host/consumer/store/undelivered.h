@@ -29,7 +29,7 @@ const char *undelivered_status_word(enum undelivered_status status);
 /** One row to write. Borrowed during the call. */
 struct undelivered_entry {
     const struct message *message;
-    struct text key; /* NULL data: no key, or an unknown one */
+    struct text key; /* .data is NULL if the key is absent or unknown */
     int partition;
     enum undelivered_status status;
     int failure_count;
@@ -48,7 +48,7 @@ struct undelivered_row {
     int partition;
     enum undelivered_status status;
     int failure_count;
-    struct text reason; /* of its last failure; NULL data: it never failed */
+    struct text reason; /* reason of the last failure; .data is NULL if none */
     bool unresolved;
     bool counted; /* failure_count already includes the coming attempt */
     bool holds;   /* the row is not due, and blocks later rows */
@@ -64,7 +64,7 @@ struct undelivered_recorded {
     struct text key;
     enum undelivered_status status;
     int failure_count;
-    struct text reason;    /* NULL data: it never failed */
+    struct text reason;    /* .data is NULL if the message never failed */
     int64_t next_retry_at; /* 0: none */
     bool unresolved;
 };

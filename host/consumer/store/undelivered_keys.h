@@ -15,8 +15,8 @@
 /** The treatment of a key's later messages. */
 enum key_hold {
     KEY_FREE,
-    KEY_WAITS, /* they are recorded as WAITING */
-    KEY_DEAD,  /* they are recorded as DEAD_LETTER_KEY */
+    KEY_WAITS, /* later messages are recorded as WAITING */
+    KEY_DEAD,  /* later messages are recorded as DEAD_LETTER_KEY */
 };
 
 /** The blocked keys and partitions. */
