@@ -31,7 +31,7 @@ static void host_free(struct host *host)
 }
 
 /* A deployment claims its consumers last, so that a host that cannot start
- * takes nothing from the running ones. */
+ * takes no consumers from running hosts. */
 static enum status start_all(struct host *host, struct diag *diag)
 {
     struct application *app = host->app;
@@ -113,7 +113,8 @@ static enum status leave(struct host *host, struct diag *diag)
     return status == STATUS_OK ? left : status;
 }
 
-/* Half of stop_timeout. The other half is for the current batch. */
+/* Returns the time allowed for closing: half of stop_timeout. The other half is
+ * for the current batch. */
 static int64_t close_timeout(const struct host *host)
 {
     int64_t limit = host->app->settings->stop_timeout_us;
@@ -161,8 +162,8 @@ enum status host_close(struct host *host, struct diag *diag)
 
 /* --- one round ------------------------------------------------------------ */
 
-/* Reads what operators and other hosts have changed. `status` is the round's so
- * far; the parts that need no database run in any case. */
+/* Reads the changes made by operators and other hosts. `status` is the round's
+ * status so far. Work that needs no database runs even after an error. */
 static enum status refresh(struct host *host, enum status status,
                            struct diag *diag)
 {
@@ -175,8 +176,9 @@ static enum status refresh(struct host *host, enum status status,
     return status;
 }
 
-/* A conflict in one consumer does not take the turn of the others. Returns the
- * round's first error, which may be the given `status`. */
+/* Steps each consumer. A conflict in one consumer does not prevent the other
+ * consumers from running. Returns the round's first error, which may be the
+ * given `status`. */
 static enum status step_consumers(struct host *host, enum status status,
                                   bool *worked, struct diag *diag)
 {

@@ -56,14 +56,14 @@ enum status host_open(struct application *app,
  * Retries locks and lost connections for at most half of stop_timeout. */
 enum status host_close(struct host *host, struct diag *diag);
 
-/** host_options.wait must also end when this descriptor is readable. -1: none
- * at the moment. */
+/** Returns a descriptor that host_options.wait must also watch: the wait must
+ * end when it is readable. Returns -1 if there is currently none. */
 int host_wakeup_fd(const struct host *host);
 
 struct host_progress {
     int64_t applied; /* messages applied since the host was opened */
     int64_t failed;  /* failed messages and deadlines */
-    int64_t fired;   /* deadlines of sagas */
+    int64_t fired;   /* saga deadlines fired */
     int64_t sent;    /* messages relayed from outboxes */
     bool idle;       /* the last round had no work */
 };
@@ -96,15 +96,15 @@ enum status host_stalled(const struct host *host, struct diag *diag) MUST_CHECK;
  * retries and deadlines. */
 void host_retry_stalled(struct host *host);
 
-/** Rounds until *stop is set, with adaptive polling in between. */
+/** Runs rounds until *stop is set, with adaptive polling in between. */
 enum status host_run(struct host *host, const volatile sig_atomic_t *stop,
                      struct diag *diag) MUST_CHECK;
 
 /** Testing kit: discards the reply to the next batch's commit, so that the host
  * reconnects and reads the result from the database. */
 void host_lose_next_answer(struct host *host);
-/** Testing kit: forgets the newest batch of every consumer, as if its answer
- * had been lost, and runs on from there. */
+/** Testing kit: forgets the latest batch of every consumer, as if the reply to
+ * its commit had been lost, and continues from there. */
 void host_forget_last_batch(struct host *host);
 
 /** Testing kit: the next round opens relays and senders again. */

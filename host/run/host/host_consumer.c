@@ -45,7 +45,8 @@ static enum status check_checkpoint(const struct host *host,
     const struct consumer *c = &hosted->declared.consumer;
     const struct high_water_mark *mark = &hosted->topic->watch.mark;
 
-    /* The process that advances the mark reports this case. */
+    /* A mark past the topic's end is reported by the process that advances the
+     * mark. */
     if (mark->mark > mark->end)
         return STATUS_OK;
     for (int p = 0; p < c->checkpoints.stored.partitions; p++)
@@ -83,8 +84,8 @@ static enum status check_checkpoints(struct host *host, struct diag *diag)
     return status;
 }
 
-/* The consumer may run before its topic is on. Those read models are added to
- * the topic later. */
+/* Switches on the consumer's own topic. The consumer may run before that; the
+ * read models that it writes meanwhile are added to the topic later. */
 static enum status switch_own(struct host *host, struct host_consumer *hosted,
                               struct diag *diag)
 {
@@ -184,7 +185,8 @@ static enum status start_in_order(struct host *host,
     if (status != STATUS_OK || hosted->started)
         return status;
     status = start_hosted(host, hosted, diag);
-    /* The first round stalls it, and the other consumers run. */
+    /* A superseded consumer does not fail the start. The first round stalls it,
+     * and the other consumers run. */
     return hosted->declared.consumer.declaration.superseded ? STATUS_OK
                                                             : status;
 }
@@ -340,7 +342,7 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
     if (!hosted->started)
         status = host_start_late(host, hosted, &hosted->error);
     if (status == STATUS_OK && !hosted->started)
-        return STATUS_OK; /* its topic is being emptied or filled */
+        return STATUS_OK; /* the topic is being emptied or filled */
     if (status == STATUS_OK && hosted->unswitched)
         status = switch_own(host, hosted, &hosted->error);
     hosted->reload |= consumer->leases.changed;

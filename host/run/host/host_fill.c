@@ -174,7 +174,8 @@ void host_fill_forget(struct host *host)
     host->fill.known = false;
 }
 
-/* Only a projection that this host declares has a known table to fill from. */
+/* Notes a projection whose topic needs filling. Projections that this host does
+ * not declare are ignored, because their tables are unknown. */
 static void take_unfilled(void *arg, struct text projection)
 {
     struct host *host = arg;

@@ -94,7 +94,8 @@ static enum status expire(struct host *host, bool *worked, struct diag *diag)
     const struct settings *settings = host->app->settings;
     struct host_inbox *inbox = &host->inbox;
     int64_t now = clock_now(&host->app->clock);
-    /* More than one step can receive, so that expiry catches up. */
+    /* The limit exceeds the number of messages that one step can receive, so
+     * that expiry catches up. */
     int64_t limit = EXPIRY_BATCH +
                     (int64_t)inbox->count * settings->inbox_batch;
     bool more = false;

@@ -13,7 +13,7 @@ struct host;
 
 struct host_inbox_lane {
     const char *name;
-    const char *topic; /* that it appends to */
+    const char *topic; /* the topic that the inbox appends to */
     struct inbox_reader *reader;
     struct host_replies_lane replies;
 };
@@ -24,7 +24,8 @@ struct host_inbox {
     struct host_inbox_lane *lanes;
     size_t count;
     struct host_replies replies;
-    int64_t expired_at; /* by the host's clock, which tests advance */
+    /* Time of the last expiry, on the host's clock, which tests advance. */
+    int64_t expired_at;
 };
 
 /** Opens the readers of the current scripts unless they are open. */
@@ -42,7 +43,7 @@ int64_t host_inbox_due(const struct host *host, int64_t us);
 
 bool host_inbox_is_idle(const struct host *host);
 
-/** Once idle. BUSY: an inbox cannot receive. */
+/** Call it once the host is idle. Returns BUSY if an inbox cannot receive. */
 enum status host_inbox_report(const struct host *host,
                               struct diag *diag) MUST_CHECK;
 

@@ -9,7 +9,8 @@
 #include "outcall/http_client.h"
 #include "run/host/host_parts.h"
 
-#define BUSY_POLL_US  (CLOCK_SECOND / 20) /* while only consumers have work */
+/* Polling interval for jobs while only consumers have work. */
+#define BUSY_POLL_US  (CLOCK_SECOND / 20)
 #define UPKEEP_US     (2 * CLOCK_SECOND)
 #define DRAIN_POLL_US (CLOCK_SECOND / 100)
 
@@ -17,12 +18,13 @@ struct deferred {
     const struct declaration *declaration;
     struct job_lane *lane;
     struct job cursor;
-    struct diag error; /* not OK: stalled until the next upkeep */
+    /* if not OK, the listener is stalled until the next upkeep */
+    struct diag error;
 };
 
 struct host_jobs {
     struct typed_env env;
-    struct arena arena; /* of one step */
+    struct arena arena; /* memory for one step */
     struct job_heads heads;
     struct deferred *listeners;
     size_t count;
@@ -75,7 +77,8 @@ enum status host_jobs_open(struct host *host, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Finishes what has its response. Returns whether anything still waits. */
+/* Finishes the work whose HTTP responses have arrived. Returns whether any work
+ * still waits for a response. */
 static bool drain(struct host *host)
 {
     struct job_progress progress = {.worked = false};

@@ -9,8 +9,8 @@
 
 struct host_jobs;
 
-/** Both follow the host's current script. Closing waits that long for HTTP
- * responses. */
+/** Open and close the listeners of the host's current script. host_jobs_close
+ * waits for HTTP responses until its timeout. */
 enum status host_jobs_open(struct host *host, struct diag *diag) MUST_CHECK;
 void host_jobs_close(struct host *host, int64_t timeout_us);
 
@@ -27,7 +27,7 @@ bool host_jobs_is_idle(const struct host *host);
 /** The error that stalls a listener, if any. */
 enum status host_jobs_stalled(const struct host *host,
                               struct diag *diag) MUST_CHECK;
-/** BUSY: jobs wait for a retry. */
+/** Returns BUSY if jobs wait for a retry. */
 enum status host_jobs_report(const struct host *host,
                              struct diag *diag) MUST_CHECK;
 

@@ -96,7 +96,8 @@ static enum status poll_leases(struct host *host, struct diag *diag)
     return status == STATUS_OK ? coordinator_act(coordinator, diag) : status;
 }
 
-/* A route's new owner would repeat the messages that are being sent. */
+/* Marks the routes that are sending, to delay their handover. A new owner would
+ * send the same messages again. */
 static void note_busy_routes(struct host *host)
 {
     for (size_t i = 0; i < host->nconsumers; i++) {
@@ -204,7 +205,8 @@ enum status host_lease_others_done(struct host *host, bool *done,
         struct host_consumer *hosted = &host->consumers[i];
         struct consumer *c = &hosted->declared.consumer;
 
-        /* A consumer that is stalled here is reported, not waited for. */
+        /* A consumer that is stalled in this host is reported as an error, so
+         * do not wait for it. */
         if (!hosted->started || hosted->stalled ||
             c->row.state != CONSUMER_RUNNING || leases_hold_all(&c->leases))
             continue;

@@ -82,9 +82,12 @@ void host_log_blocked_now(struct host *host)
     }
 }
 
-/* While a consumer has a backlog below the known mark, a newer mark is rarely
- * worth a round trip. A mark that only other programs wait for moves with the
- * refresh, because each separate query stalls the batch pipeline. */
+/*
+ * Whether the poll of a mark can be postponed. While a consumer has a backlog
+ * below the known mark, a newer mark is rarely worth a round trip. A mark that
+ * only other programs wait for is advanced during the periodic refresh, because
+ * each separate query stalls the batch pipeline.
+ */
 static bool mark_can_wait(const struct host *host,
                           const struct host_topic *topic)
 {
@@ -134,7 +137,8 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             status = mark_watch_poll(&topic->watch, host->app, diag);
         topic->marked_at = clock_monotonic();
         host->marked_at = topic->marked_at;
-        /* A pooler keeps the connection open across a failover. */
+        /* A mark that moves back reveals a failover, even if a pooler has kept
+         * the connection open. */
         if (status == STATUS_OK && topic->watch.mark.mark < previous)
             status = diag_set(diag, STATUS_LOST,
                               "the high-water mark of topic %s moved back, as "

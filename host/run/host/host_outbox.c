@@ -140,7 +140,8 @@ void host_outbox_wake(struct host *host)
     wake_relays(host, true);
 }
 
-/* New events usually make some worker stage messages a moment later. */
+/* Returns a value that changes with new events, which usually make some worker
+ * stage messages a moment later. */
 static uint64_t activity_of(const struct host *host)
 {
     uint64_t activity = (uint64_t)host->app->hlc.last;

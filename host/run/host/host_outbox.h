@@ -39,7 +39,8 @@ int64_t host_outbox_due(const struct host *host, int64_t us);
 /** Whether everything that is due was sent. */
 bool host_outbox_is_idle(const struct host *host);
 
-/** Once idle. BUSY: messages wait for a retry or for a destination. */
+/** Call it once the host is idle. Returns BUSY if messages wait for a retry or
+ * for a destination. */
 enum status host_outbox_report(const struct host *host,
                                struct diag *diag) MUST_CHECK;
 

@@ -35,20 +35,22 @@ struct host_topic {
 /* A declared consumer, for one source, and its state in this host. */
 struct host_consumer {
     struct declared_consumer declared;
-    struct shadow_watch *watch; /* of a keyed projection */
-    struct host_topic *topic;   /* its source */
+    struct shadow_watch *watch; /* set only for a keyed projection */
+    struct host_topic *topic;   /* the consumer's source */
     size_t lease;               /* index in host_lease.consumers */
     bool started;               /* registered, with its checkpoints loaded */
     bool unswitched;            /* its own topic is not switched on yet */
     bool added;                 /* new in the latest reload */
-    struct diag error;          /* of its last step */
-    bool stalled;               /* by `error`, which a quick retry cannot fix */
+    struct diag error;          /* error of the last step */
+    /* stalled by `error`, which a quick retry cannot fix */
+    bool stalled;
     bool stall_logged;
-    bool failed_in_rebuild;       /* since its last progress */
+    /* failed during a rebuild, with no progress since */
+    bool failed_in_rebuild;
     struct backoff stall_backoff; /* the wait before each retry */
     int64_t stalled_until;        /* monotonic */
     bool reload;                  /* its checkpoint cache is outdated */
-    int64_t fenced;               /* occurrences since the last log line */
+    int64_t fenced;               /* times fenced since the last log line */
     int64_t fenced_logged_at;     /* monotonic; 0: never */
 };
 
@@ -70,7 +72,7 @@ struct host {
     struct host_options options;
     struct consumer_env env;
     struct page_cache pages;
-    size_t cached_bytes; /* of the projections' states */
+    size_t cached_bytes; /* size of the projections' cached states */
     struct pending_commit pending_commit;
     struct host_lease lease;
     struct host_inbox inbox;
@@ -121,8 +123,8 @@ struct host_consumer *host_make_consumers(struct host *host,
  * number of declarations. Call it whenever host->consumers has changed or
  * moved. */
 size_t host_link_sources(struct host *host);
-/** Whether the declaration's other sources let this one take a step. Sets
- * *again if the next round will resolve the wait. */
+/** Whether the declaration's other sources allow this consumer to take a step.
+ * Sets *again if the consumer must wait only until the next round. */
 bool host_sources_allow(struct host *host, struct host_consumer *hosted,
                         bool *again);
 
@@ -162,7 +164,8 @@ enum status host_save(struct host *host, struct diag *diag) MUST_CHECK;
  * start; opening it again does nothing. */
 enum status host_wakeup_open(struct host *host, struct diag *diag) MUST_CHECK;
 void host_wakeup_close(struct host *host);
-/** For any thread; takes the struct host. */
+/** Ends the host's wait. Safe on any thread; the argument is the struct
+ * host. */
 void host_wakeup_send(void *host);
 /** Whether a wakeup was sent since the last call. */
 bool host_wakeup_take(struct host *host);
@@ -208,8 +211,8 @@ enum status host_switch_source(struct host *host,
 enum status host_keep_source(struct host *host,
                              const struct declaration *declaration, bool *ready,
                              struct diag *diag) MUST_CHECK;
-/** Switches on the declaration's own topic, if it declares one. *ready as
- * above. */
+/** Switches on the declaration's own topic, if it declares one. Sets *ready as
+ * host_switch_source does. */
 enum status host_switch_own(struct host *host,
                             const struct declaration *declaration, bool *ready,
                             struct diag *diag) MUST_CHECK;
@@ -227,7 +230,8 @@ void host_fill_forget(struct host *host);
 enum status host_advance_marks(struct host *host, struct diag *diag) MUST_CHECK;
 /** Whether a mark was behind its topic's end at the last poll. */
 bool host_marks_are_behind(const struct host *host);
-/** Whether another host is to move a mark that is behind its topic's end. */
+/** Whether a mark is behind its topic's end and another host is responsible for
+ * advancing it. */
 bool host_marks_are_left(const struct host *host);
 /** Logs every blocked mark that has not been logged yet. */
 void host_log_blocked_now(struct host *host);

@@ -7,7 +7,8 @@
 #define IDLE_POLL_US (CLOCK_SECOND / 4)
 #define BUSY_POLL_US (CLOCK_SECOND / 20)
 
-/* An inbox that receives but never catches up gets this many times the wait. */
+/* If an inbox receives messages but never catches up, deadlines wait for it
+ * this many times longer than usual. */
 #define BACKLOG_FACTOR 30
 
 static struct consumer *consumer_at(const struct host *host, size_t i)
@@ -91,7 +92,8 @@ static enum status first_deadline(const struct host *host, int64_t *first,
     return status;
 }
 
-/* A deadline that stays due, as in a paused saga, costs a write per second. */
+/* Stores the inboxes' progress while a deadline is due. A deadline that stays
+ * due, as in a paused saga, causes one write per second. */
 static enum status share(struct host *host, int64_t now, int64_t *first,
                          struct diag *diag)
 {
@@ -204,8 +206,8 @@ static void release(struct host *host)
                 until = lane->replies.allowed;
         }
         fire_allow(c, until);
-        /* A reply may have cancelled the deadline, and then no progress comes.
-         */
+        /* Poll again, because a reply may have cancelled the deadline, and the
+         * inbox's progress is then no longer stored. */
         if (fire_is_held(c))
             fire_poll_now(c);
     }

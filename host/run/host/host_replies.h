@@ -11,20 +11,22 @@
 
 struct host;
 
-/** Of one inbox. Starts as zero. */
+/** The state for one inbox. Initially zero. */
 struct host_replies_lane {
     struct inbox_progress seen;
     int64_t stored;  /* the progress that this worker wrote last */
-    int64_t allowed; /* deadlines up to this time need not wait for it */
+    int64_t allowed; /* deadlines up to this time need not wait for the inbox */
     /* Monotonic times of the last change of each field of `seen`. */
     int64_t advanced_at, received_at;
     bool gave_up;
 };
 
-/** Monotonic times. Starts as zero. */
+/** All times are monotonic. Initially zero. */
 struct host_replies {
     int64_t poll_at; /* 0: no saga depends on an inbox */
-    int64_t read_at; /* of progress that waits for newer marks; 0: none */
+    /* When progress was read that now waits for newer marks; 0 if there is
+     * none. */
+    int64_t read_at;
     int64_t held_at; /* when a deadline was last found waiting */
 };
 

@@ -38,7 +38,8 @@ static enum status report_halted(const struct host *host, struct diag *diag)
     return halted > 0 ? STATUS_FAILED : STATUS_OK;
 }
 
-/* Considers all partitions, including those of other or dead instances. */
+/* Finds the next retry time in all partitions, including those of other
+ * instances, live or dead. */
 static enum status next_retry(const struct consumer *c, int64_t *next_at,
                               struct diag *diag)
 {

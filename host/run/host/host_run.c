@@ -40,8 +40,9 @@ static bool wait_idle(struct host *host, int64_t us,
     return false;
 }
 
-/* Occasional conflicts between hosts are normal. Lasting ones mean that another
- * program holds a lock. */
+/* Whether the status should be logged as an error. Occasional conflicts between
+ * hosts are normal. Lasting conflicts mean that another program holds a
+ * lock. */
 static bool is_error(struct host *host, enum status status)
 {
     int64_t now = clock_monotonic();
@@ -117,7 +118,8 @@ static enum status wait_for_others(struct host *host, bool *done,
     return STATUS_OK;
 }
 
-/* Once this instance has nothing left to apply. */
+/* Does the final work of a run until idle, once this instance has nothing left
+ * to apply. */
 static enum status wind_up(struct host *host, const volatile sig_atomic_t *stop,
                            bool *done, struct diag *diag)
 {
@@ -168,7 +170,8 @@ enum status host_run_until_idle(struct host *host,
     }
     if (*stop)
         return STATUS_OK; /* host_close saves the progress */
-    /* The run ends without waiting for a blocked mark, so say why. */
+    /* The run ends without waiting for a blocked mark, so log what blocks
+     * it. */
     host_log_blocked_now(host);
     status = host_stalled(host, diag);
     return status == STATUS_OK ? host_report(host, diag) : status;

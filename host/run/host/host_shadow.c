@@ -12,22 +12,26 @@
 #define POLL_END_US (CLOCK_SECOND / 50)
 #define RETRY_US    (2 * CLOCK_SECOND)
 
-/* The live version waits for a shadow within this many positions. Otherwise,
- * constant writes could always keep one of its partitions ahead. */
+/* The live version waits for a shadow that is at most this many positions
+ * behind. Otherwise, constant writes could always keep a partition of the live
+ * version ahead. */
 #define CLOSE_DISTANCE 20000
 
-/* One keyed projection. */
+/* The side-by-side rebuild state of one keyed projection. */
 struct shadow_watch {
     const struct declaration *declared;
     struct shadow stored;
-    bool known;     /* the consumers agree with `stored` */
-    bool overtaken; /* it switched since these scripts were loaded */
-    bool waits;     /* the live version waits for the shadow */
+    bool known; /* the consumers agree with `stored` */
+    /* the projection was switched after these scripts were loaded */
+    bool overtaken;
+    bool waits; /* the live version waits for the shadow */
     int64_t poll_at, retry_at;
     int64_t snapshot_wait_us;
-    struct script *serving; /* runs the live version; NULL: none can */
+    /* The script that runs the live version; NULL if no script can. */
+    struct script *serving;
     char live_id[UUID_TEXT_LEN + 1];
-    const struct declaration *building; /* in `arena`, or NULL */
+    /* the shadow's declaration, in `arena`, or NULL */
+    const struct declaration *building;
     char building_id[UUID_TEXT_LEN + 1];
     int64_t building_epoch;
     struct arena arena;
@@ -36,7 +40,7 @@ struct shadow_watch {
 struct host_shadow {
     struct shadow_watch *watches;
     size_t count;
-    struct script **replaced; /* oldest first */
+    struct script **replaced; /* scripts replaced by reloads, oldest first */
     size_t nreplaced;
     uint64_t consumers;
 };
@@ -134,7 +138,8 @@ static bool is_current(const struct host_consumer *hosted)
 }
 
 /* A switch raises the epoch, which fences every batch. The consumer continues
- * only after a poll has shown what the new epoch means. */
+ * only after a poll has read the rebuild state that belongs to the new
+ * epoch. */
 bool host_shadow_allows(const struct host_consumer *hosted)
 {
     struct shadow_watch *w = hosted->watch;
@@ -245,7 +250,8 @@ static void add_consumers(struct host *host, struct shadow_watch *w,
 
     host->consumers = mem_grow(host->consumers, host->nconsumers + d->nsources,
                                sizeof(*host->consumers));
-    host->app->script = script; /* a consumer takes its handlers from there */
+    /* A new consumer takes its handlers from app->script. */
+    host->app->script = script;
     for (size_t i = 0; i < d->nsources; i++) {
         struct host_consumer *hosted = &host->consumers[host->nconsumers++];
 
@@ -376,7 +382,8 @@ enum status host_shadow_arrange(struct host *host, struct diag *diag)
     return status;
 }
 
-/* The switch compares stored checkpoints. */
+/* Saves the shadow's cached checkpoints, because the switch compares stored
+ * checkpoints. */
 static enum status save_shadow(struct host *host, const struct shadow_watch *w,
                                struct diag *diag)
 {
@@ -401,8 +408,8 @@ static bool may_step(const struct host *host, const struct shadow_watch *w)
            host->app->settings->schema_create;
 }
 
-/* Most snapshots are brief. The first waits happen here, so that a run until
- * idle does not end just before the switch. */
+/* Waits briefly for old snapshots, most of which end soon. Waiting here keeps a
+ * run until idle from ending just before the switch. */
 static void await_snapshots(const struct host *host, struct shadow_watch *w)
 {
     if (w->snapshot_wait_us >= POLL_US) {

@@ -8,7 +8,8 @@
 /* Polling interval for pauses, resumes and rebuilds. */
 #define REFRESH_US (CLOCK_SECOND / 2)
 
-/* An overdue retry is waiting for something else, so do not spin on it. */
+/* Microseconds until the consumer's next retry. An overdue retry is blocked by
+ * something else, so it must not cause a busy loop. */
 static int64_t retry_due(const struct consumer *c)
 {
     int64_t left = c->retries.next_at - consumer_clock(c->env);
@@ -55,7 +56,7 @@ bool host_refresh_is_due(struct host *host)
 
 struct states_seen {
     struct host *host;
-    bool *changed; /* by consumer */
+    bool *changed; /* per consumer: whether its row has changed */
     bool *found;
     uint64_t hash; /* of all ids and epochs */
 };

@@ -22,7 +22,8 @@ void reload_report_free(struct reload_report *report)
 /* Consumers that would be halted. */
 struct halting {
     const struct declaration *first;
-    struct fingerprint_change change; /* of the first */
+    /* how the declaration of `first` changed */
+    struct fingerprint_change change;
     size_t count;
 };
 
@@ -247,7 +248,8 @@ enum status host_switch(struct host *host, struct script *script,
         return status;
     if (!terms->checked)
         status = projection_deploy(app, script, diag);
-    /* It has already retried, and no consumer runs while a reload waits. */
+    /* The conflict has already been retried, and no consumer runs while a
+     * reload waits, so refuse the reload. */
     if (status == STATUS_CONFLICT) {
         diag->status = STATUS_REFUSED;
         return diag_wrap(diag,
@@ -267,12 +269,13 @@ enum status host_switch(struct host *host, struct script *script,
     if (app->log.limit != NULL)
         log_limit_forget(app->log.limit);
 
-    db_withdraw(app->db); /* prefetched with the old filters */
+    /* Discard the page that was prefetched with the old filters. */
+    db_withdraw(app->db);
     traits_expire(app->db);
     take_over(host, script, terms->accept);
     if (host_shadow_arrange(host, diag) == STATUS_OK)
         host_start_consumers(host);
-    return STATUS_OK; /* the next round assigns their leases */
+    return STATUS_OK; /* the next round assigns the consumers' leases */
 }
 
 static void fill_report(const struct script *from, const struct script *to,

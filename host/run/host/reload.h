@@ -34,7 +34,7 @@ enum status host_reload(struct host *host, bool accept,
                         struct reload_report *report,
                         struct diag *diag) MUST_CHECK;
 
-/** How a host switches. */
+/** The options of a switch to other scripts. */
 struct reload_terms {
     bool accept;  /* see host_reload */
     bool checked; /* another worker has already deployed the scripts */

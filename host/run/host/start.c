@@ -30,8 +30,9 @@ static void begin(struct start *start)
     start->backoff = backoff_make(FIRST_PAUSE, PAUSE_CAP);
 }
 
-/* A database that was never reached fails at once, because its URL is probably
- * wrong. One that was reached before is retried. */
+/* Whether the error is transient. A database that was never reached fails the
+ * start at once, because its URL is probably wrong. A database that was reached
+ * before is retried. */
 static bool is_passing(struct start *start, enum status status)
 {
     start->lost |= status == STATUS_LOST;

@@ -16,7 +16,8 @@
  * the rest. */
 struct start {
     const volatile sig_atomic_t *stop; /* ends the waiting */
-    /** As host_options.wait. NULL: sleep. */
+    /** Waits between attempts, like host_options.wait. If NULL, the start
+     * sleeps. */
     bool (*wait)(void *arg, int64_t us);
     void *wait_arg;
     int64_t began; /* monotonic; 0: not yet */
@@ -33,7 +34,8 @@ enum status start_application(struct start *start,
                               const struct settings *settings, unsigned needs,
                               struct text bundle, struct application *app,
                               struct diag *diag) MUST_CHECK;
-/** Retries host_open in the same way, for the rest of that time. */
+/** Retries host_open as start_application retries application_reach, for the
+ * rest of application_timeout. */
 enum status start_host(struct start *start, struct application *app,
                        const struct host_options *options, struct host **host,
                        struct diag *diag) MUST_CHECK;

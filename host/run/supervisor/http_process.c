@@ -20,7 +20,7 @@ struct http_process {
     uv_timer_t restart;
     struct backoff backoff;
     int64_t started_at;
-    bool alive; /* until its handle is closed */
+    bool alive; /* true until the process handle is closed */
 };
 
 static void spawn(uv_timer_t *timer);

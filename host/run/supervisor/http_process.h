@@ -33,7 +33,7 @@ bool http_process_alive(const struct http_process *http);
 /** Sends a signal and cancels a pending restart. */
 void http_process_stop(struct http_process *http, int number);
 void http_process_close(struct http_process *http);
-/** After the loop has ended. */
+/** Frees the process. Call it after the loop has ended. */
 void http_process_free(struct http_process *http);
 
 #endif

@@ -35,10 +35,11 @@ struct dead_list {
 
 struct maintenance {
     const struct settings *settings; /* constant while the thread runs */
-    bool quiet;                      /* also constant */
+    bool quiet;                      /* constant while the thread runs */
     struct maintenance_events events;
-    char id[UUID_TEXT_LEN + 1]; /* identifies this mover of the marks */
-    uv_async_t wake;            /* lets the thread wake the loop */
+    /* Identifies this thread as the process that advances the marks. */
+    char id[UUID_TEXT_LEN + 1];
+    uv_async_t wake; /* lets the thread wake the loop */
     uv_thread_t thread;
 
     /* Protected by the mutex: the loop's requests and the thread's results. */
@@ -97,7 +98,9 @@ static void ask(struct maintenance *maintenance)
     const uint64_t one = 1;
     ssize_t written = write(maintenance->asked, &one, sizeof(one));
 
-    (void)written; /* fails only if full, and then it is signalled */
+    /* The write fails only if the eventfd is full, and it is then already
+     * signalled. */
+    (void)written;
 }
 
 void maintenance_record_exit(struct maintenance *maintenance,

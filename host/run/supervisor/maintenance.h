@@ -50,7 +50,7 @@ int64_t maintenance_keep_alive(struct maintenance *maintenance,
 struct dead_worker {
     char instance[UUID_TEXT_LEN + 1];
     int number;       /* worker number, for the log */
-    bool has_attempt; /* record the following failed attempt */
+    bool has_attempt; /* whether `attempt` is to be recorded as failed */
     struct attempt attempt;
     struct attempt_end end;
 };

@@ -22,7 +22,8 @@ struct monitor {
     int64_t ping_at; /* monotonic */
 };
 
-/* A handler that is running may wait for a process that it has started. */
+/* Whether a handler is running. Its child processes must not be reaped, because
+ * the handler may be waiting for them. */
 static bool is_in_handler(void *slot, pid_t pid)
 {
     (void)pid;

@@ -25,7 +25,8 @@ enum status monitor_open(const struct monitor_options *options,
                          struct monitor **monitor,
                          struct diag *diag) MUST_CHECK;
 
-/** For host_options.slot. NULL if the monitor need not watch the handlers. */
+/** Returns the slot to use as host_options.slot, or NULL if the monitor need
+ * not watch the handlers. */
 struct attempt_slot *monitor_slot(const struct monitor *monitor);
 
 void monitor_ready(const struct monitor *monitor, size_t consumers);

@@ -64,8 +64,9 @@ static void add_link(void *targets, const char *folder, const char *name)
     (void)add(targets, folder, name);
 }
 
-/* A release, or the `..data` of a Kubernetes volume, is switched by replacing a
- * link. The target of a link may also be edited in place. */
+/* Watches the symbolic links in `path`. A release, or the `..data` of a
+ * Kubernetes volume, is switched by replacing a link. The target of a link may
+ * also be edited in place. */
 static void add_links(struct targets *targets, const char *path)
 {
     struct buffer real = BUFFER_EMPTY;
@@ -153,8 +154,8 @@ enum status reload_folders_watch(const struct reload_folders *folders,
 bool reload_folders_wanted(const struct reload_folders *folders,
                            const char *folder, const char *name)
 {
-    /* an empty name is a removed folder; a name without a dot may be a new
-     * one */
+    /* an empty name means a removed folder; a name without a dot may be a new
+     * folder */
     if (*name == '\0')
         return true;
     if (*name == '.')

@@ -18,7 +18,7 @@ struct reload_folders {
     const struct script_version *version; /* may be empty */
 };
 
-/** Watches them. Call it again when the version or a folder has changed.
+/** Watches the folders. Call it again when the version or a folder has changed.
  * FAILED: some changes will not be noticed. */
 enum status reload_folders_watch(const struct reload_folders *folders,
                                  struct watch *watch,

@@ -29,9 +29,10 @@ enum reloader_phase {
 struct reloader {
     struct supervisor *supervisor;
     uv_poll_t hangup;
-    struct buffer app_dir; /* with the links that a deployment may switch */
+    /* Keeps its symbolic links, which a deployment may switch. */
+    struct buffer app_dir;
     struct reload_folders folders;
-    bool watch_failed; /* and that was logged */
+    bool watch_failed; /* watching failed, and the failure was logged */
     struct watch *watch;
     struct control *control;
     struct script_child child;
@@ -57,8 +58,9 @@ static const struct log *log_of(const struct reloader *reloader)
     return &reloader->supervisor->log;
 }
 
-/* A person who saves a file wants to see each result. A program that saves
- * constantly is rate-limited like any other source of log lines. */
+/* Returns the log attributes for a reload's result. The first lines of each
+ * minute bypass the rate limit, because a person who saves a file wants to see
+ * each result. A program that saves constantly is rate-limited as usual. */
 static struct log_about about_save(struct reloader *reloader)
 {
     int64_t now = clock_monotonic();
@@ -334,7 +336,8 @@ static void take_kept(struct reloader *reloader, struct worker_process *worker,
         refuse(reloader, &why);
         return;
     }
-    /* the others run the new version, and a restart loads it */
+    /* the other workers run the new version, and this worker loads it when it
+     * restarts */
     log_write(log_of(reloader), LOG_WARN, NULL,
               "worker %d cannot switch to the new scripts and is restarted: %s",
               worker->number, why.message);
@@ -381,7 +384,7 @@ void reloader_worker_gone(struct reloader *reloader,
     }
     if (reloader->phase != RELOADER_FIRST || worker != reloader->first)
         return;
-    /* its death may be unrelated to the new scripts */
+    /* the worker's death may be unrelated to the new scripts */
     reloader->first = NULL;
     if (++reloader->tries < FIRST_TRIES) {
         order_first(reloader);
@@ -441,8 +444,8 @@ static void take_good(struct reloader *reloader, struct text bundle)
     begin_switch(reloader);
 }
 
-/* Files changed during an automatic check, so it may have read two versions.
- * Another round follows. */
+/* Whether files changed during an automatic check, which may then have read a
+ * mix of two versions. Another round follows in that case. */
 static bool is_outdated(struct reloader *reloader)
 {
     return !is_first_check(reloader) && !reloader->round.reported &&

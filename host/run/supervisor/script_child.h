@@ -29,7 +29,7 @@ struct script_child {
     uv_timer_t limit;
     uv_process_t process;
     uv_pipe_t channel;
-    int handles; /* number of these two handles still open */
+    int handles; /* number of the two libuv handles still open */
     int out;     /* shared memory for the result, or -1 */
     struct channel_reader reader;
     bool running;

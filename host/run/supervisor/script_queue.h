@@ -16,7 +16,7 @@ struct script_queue {
     struct script_record *items;
     size_t count;
     /* used only by the maintenance thread */
-    struct uuid host; /* id of this run */
+    struct uuid host; /* id of this run of the host */
     bool logged;      /* the first record's undeclared consumers were logged */
     bool live;        /* a live version has been recorded */
     int64_t seen_at;  /* monotonic time of its last refresh */

@@ -70,7 +70,8 @@ static void on_maintenance_ended(void *arg)
     end_when_alone(supervisor);
 }
 
-/* Killed workers fail the run. This error replaces any earlier one. */
+/* Fails the run if workers were killed after stop_timeout. This error replaces
+ * any earlier error. */
 static void note_overdue(struct supervisor *supervisor)
 {
     if (supervisor->overdue > 0)
@@ -220,7 +221,8 @@ void supervisor_worker_ready(struct supervisor *supervisor,
     supervisor->started = true;
     http_process_start(supervisor->http);
     log_running(supervisor, ready);
-    /* the tables exist and the scripts are valid, so the others can start */
+    /* the tables exist and the scripts are valid, so the other workers can
+     * start */
     for (int i = 0; i < supervisor->nworkers; i++) {
         if (supervisor->workers[i].phase == WORKER_ABSENT)
             worker_process_start(&supervisor->workers[i]);

@@ -24,8 +24,8 @@ struct watch {
     int fd;
     uv_poll_t poll;
     uv_timer_t timer;
-    int handles;           /* number still open */
-    struct arena arena;    /* of the items */
+    int handles;           /* number of libuv handles still open */
+    struct arena arena;    /* holds the items */
     struct watched *items; /* several may have the same id */
     size_t count;
 };
@@ -42,7 +42,8 @@ static void note_change(struct watch *watch)
     (void)uv_timer_start(&watch->timer, notify, watch->options.settle_ms, 0);
 }
 
-/* A new file counts when it is closed. A folder or a link counts at once. */
+/* Whether the event is the creation of a regular file. Such a file is reported
+ * when it is closed. A new folder or link is reported at once. */
 static bool is_being_written(const struct watch_target *target,
                              const struct inotify_event *event)
 {

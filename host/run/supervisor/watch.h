@@ -27,7 +27,8 @@ struct watch_options {
     uv_loop_t *loop;
     watch_wanted_fn wanted;
     watch_changed_fn changed;
-    watch_changed_fn folder_added; /* called at once, to watch it too */
+    /* Called at once for a new folder, so that it can be watched too. */
+    watch_changed_fn folder_added;
     void *arg;
     uint64_t settle_ms; /* `changed` waits for this long without a change */
 };
@@ -38,11 +39,14 @@ enum status watch_open(const struct watch_options *options,
 
 struct watch_target {
     const char *folder;
-    const char *name; /* the only name that matters; NULL: ask `wanted` */
+    /* The only file name to report; if NULL, the `wanted` callback selects the
+     * names. */
+    const char *name;
 };
 
-/** Replaces the targets, and copies them. A missing folder is skipped. FAILED
- * names the first that cannot be watched; the others are still watched. */
+/** Replaces the targets with copies of `targets`. A missing folder is skipped.
+ * FAILED names the first folder that cannot be watched; the other folders are
+ * still watched. */
 enum status watch_targets(struct watch *watch,
                           const struct watch_target *targets, size_t count,
                           struct diag *diag) MUST_CHECK;

@@ -342,8 +342,8 @@ static int spawn(struct worker_process *worker)
     worker->switching = false;
     if (options->quiet)
         arguments[n++] = "--quiet";
-    /* otherwise each restart would reset the attempts of a message that crashes
-     * the worker */
+    /* without --replaces, each restart would reset the attempts of a message
+     * that crashes the worker */
     if (worker->supervisor->started || worker->supervisor->crashes > 0)
         arguments[n++] = "--replaces";
     if (worker->supervisor->started)

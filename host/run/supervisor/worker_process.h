@@ -36,7 +36,9 @@ struct worker_process {
     bool switching;                   /* a switch order is unanswered */
     uv_process_t process;
     uv_pipe_t channel;
-    int handles; /* number still open; the process is closed first */
+    /* Number of libuv handles still open; the process handle is closed
+     * first. */
+    int handles;
     struct channel_reader reader;
     struct shared_memory memory; /* holds the worker's attempt slot */
     struct worker_watch watch;
@@ -76,11 +78,9 @@ bool worker_process_alive(const struct worker_process *worker);
  */
 bool worker_process_check(struct worker_process *worker,
                           const struct worker_watch_limits *limits);
-/**
- * Notes that the supervisor writes this worker's heartbeats. `beaten_at` is the
- * start time of the last one written. Once a heartbeat has covered the worker,
- * it stops writing its own.
- */
+/** Notes that the supervisor writes this worker's heartbeats. `beaten_at` is
+ * the start time of the last heartbeat written. Once such a heartbeat has
+ * included the worker, the worker stops writing its own heartbeats. */
 void worker_process_kept_alive(struct worker_process *worker,
                                int64_t beaten_at);
 /** Sends SIGKILL. `why` is the reason for the log, or NULL. */

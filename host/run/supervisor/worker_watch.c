@@ -22,7 +22,7 @@
 /* Process state as read from /proc. */
 struct process_state {
     char state;  /* 'R', 'S', 'D', 'T', ...; 0: it is gone */
-    int64_t cpu; /* ticks */
+    int64_t cpu; /* CPU time used, in clock ticks */
 };
 
 static struct process_state read_state(pid_t pid)
@@ -60,7 +60,8 @@ static struct process_state read_state(pid_t pid)
     return found;
 }
 
-/* Judges a call that was already running at the last check. */
+/* Determines whether a call that was already running at the last check has
+ * exceeded its time limit. */
 static enum worker_life judge_call(struct worker_watch *watch, pid_t pid,
                                    const struct attempt_slot *slot, int64_t gap,
                                    const struct worker_watch_limits *limits,

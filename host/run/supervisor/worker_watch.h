@@ -14,7 +14,8 @@ enum worker_life {
     LIFE_WELL,
     LIFE_SILENT,  /* possibly stopped; gets no heartbeat */
     LIFE_HANDLER, /* a handler exceeded its time limit; kill it */
-    /* silent too long, outside a handler or stopped in one; kill it */
+    /* The worker has been silent too long, either outside a handler or while
+     * stopped in a handler; kill it. */
     LIFE_HUNG,
 };
 

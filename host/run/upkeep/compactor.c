@@ -102,8 +102,8 @@ static void adapt(struct compactor *compactor,
 
 /* --- one batch ----------------------------------------------------------- */
 
-/* Where all topics share one mark, advance it first, since there may be no
- * consumer that does. */
+/* If all topics share one mark, advances that mark first, because there may be
+ * no consumer that advances it. */
 static enum status begin(struct compactor *compactor, struct application *app,
                          struct diag *diag)
 {

@@ -29,7 +29,7 @@ struct compactor {
     bool at_once;    /* this run does not pause, and keeps recent messages */
     int64_t due_at;  /* on the caller's clock */
     int64_t run_at;  /* start of the run, on the same clock */
-    int64_t cost_us; /* time for which the last step blocked others */
+    int64_t cost_us; /* time for which the last step blocked other work */
     size_t messages; /* batch size */
     struct compaction topic;
     struct compactor_swept *swept; /* per topic; kept between runs */

@@ -14,7 +14,8 @@ struct mark_watch {
     const char *topic;
     struct high_water_mark mark; /* as of the last poll */
     struct mark_detector detector;
-    int64_t blocked_since;  /* monotonic time since the mark is held back */
+    /* Monotonic time at which the mark became blocked. */
+    int64_t blocked_since;
     int64_t blocked_logged; /* monotonic time at which the blocker was logged */
 };
 

@@ -29,10 +29,12 @@ bool retainer_is_due(const struct retainer *retainer,
            expiry_is_due(&retainer->expiry, now, busy);
 }
 
-/* Whether forced retention deleted unread messages. A consumer that only
+/*
+ * Whether forced retention deleted unread messages. A consumer that only
  * skipped irrelevant messages saves its progress when the topic's start passes
- * it, so a loss is certain only if it still lags at the next check. A
- * checkpoint below the one that was passed belongs to a newer consumer. */
+ * its checkpoint, so a loss is certain only if the consumer still lags at the
+ * next check. A checkpoint below `passed_at` belongs to a newer consumer.
+ */
 static bool has_lost(struct retainer *retainer,
                      const struct retention_report *report, bool later)
 {

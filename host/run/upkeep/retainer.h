@@ -13,14 +13,15 @@
 struct retainer {
     struct retention retention;
     struct expiry expiry;
-    bool polled;           /* has run at least once */
-    bool more_events;      /* more than one batch of events is due */
-    bool more;             /* more than one batch of any kind is due */
-    int64_t polled_at;     /* when the last check ended */
-    int64_t forced_logged; /* monotonic time of the last warning about force */
-    /* The topic's start and the lowest checkpoint, when forced retention passed
-     * that checkpoint. It may only have been unsaved, so the next check decides
-     * whether messages were lost. */
+    bool polled;       /* has run at least once */
+    bool more_events;  /* more than one batch of events is due */
+    bool more;         /* more than one batch of any kind is due */
+    int64_t polled_at; /* when the last check ended */
+    /* Monotonic time of the last warning about forced retention. */
+    int64_t forced_logged;
+    /* The topic's start and the lowest checkpoint at the time when forced
+     * retention passed that checkpoint. The consumer may only have had unsaved
+     * progress, so the next check determines whether messages were lost. */
     int64_t passed_start, passed_at;
     bool once; /* no check follows, so report a loss at once */
 };

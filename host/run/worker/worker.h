@@ -12,7 +12,7 @@
 #include <sys/types.h>
 
 /* Descriptors inherited from the supervisor. */
-#define WORKER_CHANNEL_FD 3 /* its side of the channel */
+#define WORKER_CHANNEL_FD 3 /* the worker's side of the channel */
 #define WORKER_SLOT_FD    4 /* shared memory for the attempt slot */
 #define WORKER_METRICS_FD 5 /* the host's metrics, if it serves HTTP */
 #define WORKER_SCRIPTS_FD 6 /* the script store */
@@ -22,7 +22,7 @@ struct worker_options {
     const struct settings *settings;
     const char *instance_id;
     pid_t supervisor;    /* the parent process */
-    const char *scripts; /* their location, from script_place_write */
+    const char *scripts; /* location of the scripts, from script_place_write */
     bool quiet;          /* warnings and errors only */
     bool replaces;       /* a worker has died, or the host is already running */
     bool deployed;       /* see host_options */

@@ -14,7 +14,7 @@ struct worker_scripts {
     bool ordered; /* a switch is pending */
     struct script_place place;
     struct reload_terms terms;
-    struct arena arena; /* of the terms */
+    struct arena arena; /* holds the strings of `terms` */
 };
 
 /** Appends the bundle at `place` to `bundle`. */
