@@ -74,9 +74,9 @@ struct delivery_rule {
     enum delivery_mode mode;
     bool ordered;
     int concurrency;
-    int64_t interval_us; /* between two starts */
+    int64_t interval_us; /* minimum time between two handler starts */
     int64_t max_age_us;
-    const struct text *former; /* renamed_from */
+    const struct text *former; /* former names, from renamed_from */
     size_t nformer;
 };
 
@@ -116,16 +116,17 @@ struct declaration {
     const char *live_table; /* only in a shadow: the table it will replace */
     const struct declaration_field *fields;
     size_t nfields;
-    bool topic;        /* topic = true: written even without a reader */
+    bool topic;        /* topic = true: write the topic even without a reader */
     bool every_change; /* changes = "every" */
     /* SQL projections */
     const char *tables_file; /* path of the DDL for this dialect, or NULL */
-    struct text tables_sql;  /* its content */
+    struct text tables_sql;  /* content of tables_file */
     bool resettable;         /* has a reset function */
     /* aggregates: `types` are those of `apply` */
     const struct text *commands; /* sorted */
     size_t ncommands;
-    /* per command, a record; its name is NULL if it declares no arguments */
+    /* the arguments of each command, as a record; the record's name is NULL if
+     * the command declares no arguments */
     const struct declaration_field *arguments;
     int64_t snapshot_every; /* events between two snapshots; 0: none */
     int snapshot_version;
@@ -140,16 +141,16 @@ struct declaration {
     const struct saga_step_rule *steps; /* of an orchestrated saga */
     size_t nsteps;
     bool reports_end; /* has an on_end function */
-    /* routes: without `types`, they take every type */
+    /* routes: if `types` is empty, every type is forwarded */
     const struct publisher *publisher;
     bool maps;                      /* has a map function */
-    struct fingerprint fingerprint; /* only of projections */
+    struct fingerprint fingerprint; /* projections only */
     char version[DIGEST_LEN + 1];   /* see consumer/store/owner.h */
     /* index in the script's list; identifies it in handler calls */
     size_t index;
 };
 
-/** The declaration as it applies to sources[index], which becomes `source`. */
+/** Returns the variant of the declaration whose `source` is sources[index]. */
 static inline const struct declaration *
 declaration_source(const struct declaration *declaration, size_t index)
 {
@@ -161,22 +162,25 @@ declaration_source(const struct declaration *declaration, size_t index)
 void declaration_write_sources(const struct declaration *declaration,
                                struct buffer *out);
 
-/** The handler of this type takes every type that has none of its own. */
+/** The handler for "*" receives every type that has no handler of its own. */
 #define DECLARATION_ANY_TYPE TEXT_LITERAL("*")
 
-/** Whether it reads stored messages of this type. */
+/** Whether the declaration reads stored messages of this type. */
 bool declaration_reads(const struct declaration *declaration, struct text type);
 
-/** How many of `stored` an event filter needs; 0: it reads every type. */
+/** The number of `stored` types to put in an event filter; 0 if the declaration
+ * reads every type. */
 size_t declaration_filter_count(const struct declaration *declaration);
 
 /** Word for messages: "projection", "sql_projection", "listener", "saga". */
 const char *declaration_kind_word(enum declaration_kind kind);
 
-/** The consumer type it runs as (consumer/store/registry.h). */
+/** The consumer type that the declaration runs as
+ * (consumer/store/registry.h). */
 const char *declaration_consumer_type(const struct declaration *declaration);
 
-/** Whether its fingerprint is checked and its data can be rebuilt. */
+/** Whether the declaration is a projection: its fingerprint is checked and its
+ * data can be rebuilt. */
 static inline bool
 declaration_is_projection(const struct declaration *declaration)
 {

@@ -107,14 +107,15 @@ struct comparison {
     struct buffer *out;
 };
 
-/* Begins the sentence about the field at the path. */
+/* Starts a message about the field at the current path. */
 static struct buffer *report(struct comparison *c)
 {
     buffer_printf(c->out, "%s%s", c->out->len > 0 ? "; " : "", c->path.data);
     return c->out;
 }
 
-/* Whether `now` takes the same kind of JSON value as `before`, and more. */
+/* Whether type `now` accepts every JSON value that type `before` accepts, and
+ * more. */
 static bool widens(enum field_type before, enum field_type now)
 {
     switch (before) {
@@ -150,7 +151,7 @@ static bool has_inner(const struct declaration_field *field, struct text name)
     return false;
 }
 
-/* Reports the words of an enum, or the fields of a record, that are gone. */
+/* Reports the enum values or record fields that were removed. */
 static void compare_names(struct comparison *c, struct json_value before,
                           const struct declaration_field *now)
 {

@@ -11,10 +11,9 @@
 /** Appends the contract of a type that has fields. */
 void event_contract_write(const struct event_type *type, struct buffer *out);
 
-/**
- * Appends the changes by which `type` refuses payloads of the `earlier`
- * contract, separated by "; ". Text that is not a contract gives none.
- */
+/** Appends the changes that make `type` refuse payloads which the `earlier`
+ * contract accepted, separated by "; ". Appends nothing if `earlier` is not a
+ * contract. */
 void event_contract_compare(struct text earlier, const struct event_type *type,
                             struct buffer *out);
 

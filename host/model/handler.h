@@ -51,7 +51,7 @@ struct handler_command {
 
 /** A command's decision. Texts and events live in the caller's arena. */
 struct handler_decision {
-    bool invalid; /* it failed because of its declared arguments */
+    bool invalid; /* the command's arguments are invalid */
     bool rejected;
     struct text reason;
     struct text details; /* JSON, or NULL data */
@@ -85,7 +85,7 @@ struct handler_deadline {
     int64_t at_us;        /* microseconds, UTC */
     struct text payload;  /* JSON, or NULL data */
     struct text metadata; /* JSON: correlation and causation ids */
-    struct text request; /* saga:request: the name of its row; else NULL data */
+    struct text request;  /* saga:request: deadline row name; else NULL data */
     struct uuid request_id;
 };
 
@@ -102,7 +102,7 @@ struct handler_saga {
     struct text payload;            /* DEADLINE: JSON, or NULL data */
     int64_t due_at;                 /* DEADLINE */
     bool held;           /* the slot holds the state; otherwise use `state` */
-    struct text state;   /* JSON; NULL data: call `initial` */
+    struct text state;   /* JSON; if .data is NULL, `initial` is called */
     struct arena *arena; /* holds the results */
     struct saga_batch *batch; /* for model/saga/saga_request.h */
     /* results */

@@ -16,13 +16,13 @@ struct inbox_declaration {
     int line;
     const char *from; /* "kafka:payments", "http:" */
     const char *broker, *group;
-    const char *secret;    /* set for HTTP, and only then */
+    const char *secret;    /* set for HTTP inboxes only */
     const char *aggregate; /* NULL: events are captured */
     const char *reply_to;  /* for messages without a reply address */
     const char *id_header; /* NULL: the usual headers */
     const char *signature; /* HTTP: the scheme; NULL: Standard Webhooks */
     bool maps;
-    int map; /* the function, for the script */
+    int map; /* script reference to the map function */
 };
 
 /** What `map` receives. */

@@ -22,25 +22,23 @@ struct outgoing {
     struct text type;
     struct text payload; /* JSON, kept byte for byte */
     struct uuid event_id;
-    bool own_id; /* the caller chose the id, and may have staged it before */
-    /**
-     * Resend the message with this id. A published message is sent again, and a
-     * waiting one is left alone. A deleted one is staged again from the other
-     * fields, or refused if there is no payload.
-     */
+    bool own_id; /* the caller chose the id, which may already be staged */
+    /** Resend the message with this id. A published message is sent again, and
+     * a waiting one is unchanged. A deleted one is staged again from the other
+     * fields, or refused if there is no payload. */
     bool again;
-    int resend; /* with `again`: how often it was sent before */
-    /** It undoes the saga command `command_id`, which is cancelled if parked.
-     */
+    int resend; /* with `again`: the number of earlier sends */
+    /** The message compensates the saga command `command_id`. That command is
+     * cancelled if it is parked. */
     bool compensates;
     struct uuid command_id;
-    int64_t cause_hlc; /* the stamp that its cause arrived with; 0: none */
+    int64_t cause_hlc; /* hybrid clock stamp of the causing message; 0: none */
     /* Optional fields; NULL if absent. */
     struct text ordering_key; /* messages of one key go out in order */
     const struct uuid *tenant_id;
     const struct uuid *execution_id;
-    const struct uuid *correlation_id; /* of the first message of the chain */
-    const struct uuid *causation_id;   /* of the message that caused it */
+    const struct uuid *correlation_id; /* id of the chain's first message */
+    const struct uuid *causation_id;   /* id of the causing message */
     struct text metadata;              /* a JSON object */
     struct text traceparent;
     int64_t occurred_at;
@@ -65,21 +63,20 @@ struct outgoing_stage {
     void *self;
 };
 
-/**
- * Appends a message's correlation id: the one in its metadata, or else its own
- * id, because it then starts the chain.
- */
+/** Appends the correlation id from the message's metadata. A message without
+ * one starts a chain, so its own id is appended. */
 void outgoing_correlation(const struct message *cause, struct buffer *out);
 
 /** The members of metadata; none if it is absent or not a JSON object. */
 struct json_members outgoing_members(struct text metadata);
 
-/** A string member of such an object, in `arena`. Empty if it has another type,
- * and TEXT_NONE if it is null or absent. */
+/** Returns a string member of the metadata object `json`, in `arena`. The
+ * result is empty if the member has another type, and TEXT_NONE if it is null
+ * or absent. */
 struct text outgoing_member(struct arena *arena, struct text json,
                             const char *name);
 
-/** What a message's metadata passes on to the messages that it causes. */
+/** The metadata that a message passes on to the messages that it causes. */
 struct outgoing_context {
     struct text correlation_id, causation_id, traceparent; /* or TEXT_NONE */
     int64_t hlc;

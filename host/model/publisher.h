@@ -8,10 +8,10 @@
 #include "base/text.h"
 #include "consumer/store/policy.h"
 
-/** What a declaration adds to its messages. */
+/** The source and headers that a declaration adds to its messages. */
 struct envelope {
-    const char *name;    /* of the declaration */
-    struct text source;  /* of CloudEvents; TEXT_NONE: the default */
+    const char *name;    /* the declaration's name */
+    struct text source;  /* CloudEvents source; TEXT_NONE: the default */
     struct text headers; /* templates as a JSON object, or TEXT_NONE */
 };
 
@@ -21,13 +21,13 @@ struct publisher {
     const char *file;
     int line;
     const char *to; /* "kafka:payments"; NULL for a script function */
-    int function;   /* that function, for the script */
+    int function;   /* script reference to the function, if `to` is NULL */
     const char *broker, *secret, *exchange; /* optional */
-    bool relay;         /* false: another program sends its rows */
+    bool relay;         /* false: another program sends its outbox rows */
     bool continues;     /* on_park = "continue" */
     bool orders_by_key; /* ordering_key = "key" */
     struct envelope envelope;
-    struct envelope *routes; /* of the routes that send to it */
+    struct envelope *routes; /* envelopes of the routes to this publisher */
     size_t nroutes;
     int64_t timeout_us;
     struct retry_policy retry;
@@ -39,7 +39,8 @@ struct foreign_column {
     bool required;
 };
 
-/** SQL literals. A status that the table lacks equals `pending`. */
+/** The table's status values, as SQL literals. A status that the table does not
+ * have is set to the value of `pending`. */
 struct foreign_statuses {
     const char *pending, *processing, *published, *parked;
     bool declared;
@@ -51,16 +52,17 @@ struct foreign_outbox {
     const char *file;
     int line;
     const char *route; /* only rows with this route; NULL: all */
-    const char *lease; /* name and route */
+    const char *lease; /* lease name: `name`, plus the route if there is one */
     const struct publisher *publisher;
     const char *schema; /* optional */
     const char *table;
     const struct foreign_column *columns;
     size_t ncolumns;
     struct foreign_statuses statuses;
-    struct text source;  /* of CloudEvents; TEXT_NONE: the publisher's */
+    struct text source;  /* CloudEvents source; TEXT_NONE: the publisher's */
     const char *sent_as; /* optional */
-    /* For MongoDB, instead of `table`; the last two are optional. */
+    /* For MongoDB, used instead of `table`. `broker` and `checkpoint` are
+     * optional. */
     const char *collection, *broker, *checkpoint;
 };
 

@@ -299,7 +299,8 @@ static enum status append(struct dispatch **all, size_t count,
     return STATUS_OK;
 }
 
-/* A concurrent retry of the same command may have moved the stream. */
+/* Refuses a wrong expected sequence number, unless a concurrent retry of the
+ * same command has already stored a result. */
 static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
 {
     bool done;

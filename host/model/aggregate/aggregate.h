@@ -59,7 +59,7 @@ struct aggregate_command {
     struct text aggregate; /* type: the declaration's name */
     struct text id;        /* aggregate id; 1 to 255 characters */
     struct text name;      /* command name */
-    struct text args;      /* JSON; NULL data: {} */
+    struct text args;      /* JSON; if .data is NULL, {} is used */
     struct text metadata;  /* a JSON object, or NULL data */
     /**
      * A command with an id runs only once; see command_results.h. Without one,
@@ -91,9 +91,9 @@ struct aggregate_event {
 /** A command's result. Its data lives until the next dispatch. */
 struct aggregate_outcome {
     struct uuid command_id;
-    bool repeated; /* it ran before; nothing was written */
+    bool repeated; /* the command ran before; nothing was written */
     bool rejected;
-    bool invalid;        /* FAILED because of its declared arguments */
+    bool invalid;        /* FAILED because the arguments are invalid */
     struct text reason;  /* rejected: readable text */
     struct text details; /* rejected: JSON, or NULL data */
     const struct aggregate_event *events;
@@ -125,20 +125,20 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
 struct dispatch;
 
 /** Sets `fresh_id` and `preloaded` for commands of distinct aggregates, which
- * saves each of them up to three queries. All commands must have ids. */
+ * saves up to three queries per command. All commands must have ids. */
 enum status aggregates_preload(struct aggregates *aggregates, struct db *db,
                                struct aggregate_command **commands,
                                size_t count, struct diag *diag) MUST_CHECK;
-/** Only reads, and needs no transaction. REFUSED also for a wrong `expected`.
- */
+/** Loads the aggregate and runs the command, without writing. Needs no
+ * transaction. Also returns REFUSED if `expected` is wrong. */
 enum status aggregate_decide(struct aggregates *aggregates, struct db *db,
                              const struct aggregate_command *command,
                              struct aggregate_outcome *outcome,
                              struct failure *failure,
                              struct dispatch **dispatch,
                              struct diag *diag) MUST_CHECK;
-/** Writes the decisions of distinct aggregates, none of them repeated. A
- * failure is attributed to a command only if `count` is 1. */
+/** Writes decisions, which must be for distinct aggregates and must not be
+ * `repeated`. A failure is attributed to a command only if `count` is 1. */
 enum status aggregate_write(struct dispatch **dispatches, size_t count,
                             struct diag *diag) MUST_CHECK;
 void aggregates_reset(struct aggregates *aggregates);

@@ -30,7 +30,7 @@ struct dispatch {
     int64_t now_us;
     int64_t last; /* sequence number of the stream's last event, -1: none */
     struct snapshot snapshot; /* to be written, if `found` */
-    bool outdated;            /* loaded from a snapshot that other code wrote */
+    bool outdated; /* loaded from a snapshot written by different code */
     struct handler_decision decision;
     struct aggregate_outcome *outcome;
     struct failure *failure;

@@ -2,7 +2,8 @@
 
 #include "sql_statements.h"
 
-/* For a longer stream, the rows cost more than a query of its own. */
+/* Maximum events in a preloaded stream. A longer stream is cheaper to read with
+ * its own query. */
 #define SHORT_STREAM 100
 
 struct asked {

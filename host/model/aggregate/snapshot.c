@@ -115,8 +115,8 @@ static const struct snapshot_table *table_of(const struct snapshots *snapshots,
     return &snapshots->tables[0];
 }
 
-/* A snapshot's id is a version 8 UUID that ends with the start of the code's
- * digest, which needs no new column. Older ids have version 7. */
+/* A snapshot's id is a version 8 UUID whose last bytes are the first bytes of
+ * the code's digest. This avoids a new column. Older ids have version 7. */
 enum { CODE_AT = 13, CODE_LEN = 3 };
 
 static struct uuid id_with_code(struct uuid id, const char *code)
@@ -142,7 +142,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     if (db_column_type(row, 2) != DB_TEXT)
         id = db_get_uuid(row, 2);
     else if (!uuid_parse(db_get_text(row, 2), &id))
-        id = (struct uuid){{0}}; /* a text column accepts any id */
+        id = (struct uuid){{0}}; /* a text column may hold a non-UUID */
     *reading->snapshot = (struct snapshot){
         .found = true,
         .other_code = id.bytes[6] >> 4 == 8 &&

@@ -41,11 +41,9 @@ enum status snapshot_read(struct snapshots *snapshots, struct db *db,
                           struct snapshot *snapshot,
                           struct diag *diag) MUST_CHECK;
 
-/**
- * Queues a snapshot with the given id, and the deletion of those that it
- * replaces, of this and earlier versions. `arena` holds the queued data. The
- * state must live until the queue is sent.
- */
+/** Queues a snapshot with the given id, and the deletion of the snapshots that
+ * it replaces, of this and earlier versions. `arena` holds the queued data. The
+ * state must live until the queue is sent. */
 enum status snapshot_write(struct snapshots *snapshots, struct db *db,
                            const struct snapshot_of *of,
                            const struct snapshot *snapshot, struct uuid id,

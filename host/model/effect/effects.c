@@ -151,7 +151,8 @@ enum status effects_make_typed(struct effects *effects,
                            effects->options.payload_limit, event, diag);
 }
 
-/* Counting per type and key keeps the ids when a retry skips another emit. */
+/* Emits are numbered per type and key, so an event keeps its id even if a retry
+ * skips an emit of another type or key. */
 enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
                            struct typed_event *event, struct diag *diag)
 {

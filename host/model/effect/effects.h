@@ -31,33 +31,35 @@ struct effects_options {
     struct http_client *http; /* outcall/http_client.h */
 };
 
-/** What belongs to one run of a listener's handler. */
+/** The state of one run of a listener's handler. */
 struct effects_scope {
     struct journal
         *journal; /* outcall/journal.h; NULL: the run cannot be suspended */
     const struct uuid *delivery_id; /* NULL: derived from the message */
-    int calls;                      /* of ctx:http */
-    int depth;                      /* of synchronous listeners */
+    int calls;                      /* number of ctx:http calls */
+    int depth;                      /* nesting depth of synchronous listeners */
 };
 
 struct effects_scope *effects_scope(struct effects *effects);
 struct http_client *effects_http(const struct effects *effects);
 
-/** Copies an event of a typed type. INVALID: it breaks the declaration. */
+/** Copies an event whose type has store = "typed". INVALID if the event does
+ * not match its declaration. */
 enum status effects_make_typed(struct effects *effects,
                                const struct append_event *from,
                                struct typed_event *event,
                                struct diag *diag) MUST_CHECK;
 
-/** Gives a new event an id that is the same in every attempt of `emitter`, a
- * delivery id, unless an event with that id is already stored. */
+/** Gives a new event an id derived from the delivery id `emitter`, so that
+ * every attempt uses the same id, unless an event with that id is already
+ * stored. */
 enum status effects_pin_id(struct effects *effects, const struct uuid *emitter,
                            struct typed_event *event,
                            struct diag *diag) MUST_CHECK;
 
-/** Keeps a typed event for storing, and runs its synchronous listeners as part
- * of the running call. FAILED with *failure, or REFUSED: that call must be
- * undone. */
+/** Buffers a typed event, and runs its synchronous listeners as part of the
+ * running call. After FAILED (with *failure) or REFUSED, the running call must
+ * be undone. */
 enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             const struct typed_event *event,
                             struct failure *failure,
@@ -71,10 +73,9 @@ enum status effects_emit(struct effects *effects,
                          const struct append_event *event,
                          struct diag *diag) MUST_CHECK;
 
-/**
- * Buffers a copy of a message for the current call. A missing id is generated,
- * and a missing time is the host's. LIMIT if a field is invalid.
- */
+/** Buffers a copy of a message for the current call. A missing id is generated,
+ * and a missing time is taken from the host's clock. LIMIT if a field is
+ * invalid. */
 enum status effects_publish(struct effects *effects,
                             const struct outgoing *message,
                             struct diag *diag) MUST_CHECK;

@@ -9,11 +9,9 @@
 #include "model/effect/effects.h"
 #include "model/handler.h"
 
-/**
- * Checks the events of the current call against the script's event types. Call
- * it after the handler returns, because that code must not run inside one.
- * FAILED with *failure.
- */
+/** Checks the events of the current call against the script's event types. Call
+ * it after the handler returns, because the check must not run inside a
+ * handler. FAILED with *failure. */
 enum status effects_unit_check(struct effects *effects,
                                const struct handler *handler,
                                struct failure *failure) MUST_CHECK;

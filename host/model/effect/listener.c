@@ -41,7 +41,7 @@ static enum status listener_apply(void *self, struct db *db, size_t unit,
     if (status == STATUS_OK && *verdict == APPLY_DONE &&
         effects_unit_check(l->effects, &l->options.handler, failure) ==
             STATUS_FAILED)
-        *verdict = APPLY_STUCK; /* too late to drop its statements */
+        *verdict = APPLY_STUCK; /* too late to drop the handler's statements */
     if (status == STATUS_OK && *verdict != APPLY_DONE)
         effects_call_undo(l->effects);
     if (l->gate.self != NULL)
@@ -100,7 +100,7 @@ static void listener_end(void *self)
     l->inner.ops->end(l->inner.self);
 }
 
-/* Without reset, sweep and remove: a listener is never rebuilt. */
+/* A listener is never rebuilt, so it has no reset, sweep or remove function. */
 static const struct applier_ops listener_ops = {
     .has_effects = true,
     .keys = listener_keys,

@@ -26,11 +26,11 @@ struct listener *listener_new(const struct listener_options *options);
 void listener_free(struct listener *listener); /* NULL is allowed */
 struct applier listener_applier(struct listener *listener);
 
-/** Applies to the next unit. */
+/** Sets the scope in which the next unit runs. */
 void listener_set_scope(struct listener *listener, struct effects_scope scope);
 
-/** Surrounds each unit; see outcall/caller.h. A suspended batch ends in BUSY.
- */
+/** Callbacks that run before and after each unit; see outcall/caller.h. A
+ * suspended batch returns BUSY. */
 struct listener_gate {
     bool (*admit)(void *self, const struct unit *unit);
     void (*judge)(void *self, const struct unit *unit,

@@ -19,10 +19,10 @@ struct projection {
     struct handler_sql *sql; /* queries only */
     const struct catalog *catalog;
     struct projection_topic topic;
-    bool retraces; /* reapplying units that already reached the topic */
+    bool retraces; /* reapplying units whose changes are in `topic` */
 
     /* the current batch */
-    bool cached; /* it uses slots.cache */
+    bool cached; /* the batch uses slots.cache */
     const struct unit *units;
     size_t nunits;
     int64_t replay_epoch; /* 0: no replay */
@@ -195,8 +195,8 @@ static enum status run_handler(struct projection *p, size_t unit,
 }
 
 /* Restores a slot to its state before the failed unit, by reapplying the
- * earlier units to the stored state. Returns false if they give a different
- * result. */
+ * earlier units to the stored state. Returns false if those units now give a
+ * different result. */
 static bool rebuild_slot(struct projection *p, struct projection_slot *slot)
 {
     size_t chain = PROJECTION_NO_UNIT;
@@ -318,7 +318,8 @@ static bool has_message_of_many_keys(const struct projection *p)
     return false;
 }
 
-/* No order of updates can exchange two unique values. */
+/* Turns the updates of `keys` into a delete and an insert, because no order of
+ * updates can exchange two unique values. */
 static void reinsert(const struct map *keys, struct read_model_row *rows[3],
                      size_t counts[3])
 {
@@ -337,8 +338,9 @@ static void reinsert(const struct map *keys, struct read_model_row *rows[3],
     counts[READ_MODEL_UPDATE] = kept;
 }
 
-/* Resolves the two conflicts over unique values that repeating the batch unit
- * by unit cannot: with a row from before a rebuild, and within one message. */
+/* Resolves the two unique conflicts that remain even if the batch is repeated
+ * unit by unit: a conflict with a row from before a rebuild, and a conflict
+ * between rows changed by one message. */
 static enum status free_unique_values(struct projection *p, struct db *db,
                                       struct read_model_row *rows[3],
                                       size_t counts[3], struct diag *diag)
@@ -377,8 +379,9 @@ static int by_key(const void *left, const void *right)
     return text_compare(a->key, b->key);
 }
 
-/* Rows in key order reuse the index pages that the database just visited. A
- * unique value that moves between rows needs the order of the events. */
+/* Sorts the rows by key, so that writes reuse recently visited index pages.
+ * With a unique field, the rows stay in event order, because a value may move
+ * between rows. */
 static void sort_rows(const struct projection *p,
                       struct read_model_row *rows[3], const size_t counts[3])
 {
@@ -527,7 +530,7 @@ static const char *projection_where(void *self, int64_t tag)
 {
     (void)self;
     (void)tag;
-    return ""; /* its statements have no script location */
+    return ""; /* a keyed projection's statements have no script location */
 }
 
 static void projection_end(void *self)

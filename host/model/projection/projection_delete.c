@@ -54,8 +54,8 @@ static enum status take_published(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Readers still have the read models of a table that was dropped. Their last
- * states come from the topic. */
+/* If the table was dropped, readers of the topic still have its read models.
+ * Their last states are taken from the topic. */
 static enum status add_lost_rows(struct finding *finding, struct db *db,
                                  size_t count, struct diag *diag)
 {

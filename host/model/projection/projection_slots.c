@@ -113,7 +113,8 @@ static enum status read_epochs(struct reading *reading, struct db *db,
                                    reading, diag);
 }
 
-/* An empty cache predicts nothing, so the first batch tests `complete`. */
+/* Predicts the slot's row from the cache. An empty cache predicts nothing, so
+ * the first batch reads the table and tests whether `complete` holds. */
 static bool predict(const struct reading *reading, struct projection_slot *slot)
 {
     const struct state_cache *cache = &reading->slots->cache;

@@ -23,10 +23,10 @@ struct projection_slot {
     struct text key;
     bool stored; /* had a row at the start of the batch */
     bool stale;  /* the row predates the rebuild, so it counts as absent */
-    struct uuid read_id;           /* message_id that was read */
+    struct uuid read_id;           /* message_id of the stored row */
     struct text json;              /* the state that was read */
     const struct db_value *fields; /* the fields that were read */
-    uint64_t unknown;  /* bits of the fields that cannot be compared */
+    uint64_t unknown;  /* one bit per field that cannot be compared */
     bool predicted;    /* the fields above come from the cache, not the table */
     bool used;         /* a handler was called with its state */
     bool present;      /* exists after the units applied so far */
@@ -38,7 +38,7 @@ struct projection_slot {
     size_t entry;      /* topic entry of its newest state, or ..._NONE */
 };
 
-/** Zero-initialize. */
+/** The slots of a batch. Zero-initialize. */
 struct projection_slots {
     struct projection_slot *slots;
     size_t count;
@@ -72,8 +72,9 @@ enum status projection_slots_read(struct projection_slots *slots,
                                   struct db *db, struct arena *arena,
                                   struct diag *diag) MUST_CHECK;
 
-/** Checks the predicted slots that a handler used and that no write will check.
- * CONFLICT if the table differs; otherwise statuses as db_lookup. */
+/** Compares predicted slots with the table, if a handler used them and no
+ * conditional write will check them. CONFLICT if the table differs; otherwise
+ * statuses as db_lookup. */
 enum status projection_slots_verify(struct projection_slots *slots,
                                     const struct read_model_table *table,
                                     struct db *db, struct arena *arena,

@@ -30,7 +30,8 @@ static enum status take_holder(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* `values` has pairs of a value and the key that is to get it. */
+/* Finds the rows that hold any of the values. `values` has pairs of a value and
+ * the key of the row that will receive it. */
 static enum status find_values(struct search *search, const char *field,
                                struct db_value values[2 * LIST_SIZE],
                                size_t count, struct diag *diag)
@@ -51,7 +52,8 @@ static enum status find_values(struct search *search, const char *field,
     status = placeholder_rewrite(buffer_text(&text), db_dialect(search->db),
                                  &native, &count, diag);
     if (status == STATUS_OK) {
-        /* with this origin, text takes the column's type, such as a date */
+        /* with DB_PERSON, a text parameter takes the column's type, such as
+         * date */
         struct db_sql sql = db_sql_make(buffer_text(&native), DB_PERSON);
 
         status = db_rows_each(search->db, &sql, values, count, take_holder,
@@ -127,7 +129,7 @@ enum status projection_unique_evict(const struct projection_delete *of,
 
     if (status != STATUS_OK || eviction.count == 0)
         return status;
-    /* the tombstones precede the batch's changes, which its own topic holds */
+    /* use a separate list, so the tombstones precede the batch's own changes */
     delete.topic = arena_alloc(of->arena, sizeof(*delete.topic));
     projection_topic_init(delete.topic, of->declaration, of->topic->cascade,
                           &of->topic->writer);

@@ -8,15 +8,16 @@
 #include "base/map.h"
 #include "model/projection/projection_delete.h"
 
-/** Zero at first; the caller frees `set`. The keys live in the arena. */
+/** Keys of the read models found. Zero-initialize; the caller frees `set`. The
+ * keys live in the arena. */
 struct projection_holders {
     struct map set;
     struct text *keys;
     size_t count;
 };
 
-/** Adds the other holders of the changed unique values of `rows`. Statuses as
- * db_query. */
+/** Adds the keys of other read models that hold a unique value which `rows`
+ * will write. Statuses as db_query. */
 enum status projection_unique_find(const struct projection_delete *of,
                                    struct db *db,
                                    const struct read_model_row *rows,

@@ -189,8 +189,8 @@ static enum status run(struct db *db, struct text sql,
     size_t count;
     enum status status = placeholder_rewrite(sql, db_dialect(db), &text, &count,
                                              diag);
-    /* With this origin the column decides whether a text is a date or a time.
-     */
+    /* With DB_PERSON, a text parameter takes the column's type, such as date or
+     * time. */
     const struct db_sql statement = db_sql_make(buffer_text(&text), DB_PERSON);
 
     if (status == STATUS_OK)

@@ -18,13 +18,14 @@ struct read_model_where {
 
 struct read_model_request {
     const struct declaration *declaration;
-    const char *key; /* NULL: all */
+    const char *key; /* NULL: all keys */
     const struct read_model_where *where;
     size_t nwhere;
     const char *order; /* a declared field or "key"; prefix "-" to descend */
     int64_t limit;     /* 0: no limit */
     bool paged;        /* absent values sort last on every database */
-    /* The last row of the previous page; a NULL value is an absent one. */
+    /* The key and sort value of the previous page's last row. after_value is
+     * NULL if that row has no value. */
     const char *after_key, *after_value;
 };
 
@@ -41,7 +42,7 @@ enum status read_model_read(struct db *db,
                             read_model_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
-/** USAGE unless the declaration keeps read models. */
+/** Returns USAGE unless the declaration is a keyed projection. */
 enum status read_model_check(const struct declaration *declaration,
                              struct diag *diag) MUST_CHECK;
 
@@ -54,9 +55,10 @@ enum status read_model_lookup(struct db *db,
                               struct diag *diag) MUST_CHECK;
 
 /**
- * Call after read_model_read has returned `failed` and its transaction has
- * ended. Reports if the table has not been created yet, or is missing although
- * the projection `ran`. Otherwise returns `failed` and leaves `diag` unchanged.
+ * Explains a read_model_read that returned the status `failed`; call it after
+ * the transaction has ended. Reports a table that has not been created yet, or
+ * that is missing although the projection `ran`. Otherwise returns `failed` and
+ * leaves `diag` unchanged.
  */
 enum status read_model_explain(struct db *db,
                                const struct declaration *declaration, bool ran,

@@ -16,7 +16,7 @@ struct batch {
     struct read_model_switch from;
     struct read_model_message *found; /* in key order */
     size_t count;
-    bool last; /* no keys follow these */
+    bool last; /* this is the last batch */
     struct arena arena;
 };
 

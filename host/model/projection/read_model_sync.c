@@ -5,7 +5,7 @@
 #include "sql_statements.h"
 #include "topic/read_model_switch.h"
 
-/* The projection waits for each batch. */
+/* Batches are small, because each one blocks the projection. */
 #define BATCH_KEYS  1000
 #define BATCH_BYTES (4 << 20)
 
@@ -81,7 +81,8 @@ static struct entry *entry_of(const struct batch *b, struct db_rows *row)
                                                            : NULL;
 }
 
-/* Ends the batch at this entry if the states are large. */
+/* Stores the entry's state, and ends the batch at this entry if the states are
+ * too large. */
 static void keep_state(struct batch *b, struct entry *entry, struct text state)
 {
     entry->differs = true;
@@ -149,7 +150,8 @@ static enum status compare(struct batch *b, struct diag *diag)
     return db_rows_each(s->db, &sql, params, 3, take_latest, b, diag);
 }
 
-/* An in-place rebuild would add history to a row that has no epoch. */
+/* Writes the epoch rows. Without one, an in-place rebuild would replay events
+ * on top of the row's existing state. */
 static enum status write_epochs(const struct batch *b, struct diag *diag)
 {
     static const struct db_column columns[] = {

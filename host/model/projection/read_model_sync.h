@@ -1,7 +1,7 @@
 /*
- * Read-model sync -- brings a projection's topic and epoch rows into line with
- * its table after the table was replaced. Rows are compared with the topic's
- * latest messages, so the projection can run between batches.
+ * Read-model sync -- updates a projection's topic and epoch rows to match its
+ * table after the table was replaced. Rows are compared with the topic's latest
+ * messages, so the projection can run between batches.
  */
 #ifndef HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
 #define HOST_MODEL_PROJECTION_READ_MODEL_SYNC_H
@@ -9,8 +9,8 @@
 #include "consumer/store/shadow.h"
 #include "topic/read_model_append.h"
 
-/** Handles the next keys under shadow_lock and advances shadow->synced_through
- * in memory, to NULL after the last key. */
+/** Syncs the next batch of keys under shadow_lock. Advances
+ * shadow->synced_through in memory, and sets it to NULL after the last key. */
 enum status read_model_sync(struct shadow *shadow,
                             const struct read_model_writer *writer,
                             struct uuid_source *ids, int64_t now_us,

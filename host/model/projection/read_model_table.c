@@ -173,8 +173,9 @@ uint64_t read_model_table_changed(const struct read_model_table *table,
 
 /* --- inserts and updates --------------------------------------------- */
 
-/* The update of one set of changed fields: key, message_id, state, those
- * fields and, last, the message_id that was read. */
+/* The UPDATE statement for one set of changed fields. Its columns are key,
+ * message_id, state, the changed fields and, last, the message_id that was
+ * read. */
 struct read_model_update {
     struct read_model_update *next;
     uint64_t changed;
@@ -285,7 +286,7 @@ static enum status write_epochs(const struct read_model_table *table,
     struct db_value *values = arena_alloc(arena, count * 3 * sizeof(*values));
 
     if (table->declaration->live_table != NULL)
-        return STATUS_OK; /* read_model_sync writes them after the switch */
+        return STATUS_OK; /* read_model_sync writes epochs after the switch */
 
     for (size_t i = 0; i < count; i++) {
         values[3 * i] = db_text_value(table->projection);

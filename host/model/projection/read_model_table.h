@@ -24,11 +24,11 @@ struct read_model_table {
     struct db_table insert;
     struct read_model_update *updates; /* one per set of changed fields */
     struct db_table remove;
-    struct db_table epoch; /* upserted, as a dropped table may leave rows */
+    struct db_table epoch; /* upserted: a dropped table may leave epoch rows */
     const struct db_sql *epochs_delete;
     const struct db_sql *epochs_read;
     const struct db_sql *epochs_stale;
-    const struct db_sql *epochs_held; /* the same, for undelivered messages */
+    const struct db_sql *epochs_held; /* stale epochs of undelivered messages */
     struct text projection;           /* the projection's name */
 };
 

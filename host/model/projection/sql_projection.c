@@ -30,7 +30,8 @@ static enum status sql_projection_begin(void *self, struct db *db,
     return STATUS_OK;
 }
 
-/* A message without a key of its own shows none to the handler. */
+/* The key that the handler sees: TEXT_NONE if there is no key function and the
+ * message has no key. */
 static struct text own_key_of(const struct sql_projection *p,
                               const struct unit *unit)
 {

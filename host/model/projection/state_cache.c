@@ -5,8 +5,8 @@
 #define WORKER_BYTES ((size_t)32 << 20)
 #define KEY_OVERHEAD 112 /* the map, the entry list and malloc's header */
 
-/* A full cache restarts after this many refusals per key, so that it follows
- * the active keys without the cost of tracking each use. */
+/* A full cache is cleared once it has refused this many puts per cached key. It
+ * then follows the active keys without tracking each use. */
 #define REFUSALS_PER_KEY 4
 
 /* The state and the text of the fields follow `fields`. */

@@ -30,7 +30,8 @@ bool state_cache_get(const struct state_cache *cache, struct text key,
                      size_t nfields, struct arena *arena,
                      struct read_model_row *row);
 
-/** Stores a copy if there is room. A row without a state was deleted. */
+/** Stores a copy of the row if there is room. A row without a state means that
+ * the read model was deleted. */
 void state_cache_put(struct state_cache *cache,
                      const struct read_model_row *row, size_t nfields);
 

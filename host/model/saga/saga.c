@@ -61,9 +61,9 @@ static enum status saga_begin(void *self, struct db *db,
  */
 
 enum admission {
-    ADMIT,  /* its handler runs */
-    PASS,   /* the saga ignores it */
-    UNKNOWN /* no saga exists, and it does not start one */
+    ADMIT,  /* the event's handler runs */
+    PASS,   /* the saga ignores the event */
+    UNKNOWN /* no saga exists, and the event does not start one */
 };
 
 static enum admission admit(const struct declaration *d, size_t type,
@@ -261,7 +261,7 @@ static void saga_end(void *self)
     saga_batch_end(&s->batch);
 }
 
-/* Without reset, sweep and remove: a saga is never rebuilt. */
+/* A saga is never rebuilt, so it has no reset, sweep or remove function. */
 static const struct applier_ops saga_ops = {
     .has_effects = true,
     .fits = saga_fits,

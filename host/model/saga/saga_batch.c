@@ -279,7 +279,8 @@ static enum status save(struct saga_batch *b, struct db *db, struct diag *diag)
             continue;
         row->state = slot->state;
         if (slot->completed && !row->completed) {
-            /* retention compares this time, possibly on another host */
+            /* use the database's clock, because retention may run on another
+             * host */
             status = deadline_clock(db, b->options.clock, &now, diag);
             if (status != STATUS_OK)
                 return status;

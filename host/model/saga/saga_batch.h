@@ -42,8 +42,8 @@ struct saga_slot {
     bool present; /* there is an instance */
     bool completed;
     struct text state;         /* JSON; set if present */
-    bool held;                 /* the script holds that state */
-    bool dirty;                /* it has to be written */
+    bool held;                 /* the script's slot holds `state` */
+    bool dirty;                /* the row has to be written */
     struct saga_steps *steps;  /* set for a present orchestrated saga */
     struct saga_alert *alerts; /* model/saga/saga_flow.c */
 };

@@ -19,7 +19,7 @@ enum change_kind {
 /* One requested change. Changes are kept in request order. */
 struct change {
     enum change_kind kind;
-    struct uuid id; /* FIRED, SET: the row's */
+    struct uuid id; /* FIRED, SET: id of the deadline row */
     struct saga_deadline_of of;
     struct saga_deadline_set set; /* CANCEL uses only the name */
     int64_t due_at;
@@ -209,7 +209,7 @@ void saga_deadlines_fired(struct saga_deadlines *d, const struct uuid *id)
 
 /* --- the batch ------------------------------------------------------------ */
 
-/* The changes that remain when only the last one per row counts. */
+/* The changes to write: only the last change of each row is kept. */
 struct folded {
     struct text *fired; /* ids */
     struct text *cleared;
@@ -315,7 +315,8 @@ static enum status queue_set(struct saga_deadlines *d, struct db *db,
         .ncolumns = COLUMN_COUNT,
         .origin = DB_HOST,
     };
-    /* the fold reversed the order, and ids must rise in the order of setting */
+    /* folding reversed the order, but ids must rise in the order the deadlines
+     * were set */
     for (size_t i = folded->nset; i-- > 0;) {
         const struct change *c = folded->set[i];
         struct db_value *v = values + (folded->nset - 1 - i) * COLUMN_COUNT;

@@ -27,7 +27,7 @@ struct saga_deadlines; /* model/saga/saga_deadline.c */
 /** Everything is borrowed. */
 struct saga_deadlines_options {
     const char *saga_type; /* the consumer's name */
-    struct db *db; /* whose clock counts, see consumer/store/deadline.h */
+    struct db *db; /* supplies the clock; see consumer/store/deadline.h */
     const struct catalog *catalog;
     const struct names *names;
     struct uuid_source *ids;
@@ -49,12 +49,12 @@ struct saga_deadline_of {
 
 /** A deadline to set. Copied. */
 struct saga_deadline_set {
-    const struct uuid *id; /* of its row; NULL: a new one */
+    const struct uuid *id; /* id of the row; NULL: generate one */
     struct text name;
     bool relative;        /* at_us is a delay from now */
     int64_t at_us;        /* otherwise microseconds since 1970 */
     int64_t least_us;     /* minimum delay from now; 0: none */
-    struct text payload;  /* JSON; NULL data: none */
+    struct text payload;  /* JSON; .data is NULL if there is none */
     struct text metadata; /* JSON object, as for an emitted event */
 };
 

@@ -21,15 +21,14 @@ enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
                                   struct buffer *missing,
                                   struct diag *diag) MUST_CHECK;
 
-/**
- * The same check for a declaration that is about to run. REFUSED, with the
- * declaration's location, if a step is missing.
- */
+/** Runs saga_declared_inspect for a declaration that is about to run. REFUSED,
+ * with the declaration's location, if a step is missing. */
 enum status saga_declared_check(struct db *db, const struct catalog *catalog,
                                 const struct declaration *declaration,
                                 struct diag *diag) MUST_CHECK;
 
-/** Whether a row awaits a reply that the declaration no longer provides for. */
+/** Whether a row awaits a reply to a step or compensation that is no longer
+ * declared. */
 bool saga_declared_lacks(const struct saga_steps *steps,
                          const struct saga_step_row *row);
 

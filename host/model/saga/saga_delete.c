@@ -201,8 +201,9 @@ static enum status delete_one(const struct operate_env *env,
     return status == STATUS_OK ? db_commit(env->db, NULL, diag) : status;
 }
 
-/* Runs after the deletion, because it may be slow, and because an unreadable
- * row from another program must not undo the deletion. */
+/* Counts the saga's unsent outbox messages. Runs after the deletion, because it
+ * may be slow, and because an unreadable row from another program must not undo
+ * the deletion. */
 static int64_t count_staged(const struct operate_env *env,
                             const struct saga_step_subject *subject)
 {

@@ -1,7 +1,7 @@
 /*
  * Saga delete -- deletes sagas with their deadlines and steps, conditional on
  * the version that was read. Their staged outbox messages remain. Retention
- * deletes long-completed sagas, and an operator may delete any.
+ * deletes long-completed sagas, and an operator may delete any saga.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_DELETE_H
 #define HOST_MODEL_SAGA_SAGA_DELETE_H

@@ -21,7 +21,7 @@ struct flow {
     bool of_deadline;
     struct saga_steps *steps;
     struct saga_steps_turn turn;
-    size_t sent; /* of turn.sends */
+    size_t sent; /* number of turn.sends already sent */
 };
 
 static struct saga_slot *slot_of(const struct flow *f)
@@ -252,8 +252,8 @@ static enum status publish(struct flow *f, const struct saga_steps_send *send,
     return STATUS_FAILED;
 }
 
-/* A local command is the last of its turn, and its outcome may begin another.
- */
+/* Runs a command on a local aggregate. Such a command is always the last of its
+ * turn, and its outcome may begin a new turn. */
 static enum status run_local(struct flow *f, const struct saga_steps_send *send,
                              struct text request, struct failure *failure,
                              struct diag *diag)
@@ -295,7 +295,7 @@ static enum status send(struct flow *f, const struct saga_steps_send *send,
         status = call_script(f, &saga, failure, diag);
     if (status != STATUS_OK)
         return status;
-    if (row->deadline_at != 0) /* it may have to be sent again */
+    if (row->deadline_at != 0) /* keep the message for a resend */
         row->message = saga.message;
     if (saga_steps_message(f->steps, send)->aggregate.data != NULL)
         return run_local(f, send, saga.message, failure, diag);

@@ -14,10 +14,11 @@ static const struct db_column UPDATE[UPDATE_COLUMNS] = {
     {"id", DB_UUID, DB_KEY},
     {"state_json", DB_TEXT, DB_SET},
     {"version", DB_INT64, DB_SET},
-    {"version", DB_INT64, DB_GUARD}, /* as it was read */
+    {"version", DB_INT64, DB_GUARD}, /* the version that was read */
 };
 
-/* Only completion writes completed_at, so other updates spare its index. */
+/* Only a completing update writes completed_at, so that other updates do not
+ * touch its index. */
 static const struct db_column COMPLETE[COMPLETE_COLUMNS] = {
     {"id", DB_UUID, DB_KEY},         {"state_json", DB_TEXT, DB_SET},
     {"version", DB_INT64, DB_SET},   {"completed_at", DB_TIMESTAMP, DB_SET},

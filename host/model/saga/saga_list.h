@@ -11,7 +11,7 @@
 struct saga_filter {
     const char *type;       /* NULL: any */
     const char *saga_id;    /* NULL: any */
-    bool active, completed; /* neither: both */
+    bool active, completed; /* if neither is set, all sagas match */
 };
 
 /** Slices live in the caller's arena. The state of `instance` is not read. */

@@ -22,7 +22,8 @@ enum status saga_local_run(struct saga_batch *batch,
                            struct text metadata, struct text *rejection,
                            struct failure *failure, struct diag *diag)
 {
-    /* No command id: a stored rejection would answer every retry. */
+    /* The command gets no id, because every retry would return a stored
+     * rejection. */
     const struct aggregate_command command = {
         .aggregate = message->aggregate,
         .id = outgoing_member(&batch->arena, request, "id"),

@@ -71,7 +71,8 @@ enum status saga_request_stage(struct saga_batch *batch,
     return effects_publish(batch->effects, message, diag);
 }
 
-/* The request of the unit's saga that the unit replies to, or TEXT_NONE. */
+/* Finds the request that the unit's message replies to, among those of the
+ * unit's saga. TEXT_NONE if there is none. */
 static struct text request_of(struct saga_batch *batch, const struct unit *unit)
 {
     char text[UUID_TEXT_LEN + 1];

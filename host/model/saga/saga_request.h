@@ -18,8 +18,9 @@
 
 struct saga_batch;
 
-/** Stages `message` as a request of the running call. `deadline` has its
- * handler and timeout, and is completed. Statuses as for effects_publish. */
+/** Stages `message` as a request of the running call. The caller sets the
+ * handler and timeout in `deadline`, and this function fills in the rest.
+ * Statuses as for effects_publish. */
 enum status saga_request_stage(struct saga_batch *batch,
                                const struct handler_call *call,
                                struct outgoing *message, struct text reply_to,

@@ -65,8 +65,8 @@ static void write_order(struct buffer *out, enum saga_step_order order,
     buffer_append_char(out, '}');
 }
 
-/* Recovers the correlation chain that the deleted deadline row held from the
- * saga's staged messages, as far as possible. */
+/* Recovers the correlation chain from the saga's staged messages, as far as
+ * possible. The chain was stored in the deadline row, which was deleted. */
 static enum status write_chain(const struct operate_env *env,
                                const struct saga_step_subject *subject,
                                struct buffer *out, struct diag *diag)

@@ -1,8 +1,8 @@
 /*
- * Saga step operate -- shows a saga's steps to an operator, and takes orders
- * about the awaited step. It needs only the database: the order is stored in
- * the saga's deadline, which is made due. The owner of the saga's partition
- * carries it out, now or when a host next runs.
+ * Saga step operate -- shows a saga's steps to an operator, and accepts the
+ * operator's order to retry or confirm the awaited step. It needs only the
+ * database: the order is stored in the saga's deadline, which is made due. The
+ * owner of the saga's partition carries it out, now or when a host next runs.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
 #define HOST_MODEL_SAGA_SAGA_STEP_OPERATE_H
@@ -30,11 +30,9 @@ enum status saga_step_operate_read(const struct operate_env *env,
                                    struct saga_steps *steps,
                                    struct diag *diag) MUST_CHECK;
 
-/**
- * Stores an order. Confirming requires `step`. *awaited receives the affected
- * row, in `arena`. FAILED if there is no such saga with steps, or if it awaits
- * nothing or another step.
- */
+/** Stores an operator's order. Confirming requires `step`. *awaited receives
+ * the affected row, in `arena`. FAILED if there is no such saga with steps, if
+ * no step awaits a reply, or if the awaited step is not `step`. */
 enum status saga_step_operate(const struct operate_env *env,
                               const struct saga_step_subject *subject,
                               enum saga_step_order order, struct text step,

@@ -74,7 +74,8 @@ static const struct saga_step_rule *rule_of(const struct saga_steps *steps,
     return &steps->rules[row->step];
 }
 
-/* The pivot or a later step, which a timeout does not compensate. */
+/* Whether this is the pivot or a later step. A timeout of such a step does not
+ * start compensation. */
 static bool is_pivotal(const struct saga_step_rule *rule)
 {
     return rule->pivot || rule->retriable;
@@ -239,8 +240,8 @@ static void go_back(struct saga_steps *steps, struct saga_steps_turn *turn)
 
 /* --- replies -------------------------------------------------------------- */
 
-/* Records a success that is no longer awaited as a new round. Its compensation
- * then has an id that the receiver has not seen. */
+/* Records a success that is no longer awaited as a new round of the step. The
+ * round's compensation then has an id that the receiver has not seen. */
 static void succeed_late(struct saga_steps *steps, struct saga_steps_turn *turn,
                          const struct saga_step_row *before)
 {
@@ -336,7 +337,8 @@ size_t saga_steps_of_type(const struct saga_step_rule *rules, size_t nrules,
     return SAGA_STEP_GONE;
 }
 
-/* The row whose compensation awaits its confirmation, or the newest. */
+/* Returns the step's row whose compensation awaits confirmation, or else its
+ * newest row. */
 static struct saga_step_row *undone_row(const struct saga_steps *steps,
                                         size_t step)
 {

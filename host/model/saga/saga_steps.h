@@ -19,7 +19,7 @@
 /** A command to send, and the replies that complete it. */
 struct saga_step_message {
     struct text to;        /* publisher */
-    struct text aggregate; /* in place of `to`: the command runs locally */
+    struct text aggregate; /* set instead of `to` for a local command */
     struct text command;   /* type of the message */
     const struct text *succeeds;
     size_t nsucceeds; /* 0: succeeds as soon as it is staged */
@@ -29,7 +29,7 @@ struct saga_step_message {
 /** A declared step. Names and types are distinct within a declaration. */
 struct saga_step_rule {
     struct text name;
-    bool pivot;     /* nothing is undone once it has succeeded */
+    bool pivot;     /* no step is compensated after this one succeeds */
     bool retriable; /* after the pivot: resent until it succeeds */
     struct saga_step_message forward;
     const struct text *fails;
@@ -40,7 +40,7 @@ struct saga_step_rule {
 
 enum saga_step_state {
     SAGA_STEP_SENT,
-    SAGA_STEP_OVERDUE, /* pivot or later: resent, or declined so far */
+    SAGA_STEP_OVERDUE, /* pivot or later step: timed out or declined */
     SAGA_STEP_SUCCEEDED,
     SAGA_STEP_FAILED,       /* declined, so it had no effect */
     SAGA_STEP_TIMED_OUT,    /* it may have had an effect */
@@ -73,11 +73,11 @@ struct saga_step_row {
     struct uuid command_id, compensation_id;
     bool has_compensation_id;
     int sends, compensation_sends;
-    struct text message; /* JSON of the message awaiting a reply, or NULL */
+    struct text message; /* JSON of the sent message until its reply, or NULL */
     struct text reason;  /* why it failed, or NULL */
     int64_t deadline_at, sent_at, answered_at;
     int64_t compensation_sent_at, compensated_at;
-    bool made, changed; /* since it was loaded */
+    bool made, changed; /* created or changed since loading */
 };
 
 /** An instance's steps. Rows and texts live in `arena`. */
@@ -106,7 +106,7 @@ enum saga_steps_alarm {
     SAGA_STEPS_DECLINED,
     SAGA_STEPS_STUCK,    /* the policy's resends are used up */
     SAGA_STEPS_BEYOND,   /* the pivot succeeded after compensation */
-    SAGA_STEPS_REJECTED, /* a local compensation: to be retried */
+    SAGA_STEPS_REJECTED, /* a local compensation was rejected; retried */
 };
 
 struct saga_steps_alert {
@@ -140,8 +140,8 @@ struct saga_steps_turn {
 struct saga_steps_reply {
     struct text type;
     /* the ids that the message refers to; each may be NULL */
-    const struct uuid *command_id; /* certainly a command or compensation */
-    const struct uuid *cause;      /* possibly one */
+    const struct uuid *command_id; /* a known command or compensation id */
+    const struct uuid *cause;      /* may be a command or compensation id */
 };
 
 /**

@@ -126,7 +126,8 @@ enum status saga_table_move(struct db *db, const struct catalog *catalog,
     status = locate(db, catalog, names, saga_type, &p, diag);
     if (p.differs)
         status = checkpoint_lock_all(db, catalog, p.row.id, diag);
-    /* Another host may have moved them before the lock was granted. */
+    /* Check again: another host may have moved the instances before the lock
+     * was granted. */
     if (status == STATUS_OK && p.differs)
         status = locate(db, catalog, names, saga_type, &p, diag);
     if (status == STATUS_OK && p.differs)

@@ -1,16 +1,17 @@
 /*
  * Saga table -- keeps a saga's instances in the table that schema.sagas names.
- *
- * A saga has no fingerprint, so that column of its consumer's row records the
- * table in use; NULL is the shared one. A move raises the consumer's epoch,
- * which makes other hosts compare the record with their configuration.
+ * A saga has no fingerprint, so the fingerprint column of its consumer row
+ * records the table in use; NULL means the shared table. A move raises the
+ * consumer's epoch, which makes other hosts compare the recorded table with
+ * their configuration.
  */
 #ifndef HOST_MODEL_SAGA_SAGA_TABLE_H
 #define HOST_MODEL_SAGA_SAGA_TABLE_H
 
 #include "schema/names.h"
 
-/** Adds a variant, keyed by saga type, for each saga with its own table. */
+/** Adds a catalog variant, keyed by saga type, for each saga with its own
+ * table. */
 enum status saga_table_catalogs(struct catalog *catalog, const char *dialect,
                                 const struct names *names,
                                 struct diag *diag) MUST_CHECK;

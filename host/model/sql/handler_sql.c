@@ -29,11 +29,11 @@ struct handler_sql {
     struct entry *entries;
     size_t count, capacity;
     size_t sent;                 /* entries handed to the connection */
-    struct upsert_shape *shapes; /* of the upserts since the last statement */
+    struct upsert_shape *shapes; /* of upserts since the last statement */
     /* the current call */
     size_t call_first; /* index of its first entry */
     bool call_ran;     /* it ran a statement immediately */
-    bool call_wrote;   /* not counting plain queries */
+    bool call_wrote;   /* it ran a statement other than a plain query */
     bool doomed;       /* the transaction has failed */
     bool timed;        /* the connection has a deadline */
     int tries;         /* open savepoints of ctx:try */

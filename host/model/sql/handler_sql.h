@@ -62,10 +62,10 @@ enum status handler_sql_upsert(struct handler_sql *sql, const char *table,
                                size_t nvalues, handler_where_fn where,
                                void *arg, struct diag *diag) MUST_CHECK;
 /**
- * Call these around a write that other code makes directly for the handler. The
- * first sends the queued statements, as handler_sql_update does. The second
- * takes the write's status; a failure fails the call even if the script catches
- * it.
+ * Call these two functions around a write that other code makes directly for
+ * the handler. handler_sql_other sends the queued statements, as
+ * handler_sql_update does. handler_sql_other_done takes the write's status; a
+ * failure fails the call even if the script catches it.
  */
 enum status handler_sql_other(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
@@ -97,11 +97,12 @@ bool handler_sql_call_undo(struct handler_sql *sql);
 void handler_sql_call_forget(struct handler_sql *sql);
 /** Whether the call has run a statement immediately instead of queueing it. */
 bool handler_sql_call_ran(const struct handler_sql *sql);
-/** Whether it has sent a statement that writes or locks, as far as the text
- * shows. */
+/** Whether the call has sent a statement that writes or locks, judging by the
+ * statement's text. */
 bool handler_sql_call_wrote(const struct handler_sql *sql);
-/** Counts an effect outside the database as such a statement. A rollback is
- * costly from now on, so the transaction waits for locks as long as usual. */
+/** Records that the call had an effect outside the database, which counts as a
+ * write for handler_sql_call_wrote. A rollback is now costly, so the
+ * transaction uses the normal lock timeout. */
 enum status handler_sql_note_effect(struct handler_sql *sql,
                                     struct diag *diag) MUST_CHECK;
 /**
@@ -113,7 +114,8 @@ enum status handler_sql_send(struct handler_sql *sql,
 /** Returns the "script:line" of the statement with this tag, or "". */
 const char *handler_sql_where(const struct handler_sql *sql, int64_t tag);
 
-/** From now on, `guard` can refuse the text of a statement with INVALID. */
+/** Installs `guard`, which can refuse the text of any later statement with
+ * INVALID. */
 typedef enum status (*handler_guard_fn)(void *arg, struct text statement,
                                         struct diag *diag);
 void handler_sql_guard(struct handler_sql *sql, handler_guard_fn guard,

@@ -19,9 +19,9 @@ struct target {
     struct target *next;
     const char *name;
     const struct traits *traits;
-    const struct form *latest; /* of the previous call */
+    const struct form *latest; /* form of the previous call */
     size_t first_open;         /* earlier statements take no more rows */
-    size_t newest;             /* its last statement */
+    size_t newest;             /* index of the table's last statement */
     struct map rows;           /* key identity -> the key's last row */
 };
 
@@ -45,7 +45,7 @@ struct statement {
     const struct form *form;
     struct db_column *columns; /* with the types of its values */
     bool update_first;
-    bool exact; /* its keys have an identity */
+    bool exact; /* its keys can be compared (upsert_value_identify) */
     int64_t tag;
     size_t count;
     struct db_value *values; /* set when it is queued */
@@ -59,7 +59,7 @@ struct upsert_plan {
     struct row *rows;
     struct statement *statements;
     size_t nrows, nstatements;
-    size_t first_open; /* as in struct target, for all tables */
+    size_t first_open; /* earlier statements take no more rows, in any table */
     struct buffer key;
 };
 
@@ -151,7 +151,8 @@ static bool same_keys(const struct form *a, const struct form *b)
             memcmp(a->columns, b->columns, a->nkeys * sizeof(void *)) == 0);
 }
 
-/* A native upsert validates the row to insert even if the key exists. */
+/* Whether to try an UPDATE first. A native upsert validates the row to insert
+ * even if the key exists. */
 static bool needs_update_first(const struct call *call)
 {
     const struct form *form = call->form;
@@ -171,7 +172,8 @@ static bool needs_update_first(const struct call *call)
     return needs;
 }
 
-/* A column travels as one type, so mixed types would be converted. */
+/* Whether the call can join the statement. All values of a column are sent as
+ * one type, so mixed types would be converted. */
 static bool takes(const struct statement *statement, const struct call *call)
 {
     if (statement->form != call->form || statement->exact != call->exact ||
@@ -320,7 +322,7 @@ static void add_row(struct upsert_plan *plan, const struct call *call)
     target->newest = later(target->newest, at);
     if (target->traits->reach >= TRAITS_TABLES)
         plan->first_open = at;
-    if (!call->exact) /* it may be any row, so no later call may overtake it */
+    if (!call->exact) /* may match any row, so no later call may precede it */
         target->first_open = at;
     else if (call->previous != NONE)
         map_set(&target->rows, key, (int64_t)plan->nrows);

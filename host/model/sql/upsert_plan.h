@@ -1,9 +1,8 @@
 /*
- * Upsert plan -- turns consecutive ctx:upsert calls into few bulk statements.
- *
+ * Upsert plan -- turns consecutive ctx:upsert calls into a few bulk statements.
  * A call is merged into an earlier row, or moved into an earlier statement,
- * only if the table's traits show that the rows and the errors stay those of
- * one statement per call, in program order.
+ * only if the table's traits show that this is safe. The resulting rows and
+ * errors must be the same as with one statement per call, in program order.
  */
 #ifndef HOST_MODEL_SQL_UPSERT_PLAN_H
 #define HOST_MODEL_SQL_UPSERT_PLAN_H

@@ -24,7 +24,8 @@ static bool is_time(const struct db_value *value, int64_t *us)
            clock_parse(value->as.text, us, &unused) == STATUS_OK;
 }
 
-/* A column may ignore an offset, and may round digits that clock_parse cuts. */
+/* Whether the value is a UTC time that every column stores alike. A column may
+ * ignore an offset, and may round digits that clock_parse truncates. */
 static bool is_utc(const struct db_value *value, int64_t *us)
 {
     if (value->type == DB_TIMESTAMP) {
@@ -193,7 +194,8 @@ bool upsert_value_replaceable(const struct traits_column *column,
     return upsert_value_fits(column, value);
 }
 
-/* Exact when neither number has more digits than the column keeps. */
+/* Adds two decimals. The sum is exact if neither has more digits than the
+ * column stores. */
 static bool decimal_sum(const struct traits_column *column, double a, double b,
                         struct db_value *sum)
 {
@@ -205,8 +207,9 @@ static bool decimal_sum(const struct traits_column *column, double a, double b,
            fabs(x) + fabs(y) < EXACT_LIMIT && x * y >= 0;
 }
 
-/* Terms of opposite signs can hide an overflow between them. Small terms in a
- * 64-bit column are summed anyway, because balances depend on it for speed. */
+/* Adding terms of opposite signs can hide an intermediate overflow. Small terms
+ * in a 64-bit column are summed anyway, because balance updates need this to be
+ * fast. */
 static bool integer_sum(const struct traits_column *column, int64_t a,
                         int64_t b, struct db_value *sum)
 {

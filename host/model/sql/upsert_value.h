@@ -23,7 +23,8 @@ bool upsert_value_replaceable(const struct traits_column *column,
                               const struct db_value *value,
                               const struct db_value *next);
 
-/** Whether adding *sum equals adding `a` and `b`, in either order. */
+/** Computes *sum. Returns true if adding it to the column has the same result
+ * as adding `a` and `b`, in either order. */
 bool upsert_value_sum(const struct traits_column *column,
                       const struct db_value *a, const struct db_value *b,
                       struct db_value *sum);

@@ -8,7 +8,7 @@
 
 #include "model/typed/typed_store.h"
 
-/** See the schema script for their meanings. */
+/** The schema script describes each status. */
 enum job_status {
     JOB_PENDING,
     JOB_DELAYED,
@@ -55,7 +55,7 @@ struct job_heads {
     size_t count;
 };
 
-/** A write whose condition fails ends in CONFLICT. */
+/** How jobs are written. A write whose condition fails returns CONFLICT. */
 enum job_write {
     JOB_INSERT,
     JOB_UPDATE,          /* the transaction has locked the rows */
@@ -65,19 +65,19 @@ enum job_write {
 };
 
 const char *job_status_word(enum job_status status);
-/** Returns the copy. */
+/** Appends a copy of the job and returns the copy. */
 struct job *job_add(struct jobs *jobs, const struct job *job,
                     struct arena *arena);
 /** Copies the job's strings to `arena`. */
 void job_keep(struct job *job, struct arena *arena);
-/** A pending job. */
+/** Returns a new pending job. */
 struct job job_make(const struct typed_env *env, const char *listener,
                     const struct event_type *type,
                     const struct typed_entry *event, int64_t now);
 /** Sets status and due_at. `time` is used if the status has a time of its own.
  */
 void job_set(struct job *job, enum job_status status, int64_t time);
-/** The ids, as a list parameter. */
+/** Returns the jobs' ids as a list parameter. */
 struct db_value job_ids(const struct jobs *jobs, struct arena *arena);
 
 /** Appends the result of a statement that selects whole jobs. */
@@ -106,7 +106,7 @@ enum status job_store_events(const struct typed_env *env,
                              struct typed_event **events,
                              struct diag *diag) MUST_CHECK;
 
-/** These queue their statement. */
+/** The following write functions only queue their statement. */
 enum status job_store_write(const struct typed_env *env, enum job_write how,
                             const struct jobs *jobs,
                             struct diag *diag) MUST_CHECK;
@@ -114,11 +114,12 @@ enum status job_store_change(const struct typed_env *env,
                              enum sql_statement statement, const char *listener,
                              const char *argument,
                              struct diag *diag) MUST_CHECK;
-/** Creates the listener's row if it is missing. */
+/** Sets the listener's rate_at, creating its row if it is missing. */
 enum status job_store_set_rate(const struct typed_env *env,
                                const char *listener, int64_t rate_at,
                                struct diag *diag) MUST_CHECK;
-/** The same for a pause; 0 resumes. */
+/** Sets the listener's paused_at, creating its row if it is missing; 0 resumes
+ * the listener. */
 enum status job_store_set_paused(const struct typed_env *env,
                                  const char *listener, int64_t paused_at,
                                  struct diag *diag) MUST_CHECK;
@@ -129,7 +130,7 @@ enum status job_store_lock(const struct typed_env *env, const char *listener,
 /** Commits if `status` is OK, and otherwise rolls back and returns it. */
 enum status job_store_end(const struct typed_env *env, enum status status,
                           struct diag *diag) MUST_CHECK;
-/** The database's time, shifted like the host's clock. */
+/** The database's time, plus any offset applied to the host's clock. */
 enum status job_store_now(const struct typed_env *env, int64_t *now,
                           struct diag *diag) MUST_CHECK;
 

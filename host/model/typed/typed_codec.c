@@ -25,7 +25,7 @@ struct codec {
 /* Where a value is, in the payload and in the tables. */
 struct place {
     const struct place *parent;
-    const char *name; /* NULL: an item */
+    const char *name; /* NULL for an item of a list or set */
     size_t index;
     struct db_value *row;
     int64_t item; /* the row's TYPED_ITEM; 0 in the event's table */
@@ -60,7 +60,7 @@ static struct place member_of(const struct place *parent, const char *name)
     return (struct place){parent, name, 0, parent->row, parent->item};
 }
 
-/* Starts the message with the path. */
+/* Starts an error message with the path of the value. */
 static struct diag *at(struct codec *c, const struct place *place)
 {
     if (place->parent == NULL)

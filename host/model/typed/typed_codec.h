@@ -29,7 +29,8 @@ enum status typed_encode(const struct typed_layout *layout, struct text payload,
                          struct arena *arena, struct typed_rows *rows,
                          struct diag *diag) MUST_CHECK;
 
-/** Gives the canonical JSON, in `arena`: equal values have equal bytes. */
+/** Converts the rows to canonical JSON, in `arena`: equal values have equal
+ * bytes. */
 enum status typed_decode(const struct typed_layout *layout,
                          struct typed_rows *rows, struct arena *arena,
                          struct text *payload, struct diag *diag) MUST_CHECK;

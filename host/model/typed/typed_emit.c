@@ -88,8 +88,8 @@ enum status typed_emit_compare(const struct typed_env *env,
                         &added);
         if (other->rows->count == 0)
             other = earlier(first > 0 ? events : events + start, event);
-        /* From now on, a concurrent emit must end in a conflict: it may be too
-         * late to skip the listeners. */
+        /* After this check, a concurrent emit of the same id must cause a
+         * conflict, because the listeners may already have run. */
         event->own_id = false;
         event->repeated = other != NULL;
         if (other == NULL || is_same(event, &other->message))
@@ -132,7 +132,8 @@ enum status typed_emit_write(const struct typed_env *env,
 {
     struct jobs jobs = {.count = 0};
     int64_t now;
-    /* An estimated time could reorder the jobs of consecutive emitters. */
+    /* Read the database's clock, because an estimate could reorder the jobs of
+     * consecutive emitters. */
     enum status status = db_now(env->db, &now, diag);
 
     if (status != STATUS_OK)

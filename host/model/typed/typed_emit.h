@@ -7,7 +7,8 @@
 
 #include "model/typed/typed_store.h"
 
-/** Copies the event to env->arena. INVALID names the path. */
+/** Validates the event and copies it to env->arena. INVALID names the path of
+ * the bad value. */
 enum status typed_emit_make(const struct typed_env *env,
                             const struct event_type *type,
                             const struct append_event *from,

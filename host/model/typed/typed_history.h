@@ -12,7 +12,8 @@ struct typed_history {
     bool more;
 };
 
-/** A type without a table has no events. CONFIG: a migration is needed. */
+/** Reads the history, which is empty if the type has no table. CONFIG if a
+ * migration is needed. */
 enum status typed_history_read(const struct typed_env *env,
                                const struct event_type *type, int64_t since,
                                size_t limit, struct typed_history *history,

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#define COLUMNS_MAX  300 /* MariaDB's row size allows little more */
+#define COLUMNS_MAX  300 /* close to the limit set by MariaDB's row size */
 #define SQL_NAME_MAX 63
 #define SUFFIX_LEN   9
 
@@ -42,7 +42,9 @@ static const char *const SYSTEM_COLUMNS[] = {
     "tableoid",  "xmin",      "xmax",        "cmin",       "cmax", "ctid",
     "db_row_id", "db_trx_id", "db_roll_ptr", "fts_doc_id", NULL};
 
-/* Keeps names distinct that lose characters. Stored tables depend on it. */
+/* Writes a suffix derived from `original`, so that shortened or simplified
+ * names stay distinct. Existing table and column names depend on this
+ * result. */
 static void write_suffix(char *out, const char *original)
 {
     unsigned char hash[crypto_generichash_BYTES_MIN];
@@ -63,7 +65,8 @@ const char *typed_layout_name(struct arena *arena, const char *prefix,
     return whole;
 }
 
-/* Ignores the other fields, so that adding one never renames a column. */
+/* A column's name does not depend on other fields, so adding a field never
+ * renames a column. */
 static const char *column_name(struct arena *arena, const char *name)
 {
     bool reserved = isdigit((unsigned char)*name);
@@ -133,13 +136,14 @@ static void add_to_digest(struct digest *digest,
     digest_integer(digest, field->precision);
     digest_integer(digest, field->scale);
     digest_integer(digest, (int64_t)field->ninner);
-    if (field->max > 0) /* keeps the digests of earlier versions */
+    if (field->max > 0) /* omit max = 0, so digests match earlier versions */
         digest_integer(digest, field->max);
     for (size_t i = 0; field->values != NULL && field->values[i] != NULL; i++)
         digest_text(digest, text_of(field->values[i]));
 }
 
-/* Required fields are nullable too, so that optionality needs no migration. */
+/* Columns of required fields are nullable too, so making a field optional needs
+ * no migration. */
 static size_t add_field(struct builder *b, size_t table, const char *name,
                         const struct declaration_field *field)
 {

@@ -23,7 +23,7 @@ enum { TYPED_ITEM = 1, TYPED_PARENT };
 
 struct typed_node {
     const struct declaration_field *field;
-    size_t column; /* the value, or the presence of a record, list or set */
+    size_t column; /* the value, or whether a record, list or set exists */
     size_t items;  /* the table of a list or set */
     struct typed_node *inner; /* one per field->inner */
 };
@@ -48,15 +48,16 @@ enum status typed_layout_build(struct event_type *type, const char *table,
                                struct arena *arena,
                                struct diag *diag) MUST_CHECK;
 
-/** Concatenates both, and shortens the result to fit an SQL identifier. */
+/** Concatenates `prefix` and `name`, and shortens the result to fit an SQL
+ * identifier. */
 const char *typed_layout_name(struct arena *arena, const char *prefix,
                               const char *name);
 
 /** The name of a table that occurs twice among the types, or NULL. */
 const char *typed_layout_clash(const struct event_type *types, size_t count);
 
-/** NULL unless the type is declared with store = "typed". `types` may be NULL.
- */
+/** Finds an event type. Returns NULL unless it is declared with store =
+ * "typed". `types` may be NULL. */
 const struct event_type *typed_find(const struct event_types *types,
                                     struct text name);
 

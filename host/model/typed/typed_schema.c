@@ -10,9 +10,9 @@ struct comparison {
     struct buffer *sql;
     const char *table; /* quoted */
     bool is_new;
-    const char *digest;     /* of the declared fields */
-    bool changed;           /* a host has accepted other fields */
-    struct diag difference; /* the last one; OK if there is none */
+    const char *digest;     /* digest of the declared fields */
+    bool changed;           /* a host accepted different fields earlier */
+    struct diag difference; /* the last difference found; OK if there is none */
 };
 
 static const char *quoted(const struct typed_env *env, const char *name)
@@ -49,7 +49,8 @@ static void add_column(struct comparison *c,
     buffer_free(&ddl);
 }
 
-/* An earlier migration, or a field, may already use old_NAME. */
+/* Finds an unused column name. An earlier migration, or a field, may already
+ * use old_NAME. */
 static const char *spare_name(const struct comparison *c,
                               const struct db_shape *wanted,
                               const struct db_shape *actual, const char *name)
@@ -91,14 +92,15 @@ static enum status begin_comparison(struct comparison *c,
     enum status status;
 
     c->digest = type->layout->digest;
-    if (db_in_transaction(c->env->db)) /* a missing table would fail it */
+    if (db_in_transaction(c->env->db)) /* a missing table would abort it */
         return STATUS_OK;
     status = db_lookup(c->env->db, &table, &name, 1, take_digest, c, diag);
     return status == STATUS_PERMANENT ? STATUS_OK : status;
 }
 
-/* After a change of the fields, it is not enough that the column can hold the
- * new values: SQLite would read the integer 1200 as the decimal 12.00. */
+/* After the declared fields have changed, it is not enough that the column can
+ * hold the new values: SQLite would read the integer 1200 as the decimal
+ * 12.00. */
 static bool fits(const struct comparison *c,
                  const struct db_shape_column *wanted,
                  const struct db_shape_column *actual)
@@ -141,8 +143,8 @@ static void compare_columns(struct comparison *c, const struct db_shape *wanted,
                           c->table, quoted(c->env, actual->columns[i].name));
 }
 
-/* The event's own table is created last, so an interrupted creation is
- * continued. */
+/* The event's own table is created last, so that an interrupted creation is
+ * detected and resumed. */
 static enum status compare(struct comparison *c,
                            const struct typed_layout *layout, bool create,
                            struct diag *diag)
@@ -198,8 +200,8 @@ enum status typed_schema_prepare(const struct typed_env *env,
 
     if (status == STATUS_OK)
         status = compare(&c, type->layout, false, diag);
-    /* Under the schema lock, tables that another host is creating are complete.
-     */
+    /* Compare again under the schema lock, which waits for any host that is
+     * creating the tables. */
     if (status == STATUS_OK && c.difference.status != STATUS_OK &&
         creation == TYPED_CREATE) {
         status = db_begin_schema(env->db, diag);

@@ -16,8 +16,8 @@
     "recovery.\n"                                                              \
     "-- Moontide does not guarantee that it is correct.\n"
 
-/** Appends the SQL that makes the tables fit, and comments on unused columns.
- */
+/** Appends the SQL that makes the tables match the declaration, and SQL
+ * comments about unused columns. */
 enum status typed_schema_migration(const struct typed_env *env,
                                    const struct event_type *type,
                                    struct buffer *out,
@@ -26,7 +26,8 @@ enum status typed_schema_migration(const struct typed_env *env,
 /** What happens if the type has no table yet. */
 enum typed_creation { TYPED_MUST_EXIST, TYPED_MAY_BE_NEW, TYPED_CREATE };
 
-/** CONFIG: a migration is needed. No transaction may be open. */
+/** Checks the type's tables, and creates them if `creation` allows. CONFIG if a
+ * migration is needed. No transaction may be open. */
 enum status typed_schema_prepare(const struct typed_env *env,
                                  const struct event_type *type,
                                  enum typed_creation creation,

@@ -5,7 +5,8 @@
 
 #include <stdio.h>
 
-/* The statements name this table, so that they can be prepared in tests. */
+/* The statements use this table name as a placeholder, so that tests can
+ * prepare them. */
 #define STAND_IN " ${outbox_table}"
 
 struct db_shape typed_store_shape(const struct typed_env *env,
@@ -135,7 +136,7 @@ static struct db_value read_value(struct db_rows *row, size_t i,
 struct loading {
     struct arena *arena;
     struct typed_event *events;
-    struct map places; /* by the bytes of the id */
+    struct map places; /* bytes of an event id -> index */
     size_t table;
 };
 

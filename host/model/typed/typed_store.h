@@ -12,7 +12,7 @@
 #include "topic/append.h"
 #include "topic/message.h"
 
-/** Borrowed. */
+/** The context of the typed store's functions. All fields are borrowed. */
 struct typed_env {
     struct db *db;
     const struct catalog *catalog;
@@ -29,7 +29,7 @@ struct typed_event {
     struct message message; /* with the canonical payload */
     struct typed_rows *rows;
     const char *error;     /* why typed_store_load could not read it */
-    bool own_id, own_time; /* the emitter chose them */
+    bool own_id, own_time; /* the emitter supplied the id or the time */
     bool repeated;         /* it is stored already, or earlier in its batch */
 };
 
