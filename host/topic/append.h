@@ -17,22 +17,22 @@ enum append_expect { APPEND_ANY, APPEND_NONE, APPEND_AT };
 struct append_event {
     struct text aggregate_type; /* 1 to 255 characters, no NUL */
     struct text aggregate_id;   /* 1 to 255 characters, no NUL */
-    struct text key;            /* the same, or NULL data */
+    struct text key;            /* 1 to 255 characters, no NUL; or NULL data */
     struct text type;           /* 1 to 255 characters, no NUL */
     struct text payload;        /* any JSON value */
     struct text metadata;       /* a JSON object, or NULL data */
-    bool checked;               /* both passed json_check already */
-    int revision;               /* 0 unless given */
-    bool has_revision; /* if false, the script's newest revision, if any */
+    bool checked;      /* payload and metadata already passed json_check */
+    int revision;      /* 0 unless given */
+    bool has_revision; /* false: use the newest declared revision, if any */
     bool has_id;
     struct uuid id; /* a UUIDv7 is generated unless has_id */
     bool has_occurred_at;
     int64_t occurred_at;
-    int occurred_nanos; /* only typed events keep them */
+    int occurred_nanos; /* stored only for typed events */
     /** Checked against the stream just before this event, including earlier
      * events of the same call. APPEND_NONE requires an empty stream. */
     enum append_expect expect;
-    int64_t expected; /* APPEND_AT: sequence number of its last event */
+    int64_t expected; /* APPEND_AT: the stream's last sequence number */
 };
 
 struct append_result {

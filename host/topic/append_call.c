@@ -47,7 +47,8 @@ static void give_ids(struct append_call *call)
     }
 }
 
-/* Assigns the ranges of positions to the new events, in call order. */
+/* Assigns positions from the ranges in `rows` to the new events, in call
+ * order. */
 static enum status hand_out(struct append_call *call, struct db_rows *rows,
                             struct diag *diag)
 {
@@ -153,8 +154,9 @@ static size_t table_of(const struct append_call *call, size_t index)
                                : call->streams[call->items[index].stream].table;
 }
 
-/* Only the unique keys reveal a concurrent writer. A refused table is checked
- * again, so adding its key needs no restart. */
+/* Checks the table's unique keys, which are the only way to detect a concurrent
+ * writer. A failed check is repeated on the next append, so adding the key
+ * needs no restart. */
 static enum status check_keys(struct append_call *call, struct diag *diag)
 {
     struct keys keys = KEYS_EMPTY;
@@ -178,7 +180,8 @@ static enum status check_keys(struct append_call *call, struct diag *diag)
         table->keys_checked = status == STATUS_OK;
     }
     keys_free(&keys);
-    /* REFUSED would blame the event, which on_error could then skip. */
+    /* Return CONFIG: REFUSED would blame the event, which on_error could then
+     * skip. */
     if (status == STATUS_REFUSED)
         status = diag->status = STATUS_CONFIG;
     return status;
@@ -240,7 +243,8 @@ static enum status insert_all(struct append_call *call, struct diag *diag)
     return status == STATUS_UNIQUE ? lost_race(call, diag) : status;
 }
 
-/* Events that repeat an earlier one of the call take its result. */
+/* An event that repeats an earlier event of the same call gets that event's
+ * result. */
 static void share_results(struct append_call *call)
 {
     for (size_t i = 0; i < call->count; i++) {

@@ -85,7 +85,7 @@ enum status append_repeat_find(struct append_call *call,
 enum status append_stream_number(struct append_call *call,
                                  struct diag *diag) MUST_CHECK;
 
-/** An id in its text form, made in `arena`. */
+/** Returns the id as text, allocated in `arena`. */
 struct text append_id_text(struct arena *arena, const struct uuid *id);
 
 #endif

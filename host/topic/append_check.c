@@ -22,7 +22,7 @@ static enum status check_name(const char *field, struct text text,
                         field);
     if (!text_utf8_valid(text))
         return diag_set(diag, STATUS_INVALID, "%s is not valid UTF-8", field);
-    if (text.len <= max_chars) /* no more characters than bytes */
+    if (text.len <= max_chars) /* a text never has more characters than bytes */
         return STATUS_OK;
     chars = text_utf8_length(text);
     if (chars > max_chars)
@@ -55,7 +55,8 @@ static enum status check_json(const char *field, struct text text, bool checked,
     return STATUS_OK;
 }
 
-/* The text must be valid JSON. json_first would scan to the value's end. */
+/* Tests only the first token of valid JSON, because json_first would scan the
+ * whole value. */
 static bool is_object(struct text json)
 {
     size_t i = 0;

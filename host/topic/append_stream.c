@@ -8,7 +8,7 @@
 
 #define SHOWN_CHARS 80 /* characters of a stream's name in a message */
 
-/* Type and id with a NUL between: neither may contain one. */
+/* Joins the aggregate type and id with a NUL, which neither may contain. */
 static struct text stream_key(struct arena *arena,
                               const struct append_event *event)
 {
@@ -23,7 +23,8 @@ static struct text stream_key(struct arena *arena,
     return (struct text){key, len};
 }
 
-/* Consecutive events often share a stream, which saves a map lookup. */
+/* Whether the event belongs to this stream. Consecutive events often share a
+ * stream, so this test saves a map lookup. */
 static bool goes_to(const struct append_stream *stream,
                     const struct append_event *event)
 {
@@ -90,7 +91,8 @@ static enum status read_rows(struct append_call *call, struct db_rows *rows,
     }
 }
 
-/* One statement for all streams that share the type of stream `first`. */
+/* Reads the last sequence numbers of all streams with the same aggregate type
+ * as stream `first`, in one statement. */
 static enum status read_ends(struct append_call *call, size_t first,
                              struct text *ids, size_t *places,
                              struct diag *diag)

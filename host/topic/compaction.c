@@ -109,7 +109,8 @@ static enum status take_tombstone(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Finds the topic's next position, skipping other topics' in one step. */
+/* Finds the topic's next position, skipping the messages of other topics in one
+ * step. */
 static enum status first_after(struct db *db, const struct catalog *catalog,
                                const struct compaction *compaction,
                                int64_t after, int64_t upto, int64_t *first,
@@ -292,7 +293,7 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
         status = read_batch(db, catalog, compaction, SQL_COMPACTION_SUPERSEDED,
                             take_superseded, after, compaction->mark, &batch,
                             diag);
-    /* A range without messages of this topic is not worth a write. */
+    /* Do not record progress for a range that has no messages of this topic. */
     if (status == STATUS_OK && batch.rows > 0)
         status = write_superseded(db, catalog, compaction, &batch, diag);
     if (status == STATUS_OK && after < compaction->mark) {
@@ -336,9 +337,9 @@ void compaction_holder_free(struct compaction_holder *holder)
     buffer_free(&holder->name);
 }
 
-/* Finds the position up to which tombstones may be deleted; a topic that was
- * never compacted keeps all. A consumer that subscribes meanwhile is safe,
- * because the older messages of those keys are already gone. */
+/* Finds the position up to which tombstones may be deleted. A topic that was
+ * never compacted keeps all tombstones. A consumer that subscribes meanwhile is
+ * safe, because the older messages of the deleted keys are already gone. */
 static enum status find_limit(struct db *db, const struct catalog *catalog,
                               const struct compaction *compaction,
                               int64_t *limit, struct diag *diag)

@@ -22,10 +22,10 @@
 struct compaction {
     struct buffer topic;  /* the projection's name, as stored in messages */
     struct buffer source; /* the name that consumers use, "read-model:..." */
-    int64_t through;      /* compacted up to here, or COMPACTION_NEVER */
-    int64_t reached;      /* examined up to here; may exceed `through` */
-    int64_t mark;         /* readable up to here */
-    int64_t swept;        /* no deletable tombstone is left up to here */
+    int64_t through;      /* last compacted position, or COMPACTION_NEVER */
+    int64_t reached;      /* last examined position; may exceed `through` */
+    int64_t mark;         /* last readable position */
+    int64_t swept; /* deletable tombstones up to this position are gone */
 };
 
 struct compaction_policy {
@@ -41,7 +41,7 @@ struct compaction_report {
     int64_t passed;  /* messages examined */
     int64_t deleted; /* messages deleted */
     int64_t work_us; /* duration without the commit */
-    int64_t cost_us; /* duration with it; neither counts lock waits */
+    int64_t cost_us; /* duration with the commit; neither includes lock waits */
     bool more;       /* another batch is due at once */
 };
 
@@ -66,9 +66,9 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
                             struct compaction_report *report,
                             struct diag *diag) MUST_CHECK;
 
-/** Deletes one batch of tombstones after compaction->swept, and advances that.
- * It stops at the compacted position, the lowest checkpoint, or the first
- * tombstone that is too recent. */
+/** Deletes one batch of tombstones after compaction->swept, and advances
+ * compaction->swept. It stops at the compacted position, the lowest checkpoint,
+ * or the first tombstone that is too recent. */
 enum status compaction_sweep(struct db *db, const struct catalog *catalog,
                              const struct compaction_policy *policy,
                              struct compaction *compaction,

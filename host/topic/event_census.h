@@ -13,7 +13,7 @@ struct event_census_group {
     struct text type;
     struct text aggregate_type; /* NULL data outside of the event store */
     int64_t count;
-    int64_t first; /* their lowest position */
+    int64_t first; /* lowest position of these events */
 };
 
 struct event_census {
@@ -28,8 +28,8 @@ enum status event_census_read(struct topic *topic, struct db *db, int64_t after,
                               struct event_census *census,
                               struct diag *diag) MUST_CHECK;
 
-/** Sums the groups that match a filter without partitions or key. *first is the
- * lowest matching position, or 0. */
+/** Sums the counts of the groups that match `filter`, which must have no
+ * partitions or key. *first is the lowest matching position, or 0. */
 void event_census_match(const struct event_census *census,
                         const struct event_filter *filter, int64_t *count,
                         int64_t *first);

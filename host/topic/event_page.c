@@ -233,7 +233,7 @@ static enum status next_row(struct db_rows *rows, const struct event_page *page,
     return status;
 }
 
-/* *cut is set when rows may be left. */
+/* Reads the rows into the page. Sets *cut if unread rows may remain. */
 static enum status read_rows(const struct topic *topic, struct db_rows *rows,
                              const struct event_range *range, size_t limit,
                              struct event_page *page, bool *cut,
@@ -291,7 +291,7 @@ static size_t rows_wanted(struct db *db, const struct event_page *page,
     return fits > 0 && fits < range->limit ? fits : range->limit;
 }
 
-/* Only a full page shows that more rows may fit. */
+/* Updates page->fits. The estimate is raised only after a full page. */
 static void note_fit(const struct db *db, struct event_page *page, size_t limit,
                      bool cut)
 {
@@ -418,8 +418,8 @@ void event_page_fetch(struct topic *topic, struct db *db,
         page->fetched = range;
 }
 
-/* An empty page has no row with the topic's start. Reading it afterwards is
- * safe, because it only rises. */
+/* Reads the topic's start for an empty page, which has no row to carry it.
+ * Reading it after the page is safe, because the start only rises. */
 static enum status read_start(const struct topic *topic, struct db *db,
                               struct event_page *page, struct diag *diag)
 {

@@ -18,7 +18,7 @@ struct event_filter {
     size_t naggregates;
     const int64_t *partitions;
     size_t npartitions;
-    struct text key; /* NULL data: all */
+    struct text key; /* if .data is NULL, all keys */
 };
 
 struct event_range {
@@ -37,10 +37,10 @@ struct event_page {
     size_t fits; /* estimated messages within the byte limit; 0: unknown */
     struct event_range announced; /* sent with the next commit; limit 0: none */
     struct event_range fetched;   /* already read ahead; limit 0: none */
-    int64_t *ahead_partitions; /* partitions of those two ranges; empty: all */
+    int64_t *ahead_partitions;    /* of `announced` and `fetched`; empty: all */
     size_t nahead_partitions, ahead_capacity;
-    /** Every wanted position up to this one is in the page or does not
-     * exist: the checkpoint may go here once the page is applied. */
+    /** Every matching message up to this position is in the page. The
+     * checkpoint may advance to this position once the page is applied. */
     int64_t through;
     /** The topic's start when the page was read: positions up to it may be
      * deleted, so a lower checkpoint has missed messages. 0 for topics without
@@ -68,7 +68,7 @@ void event_page_fetch(struct topic *topic, struct db *db,
                       struct event_page *page);
 /** Appends a copy of a message of another page. */
 void event_page_add(struct event_page *page, const struct message *message);
-/** Forgets what was announced or fetched. */
+/** Discards the announced and the fetched range. */
 void event_page_forget(struct event_page *page);
 /** Frees the messages, unless they were fetched for the next read. */
 void event_page_trim(struct event_page *page);

@@ -20,9 +20,9 @@ struct stream_sql {
 
 struct event_store {
     struct topic topic;
-    struct stream_sql *streams; /* by table index */
+    struct stream_sql *streams; /* indexed like the topic's tables */
     struct arena own_names;     /* keys of topic.own */
-    struct map scratch_streams; /* of one append call */
+    struct map scratch_streams; /* scratch space for one append call */
 };
 
 #endif

@@ -22,13 +22,13 @@ enum status event_stream_read(struct event_store *store, struct db *db,
 
 struct event_stream {
     struct text id; /* set by the caller; the rest starts as zero */
-    bool whole;     /* it was read */
+    bool whole;     /* the whole stream was read */
     struct message *messages;
     size_t count;
 };
 
-/** Reads, in two queries, those of the distinct streams that have at most
- * `max_events` events, up to a few thousand events in total. */
+/** Reads each of the distinct streams that has at most `max_events` events, up
+ * to a few thousand events in total. Uses two queries. */
 enum status event_stream_read_short(struct event_store *store, struct db *db,
                                     struct text aggregate_type,
                                     struct event_stream *streams, size_t count,

@@ -111,7 +111,7 @@ enum status high_water_mark_check(const char *topic,
         topic, mark->end, mark->mark);
 }
 
-/* *moved is false when another host was first. */
+/* *moved is false if another host moved the mark first. */
 static enum status move(struct db *db, const struct catalog *catalog,
                         const char *topic, const struct mark_detector *detector,
                         const struct high_water_mark *mark, bool *moved,

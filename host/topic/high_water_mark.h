@@ -20,9 +20,9 @@ struct high_water_mark {
 #define MARK_BLOCKED_SIZE 512
 #define MARK_MOMENT_SIZE  64
 
-/** Names all read model topics together. If one sequence numbers them all, this
- * is their shared mark. Otherwise it is a value that moves whenever any of them
- * does. */
+/** A name for all read model topics together. If they share one sequence, it
+ * names their shared mark. Otherwise it names a value that changes whenever any
+ * of their marks moves. */
 #define HIGH_WATER_MARK_READ_MODELS "read-model-topics"
 
 /** Returns the name under which a topic's mark is stored, which read model
@@ -39,13 +39,14 @@ struct mark_detector {
     bool left;        /* result: another owner holds the lease */
     bool repaired;    /* result: it reset a sequence to CACHE 1 */
     int64_t asked_at; /* monotonic: last check of the locks */
-    /** Time of the last CACHE repair whose older sessions have all ended. */
+    /** Time of the last reset to CACHE 1 for which all older sessions are known
+     * to have ended. */
     char outlived[MARK_MOMENT_SIZE];
     /** A sentence naming what keeps the mark below the end, or "". */
     char blocked[MARK_BLOCKED_SIZE];
 };
 
-/** Reads the row of a topic. CONFIG when the topic has none. */
+/** Reads a topic's mark row. CONFIG if the topic has no row. */
 enum status high_water_mark_read(struct db *db, const struct catalog *catalog,
                                  const char *topic,
                                  struct high_water_mark *mark,
@@ -68,9 +69,9 @@ enum status high_water_mark_advance(struct db *db,
                                     struct high_water_mark *mark,
                                     struct diag *diag) MUST_CHECK;
 
-/** The same, with state for the next cycle and the log in `detector`. While
- * another owner has the lease, it only reads the mark and sets
- * detector->left. */
+/** Like high_water_mark_advance, but keeps state for the next cycle and for the
+ * log in `detector`. While another owner has the lease, it only reads the mark
+ * and sets detector->left. */
 enum status high_water_mark_detect(struct db *db, const struct catalog *catalog,
                                    const char *topic,
                                    struct mark_detector *detector,
@@ -95,7 +96,8 @@ enum status high_water_mark_poll(struct db *db, const struct catalog *catalog,
                                  const char *topic, int64_t *upto,
                                  struct diag *diag) MUST_CHECK;
 
-/** Appends what keeps the mark below the end, if anything. It only reads. */
+/** Appends a description of what keeps the mark below the end, if anything.
+ * Writes nothing to the database. */
 enum status high_water_mark_blocker(struct db *db,
                                     const struct catalog *catalog,
                                     const char *topic, struct buffer *out,

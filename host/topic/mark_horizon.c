@@ -23,10 +23,10 @@ struct watch {
     int64_t pending_end; /* or NOTHING_PENDING */
     /* Transaction id taken after pending_end was read. */
     int64_t pending_horizon;
-    int64_t lowest; /* lowest running transaction id, else `above` */
+    int64_t lowest; /* lowest running transaction id, or `above` if none */
     int64_t above;  /* an id above all ended transactions */
     int64_t cache;
-    /* Time of the last CACHE repair; "": never. */
+    /* Time when the sequence was last reset to CACHE 1; "" if never. */
     char repaired[MARK_MOMENT_SIZE];
     bool left;                         /* another owner holds the lease */
     char sequence[SEQUENCE_NAME_SIZE]; /* qualified and quoted */
@@ -73,8 +73,8 @@ static enum status take_watch(struct db_rows *rows, const char *topic,
     return db_next(rows, &more, diag);
 }
 
-/* Announces the poll that follows each write, so that the driver can send it
- * with the COMMIT. */
+/* Announces the poll that follows each write, so that the driver can send the
+ * poll with the COMMIT. */
 static void look_ahead(struct db *db, const struct catalog *catalog,
                        const char *topic, const char *owner)
 {
@@ -230,8 +230,9 @@ static enum status end(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* The order matters: the end was read earlier, then the transaction id is
- * taken, and only then the snapshot that is compared with it. */
+/* Records the pending end and horizon. The order matters: first the end is
+ * read, then the transaction id is taken, and only then the snapshot that is
+ * compared with that id. */
 static enum status pend(struct db *db, const struct catalog *catalog,
                         const char *topic, const struct mark_detector *detector,
                         const struct watch *watch, struct diag *diag)
@@ -287,8 +288,8 @@ static void set_blocked(struct mark_detector *detector,
                sizeof(detector->blocked));
 }
 
-/* Waits only for holders of the sequence's lock. If there are none, it moves
- * the mark and sets *again. */
+/* Checks for holders of the sequence's lock, the only transactions that must be
+ * awaited. If there are none, moves the mark and sets *again. */
 static enum status ask(struct db *db, const struct catalog *catalog,
                        const char *topic, struct mark_detector *detector,
                        const struct watch *watch, bool *again,
@@ -383,7 +384,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
             return status;
         detector->left = watch.left;
         if (watch.mark.mark >= target || watch.left) {
-            /* Only the host that waits reports it. */
+            /* Only a host that waits to move the mark reports what blocks
+             * it. */
             detector->blocked[0] = '\0';
             break;
         }

@@ -28,7 +28,7 @@ enum status mark_horizon_held(struct db *db, const struct catalog *catalog,
                               const char *topic, bool *held,
                               struct diag *diag) MUST_CHECK;
 
-/** Appends what keeps the mark below the end, if anything. */
+/** Appends a description of what keeps the mark below the end, if anything. */
 enum status mark_horizon_blocker(struct db *db, const struct catalog *catalog,
                                  const char *topic, struct buffer *out,
                                  struct diag *diag) MUST_CHECK;

@@ -29,7 +29,8 @@
 struct message {
     int64_t position;
     struct uuid id;
-    /* The aggregate id in the event store; elsewhere it may have NULL data. */
+    /* The message's key. In the event store it is the aggregate id; in other
+     * topics .data may be NULL. */
     struct text key;
     int partition; /* derived from the key, or else from the id */
     struct text type;
@@ -42,7 +43,8 @@ struct message {
     struct text aggregate_type;
     struct text aggregate_id;
     int64_t sequence; /* from 0 within its stream */
-    /* Number of chained projections that led to it; 0 for an event. */
+    /* Number of chained projections that led to this message; 0 for an
+     * event. */
     int cascade_depth;
     const char *span; /* traceparent of the span that handles it, or NULL */
 };

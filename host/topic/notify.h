@@ -1,7 +1,7 @@
 /*
  * Notify -- wakes waiting hosts (db/listener.h) when a transaction gives them
- * work, on databases that have notifications. Other hosts find the work by
- * themselves.
+ * work, on databases that have notifications. On other databases, hosts find
+ * the work by polling.
  */
 #ifndef HOST_TOPIC_NOTIFY_H
 #define HOST_TOPIC_NOTIFY_H

@@ -124,7 +124,8 @@ bool page_cache_read(const struct page_cache *cache, const struct topic *topic,
     page->through = range->after;
     while (from != NULL && extend(page, from, filter, range, &bytes))
         from = find(cache, topic, filter, page->through);
-    /* Keeps the next query from starting with a small probe. */
+    /* Raise the estimate, so that the next query does not start with a small
+     * page. */
     if (page->fits < page->count)
         page->fits = page->count;
     return true;

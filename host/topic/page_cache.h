@@ -14,7 +14,7 @@ struct cached_page;
 
 /** All zero at first. Every function accepts NULL as an empty cache. */
 struct page_cache {
-    bool enabled; /* set by the owner: there are several consumers */
+    bool enabled; /* set by the owner if it has several consumers */
     struct cached_page *pages[PAGE_CACHE_PAGES]; /* oldest first */
     size_t count, bytes;
 };

@@ -64,7 +64,7 @@ static struct text id_text(struct arena *arena, const struct uuid *id)
     return (struct text){text, UUID_TEXT_LEN};
 }
 
-/* One statement also draws the positions, so it is sent with the rest of the
+/* The insert also draws the positions, so it can be sent with the rest of the
  * queue. */
 static enum status queue_arrays(const struct read_model_writer *w,
                                 struct db *db, int64_t now_us,

@@ -18,7 +18,7 @@ struct read_model_message {
     /* JSON after the apply; for a tombstone, the last state. */
     struct text state;
     struct text metadata; /* copied from the applied message, or NULL data */
-    int cascade_depth;    /* one more than that message's */
+    int cascade_depth;    /* the applied message's depth plus one */
     bool deleted;         /* a tombstone */
 };
 

@@ -7,8 +7,9 @@
 
 #include <inttypes.h>
 
-/* A concurrent subscriber locks the topic's row (read_model_switch_hold).
- * Either it did so first and is visible here, or it will find the topic off. */
+/* A concurrent subscriber locks the topic's row (read_model_switch_hold). If it
+ * got the lock first, it is visible here. Otherwise it will find the topic
+ * off. */
 static enum status check_readers(struct db *db, const struct catalog *catalog,
                                  const char *projection, struct diag *diag)
 {

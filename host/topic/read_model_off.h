@@ -29,12 +29,12 @@ enum status read_model_off_empty(struct db *db, const struct catalog *catalog,
                                  const char *projection, int64_t *deleted,
                                  bool *left, struct diag *diag) MUST_CHECK;
 
-/** One topic with a row. Texts are valid during the call. */
+/** One row of READ_MODEL_TOPICS. Texts are valid during the call. */
 struct read_model_topic_row {
     struct text projection;
     int64_t on_at;
     bool filled;
-    int64_t off_at; /* 0: it is on */
+    int64_t off_at; /* when it was switched off; 0: the topic is on */
 };
 
 typedef void (*read_model_topic_fn)(void *arg,

@@ -16,7 +16,7 @@ struct read_model_switch {
     struct text through; /* the last key that was filled in, or NULL data */
 };
 
-/** Bytes live in `arena`. */
+/** Reads a topic's state. Bytes live in `arena`. */
 enum status read_model_switch_read(struct db *db, const struct catalog *catalog,
                                    const char *projection, struct arena *arena,
                                    struct read_model_switch *state,

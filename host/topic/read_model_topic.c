@@ -7,7 +7,7 @@
 struct read_model_topic {
     struct topic topic;
     struct read_model_topic *next;
-    char name[]; /* the topic's label points into its end */
+    char name[]; /* the topic's label points to a suffix of this name */
 };
 
 struct read_model_topics {
@@ -18,7 +18,7 @@ struct read_model_topics {
     struct read_model_topic *first;
 };
 
-/* Its rows are written by read_model_append.c. */
+/* The rows of these topics are written by read_model_append.c. */
 static const struct topic_kind read_model_kind = {
     .name = TOPIC_READ_MODEL,
     .table = TABLE_READ_MODEL_RECORDS,

@@ -12,7 +12,8 @@
 /* Values chosen while the mark's row is locked. */
 struct choice {
     struct high_water_mark mark;
-    /* New start by age and rows, at most BATCH messages ahead. */
+    /* The new topic_start that the age and row limits require, at most BATCH
+     * messages past the current one. */
     int64_t wanted;
     int64_t slowest; /* lowest checkpoint; INT64_MAX: no subscribers */
 };

@@ -13,13 +13,13 @@
 struct retention_policy {
     int64_t max_age_us; /* by occurred_at; 0: no limit */
     int64_t max_rows;   /* 0: no limit */
-    bool force;         /* past checkpoints, too */
+    bool force;         /* also delete messages that consumers have not read */
 };
 
 /** State kept between batches. Starts as all zeros. */
 struct retention {
-    int64_t swept; /* nothing is left up to here */
-    int64_t goal;  /* max_rows requires deleting up to here */
+    int64_t swept; /* all messages up to this position have been deleted */
+    int64_t goal;  /* max_rows requires deleting up to this position */
 };
 
 struct retention_report {

@@ -115,7 +115,7 @@ enum status topic_open(struct topic *topic, const struct topic_kind *kind,
     topic->dialect = mem_copy_text(dialect, strlen(dialect));
     topic->catalog = catalog;
     topic->partitions = partitions;
-    if (!kind->shared) /* shared tables draw them in the insert */
+    if (!kind->shared) /* shared tables draw positions in the insert */
         status = fill_positions(topic, names, diag);
     for (size_t t = 0; t < topic->ntables && status == STATUS_OK; t++) {
         struct topic_table *table = &topic->tables[t];

@@ -22,7 +22,7 @@ struct topic_table {
     struct db_sql census;
     struct buffer count_text;
     struct buffer census_text;
-    bool keys_checked; /* by the first append */
+    bool keys_checked; /* the first append checks the unique keys */
 };
 
 /** The columns of struct topic_table.rows, in order: the common ones, then
@@ -49,7 +49,7 @@ enum topic_column {
  * until the topic closes. */
 struct topic_page_sql {
     struct topic_page_sql *next;
-    bool by_key;  /* for one key */
+    bool by_key;  /* the statement selects one key */
     bool *wanted; /* by table index */
     struct buffer text;
     struct db_sql sql;
@@ -62,10 +62,10 @@ struct topic_kind {
     enum table_id positions; /* sequence or counter */
     const struct db_column *columns;
     size_t ncolumns;
-    /* It has retention, and its pages include the topic's start. */
+    /* The topic has retention, and its pages include the topic's start. */
     bool deletes;
-    /* Topics share its table: statements take a label, and pages include the
-     * cascade depth. */
+    /* Several topics share the table: statements take a label, and pages
+     * include the cascade depth. */
     bool shared;
     enum sql_statement page;
     enum sql_statement page_key;
@@ -87,7 +87,7 @@ struct topic {
     struct buffer positions_text;
     struct db_sql positions; /* draws positions */
     struct topic_page_sql *pages;
-    struct arena scratch; /* of one append call */
+    struct arena scratch; /* scratch space for one append call */
     struct map scratch_ids;
 };
 
@@ -97,7 +97,7 @@ enum status topic_open(struct topic *topic, const struct topic_kind *kind,
                        const char *dialect, const struct names *names,
                        const struct catalog *catalog, int partitions,
                        struct diag *diag) MUST_CHECK;
-/** Also call it after a failed open. */
+/** Closes the topic. Also call it after a failed topic_open. */
 void topic_close(struct topic *topic);
 
 /** Makes room for `count` tables and adds the shared one. Tables are never
