@@ -76,15 +76,16 @@ enum family {
 struct type {
     const char *name;
     enum family family;
-    int64_t size; /* if the type gives none in parentheses */
+    int64_t size; /* default if the type has no size in parentheses */
 };
 
-/* MariaDB's TEXT. Where TEXT has no limit, no script asks for more. */
+/* The size of MariaDB's TEXT. On databases where TEXT is unlimited, no schema
+ * script needs a larger size. */
 #define TEXT_SIZE 65535
 #define UUID_SIZE 36
 
-/* The first name that begins the type applies. JSONB is left unknown, because
- * it rewrites documents. */
+/* A type matches the first entry whose name is a prefix of it. JSONB is not
+ * listed, because it rewrites documents. */
 static const struct type TYPES[] = {
     {"tinyint", FAMILY_INTEGER, 8},
     {"bit", FAMILY_INTEGER, 8},
@@ -118,7 +119,8 @@ static const struct type TYPES[] = {
     {"uuid", FAMILY_UUID, 0},
     {"timestamptz", FAMILY_TIME, 6},
     {"timestamp with time zone", FAMILY_TIME, 6},
-    /* Without a zone, SQL writers in other zones would shift the times. */
+    /* With a type that has no time zone, SQL clients in other zones would write
+     * shifted times. */
     {"timestamp", FAMILY_TIME, 0},
     {"datetime", FAMILY_TIME, 0},
     {"date", FAMILY_DATE, 0},

@@ -14,8 +14,8 @@ enum column_fit {
     COLUMN_WRONG, /* the host's statements fail or compare wrongly */
 };
 
-/** The table's definition in the dialect's schema scripts. TEXT_NONE if it is a
- * sequence there. */
+/** Returns the table's definition in the dialect's schema scripts, or TEXT_NONE
+ * if the dialect uses a sequence instead. */
 struct text column_type_definition(const char *dialect, enum table_id like);
 
 /** The column's type in a definition, such as "VARCHAR(255)", or TEXT_NONE. */

@@ -156,7 +156,7 @@ static void append_key(struct buffer *out, struct text table,
 }
 
 struct column_facts {
-    const char *merging; /* the collation if it merges keys, or NULL */
+    const char *merging; /* collation that equates distinct keys, or NULL */
     const char *type;    /* NULL: any value is stored as it is */
 };
 

@@ -1,6 +1,6 @@
 /*
- * Columns -- the columns that the host's tables need, and checks for missing
- * ones, for other types and for collations that merge distinct keys.
+ * Columns -- the columns that the host's tables need. Checks for missing
+ * columns, wrong types, and collations that treat distinct keys as equal.
  */
 #ifndef HOST_SCHEMA_COLUMNS_H
 #define HOST_SCHEMA_COLUMNS_H
@@ -46,8 +46,8 @@ const char *columns_lacking(const struct columns *columns, const char *table,
 const char *columns_merging(const struct columns *columns, const char *table,
                             enum table_id like, const char **collation);
 
-/** Describes the table's columns whose types have this fit. Puts "; " before
- * each, unless `out` is empty. */
+/** Describes the table's columns for which column_type_compare returns `fit`.
+ * Puts "; " before each description, unless `out` is empty. */
 void columns_describe(const struct columns *columns, const char *dialect,
                       const char *table, enum table_id like,
                       enum column_fit fit, struct buffer *out);

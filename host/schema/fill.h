@@ -12,7 +12,7 @@
 #include "db/catalog.h"
 #include "schema/names.h"
 
-#define FILL_ROUTINE     "append_routine" /* its placeholder */
+#define FILL_ROUTINE     "append_routine" /* the routine name's placeholder */
 #define FILL_ROUTINE_MAX (TABLE_NAME_MAX + 8)
 
 /** Writes the name of an event table's append routine, which other programs

@@ -13,7 +13,7 @@ struct generated_ddl {
     size_t count;
 };
 
-/** Appends the first column of each row. */
+/** Runs the query and appends the first column of each row. */
 enum status generated_ddl_read(struct db *db, const struct db_sql *query,
                                const struct db_value *params, size_t nparams,
                                struct generated_ddl *ddl,

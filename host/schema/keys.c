@@ -7,7 +7,8 @@
 
 #define KEYS_MAX 2 /* per table */
 
-/* Keys that only guard a generated id or a drawn position are not listed. */
+/* The required unique keys. Keys that only protect a generated id or position
+ * are not listed. */
 static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_EVENT_STORE] = {"aggregate_type, aggregate_id, sequence_no", "id"},
     [TABLE_EVENT_STORE_POSITION] = {"id"},
@@ -48,7 +49,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
 struct unique_key {
     const char *table;
     const char *name;
-    const char **columns; /* none: the table's keys cannot be seen */
+    const char **columns; /* none: the table's keys are not visible */
     size_t ncolumns;
 };
 

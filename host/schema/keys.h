@@ -1,5 +1,5 @@
 /*
- * Keys -- the unique keys that the host's guarantees rest on, and a check for
+ * Keys -- the unique keys that the host's guarantees depend on, and a check for
  * missing ones. A database can lack them if its user manages the schema.
  */
 #ifndef HOST_SCHEMA_KEYS_H
@@ -21,13 +21,14 @@ struct keys {
 
 #define KEYS_EMPTY ((struct keys){ARENA_EMPTY, NULL, 0})
 
-/** Reads the database's catalog. keys_free is owed in any case. */
+/** Reads the unique keys from the database's catalog. Call keys_free even after
+ * a failure. */
 enum status keys_read(struct db *db, struct keys *keys,
                       struct diag *diag) MUST_CHECK;
 void keys_free(struct keys *keys);
 
-/** REFUSED if an existing table lacks a key that `like` needs. A key on some of
- * its columns is stricter, so it suffices. */
+/** REFUSED if an existing table lacks a unique key that `like` needs. A key on
+ * a subset of the required columns is stricter, so it is accepted. */
 enum status keys_check(const struct keys *keys, const char *table,
                        enum table_id like, struct diag *diag) MUST_CHECK;
 
@@ -38,8 +39,8 @@ enum status keys_require(struct db *db, const struct names *names,
                          uint64_t tables, const struct log *log,
                          struct diag *diag) MUST_CHECK;
 
-/** Hosts can read these tables without their keys, so only appends check them.
- */
+/** Hosts can read these tables without unique keys, so the keys are checked
+ * only before an append. */
 #define KEYS_OF_APPENDS                                                        \
     (TABLE_BIT(TABLE_EVENT_STORE) | TABLE_BIT(TABLE_CAPTURE))
 

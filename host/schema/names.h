@@ -96,7 +96,7 @@ enum table_id {
 
 #define TABLE_NAME_MAX 63
 
-/** Own tables of one aggregate type (schema.aggregates). */
+/** The separate tables of one aggregate type (schema.aggregates). */
 struct aggregate_tables {
     const char *aggregate_type;
     char events[TABLE_NAME_MAX + 1];
@@ -150,7 +150,8 @@ enum status names_saga(struct names *names, const char *saga_type,
 const char *names_saga_table(const struct names *names, const char *saga_type);
 
 /** The tables that scripts may not write, NULL-terminated. An aggregate's own
- * tables are left out, because scripts for 0.1.0 may write them. */
+ * tables are not included, because scripts written for version 0.1.0 may write
+ * them. */
 const struct catalog_name *names_guarded(const struct names *names);
 
 /** CONFIG if two tables have the same name. */
@@ -180,8 +181,8 @@ const char *names_placeholder(enum table_id id);
 enum status names_identifier(const char *what, const char *name,
                              struct diag *diag) MUST_CHECK;
 
-/** The same for a table, whose name also must not have a reserved prefix
- * ("sqlite_", "pg_"). */
+/** Like names_identifier, for a table name, which also must not have a reserved
+ * prefix ("sqlite_", "pg_"). */
 enum status names_table_name(const char *what, const char *name,
                              struct diag *diag) MUST_CHECK;
 

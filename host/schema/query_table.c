@@ -86,7 +86,8 @@ enum status query_table_check(const struct query_table *table,
     return STATUS_OK;
 }
 
-/* Ignores case, because some databases do so in table names. */
+/* Refuses the name of a host table. Ignores case, as some databases do in table
+ * names. */
 static enum status check_not_hosts(const struct query_table *table,
                                    const struct names *names, struct diag *diag)
 {

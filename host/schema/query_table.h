@@ -20,7 +20,7 @@ struct query_field {
 };
 
 struct query_table {
-    const char *projection; /* for the messages */
+    const char *projection; /* the projection's name, for error messages */
     const char *name;       /* the table's name */
     const struct query_field *fields;
     size_t nfields;

@@ -26,7 +26,7 @@ struct plan {
     size_t count;
     struct buffer
         obstacle;         /* why the table cannot be altered; empty if it can */
-    struct buffer losses; /* of dropping it */
+    struct buffer losses; /* what dropping the table would lose */
 };
 
 static enum status take_index(void *arg, struct db_rows *row, struct diag *diag)
@@ -124,8 +124,9 @@ static enum status take_state(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* The former fields are not stored. But the column of a field has the host's
- * index, or repeats a member of the state. */
+/* Whether a user has filled the column. Earlier declarations are not stored, so
+ * a former field is recognized by its column: it has the host's index, or its
+ * values repeat a member of the state. */
 static enum status has_users_values(const struct plan *p, const char *column,
                                     bool *found, struct diag *diag)
 {
@@ -168,8 +169,8 @@ static enum status has_duplicates(const struct plan *p, const char *column,
 
 /* --- planning ------------------------------------------------------------- */
 
-/* A renamed column keeps its index. The second form is also known as the
- * host's. */
+/* Chooses an index name. A renamed column keeps its index, so the usual name
+ * may be taken. The alternative name is also recognized as the host's. */
 static const char *name_index(struct plan *p,
                               const struct db_column_change *change)
 {
@@ -302,8 +303,8 @@ static enum status make_plan(struct plan *p, struct diag *diag)
 
 /* --- acting --------------------------------------------------------------- */
 
-/* A rejected alteration becomes the obstacle, and the transaction stays usable.
- */
+/* If the database rejects the alteration, the reason is stored in `obstacle`
+ * and the transaction stays usable. */
 static enum status alter(struct plan *p, struct diag *diag)
 {
     const struct db_alteration alteration = {&p->actual, p->changes, p->count,

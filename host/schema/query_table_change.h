@@ -12,14 +12,15 @@ struct query_table_change {
     struct db *db;
     const struct catalog *catalog;
     const struct query_table *table;
-    bool force; /* the users' objects and values may be lost */
+    bool force; /* allow losing user-created objects and values */
     bool trial; /* only checks; the caller rolls back */
     /* The result: "created", "altered" or "recreated". It is NULL while the
      * table is unchanged, also after a failure. */
     const char *done;
 };
 
-/** REFUSED names what would be lost, or why the database rejects the change. */
+/** Changes the table to fit the declaration. REFUSED names what would be lost,
+ * or why the database rejects the change. */
 enum status query_table_change(struct query_table_change *change,
                                struct diag *diag) MUST_CHECK;
 

@@ -4,8 +4,8 @@
 
 #include <stdio.h>
 
-/* Returns the type that a column should have, by comparing it with a column
- * that fits nothing. */
+/* Returns the type that a column should have. It obtains the type name by
+ * comparing the column with a dummy that matches no type. */
 static const char *declared_type(const struct query_table_fit *check,
                                  const struct db_shape_column *wanted)
 {
@@ -59,7 +59,8 @@ static void print_manual_reset(const struct names *names,
     buffer_free(&name);
 }
 
-/* `fault` is a whole clause with both shapes. */
+/* `fault` is a complete clause that describes the actual and the declared
+ * shape. */
 static enum status wrong_shape(const struct query_table_fit *check,
                                const char *column, const char *fault)
 {
@@ -118,7 +119,8 @@ static enum status check_type(const struct query_table_fit *check,
     return wrong_shape(check, wanted->name, fault);
 }
 
-/* A primary key of several columns lets one key occur twice. */
+/* Whether the column is unique by itself. In a composite primary key, one value
+ * could occur twice. */
 static bool is_own_key(const struct db_shape *shape,
                        const struct db_shape_column *column)
 {

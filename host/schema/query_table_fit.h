@@ -8,7 +8,7 @@
 
 #include "schema/query_table.h"
 
-#define QUERY_TABLE_HOST_COLUMNS 3 /* before the fields */
+#define QUERY_TABLE_HOST_COLUMNS 3 /* columns before the declared fields */
 
 struct query_table_fit {
     struct db *db;
@@ -21,7 +21,8 @@ struct query_table_fit {
     struct diag *diag;
 };
 
-/** CONFIG with the first fault: table, column, both shapes and the remedy. */
+/** Returns CONFIG for the first mismatch, naming the table, the column, both
+ * shapes and the remedy. */
 enum status
 query_table_fit_check(const struct query_table_fit *check) MUST_CHECK;
 

@@ -14,7 +14,7 @@
 #define RIGHT_DELETE 8u
 
 struct rights_wanted {
-    const char *table; /* a checked identifier; it exists */
+    const char *table; /* an existing table; the name was validated */
     unsigned rights;
 };
 

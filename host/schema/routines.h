@@ -15,8 +15,8 @@ enum status routines_upgrade(struct db *db, const struct names *names,
                              struct buffer *report,
                              struct diag *diag) MUST_CHECK;
 
-/** The same at startup, as far as schema.create and the user's privileges
- * allow. Logs a warning about a routine that stays outdated. */
+/** Like routines_upgrade, for startup, as far as schema.create and the user's
+ * privileges allow. Logs a warning about a routine that stays outdated. */
 enum status routines_prepare(struct db *db,
                              const struct schema_options *options,
                              struct log *log, struct diag *diag) MUST_CHECK;

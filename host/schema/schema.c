@@ -37,7 +37,8 @@ static enum status lacks_column(const char *table, const char *column,
                     table, column);
 }
 
-/* A newer schema may have changed anything, so this comes first. */
+/* The version is checked first, because a newer schema may differ in any
+ * way. */
 static enum status find_version(struct db *db, const struct names *names,
                                 struct finding *finding, struct diag *diag)
 {
@@ -161,7 +162,8 @@ static void warn_of_types(struct db *db, const struct schema_options *options,
     buffer_free(&lossy);
 }
 
-/* Lists all differences at once, since foreign DDL tends to have many. */
+/* Lists all type differences at once, since DDL written by users tends to have
+ * many. */
 static enum status check_types(struct db *db, const struct names *names,
                                const struct finding *finding, struct diag *diag)
 {
@@ -247,8 +249,9 @@ static enum status apply_one(void *arg, struct text filled, const char *table,
     return db_script(arg, filled, DB_HOST, diag);
 }
 
-/* The core scripts are applied together, but not for an optional table: even
- * with IF NOT EXISTS they lock tables that running hosts use. */
+/* Whether to apply the script. The core scripts are applied together. They are
+ * skipped if only an optional table is missing, because even with IF NOT EXISTS
+ * they lock tables that running hosts use. */
 static bool is_needed(const char *dialect, const char *script, uint64_t tables)
 {
     uint64_t creates = 0;

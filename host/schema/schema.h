@@ -10,11 +10,11 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-#define SCHEMA_VERSION 1 /* of the tables this program knows */
+#define SCHEMA_VERSION 1 /* the schema version that this program uses */
 
 struct schema_options {
     const struct names *names;
-    int partitions;    /* the configured N */
+    int partitions;    /* the configured partition count */
     bool create;       /* schema.create */
     uint64_t optional; /* TABLE_BIT of each optional table that must exist */
     const struct log *log; /* for warnings about column types, or NULL */
@@ -33,8 +33,8 @@ struct schema_options {
 enum status schema_prepare(struct db *db, const struct schema_options *options,
                            struct diag *diag) MUST_CHECK;
 
-/** The same checks without any writes, for read-only subcommands. A database
- * without the tables is REFUSED with a hint. */
+/** Runs the checks of schema_prepare without writing, for read-only
+ * subcommands. A database without the tables is REFUSED with a hint. */
 enum status schema_verify(struct db *db, const struct schema_options *options,
                           struct diag *diag) MUST_CHECK;
 

@@ -14,7 +14,7 @@
 struct print {
     struct buffer *out;
     const char *script;     /* its name */
-    struct text attributes; /* of its changeset, may be empty */
+    struct text attributes; /* changeset attributes; may be empty */
 };
 
 /* Removes the attribute line from the script and returns the attributes. */

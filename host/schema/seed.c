@@ -107,8 +107,8 @@ static enum status raise_last(void *arg, struct text filled, const char *table,
     return status;
 }
 
-/* The rows are read before the counter, which only rises: an append that
- * commits in between raises no false alarm. */
+/* Reads the highest position before the counter. The counter only rises, so an
+ * append that commits in between causes no false error. */
 static enum status
 check_counter(struct db *db, const struct names *names, enum table_id table,
               enum sql_statement last_position, enum table_id counter,

@@ -11,15 +11,15 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** Whether no row is missing. */
+/** Whether all seed rows exist. */
 enum status seed_complete(struct db *db, const struct names *names,
                           bool *complete, struct diag *diag) MUST_CHECK;
 
 enum status seed_insert(struct db *db, const struct names *names,
                         int partitions, struct diag *diag) MUST_CHECK;
 
-/** REFUSED when another partition count is stored; names both. Needs only
- * the table of the partition count. */
+/** REFUSED, naming both counts, if a different partition count is stored. Needs
+ * only the table that stores the count. */
 enum status seed_check_partitions(struct db *db, const struct names *names,
                                   int partitions, struct diag *diag) MUST_CHECK;
 

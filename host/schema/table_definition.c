@@ -9,7 +9,7 @@
 
 /* --- parsing -------------------------------------------------------------- */
 
-/* "" at the end. */
+/* Returns the next token, or "" at the end. */
 static const char *peek(const struct text *tokens)
 {
     return tokens->len > 0 ? tokens->data : "";
@@ -68,7 +68,7 @@ static struct text take_item(struct text *tokens)
     return item;
 }
 
-/* Advances past the words, if the item has them. */
+/* Advances past the words PRIMARY KEY, if the item has them. */
 static bool find_primary_key(struct text *item)
 {
     while (item->len > 0)
@@ -163,7 +163,8 @@ bool table_definition_next(struct text *tokens, struct arena *arena,
 
 /* --- comparing ------------------------------------------------------------ */
 
-/* Only the database knows which of its names mean the same type. */
+/* Asks the database for the canonical type names, because only it knows which
+ * names are aliases. */
 static enum status describe_types(struct db *db, const struct db_shape *table,
                                   struct arena *arena, struct db_shape *types,
                                   struct diag *diag)

@@ -9,9 +9,9 @@
 #include "db/db.h"
 #include "db/shape.h"
 
-/** Takes the next CREATE TABLE with an unqualified name off the front of the
- * output of placeholder_tokens. Each column gets only `name`, `declared` and
- * `primary`, in `arena`. */
+/** Parses and consumes the next CREATE TABLE with an unqualified name from
+ * `tokens`, the output of placeholder_tokens. Each column gets only `name`,
+ * `declared` and `primary`, in `arena`. */
 bool table_definition_next(struct text *tokens, struct arena *arena,
                            struct db_shape *table);
 

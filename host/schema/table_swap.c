@@ -60,7 +60,8 @@ enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     status = table_swap_run(swap, diag);
-    /* A long reader must not delay the start. The switch repeats the checks. */
+    /* Ignore a lock conflict, so that a long-running query does not delay the
+     * start. The switch repeats the checks. */
     return status == STATUS_OK || status == STATUS_CONFLICT
                ? db_rollback_to(swap->db, diag)
                : status;

@@ -12,7 +12,7 @@ struct table_swap {
     struct db *db;
     const struct catalog *catalog;
     const char *live;     /* the name that clients query */
-    const char *incoming; /* takes that name */
+    const char *incoming; /* the table that is renamed to `live` */
     const char *retired;  /* the new name of the live table */
 };
 
@@ -23,13 +23,13 @@ enum status table_swap_prepare(const struct table_swap *swap,
  * tests the privilege to rename. A table in use is not tested. */
 enum status table_swap_try(const struct table_swap *swap,
                            struct diag *diag) MUST_CHECK;
-/** Does nothing if the tables were already swapped. */
+/** Swaps the tables. Does nothing if they were already swapped. */
 enum status table_swap_run(const struct table_swap *swap,
                            struct diag *diag) MUST_CHECK;
 
-/** Lists the other transactions that hold a snapshot; only those in the list
- * `among`, unless it is NULL. REFUSED, with the transaction still usable, if
- * the server does not show them. */
+/** Lists the other transactions that hold a snapshot. If `among` is not NULL,
+ * only transactions in that list are included. REFUSED, with the transaction
+ * still usable, if the server does not show them. */
 enum status table_swap_snapshots(const struct table_swap *swap,
                                  const char *among, struct buffer *out,
                                  struct diag *diag) MUST_CHECK;
