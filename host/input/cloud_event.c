@@ -43,8 +43,8 @@ static const struct {
 };
 
 struct envelope {
-    struct text json[CE_EXTENSION]; /* NULL data: absent or null */
-    struct buffer record;           /* the translation */
+    struct text json[CE_EXTENSION]; /* NULL data if absent or null */
+    struct buffer record;           /* the event as an event record */
     struct arena *arena;
     struct buffer *scratch;
 };
@@ -166,7 +166,7 @@ static void write_fields(struct envelope *e, enum input_kind kind)
     json_member_raw(out, &first, "occurred_at", json[CE_TIME]);
     json_member_raw(out, &first, "payload",
                     either(json[CE_DATA], TEXT_LITERAL("{}")));
-    /* Extensions that passed through headers are strings. */
+    /* The revision may be a string, as extensions sent in headers are. */
     if (json[CE_REVISION].data != NULL)
         json_member_document(out, &first, "revision", revision);
     buffer_append_char(out, '}');
@@ -186,7 +186,7 @@ enum status cloud_event_read(enum input_kind kind, struct text json,
         status = event_record_read(kind, buffer_text(&e.record), arena, scratch,
                                    event, diag);
     }
-    if (status == STATUS_OK) /* extensions have moved one level deeper */
+    if (status == STATUS_OK) /* extensions are now nested one level deeper */
         status = json_check(event->metadata, NULL, diag);
     buffer_free(&e.record);
     if (status != STATUS_OK)

@@ -7,10 +7,11 @@
 
 #include "input/event_record.h"
 
-/** Whether checked JSON is an object with a `specversion`. */
+/** Whether `json`, which passed json_check, is an object with a
+ * `specversion`. */
 bool cloud_event_detect(struct text json, struct buffer *scratch);
 
-/** The same contract as event_record_read. */
+/** Reads a CloudEvent. Arguments and statuses are as for event_record_read. */
 enum status cloud_event_read(enum input_kind kind, struct text json,
                              struct arena *arena, struct buffer *scratch,
                              struct append_event *event,

@@ -6,15 +6,15 @@
 
 #include <inttypes.h>
 
-#define COLUMNS_MAX 16384 /* as many as a spreadsheet has */
+#define COLUMNS_MAX 16384 /* the column limit of a spreadsheet */
 
 /* The position within one row. */
 struct scan {
     struct csv_records *csv;
     struct text_stream *stream;
     size_t at;
-    char delimiter; /* the first one in the row */
-    bool mixed;     /* the row has another kind, too */
+    char delimiter; /* the first delimiter in the row */
+    bool mixed;     /* the row also has a different delimiter */
     size_t padded;  /* delimiters that a space follows */
 };
 
@@ -53,7 +53,7 @@ static struct text trim(struct text text)
     return text;
 }
 
-/* Returns the fault of the cell, or NULL. */
+/* Reads one cell. Returns an error message, or NULL on success. */
 static const char *read_cell(struct scan *s, struct text *cell)
 {
     struct buffer *out = &s->csv->scratch;

@@ -15,9 +15,9 @@ struct csv_row {
     int64_t line;
 };
 
-/** Starts as all zero, apart from the delimiter. */
+/** Zero-initialize, and optionally set the delimiter. */
 struct csv_records {
-    char delimiter; /* 0: the comma, semicolon or tab of the header */
+    char delimiter; /* 0: detect comma, semicolon or tab from the header */
     bool padded;    /* the header has spaces after its delimiters */
     struct csv_row header, row;
     struct buffer scratch;

@@ -102,13 +102,13 @@ static enum status read_integer(struct line_reader *r, enum field field,
     return STATUS_OK;
 }
 
-/* An integer stands for its digits, however many it has. */
+/* Reads an identifier. A JSON integer of any length is read as its digits. */
 static enum status read_identifier(struct line_reader *r, enum field field,
                                    struct json_value value, struct text *out)
 {
     if (value.kind != JSON_NUMBER)
         return read_string(r, field, value, out);
-    /* pandas writes 42.0; up to 15 digits a double has lost none. */
+    /* pandas writes 42 as 42.0; a double is exact for up to 15 digits. */
     if (value.raw.len > 2 && value.raw.len <= 17 &&
         memcmp(text_end(value.raw) - 2, ".0", 2) == 0)
         value.raw.len -= 2;
@@ -123,7 +123,7 @@ static enum status read_identifier(struct line_reader *r, enum field field,
 
 struct uuid event_record_id(struct text source, struct text id)
 {
-    /* 6f1d3c52-8b0e-4a57-9d24-c7e5a1b94f38, which the manual states */
+    /* UUIDv5 namespace 6f1d3c52-8b0e-4a57-9d24-c7e5a1b94f38; see the manual */
     struct uuid space = {{0x6f, 0x1d, 0x3c, 0x52, 0x8b, 0x0e, 0x4a, 0x57, 0x9d,
                           0x24, 0xc7, 0xe5, 0xa1, 0xb9, 0x4f, 0x38}};
     struct uuid given;
@@ -277,7 +277,8 @@ static enum field find_field(enum input_kind kind, struct text key)
     return (enum field)field;
 }
 
-/* The name of a field of the kind that is most like `shown`, or NULL. */
+/* Returns the field name of this input kind that is closest to `shown`, or
+ * NULL. */
 static const char *nearest_field(enum input_kind kind, const char *shown)
 {
     const char *names[FIELD_COUNT + 1];

@@ -1,6 +1,6 @@
 /*
- * Event record -- one record as an event for the event store or the capture
- * topic. It knows nothing about files.
+ * Event record -- converts one input record to an event for the event store or
+ * the capture topic. It knows nothing about files.
  */
 #ifndef HOST_INPUT_EVENT_RECORD_H
 #define HOST_INPUT_EVENT_RECORD_H
@@ -22,15 +22,16 @@ enum status event_record_read(enum input_kind kind, struct text json,
                               struct append_event *event,
                               struct diag *diag) MUST_CHECK;
 
-/** The same for a row of input/csv_records.h. Without a payload column, the
- * columns that are not event fields become the payload. */
+/** Like event_record_read, for a CSV row (input/csv_records.h). Without a
+ * payload column, the columns that are not event fields become the payload. */
 enum status event_record_read_row(enum input_kind kind, struct text json,
                                   struct arena *arena, struct buffer *scratch,
                                   struct append_event *event,
                                   struct diag *diag) MUST_CHECK;
 
-/** The event field that column `index` of a CSV header was probably meant to
- * set, although it becomes payload; otherwise NULL. */
+/** Returns the event field that column `index` of a CSV header resembles, if
+ * the column becomes payload but was probably meant to set that field.
+ * Otherwise returns NULL. */
 const char *event_record_resembles(enum input_kind kind,
                                    const struct text *header, size_t count,
                                    size_t index);

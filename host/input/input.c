@@ -131,7 +131,8 @@ static enum status read_event(struct input *input, struct text json,
     }
     status = event_record_read(options->kind, json, &input->arena,
                                &input->scratch, event, diag);
-    /* No CloudEvent is a valid record, so plain events skip the detection. */
+    /* A CloudEvent is never a valid record, so test for one only after a
+     * failure. */
     if (status != STATUS_OK && cloud_event_detect(json, &input->scratch))
         status = cloud_event_read(options->kind, json, &input->arena,
                                   &input->scratch, event, diag);

@@ -22,19 +22,19 @@ struct input_options {
     struct text_source source;
     enum input_kind kind;
     enum input_format format;
-    char delimiter;        /* of CSV; 0: detect it */
-    int64_t payload_limit; /* a record may have 64 KiB more */
+    char delimiter;        /* CSV delimiter; 0: detect it */
+    int64_t payload_limit; /* bytes; a whole record may be 64 KiB larger */
     int64_t skip;          /* records to skip at the start */
     input_map_fn map;      /* NULL: each record is an event */
     void *map_arg;
     const struct log *log; /* for warnings; may be NULL */
 };
 
-/** The last record that was read. */
+/** The location of the last record that was read. */
 struct input_place {
     int64_t line, last_line;
     int64_t record; /* from 1 */
-    bool by_line;   /* the input could be cut after any record's last line */
+    bool by_line;   /* the input can be split after any record's last line */
 };
 
 struct input; /* input/input.c */
@@ -50,7 +50,8 @@ void input_close(struct input *input); /* NULL is allowed */
 enum status input_next(struct input *input, struct append_event *event,
                        bool *more, struct diag *diag) MUST_CHECK;
 
-/** Whether the last record has more events. */
+/** Whether the last record read has events that input_next has not returned
+ * yet. */
 bool input_in_record(const struct input *input);
 
 struct input_place input_place(const struct input *input);
@@ -62,7 +63,7 @@ enum status input_locate(const struct input *input, struct input_place place,
 /** Frees the events that were read. */
 void input_release(struct input *input);
 
-/** Bytes of the events since the last release. */
+/** Bytes used by the events read since the last input_release. */
 size_t input_held(const struct input *input);
 
 #endif

@@ -32,8 +32,8 @@ static int skip_space(struct text_stream *stream)
     }
 }
 
-/* From after the opening quote to the closing one, or to the end of the line.
- */
+/* Scans from `at`, just after an opening quote, to the closing quote or the end
+ * of the line. */
 static size_t string_end(struct text_stream *stream, size_t at)
 {
     for (;; at++) {
@@ -49,8 +49,9 @@ static size_t string_end(struct text_stream *stream, size_t at)
     }
 }
 
-/* Only finds the end; json_check validates. Outside an array the rest of the
- * last line is included, so text after a value invalidates that value. */
+/* Finds the end of a value without validating it; json_check does that. Outside
+ * an array, the rest of the last line is included, so trailing text makes the
+ * value invalid. */
 static size_t value_length(struct text_stream *stream, bool in_array)
 {
     int64_t depth = 0;
@@ -68,7 +69,8 @@ static size_t value_length(struct text_stream *stream, bool in_array)
             if (text_stream_peek(stream, at) != '"')
                 return at;
         } else if (c == '{' || c == '[') {
-            /* After a truncated line, do not wait for more input. */
+            /* A bracket cannot start here, so the previous line was truncated.
+             * End the value without waiting for more input. */
             if (previous != ',' && previous != ':' && previous != '[')
                 return at + !is_line_end(text_stream_peek(stream, at - 1));
             depth++;
@@ -165,7 +167,8 @@ static enum status explain(struct text_stream *stream,
     return diag_wrap(diag, "not JSON");
 }
 
-/* Consumes array punctuation. False: an item is followed by neither , nor ]. */
+/* Consumes array punctuation up to the next value. Returns false if an item is
+ * followed by neither "," nor "]". */
 static bool find_value(struct json_records *records, struct text_stream *stream)
 {
     for (;;) {

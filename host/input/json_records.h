@@ -10,15 +10,15 @@
 
 /** Starts as all zero. */
 struct json_records {
-    int64_t array_line; /* where the open array starts; 0: none is open */
+    int64_t array_line; /* line where the open array starts; 0: none is open */
     bool after_item;
     bool had_array;
     struct buffer compact;
 };
 
-/** A value on one line keeps its bytes; one on several lines loses the white
- * space between its tokens. Statuses: INVALID and those of text_stream_status.
- */
+/** Reads the next value. A one-line value is returned unchanged; a multi-line
+ * value loses the white space between its tokens. Statuses: INVALID and those
+ * of text_stream_status. */
 enum status json_records_next(struct json_records *records,
                               struct text_stream *stream,
                               struct text_record *record,

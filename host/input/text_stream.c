@@ -29,7 +29,7 @@ struct text_decoder {
     struct buffer text;
     bool after_cr;
     struct diag error;
-    bool exhausted; /* the text before `error` is used up, so it now applies */
+    bool exhausted; /* all text was read, so `error` can be reported */
     size_t raw_len;
     size_t chunk; /* the size of `packed` and of `raw` */
     char *packed;
@@ -66,7 +66,8 @@ static bool failed(const struct text_decoder *d)
     return d->error.status != STATUS_OK;
 }
 
-/* 0 at the end and after an error. */
+/* Returns the number of bytes read: 0 at the end of the input or after an
+ * error. */
 static size_t read_source(struct text_decoder *d, char *out, size_t size)
 {
     struct text *bytes = &d->source.bytes;
@@ -143,7 +144,7 @@ static void read_raw(struct text_decoder *d, size_t wanted)
     }
 }
 
-/* A pipe cannot be read twice, so a temporary file takes its place. */
+/* Copies the input to a temporary file, because a pipe cannot be read twice. */
 static void spool(struct text_decoder *d)
 {
     const char *folder = getenv("TMPDIR");

@@ -17,10 +17,10 @@
 
 /** Everything is borrowed. */
 struct text_source {
-    struct text bytes; /* NULL data: read `fd` */
+    struct text bytes; /* the input; if .data is NULL, `fd` is read */
     int fd;
     const char *name;  /* for errors */
-    int64_t max_bytes; /* of the whole input after decompression; 0: no limit */
+    int64_t max_bytes; /* limit on the decompressed input; 0: no limit */
     const volatile sig_atomic_t *stop; /* may be NULL */
 };
 
@@ -29,14 +29,14 @@ struct text_decoder; /* input/text_stream.c */
 /** Readers may read these fields. */
 struct text_stream {
     struct text window; /* not yet consumed; text_stream_peek may move it */
-    size_t limit;       /* bytes of one record */
-    int64_t line;       /* of the start of the window, from 1 */
+    size_t limit;       /* maximum bytes in one record */
+    int64_t line;       /* line number at the start of the window, from 1 */
     struct text_decoder *decoder;
 };
 
 /** A record as checked JSON, valid until its reader is called again. */
 struct text_record {
-    struct text json; /* NULL data: the input has ended */
+    struct text json; /* .data is NULL at the end of the input */
     int64_t line;     /* its first line, or the line of an error */
     int64_t last_line;
 };
@@ -63,9 +63,9 @@ void text_stream_consume(struct text_stream *stream, size_t count);
 /** Consumes `prefix` if the window starts with it. */
 bool text_stream_accept(struct text_stream *stream, const char *prefix);
 
-/** Why a peek returned TEXT_STREAM_END; OK at the true end or if none did.
- * INVALID: damaged input or a record past the limit. LIMIT: max_bytes.
- * FAILED: a read error. STOPPED: the stop flag. */
+/** Reports why a peek returned TEXT_STREAM_END. OK at the real end of the
+ * input, or if no peek returned it. INVALID: damaged input or a record past the
+ * limit. LIMIT: max_bytes. FAILED: a read error. STOPPED: the stop flag. */
 enum status text_stream_status(const struct text_stream *stream,
                                struct diag *diag) MUST_CHECK;
 
