@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #define BLOCK_MIN ((size_t)16384)
-#define BLOCK_MAX ((size_t)1 << 20) /* blocks double up to here */
+#define BLOCK_MAX ((size_t)1 << 20) /* block sizes double up to this limit */
 #define KEEP_MAX  ((size_t)16 << 20)
 #define ALIGNMENT (alignof(max_align_t))
 
@@ -102,7 +102,8 @@ void *arena_grow(struct arena *arena, void *items, size_t count, size_t size)
     size_t bytes;
     void *bigger;
 
-    /* The array is full, and doubles, whenever the count is a power of two. */
+    /* The array is full whenever the count is a power of two; its capacity is
+     * then doubled. */
     if (items != NULL && (count & (count - 1)) != 0)
         return items;
     if (__builtin_mul_overflow(count == 0 ? 1 : count, size, &bytes) ||
@@ -131,10 +132,8 @@ const char *arena_string(struct arena *arena, struct text text)
     return arena_copy(arena, text).data;
 }
 
-/*
- * Merges several blocks into one of their total size, so that an equal batch
- * fits. Above KEEP_MAX, it keeps no memory.
- */
+/* Merges several blocks into one of their total size, so that another batch of
+ * the same size fits. If that total exceeds KEEP_MAX, all blocks are freed. */
 void arena_reset(struct arena *arena)
 {
     size_t size = 0;

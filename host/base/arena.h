@@ -24,7 +24,8 @@ void *arena_alloc_zero(struct arena *arena, size_t size);
  * `items`, and returns the array, which may have moved. `items` must be NULL or
  * come from this function. */
 void *arena_grow(struct arena *arena, void *items, size_t count, size_t size);
-/** Both append a NUL. TEXT_NONE stays TEXT_NONE, or becomes NULL. */
+/** Both functions copy the text and append a NUL. For TEXT_NONE, arena_copy
+ * returns TEXT_NONE and arena_string returns NULL. */
 struct text arena_copy(struct arena *arena, struct text text);
 const char *arena_string(struct arena *arena, struct text text);
 void arena_reset(struct arena *arena);

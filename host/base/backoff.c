@@ -5,8 +5,9 @@
 #include <sys/random.h>
 #include <unistd.h>
 
-/* Backoffs created at the same moment, even in different processes, must not
- * have equal delays. Early in boot, the weaker fallback is good enough. */
+/* Returns a random seed, so that backoffs created at the same moment, even in
+ * different processes, get different delays. Early in boot, a weaker fallback
+ * seed is good enough. */
 static uint64_t seed(void)
 {
     uint64_t random;

@@ -79,7 +79,8 @@ void buffer_free(struct buffer *buffer)
     *buffer = BUFFER_EMPTY;
 }
 
-/* Reads to the end of `fd`; asks for one byte too many to notice the limit. */
+/* Reads to the end of `fd`. It asks for one byte more than `limit`, to detect a
+ * file that is too large. */
 static enum status read_all(struct buffer *buffer, int fd, const char *path,
                             size_t limit, struct diag *diag)
 {

@@ -20,7 +20,8 @@ struct buffer {
 
 #define BUFFER_EMPTY ((struct buffer){NULL, 0, 0})
 
-void buffer_reserve(struct buffer *buffer, size_t more); /* plus the NUL */
+/** Also reserves the NUL. */
+void buffer_reserve(struct buffer *buffer, size_t more);
 /* The appended data must not point into the buffer itself. */
 void buffer_append_string(struct buffer *buffer, const char *string);
 void buffer_printf(struct buffer *buffer, const char *format, ...)

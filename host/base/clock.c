@@ -66,7 +66,7 @@ static void date_of_days(int64_t days, int *year, int *month, int *day)
 {
     int64_t shifted = days + EPOCH_SHIFT;
     int64_t cycle = shifted >= 0 ? shifted / CYCLE_DAYS
-                                 : -1; /* see days_of_date */
+                                 : -1; /* cycle -1, as in days_of_date */
     int in_cycle = (int)(shifted - cycle * CYCLE_DAYS);
     int y = (in_cycle - in_cycle / 1460 + in_cycle / 36524 -
              in_cycle / 146096) /
@@ -148,7 +148,7 @@ static bool refuse(struct reader *r, const char *why)
     return false;
 }
 
-/* Exactly `count` digits. */
+/* Reads exactly `count` digits into *value. */
 static bool read_digits(struct reader *r, int count, int *value)
 {
     *value = 0;
@@ -289,7 +289,8 @@ static bool read_timestamp(struct reader *r, int64_t *time_us)
     return true;
 }
 
-/* Two digits at `at`; sets *bad where there are none. */
+/* Returns the value of the two digits at `at`. Sets *bad if either is not a
+ * digit. */
 static inline int two_digits(const char *at, unsigned *bad)
 {
     unsigned tens = (unsigned)(unsigned char)at[0] - '0';

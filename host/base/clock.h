@@ -1,6 +1,7 @@
 /*
- * Clock -- times are int64 microseconds since 1970 in UTC; durations are
- * int64 microseconds. Leases are judged by the database clock, never by this.
+ * Clock -- times are int64 microseconds since 1970 in UTC; durations are int64
+ * microseconds. Lease expiry always uses the database's clock, never this
+ * clock.
  */
 #ifndef HOST_BASE_CLOCK_H
 #define HOST_BASE_CLOCK_H
@@ -22,7 +23,7 @@ struct clock {
     bool stands;       /* for tests: only clock_advance moves the time */
 };
 
-int64_t clock_now(const struct clock *clock); /* NULL: no shift */
+int64_t clock_now(const struct clock *clock); /* a NULL clock has no offset */
 
 /** Converts another clock's time, such as the database's, to this clock. */
 int64_t clock_shift(const struct clock *clock, int64_t time_us);
@@ -34,7 +35,7 @@ void clock_advance(struct clock *clock, int64_t us);
  * meanwhile. */
 void clock_stand(struct clock *clock, bool stands);
 
-/** For time limits and rates; unrelated to the wall clock. */
+/** Monotonic time for time limits and rates; unrelated to the wall clock. */
 int64_t clock_monotonic(void);
 
 /** Writes YYYY-MM-DDTHH:MM:SS.ffffffZ. A time outside CLOCK_MIN to CLOCK_MAX,
@@ -49,7 +50,8 @@ void clock_format(int64_t time_us, char out[CLOCK_TEXT_SIZE]);
 enum status clock_parse(struct text t, int64_t *time_us,
                         struct diag *diag) MUST_CHECK;
 
-/** "250ms", "10s", "5m", "2h", "7d", "1.5s" or a bare number of seconds. */
+/** Parses a duration such as "250ms", "10s", "5m", "2h", "7d", "1.5s" or a bare
+ * number of seconds. */
 enum status clock_parse_duration(struct text t, int64_t *us,
                                  struct diag *diag) MUST_CHECK;
 
@@ -57,7 +59,7 @@ enum status clock_parse_duration(struct text t, int64_t *us,
 #define CLOCK_DURATION_SIZE 24
 void clock_format_duration(int64_t us, char out[CLOCK_DURATION_SIZE]);
 
-/** "64MiB", "1GiB", "512KiB", "10MB", "100" (bytes). */
+/** Parses a size such as "64MiB", "1GiB", "512KiB", "10MB" or "100" (bytes). */
 enum status clock_parse_size(struct text t, int64_t *bytes,
                              struct diag *diag) MUST_CHECK;
 

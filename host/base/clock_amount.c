@@ -12,10 +12,10 @@ struct unit {
 };
 
 struct amount_kind {
-    const char *what;         /* "duration" */
+    const char *what;         /* name for errors, such as "duration" */
     const char *examples;     /* valid examples, for errors */
-    const char *too_fine;     /* why a remainder is refused */
-    int64_t bare;             /* the size of a number without a unit */
+    const char *too_fine;     /* error text for an inexact value */
+    int64_t bare;             /* the unit of a number that has none */
     const struct unit *units; /* ends with a NULL name */
 };
 
@@ -114,8 +114,8 @@ static const char *read_amount(const struct amount_kind *kind, struct text t,
         return "its unit is unknown";
     if (__builtin_mul_overflow(whole, unit, &whole))
         return "it is too large";
-    /* Cancel common powers of ten first, so that a day times nine digits
-     * fits. */
+    /* Cancel common powers of ten first, so that a day multiplied by a
+     * nine-digit fraction does not overflow. */
     while (scale > 1 && unit % 10 == 0) {
         scale /= 10;
         unit /= 10;

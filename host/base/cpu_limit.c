@@ -19,7 +19,7 @@ static void append_file(struct buffer *text, const char *folder,
     buffer_free(&path);
 }
 
-/* Version 2 has "QUOTA PERIOD" in one file, and version 1 in two. Without a
+/* cgroup v2 has "QUOTA PERIOD" in one file, and v1 uses two files. Without a
  * limit, the quota is "max" or -1. */
 static long quota_of(const char *folder)
 {
@@ -80,7 +80,7 @@ long cpu_limit_quota(const char *membership, const char *mounts)
         const char *controllers;
         long quota;
 
-        /* ID:CONTROLLERS:GROUP, where version 2 lists no controllers */
+        /* Each line is ID:CONTROLLERS:GROUP; cgroup v2 lists no controllers. */
         (void)strsep(&line, ":");
         controllers = strsep(&line, ":");
         if (line == NULL || (*controllers != '\0' && !has_cpu(controllers)))

@@ -11,7 +11,8 @@
 #include <stdint.h>
 
 #define DIGEST_BYTES 18 /* 144 bits */
-#define DIGEST_LEN   24 /* characters of its text: letters, digits, - and _ */
+/** Characters in the text form: letters, digits, - and _. */
+#define DIGEST_LEN 24
 
 /** Plain data; it needs no freeing. */
 struct digest {
@@ -26,7 +27,7 @@ void digest_text(struct digest *digest, struct text text);
 
 void digest_integer(struct digest *digest, int64_t value);
 
-/** Writes the digest and a NUL. Call digest_begin before using it again. */
+/** Writes the digest and a NUL. Call digest_begin before reusing `digest`. */
 void digest_end(struct digest *digest, char out[DIGEST_LEN + 1]);
 
 #endif

@@ -34,7 +34,8 @@ enum status encoding_detect(struct text *start, enum encoding *encoding,
                             unsupported[i].advice);
     if (remove_prefix(start, ENCODING_BOM, 3))
         return STATUS_OK;
-    /* Without a mark, two ASCII characters show the byte order. */
+    /* Without a byte order mark, UTF-16 is recognized by two leading ASCII
+     * characters. */
     if (remove_prefix(start, "\xff\xfe", 2) ||
         (full && b[0] != 0 && b[1] == 0 && b[2] != 0 && b[3] == 0))
         *encoding = ENCODING_UTF16LE;

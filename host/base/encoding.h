@@ -23,7 +23,8 @@ enum status encoding_convert(enum encoding encoding, struct text *bytes,
                              bool last, struct buffer *out,
                              struct diag *diag) MUST_CHECK;
 
-/** Both steps on a whole text, in place. `name` is for the error. */
+/** Runs encoding_detect and encoding_convert on a whole text, in place. `name`
+ * identifies the text in errors. */
 enum status encoding_normalize(struct buffer *text, const char *name,
                                struct diag *diag) MUST_CHECK;
 

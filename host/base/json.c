@@ -58,7 +58,7 @@ static const char *skip_scalar(const char *at, const char *end)
     return at;
 }
 
-/* The value at `at`, which is on its first byte. */
+/* Reads the value whose first byte is at `at`. */
 static struct json_value read_value(const char *at, const char *end)
 {
     enum json_kind kind;

@@ -25,7 +25,7 @@ enum json_kind {
     JSON_NULL,
 };
 
-/** One value inside checked text. */
+/** One value inside text that json_check has accepted. */
 struct json_value {
     enum json_kind kind;
     struct text raw; /* its exact bytes, quotes and brackets included */
@@ -39,7 +39,8 @@ struct json_value {
 enum status json_check(struct text t, size_t *offset,
                        struct diag *diag) MUST_CHECK;
 
-/** The same for an object around payloads: its own level does not count. */
+/** Like json_check, for an object that wraps payloads. The outer object does
+ * not count toward JSON_DEPTH_MAX. */
 enum status json_check_envelope(struct text t, size_t *offset,
                                 struct diag *diag) MUST_CHECK;
 
@@ -60,14 +61,16 @@ struct json_members {
     const char *end;
 };
 struct json_members json_members_of(struct json_value object);
-/** False at the end. `key` is decoded into `scratch` when it has escapes. */
+/** Reads the next member, or returns false at the end. `key` is decoded into
+ * `scratch` when it has escapes. */
 bool json_members_next(struct json_members *members, struct buffer *scratch,
                        struct text *key, struct json_value *value);
 
 /** Decodes the string value `v` to `out` (appended). It may contain NUL. */
 void json_decode_string(struct json_value v, struct buffer *out);
 
-/** Integer value of a number without fraction or exponent; false if not. */
+/** Reads a number without fraction or exponent as an int64. Returns false for
+ * any other value. */
 bool json_decode_int64(struct json_value v, int64_t *out);
 
 /** Appends `t` (any valid UTF-8) as a JSON string with quotes. */

@@ -19,7 +19,7 @@ struct checker {
     const char *end;
     const char *why;
     unsigned depth, depth_max;
-    /* A bit per level, set for objects. */
+    /* One bit per nesting level: set for an object, clear for an array. */
     uint64_t objects[JSON_DEPTH_MAX / 64 + 1];
 };
 
@@ -93,7 +93,8 @@ static int32_t read_hex4(const char *at, const char *end)
     return value;
 }
 
-/* `at` is on a backslash; NULL or why the escape is refused. */
+/* Checks the escape whose backslash is at c->at. Returns NULL, or the reason
+ * why the escape is invalid. */
 static const char *check_escape(struct checker *c)
 {
     const char *end = c->end;
@@ -128,7 +129,8 @@ static const char *check_escape(struct checker *c)
     return NULL;
 }
 
-/* `at` is on the opening quote; false when `why` is set. */
+/* Checks the string whose opening quote is at c->at. On an error, sets c->why
+ * and returns false. */
 static inline bool check_string(struct checker *c)
 {
     c->at++;
@@ -154,7 +156,8 @@ static inline bool check_string(struct checker *c)
             c->why = "a control character must be written as an escape";
             return false;
         }
-        /* Characters beyond ASCII come in runs. */
+        /* Non-ASCII characters usually follow one another, so check them in a
+         * loop. */
         do {
             len = utf8_char(c->at, c->end);
             if (len == 0) {
@@ -246,7 +249,7 @@ static inline enum expect check_value(struct checker *c)
     }
 }
 
-/* A key with its colon. */
+/* Checks an object key and the colon after it. */
 static inline enum expect check_key(struct checker *c, const char *expected)
 {
     skip_white(c);
@@ -343,7 +346,7 @@ enum status json_check_envelope(struct text t, size_t *offset,
 }
 
 #define FIND_DEPTH_MAX 16
-#define SAFE_DIGITS    18 /* always fit 64 bits */
+#define SAFE_DIGITS    18 /* this many digits always fit in 64 bits */
 
 static bool may_overflow(struct text token)
 {

@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/** A string of valid UTF-8; null when its data is NULL. */
+/** Writes a string of valid UTF-8, or null if value.data is NULL. */
 void json_member_text(struct buffer *out, bool *first, const char *key,
                       struct text value);
 void json_member_string(struct buffer *out, bool *first, const char *key,
@@ -21,20 +21,20 @@ void json_member_string(struct buffer *out, bool *first, const char *key,
 
 void json_member_int64(struct buffer *out, bool *first, const char *key,
                        int64_t value);
-/** Null when `known` is false. */
+/** Writes null when `known` is false. */
 void json_member_int64_if(struct buffer *out, bool *first, const char *key,
                           bool known, int64_t value);
 void json_member_bool(struct buffer *out, bool *first, const char *key,
                       bool value);
 
-/** Formatted with clock_format. */
+/** Writes the time as formatted by clock_format. */
 void json_member_time(struct buffer *out, bool *first, const char *key,
                       int64_t time_us);
-/** Null when it is 0. */
+/** Writes null when `time_us` is 0. */
 void json_member_time_or_null(struct buffer *out, bool *first, const char *key,
                               int64_t time_us);
 
-/** Null when `id` is NULL. */
+/** Writes null when `id` is NULL. */
 void json_member_id(struct buffer *out, bool *first, const char *key,
                     const struct uuid *id);
 
@@ -42,8 +42,8 @@ void json_member_id(struct buffer *out, bool *first, const char *key,
 void json_member_raw(struct buffer *out, bool *first, const char *key,
                      struct text json);
 
-/** The same for text that may have been edited by hand. Invalid JSON becomes a
- * string. */
+/** Like json_member_raw, for text that may have been edited by hand. Invalid
+ * JSON is written as a string. */
 void json_member_document(struct buffer *out, bool *first, const char *key,
                           struct text json);
 

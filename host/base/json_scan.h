@@ -14,11 +14,9 @@ _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__,
 #define JSON_SCAN_EVERY(byte) (UINT64_C(0x0101010101010101) * (byte))
 #define JSON_SCAN_HIGH        JSON_SCAN_EVERY(0x80)
 
-/*
- * Sets the high bit of each quote, backslash and control character in `word`.
- * The lowest bit set is exact: a borrow can only set false ones above a true
- * one. Bytes beyond ASCII are never marked.
- */
+/* Sets the high bit of each byte of `word` that is a quote, backslash or
+ * control character. Only the lowest mark is reliable, because a borrow can
+ * falsely mark bytes above a real match. Non-ASCII bytes are never marked. */
 static inline uint64_t json_scan_marks(uint64_t word)
 {
     uint64_t quote = word ^ JSON_SCAN_EVERY('"');
@@ -48,7 +46,7 @@ static inline const char *json_scan_special(const char *at, const char *end)
     return at;
 }
 
-/** The same, and bytes beyond ASCII. */
+/** Like json_scan_special, but also stops at non-ASCII bytes. */
 static inline const char *json_scan_special_or_high(const char *at,
                                                     const char *end)
 {

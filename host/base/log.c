@@ -37,7 +37,7 @@ static char escape_letter(char c)
     }
 }
 
-/* Control characters, with DEL and those of U+0080 to U+009F. */
+/* Whether this is a control character, including DEL and U+0080 to U+009F. */
 static bool is_control(const char *at, size_t len)
 {
     const unsigned char *b = (const unsigned char *)at;
@@ -89,7 +89,7 @@ static bool needs_quotes(struct text t)
     return t.len == 0;
 }
 
-/* The escapes are also valid JSON. */
+/* Appends `t` in quotes. The result is also a valid JSON string. */
 static void append_quoted(struct buffer *out, struct text t)
 {
     buffer_append_char(out, '"');
@@ -109,7 +109,8 @@ void log_field(struct buffer *fields, const char *key, struct text value)
 {
     if (fields->len > 0)
         buffer_append_char(fields, ' ');
-    /* A name cannot be quoted, and a script may take it from a payload. */
+    /* Replace unsafe characters in the key: logfmt cannot quote a key, and a
+     * script may take it from a payload. */
     for (struct text rest = text_of(key); rest.len > 0;) {
         size_t len = utf8_char(rest.data, text_end(rest));
 
@@ -158,14 +159,16 @@ static void append_about(struct buffer *out, const struct entry *entry)
         buffer_printf(out, " repeats=%" PRId64, entry->repeats);
 }
 
-/* A bare logfmt value that means the same in JSON stays bare. */
+/* Whether an unquoted logfmt value is also a JSON literal, which needs no
+ * quotes. */
 static bool is_json_literal(struct text t)
 {
     return t.len > 0 && t.data[0] != '"' && t.data[0] != '{' &&
            t.data[0] != '[' && json_check(t, NULL, NULL) == STATUS_OK;
 }
 
-/* One logfmt pair at `at` as a JSON member; returns what follows it. */
+/* Appends the logfmt pair at `at` as a JSON member. Returns the position after
+ * the pair. */
 static const char *append_field(struct buffer *out, const char *at)
 {
     size_t key_len = strcspn(at, "= ");
@@ -174,7 +177,7 @@ static const char *append_field(struct buffer *out, const char *at)
     append_quoted(out, (struct text){at, key_len});
     buffer_append_char(out, ':');
     at += key_len;
-    if (*at != '=') { /* a flag */
+    if (*at != '=') { /* a key without a value is a flag */
         buffer_append_string(out, "true");
         return at;
     }
@@ -185,7 +188,7 @@ static const char *append_field(struct buffer *out, const char *at)
         while (*at != '\0' && *at != '"')
             at += *at == '\\' && at[1] != '\0' ? 2 : 1;
         at += *at == '"';
-        /* append_quoted wrote it, so it is valid JSON */
+        /* append_quoted wrote this value, so it is valid JSON. */
         buffer_append(out, start, (size_t)(at - start));
     } else {
         struct text value = {at, strcspn(at, " ")};
@@ -224,7 +227,8 @@ static void append_members(struct buffer *out, const struct entry *entry)
         buffer_printf(out, ",\"repeats\":%" PRId64, entry->repeats);
 }
 
-/* The text format: the pairs end the first line, and further lines follow. */
+/* Appends an entry in the text format: the message's first line, the key=value
+ * pairs, and then the message's remaining lines. */
 static void append_lines(struct buffer *out, const struct entry *entry)
 {
     struct text message = entry->message;

@@ -34,8 +34,10 @@ struct log_about {
     int64_t position;       /* 0: none */
     const char *message_id; /* text form */
     const char *fields;     /* more logfmt pairs, already encoded, or NULL */
-    const char *alike; /* subdivides a call site for rate limiting, or NULL */
-    bool every;        /* exempt from rate limiting */
+    /** Lines from one call site are rate-limited separately for each value of
+     * this string. May be NULL. */
+    const char *alike;
+    bool every; /* exempt from rate limiting */
 };
 
 #define LOG_TEXT_OF_(x) #x
@@ -49,16 +51,18 @@ void log_write_at(const char *place, const struct log *log,
                   enum log_level level, const struct log_about *about,
                   const char *format, ...) PRINTF_LIKE(5, 6);
 
-/** Writes the suppressed lines that are due. Long-running callers call it
- * periodically, and with `all` at the end. */
+/** Writes the lines that rate limiting held back and that are now due.
+ * Long-running callers call it periodically, and with `all` before they
+ * exit. */
 void log_report(const struct log *log, bool all);
 
 /** Appends a pair for log_about.fields, quoting the value if needed. */
 void log_field(struct buffer *fields, const char *key, struct text value);
 
-/** "debug", "info", "warn", "error"; false for another word. */
+/** Parses "debug", "info", "warn" or "error". Returns false for any other
+ * word. */
 bool log_parse_level(const char *word, enum log_level *level);
-/** "text", "logfmt", "json"; false for another word. */
+/** Parses "text", "logfmt" or "json". Returns false for any other word. */
 bool log_parse_format(const char *word, enum log_format *format);
 
 #endif

@@ -7,11 +7,11 @@
 /* The state of one kind of similar lines. */
 struct kind {
     uint64_t id;
-    int passed;        /* counts up to LOG_LIMIT_FIRST */
-    int64_t logged_at; /* when a line last passed */
+    int passed;        /* lines written, up to LOG_LIMIT_FIRST */
+    int64_t logged_at; /* when a line was last written */
     int64_t seen_at;   /* when a line last occurred */
-    int64_t left_out;  /* lines suppressed since one passed */
-    bool kept;         /* `newest` is the last of them */
+    int64_t left_out;  /* lines suppressed since `logged_at` */
+    bool kept;         /* `newest` holds the last suppressed line */
     struct log_line newest;
 };
 

@@ -7,21 +7,26 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#define WAIT_US    (CLOCK_SECOND / 20) /* for one entry */
-#define STALLED_US (CLOCK_SECOND / 4)  /* without progress, at exit */
+/* Longest wait for one entry to be written. */
+#define WAIT_US (CLOCK_SECOND / 20)
+/* At exit, give up after this long without progress. */
+#define STALLED_US (CLOCK_SECOND / 4)
 #define DRAIN_US   CLOCK_SECOND
 
 struct log_queue {
     int fd;
     enum log_format format;
 
-    pthread_mutex_t mutex; /* guards the rest */
+    pthread_mutex_t mutex; /* guards the fields below */
     pthread_cond_t added, emptied;
     struct buffer entries; /* each is a size_t and that many bytes */
-    size_t unwritten;      /* bytes, including those that the thread took */
-    bool backlog;          /* callers do not wait until the queue is empty */
+    /* Bytes not yet written, including those that the thread has taken. */
+    size_t unwritten;
+    /* The reader is slow, so callers do not wait. Cleared once the queue is
+     * empty. */
+    bool backlog;
     int64_t dropped;
-    int64_t progress_at; /* monotonic */
+    int64_t progress_at; /* monotonic time of the last progress */
 };
 
 static void add(struct log_queue *queue, struct text entry)

@@ -1,9 +1,10 @@
 /*
  * Log queue -- a stream that never waits for a stalled reader.
  *
- * A thread writes the entries. While the reader keeps up, each caller waits for
- * its entry, so that a crash loses nothing. Otherwise entries are queued. Those
- * that exceed LOG_QUEUE_MAX are dropped, and a later entry counts them.
+ * A thread writes the entries. While the reader keeps up, each caller waits
+ * until its entry is written, so that a crash loses nothing. Otherwise entries
+ * are queued. Entries beyond LOG_QUEUE_MAX are dropped, and a later entry
+ * reports how many.
  */
 #ifndef HOST_BASE_LOG_QUEUE_H
 #define HOST_BASE_LOG_QUEUE_H
@@ -17,13 +18,14 @@
 struct log_queue; /* base/log_queue.c */
 
 /** Each write to *stream is one entry. The queue and the stream last until the
- * process exits, because the thread may be blocked. FAILED: no thread. */
+ * process exits, because the thread may be blocked. Returns FAILED if the
+ * thread cannot start. */
 enum status log_queue_open(int fd, enum log_format format,
                            struct log_queue **queue, FILE **stream,
                            struct diag *diag) MUST_CHECK;
 
-/** Waits for the queued entries: without a limit while *stop is 0, and then
- * for at most a second. `stop` may be NULL, which counts as set. */
+/** Waits until the queued entries are written. Once *stop is nonzero, it waits
+ * at most one more second. A NULL `stop` is treated as nonzero. */
 void log_queue_drain(struct log_queue *queue,
                      const volatile sig_atomic_t *stop);
 

@@ -9,7 +9,7 @@
 #define LINKS_MAX 40 /* as in the kernel; this ends a loop of links */
 
 struct walk {
-    struct buffer *out; /* empty at the root */
+    struct buffer *out; /* the path so far; empty at the root */
     bool resolves;
     int links;
     path_link_fn fn;

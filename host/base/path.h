@@ -7,7 +7,8 @@
 
 #include "base/buffer.h"
 
-/** `folder` has no links and contains the link `name`. */
+/** Called for each symbolic link. `name` is the link, and `folder` is the
+ * resolved path of the folder that contains it. */
 typedef void (*path_link_fn)(void *arg, const char *folder, const char *name);
 
 /** Replaces `out` with `path`, which starts at `folder` if it is relative. */

@@ -59,7 +59,8 @@ void secrets_add(char ***list, struct text value, size_t min)
         return;
     add_form(list, value, min);
     add_encoded(list, value, min);
-    /* Any other style of escaping leaves these parts unchanged. */
+    /* Also add the parts between characters that may be escaped, because every
+     * style of escaping leaves those parts unchanged. */
     for (size_t i = 0; i <= value.len; i++) {
         if (i < value.len && !is_escaped(value.data[i]))
             continue;
@@ -87,8 +88,9 @@ void secrets_free(char **list)
     mem_free(list);
 }
 
-/* One flag per byte of `text`, or NULL if it has no secret. All secrets are
- * found before any is replaced, because they may overlap. */
+/* Returns one flag per byte of `text`, set if the byte belongs to a secret, or
+ * NULL if there is no secret. All secrets are found before any is replaced,
+ * because they may overlap. */
 static bool *find_hidden(char *const *list, struct text text)
 {
     const char *end = text_end(text);
@@ -125,7 +127,8 @@ struct text secrets_mask(char *const *list, struct text text,
     return buffer_text(copy);
 }
 
-/* The start of a secret that may continue past `cut`, or `cut` itself. */
+/* Returns the offset of a secret that starts before `cut` and may continue past
+ * it, or `cut` if there is none. */
 static size_t find_crossing(char *const *list, struct text text, size_t cut)
 {
     for (; list != NULL && *list != NULL; list++) {

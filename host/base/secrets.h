@@ -7,7 +7,7 @@
 
 #include "base/buffer.h"
 
-/* Shorter strings also occur in ordinary text. */
+/* Minimum lengths of a secret. Shorter strings also occur in ordinary text. */
 #define SECRETS_MIN_GUESSED  8 /* for a value that is probably a secret */
 #define SECRETS_MIN_DECLARED 4
 

@@ -17,19 +17,19 @@
 #define STATUS_MAP(X)                                                          \
     X(OK, 0, "ok")                                                             \
     X(CONFLICT, -1, "conflict")       /* run the transaction again */          \
-    X(LOST, -2, "lost")               /* reconnect; a COMMIT is unknown */     \
+    X(LOST, -2, "lost")               /* reconnect; COMMIT outcome unknown */  \
     X(UNIQUE, -3, "unique")           /* diag.constraint names the index */    \
-    X(PERMANENT, -4, "permanent")     /* the database refused for good */      \
+    X(PERMANENT, -4, "permanent")     /* a retry would fail again */           \
     X(INVALID, -5, "invalid")         /* bad input: message or data */         \
     X(USAGE, -6, "usage")             /* bad command line */                   \
     X(CONFIG, -7, "config")           /* configuration or script error */      \
-    X(REFUSED, -8, "refused")         /* a guard or the domain said no */      \
+    X(REFUSED, -8, "refused")         /* rejected by a guard or the domain */  \
     X(UNAVAILABLE, -9, "unavailable") /* database cannot be reached */         \
-    X(BUSY, -10, "busy")              /* somebody holds it: try later */       \
-    X(LIMIT, -11, "limit")            /* a configured limit was passed */      \
+    X(BUSY, -10, "busy")              /* locked elsewhere: try later */        \
+    X(LIMIT, -11, "limit")            /* a configured limit was exceeded */    \
     X(FAILED, -12, "failed")          /* a handler or an operation failed */   \
-    X(FENCED, -13, "fenced")          /* another owner moved the row */        \
-    X(STOPPED, -14, "stopped")        /* a stop was asked for */
+    X(FENCED, -13, "fenced")          /* another owner changed the row */      \
+    X(STOPPED, -14, "stopped")        /* a stop was requested */
 
 enum status {
 #define STATUS_ENUM(name, value, word) STATUS_##name = (value),

@@ -103,10 +103,9 @@ static size_t least(size_t a, size_t b)
     return a < b ? a : b;
 }
 
-/*
- * Edit distance: one for an inserted, missing, wrong or swapped-with-neighbour
- * byte. Both words are at most WORD_MAX long.
- */
+/* Returns the edit distance. Inserting, deleting or replacing a byte, or
+ * swapping two adjacent bytes, costs 1. Both words are at most WORD_MAX
+ * long. */
 static size_t edit_distance(struct text a, struct text b)
 {
     size_t rows[3][WORD_MAX + 1];
@@ -139,7 +138,7 @@ const char *text_nearest(const char *word, const char *const *candidates)
 {
     size_t len = strlen(word);
 
-    /* A third of the word may be wrong; one letter of a short word. */
+    /* Allow one edit per three bytes, and one edit for a short word. */
     return text_nearest_within(word, candidates, len < 6 ? 1 : len / 3);
 }
 

@@ -70,7 +70,7 @@ void text_clean(struct text t, char *out, size_t size);
  * enough to be worth suggesting. `candidates` ends with NULL.
  */
 const char *text_nearest(const char *word, const char *const *candidates);
-/** The same, with an edit distance of at most `wrong`. */
+/** Like text_nearest, with an edit distance of at most `wrong`. */
 const char *text_nearest_within(const char *word, const char *const *candidates,
                                 size_t wrong);
 

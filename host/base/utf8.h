@@ -10,10 +10,9 @@
 
 #define UTF8_IS_TAIL(byte) (((byte)&0xC0) == 0x80)
 
-/**
- * Bytes of the valid character at `at` (before `end`), 0 when there is none:
- * a stray or missing tail byte, an overlong form, a surrogate, above U+10FFFF.
- */
+/** Returns the length of the valid character at `at` (before `end`). Returns 0
+ * for a stray or missing tail byte, an overlong form, a surrogate or a value
+ * above U+10FFFF. */
 static inline size_t utf8_char(const char *at, const char *end)
 {
     const uint8_t *b = (const uint8_t *)at;

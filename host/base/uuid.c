@@ -16,8 +16,8 @@ static void fill_pool(struct uuid_source *source)
         "moontide: cannot get random numbers from the system\n";
     ssize_t got;
 
-    /* Reads of up to 256 bytes are never short once the system's pool is
-     * ready. */
+    /* getrandom never returns a short read of up to 256 bytes once the kernel's
+     * pool is ready. */
     do {
         got = getrandom(source->pool, sizeof(source->pool), 0);
     } while (got < 0 && errno == EINTR);

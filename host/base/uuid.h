@@ -38,7 +38,7 @@ struct uuid uuid_v5(const struct uuid *space, struct text name);
  */
 bool uuid_parse(struct text t, struct uuid *uuid);
 
-/** Lower case, 36 characters and a NUL. */
+/** Writes 36 lower-case characters and a NUL. */
 void uuid_format(const struct uuid *uuid, char out[UUID_TEXT_LEN + 1]);
 
 static inline bool uuid_equal(const struct uuid *a, const struct uuid *b)
@@ -46,7 +46,7 @@ static inline bool uuid_equal(const struct uuid *a, const struct uuid *b)
     return memcmp(a->bytes, b->bytes, sizeof(a->bytes)) == 0;
 }
 
-/** Its 16 bytes, as a key for a map. */
+/** Returns the id's 16 bytes, for use as a map key. */
 static inline struct text uuid_bytes(const struct uuid *id)
 {
     return (struct text){(const char *)id->bytes, sizeof(id->bytes)};
