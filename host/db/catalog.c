@@ -11,7 +11,7 @@
 struct catalog {
     struct db_sql *statements; /* SQL_COUNT entries */
     char **texts;              /* owns the statements' texts */
-    const char *key;           /* set in a variant */
+    const char *key;           /* identifies a variant; see catalog_variant */
     struct catalog *next;
 };
 
@@ -199,7 +199,7 @@ static enum status fill_statement(struct catalog *catalog,
     struct buffer out = BUFFER_EMPTY;
     enum status status;
 
-    if (file->text.data == NULL) /* not for this dialect */
+    if (file->text.data == NULL) /* this dialect excludes the statement */
         return STATUS_OK;
 
     status = catalog_fill(without_comment(file->text), names, &out, diag);

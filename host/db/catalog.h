@@ -45,7 +45,7 @@ const struct catalog *catalog_variant(const struct catalog *catalog,
 /** Iterates from a catalog over its variants; NULL after the last. */
 const struct catalog *catalog_next(const struct catalog *catalog);
 
-/** Never NULL. Lives as long as the catalog. */
+/** Returns a statement, never NULL. It lives as long as the catalog. */
 const struct db_sql *catalog_sql(const struct catalog *catalog,
                                  enum sql_statement statement);
 

@@ -242,7 +242,7 @@ bool db_queue_holds(const struct db *db, size_t mark)
     return queue_holds(&db->queue, mark);
 }
 
-/* --- the rest ------------------------------------------------------------ */
+/* --- other operations ----------------------------------------------------- */
 
 /* Separates the callback's failure from the database's. Only the latter fails
  * the transaction. */

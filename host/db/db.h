@@ -71,17 +71,18 @@ struct db_sql db_sql_make(struct text text, enum db_origin origin);
 
 /** Capabilities that callers test instead of comparing dialect names. */
 enum db_can {
-    DB_CAN_NOTIFY = 1 << 0,     /* pushes wake-ups */
+    DB_CAN_NOTIFY = 1 << 0,     /* can notify listeners of commits */
     DB_CAN_SEQUENCE = 1 << 1,   /* positions come from a sequence, with gaps */
     DB_CAN_MANY_HOSTS = 1 << 2, /* several processes can write concurrently */
-    /* db_commit_begin returns without waiting, or commits are free. */
+    /* db_commit_begin returns without waiting, or a commit needs no round
+     * trip. */
     DB_CAN_LEAVE = 1 << 5,
     /* An ordered UNION ALL merges its branches' indexes and stops at its
      * limit. */
     DB_CAN_MERGE = 1 << 3,
     DB_SENDS_ALL = 1 << 4, /* the server sends all rows, even unread ones */
-    /* A statement that waited for a lock sees other rows as they were before
-     * the wait. */
+    /* A statement that waited for a lock sees the other rows as they were
+     * before the wait, not their latest versions. */
     DB_SEES_EARLIER = 1 << 6,
     DB_CAN_UNDO_DDL = 1 << 7,
 };
@@ -111,8 +112,9 @@ const char *db_url_shown(const struct db *db); /* without the password */
  * grow needlessly. Outside a transaction, it first truncates them as far as
  * possible. It never waits and makes no round trip. */
 void db_wal_growth(struct db *db, struct buffer *out);
-/** Checks, without writing, that the database accepts writes now. LOST if the
- * server is read-only, UNAVAILABLE for other reasons. Outside a transaction. */
+/** Checks, without writing, that the database accepts writes now. Returns LOST
+ * if the server is read-only, and UNAVAILABLE for other reasons. Call it
+ * outside a transaction. */
 enum status db_check_writable(struct db *db, struct diag *diag) MUST_CHECK;
 /** After LOST: whether the reason is that the server has become read-only. */
 bool db_is_fenced(const struct db *db);
@@ -129,13 +131,14 @@ void db_deadline(struct db *db, int64_t at_us);
 enum db_wait {
     DB_WAIT_USUAL, /* db_options.busy_timeout */
     DB_WAIT_BRIEF, /* a second at most */
-    DB_WAIT_YIELD, /* too briefly for the server to report a deadlock */
-    DB_WAIT_LEAST, /* as briefly as is useful */
+    DB_WAIT_YIELD, /* gives up before the server would report a deadlock */
+    DB_WAIT_LEAST, /* the shortest useful wait */
 };
 
-/** Sets the wait inside a transaction; a longer one ends in CONFLICT. A driver
- * may exempt the host's statements from YIELD and LEAST. The caller restores
- * DB_WAIT_USUAL, at the latest after the transaction. */
+/** Sets the lock wait limit inside a transaction. A statement that exceeds it
+ * returns CONFLICT. A driver may exempt the host's statements from YIELD and
+ * LEAST. The caller restores DB_WAIT_USUAL, at the latest after the
+ * transaction. */
 enum status db_lock_wait(struct db *db, enum db_wait wait,
                          struct diag *diag) MUST_CHECK;
 
@@ -159,15 +162,17 @@ enum status db_commit(struct db *db, int64_t *failed_tag,
                       struct diag *diag) MUST_CHECK;
 /**
  * Like db_commit, but may return before the database answers. The transaction
- * is then over, and db_commit_end returns its outcome. Announced queries are
- * already available, so the caller can work while the database writes. The next
- * transaction may begin meanwhile. Its statements wait for the answer before
- * they are sent, and return CONFLICT if the commit failed. Call db_commit_end
- * only if this returns OK.
+ * is then over, and db_commit_end returns its outcome. The results of queries
+ * announced with db_announce are already available, so the caller can work
+ * while the database writes.
+ *
+ * The next transaction may begin meanwhile. Its statements are sent only after
+ * the commit's answer has arrived, and return CONFLICT if the commit failed.
+ * Call db_commit_end only if this function returns OK.
  */
 enum status db_commit_begin(struct db *db, struct diag *diag) MUST_CHECK;
-/** Returns the outcome, as db_commit would. It must be called before the next
- * db_commit_begin. */
+/** Returns the outcome of the commit that db_commit_begin started, as db_commit
+ * would. It must be called before the next db_commit_begin. */
 enum status db_commit_end(struct db *db, int64_t *failed_tag,
                           struct diag *diag) MUST_CHECK;
 /** Cannot fail: a connection that cannot roll back is dropped, and the next
@@ -183,10 +188,12 @@ int64_t db_failed_tag(const struct db *db);
 
 /** Savepoints nest. The queue is sent first. */
 enum status db_savepoint(struct db *db, struct diag *diag) MUST_CHECK;
-/** Rolls back to the innermost savepoint and ends it. This drops newer queued
- * statements and clears a later failure. It fails if the whole transaction is
- * gone. After this or db_release has failed, the transaction's state is unknown
- * and only db_rollback can end it. */
+/**
+ * Rolls back to the innermost savepoint and ends it. This drops the statements
+ * queued since the savepoint, and clears a failure that occurred since. It
+ * fails if the whole transaction is gone. After this function or db_release has
+ * failed, the transaction's state is unknown and only db_rollback can end it.
+ */
 enum status db_rollback_to(struct db *db, struct diag *diag) MUST_CHECK;
 /** Number of open savepoints. */
 int db_savepoints(const struct db *db);
@@ -252,7 +259,8 @@ bool db_is_null(const struct db_rows *rows, size_t column);
 int64_t db_get_int64(struct db_rows *rows, size_t column);
 double db_get_double(struct db_rows *rows, size_t column);
 bool db_get_bool(struct db_rows *rows, size_t column);
-struct text db_get_text(struct db_rows *rows, size_t column); /* and bytes */
+/** Also reads BYTES. */
+struct text db_get_text(struct db_rows *rows, size_t column);
 int64_t db_get_timestamp(struct db_rows *rows, size_t column);
 struct uuid db_get_uuid(struct db_rows *rows, size_t column);
 
@@ -302,9 +310,10 @@ struct db_table {
 enum db_bulk {
     DB_INSERT,
     DB_UPSERT, /* insert, or update the row that has the same key */
-    DB_MERGE,  /* the same, but tries the update first; rows in any order */
+    /** Like DB_UPSERT, but tries the update first; rows in any order. */
+    DB_MERGE,
     DB_UPDATE, /* each row must match key and guards, else CONFLICT */
-    DB_DELETE, /* the same */
+    DB_DELETE, /* like DB_UPDATE, each row must match */
 };
 
 /**
@@ -328,8 +337,8 @@ size_t db_queue_mark(const struct db *db);
 /** Drops the statements queued after `mark`. They must not have been sent. */
 void db_queue_drop(struct db *db, size_t mark);
 /** Whether db_queue_drop can still undo everything after `mark`. Once a later
- * statement has reached the database, only a savepoint can. A script's query
- * counts too, because it may write. */
+ * statement has reached the database, only a savepoint can undo it. A script's
+ * query is treated as such a statement, because it may write. */
 bool db_queue_holds(const struct db *db, size_t mark);
 
 /** Called once for each key that has a row. `index` is the key's index in

@@ -23,7 +23,8 @@ enum status db_clock(struct db *db, int64_t *now_us, struct diag *diag)
     int64_t at = clock_monotonic();
     enum status status = STATUS_OK;
 
-    /* An embedded database shares this machine's clock, so asking is free. */
+    /* An embedded database shares this machine's clock and needs no round trip,
+     * so it is queried every time. */
     if (db->asked_at == 0 || at - db->asked_at >= CLOCK_ASKED_US ||
         (db->dialect->can & DB_CAN_MANY_HOSTS) == 0) {
         status = db_now(db, now_us, diag);

@@ -20,9 +20,10 @@ enum status db_commit(struct db *db, int64_t *failed_tag, struct diag *diag)
     return status;
 }
 
-/* --- without waiting ----------------------------------------------------- */
+/* --- committing without waiting ------------------------------------------- */
 
-/* Saves the tags, because sending empties the queue. */
+/* Saves the tags of the queued statements, because sending empties the
+ * queue. */
 static void keep_tags(struct db *db)
 {
     struct db_pending_commit *pending_commit = &db->pending_commit;

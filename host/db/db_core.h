@@ -39,7 +39,7 @@ struct db {
     int64_t asked_at; /* monotonic time of db_clock's last query; 0: never */
     int64_t ahead_us; /* database clock minus monotonic clock */
     struct diag failure;
-    char missing[DIAG_NAME_SIZE]; /* db_missing_table */
+    char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */
     int64_t failed_tag;
 
     struct traits_entry *traits; /* db/traits.c */

@@ -24,7 +24,7 @@ enum status db_query(struct db *db, const struct db_sql *sql,
     status = db_core_prepare(db, diag);
     if (status != STATUS_OK)
         return status;
-    if (sql->origin == DB_SCRIPT) /* INSERT ... RETURNING is a query, too */
+    if (sql->origin == DB_SCRIPT) /* a query may write: INSERT ... RETURNING */
         queue_skip(&db->queue);
     status = db->driver->query(db->session, sql, params, nparams, rows, diag);
     if (status == STATUS_OK)
@@ -228,7 +228,8 @@ enum status db_query_int64(struct db *db, const struct db_sql *sql,
         *value = db_get_int64(rows, 0);
         *found = true;
     }
-    /* This call reports a wrong type, or an error after the row. */
+    /* This db_next reports a value of the wrong type, or an error after the
+     * row. */
     if (status == STATUS_OK && more)
         status = db_next(rows, &more, diag);
     db_rows_close(rows);

@@ -113,7 +113,8 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
     if (status != STATUS_OK) {
         /* It is now unknown which savepoints remain. */
         db->broken = true;
-        /* The first failure is more useful than "no such savepoint". */
+        /* Keep an earlier failure, which is more useful than "no such
+         * savepoint". */
         (void)db_core_settle(db, status, diag);
         return was_doomed ? db_core_ready(db, diag) : status;
     }

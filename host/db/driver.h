@@ -42,8 +42,8 @@ struct db_dialect {
 };
 
 struct db_driver {
-    /** The dialect of the connected server; a constant. Called once, after
-     * `connect`. */
+    /** Returns the connected server's dialect, which is a constant. Called
+     * once, after `connect`. */
     const struct db_dialect *(*dialect)(const struct db_session *session);
     /** True if this driver takes the URL. */
     bool (*accepts)(const char *url);
@@ -58,7 +58,7 @@ struct db_driver {
                            struct db_session **session, struct diag *diag);
     void (*disconnect)(struct db_session *session);
     enum status (*reconnect)(struct db_session *session, struct diag *diag);
-    /** NULL if the database is a file. */
+    /** See db_server_id. Optional: NULL if the database is a file. */
     uint64_t (*server_id)(const struct db_session *session);
     enum status (*check_writable)(struct db_session *session,
                                   struct diag *diag);
@@ -74,10 +74,12 @@ struct db_driver {
     enum status (*run)(struct db_session *session,
                        const struct db_queued *queue, size_t count,
                        enum db_end end, size_t *failed, struct diag *diag);
-    /** Whether `run` with DB_END_LEAVE may be used now; NULL: never. */
+    /** Whether `run` may be called with DB_END_LEAVE now. Optional: if NULL,
+     * DB_END_LEAVE is never used. */
     bool (*leaves)(const struct db_session *session);
-    /** Waits for the outcome of a `run` with DB_END_LEAVE. Announced results
-     * arrive before it. Nothing else is sent in between. */
+    /** Waits for the outcome of a `run` with DB_END_LEAVE. The results of
+     * announced queries arrive before the outcome. Nothing else is sent between
+     * the two calls. */
     enum status (*answer)(struct db_session *session, size_t *failed,
                           struct diag *diag);
     /** Returns the result of an announced query if it has arrived, or NULL. It
@@ -85,9 +87,10 @@ struct db_driver {
     struct db_rows *(*announced)(struct db_session *session,
                                  const struct db_sql *sql,
                                  const struct db_value *params, size_t nparams);
-    /** False when the session is unusable and must be reconnected. */
+    /** Rolls back. Returns false if the session is unusable and must be
+     * reconnected. */
     bool (*rollback)(struct db_session *session);
-    /** `depth` (1..) names the savepoint. */
+    /** These functions name the savepoint after `depth`, which starts at 1. */
     enum status (*savepoint)(struct db_session *session, int depth,
                              struct diag *diag);
     enum status (*rollback_to)(struct db_session *session, int depth,
@@ -124,18 +127,20 @@ struct db_driver {
                           enum db_origin origin, struct diag *diag);
     enum status (*now)(struct db_session *session, int64_t *now_us,
                        struct diag *diag);
-    /** Outside a transaction, truncates the unused part of grown files. Appends
-     * a warning if another program keeps much of them in use. It contacts no
-     * server. Optional: NULL if there are no such files. */
+    /** Outside a transaction, truncates the unused part of the database's
+     * files. Appends a warning if another program prevents them from shrinking.
+     * It contacts no server. Optional: NULL if there are no such files. */
     void (*wal_growth)(struct db_session *session, struct buffer *out);
     int64_t (*round_trips)(const struct db_session *session);
     void (*deadline)(struct db_session *session, int64_t at_us);
-    /** Returns a statement that sets the wait for the open transaction, or NULL
-     * if none is needed. NULL: the database has no row locks. */
+    /** Returns a statement that sets the lock wait limit for the open
+     * transaction, or NULL if none is needed. Optional: NULL if the database
+     * has no row locks. */
     const char *(*lock_wait)(struct db_session *session, enum db_wait wait);
 
     const struct traits_source *traits;
-    /** Drops cached table definitions. NULL: the driver caches none. */
+    /** Drops cached table definitions. Optional: NULL if the driver caches
+     * none. */
     void (*forget_tables)(struct db_session *session);
     enum status (*create_table)(struct db_session *session,
                                 const struct db_shape *shape,
@@ -180,7 +185,7 @@ struct db_rows {
     size_t hidden; /* trailing columns hidden from the caller */
     bool mismatch;
     size_t mismatch_column;
-    const char *mismatch_wanted; /* "an integer" */
+    const char *mismatch_wanted; /* expected type, such as "an integer" */
 };
 
 /** Records the row's first value that had the wrong type. */
@@ -198,13 +203,14 @@ static inline void db_rows_mismatch(struct db_rows *rows, size_t column,
  * row. */
 enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
 
-/** Begins the message of a LOST that a read-only server caused. */
+/** The start of the message of a LOST error that a read-only server caused. */
 #define DRIVER_READ_ONLY "the server is not accepting writes"
 
 #define DRIVER_PROBE_INTERVAL_US INT64_C(1000000)
 
-/** How often to probe a silent server. Under a deadline (0: none), a hang must
- * be noticed early, or its time would count against the statement. */
+/** Returns how often to probe a silent server. Under a deadline (0: none), a
+ * hung server must be detected early, or the delay would be blamed on the
+ * statement. */
 static inline int64_t driver_probe_interval(int64_t deadline, int64_t silence,
                                             int64_t now)
 {

@@ -71,7 +71,8 @@ enum status driver_shape_complete(const struct db_driver *driver,
             !(column->indexed || column->unique) ||
             (column->unique ? found->unique : found->indexed))
             continue;
-        /* A fixed name could belong to a renamed copy of this table. */
+        /* The index name includes the time, because a renamed copy of this
+         * table could still own a fixed name. */
         buffer_printf(&text, "CREATE %sINDEX idx_%.32s_%" PRIx64 "_%zu ON ",
                       column->unique ? "UNIQUE " : "", shape->name,
                       (uint64_t)clock_now(NULL), i);

@@ -1,4 +1,7 @@
-/* The list of drivers. No other file of this folder refers to one. */
+/*
+ * The list of drivers. No other file in this folder refers to a specific
+ * driver.
+ */
 #include "db/db_core.h"
 
 #include "db/url.h"

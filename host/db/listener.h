@@ -33,15 +33,13 @@ void listener_close(struct listener *listener); /* NULL is allowed */
  * listener_take. */
 int listener_fd(const struct listener *listener, short *events);
 
-/** Whether the listener is fully set up. Until then, the owner should poll more
- * often. */
+/** Whether the listener is fully set up. Until then, the owner should poll the
+ * database more often. */
 bool listener_hears(const struct listener *listener);
 
-/**
- * Consumes pending signals without blocking. *heard is true if the owner should
- * poll, which includes the moment that setup completes. After a failure the
- * listener is unusable: close it, poll, and open another.
- */
+/** Consumes pending signals without blocking. *heard is true if the owner
+ * should poll the database: after a signal, and when setup completes. After a
+ * failure the listener is unusable: close it, poll, and open another. */
 enum status listener_take(struct listener *listener, bool *heard,
                           struct diag *diag) MUST_CHECK;
 

@@ -16,10 +16,12 @@ enum status placeholder_rewrite(struct text sql, const char *dialect,
                                 struct buffer *out, size_t *count,
                                 struct diag *diag) MUST_CHECK;
 
-/** Appends the tokens, each followed by a NUL, without white space and
- * comments. Texts that differ only in those give equal output. An unterminated
- * string or comment is one token. For an unknown dialect, it appends the text
- * unchanged. */
+/**
+ * Appends the tokens, each followed by a NUL, without white space and comments.
+ * Texts that differ only in white space and comments give equal output. An
+ * unterminated string or comment is one token. For an unknown dialect, it
+ * appends the text unchanged.
+ */
 void placeholder_tokens(struct text sql, const char *dialect,
                         struct buffer *out);
 

@@ -26,20 +26,22 @@ enum db_kind {
     DB_KIND_TIMESTAMP, /* 6 fractional digits, UTC */
     DB_KIND_UUID,
     DB_KIND_BYTES,
-    DB_KIND_OTHER, /* describe_table: any other type */
+    DB_KIND_OTHER, /* from db_describe_table: any other type */
 };
 
 struct db_shape_column {
     const char *name;
     enum db_kind kind;
-    int precision; /* DECIMAL: total digits; described TEXT: length or 0 */
+    /** DECIMAL: total digits; TEXT read from the database: length or 0. */
+    int precision;
     int scale;
     bool not_null;
     bool primary;
-    bool indexed;         /* wants an index idx_<table>_<column> */
-    bool unique;          /* wants, or has, a unique single-column index */
-    bool in_place;        /* has no index, so updates can stay in their page */
-    const char *declared; /* describe: the type as the database names it */
+    bool indexed;  /* wants an index idx_<table>_<column> */
+    bool unique;   /* wants, or has, a unique single-column index */
+    bool in_place; /* has no index, so updates can stay in their page */
+    /** From db_describe_table: the database's name for the type. */
+    const char *declared;
 };
 
 struct db_shape {
@@ -61,11 +63,13 @@ struct db_alteration {
     const struct db_shape *actual;
     const struct db_column_change *changes;
     size_t count;
-    bool trial; /* without DB_CAN_UNDO_DDL: alters an empty copy instead */
+    /** A dry run; without DB_CAN_UNDO_DDL, alters an empty copy of the table.
+     */
+    bool trial;
 };
 
-/* A table for trials. It exists only inside db_begin_schema, or after a crash.
- */
+/* The empty copy that a trial alteration uses. It exists only inside
+ * db_begin_schema, or after a crash. */
 #define DB_PROBE_TABLE "mt_probe"
 
 /** Alters a table inside db_begin_schema. Without DB_CAN_UNDO_DDL it is one
@@ -74,7 +78,7 @@ enum status db_alter_table(struct db *db,
                            const struct db_alteration *alteration,
                            struct diag *diag) MUST_CHECK;
 
-/** The column of this name, in either case, or NULL. */
+/** Returns the column with this name, ignoring case, or NULL. */
 const struct db_shape_column *db_shape_find(const struct db_shape *shape,
                                             const char *name);
 

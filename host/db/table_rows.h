@@ -20,7 +20,8 @@ enum status table_rows_each(struct db *db, const struct db_shape *shape,
                             table_rows_fn fn, void *arg,
                             struct diag *diag) MUST_CHECK;
 
-/** Inserts such a row, which may come from another dialect. */
+/** Inserts a row in the form that table_rows_each provides. The row may come
+ * from another dialect. */
 enum status table_rows_insert(struct db *db, const struct db_shape *shape,
                               const struct db_value *row,
                               struct diag *diag) MUST_CHECK;

@@ -6,7 +6,8 @@
 
 #include <strings.h>
 
-/* No database reports another session's ALTER TABLE. */
+/* Cached traits expire after this time, because no database reports another
+ * session's ALTER TABLE. */
 #define LIFETIME_US (10 * CLOCK_SECOND)
 
 struct traits_entry {

@@ -20,7 +20,7 @@ enum traits_kind {
     TRAITS_UUID,
     TRAITS_DATE,
     TRAITS_TIMESTAMP, /* accepts RFC 3339 text */
-    TRAITS_DATETIME,  /* does not */
+    TRAITS_DATETIME,  /* does not accept RFC 3339 text */
     TRAITS_KINDS
 };
 
@@ -28,7 +28,8 @@ struct traits_column {
     const char *name;
     enum traits_kind kind;
     int64_t size;
-    int64_t scale; /* digits after the point, also of seconds */
+    /** Digits after the point, or fractional digits of a second. */
+    int64_t scale;
     bool not_null;
     bool required;  /* an insert must give it a value */
     bool exact_key; /* in a unique index that compares it byte by byte */
@@ -37,15 +38,15 @@ struct traits_column {
 /** The data that a write to one row can depend on. */
 enum traits_reach {
     TRAITS_ROW,
-    TRAITS_TABLE,    /* a second unique index, a sequence */
-    TRAITS_TABLES,   /* foreign keys */
+    TRAITS_TABLE,  /* other rows, through a second unique index or a sequence */
+    TRAITS_TABLES, /* other tables, through foreign keys */
     TRAITS_ANYTHING, /* triggers, or the table is unknown */
 };
 
 struct traits {
     struct traits_column *columns;
     size_t ncolumns;
-    bool checked; /* CHECK constraints or generated columns */
+    bool checked; /* has CHECK constraints or generated columns */
     enum traits_reach reach;
     bool sequential; /* a bulk upsert acts like one statement per row */
 };
@@ -61,7 +62,7 @@ struct traits_source {
 extern const struct traits_source sqlite_traits, postgres_traits, mysql_traits;
 
 /** *traits is valid until the next call for the same table. Does not send the
- * queue. Statuses as db_query. */
+ * queue. Returns the same statuses as db_query. */
 enum status traits_of(struct db *db, const char *table,
                       const struct traits **traits,
                       struct diag *diag) MUST_CHECK;

@@ -54,7 +54,8 @@ bool db_url_is_memory(const char *url)
     return strcmp(url, FILE_PREFIX FILE_MEMORY) == 0;
 }
 
-/* NULL unless the URL is a plain path. */
+/* Returns the URL's file path, or NULL if the URL does not name a plain
+ * file. */
 static const char *path_of(const char *url)
 {
     if (strncmp(url, FILE_PREFIX, strlen(FILE_PREFIX)) != 0)
@@ -111,7 +112,8 @@ static bool is_whole_authority(const char *start)
            colon + 1 + strspn(colon + 1, "0123456789") == start + len;
 }
 
-/* From the first colon to the last @ that is not in an option's value. */
+/* Returns the password: the text from the first colon to the last @ that is not
+ * in an option's value. */
 static struct text user_password(const char *url)
 {
     const char *slashes = strstr(url, "://");
@@ -139,7 +141,8 @@ static bool is_secret_name(struct text name)
             strncasecmp(text_end(name) - len, endings[i], len) == 0)
             return true;
     }
-    /* May be an encoded secret name. */
+    /* A percent-encoded name may be that of a secret option, so treat it as
+     * secret. */
     return memchr(name.data, '%', name.len) != NULL;
 }
 
@@ -191,7 +194,8 @@ void db_url_mask(const char *url, struct buffer *out)
     }
 }
 
-/* Masking "password=***'," again would drop the message's punctuation. */
+/* Masks one word of a message. A word that is already masked keeps its trailing
+ * punctuation, as in "password=***',". */
 static void mask_word(const char *word, struct buffer *out)
 {
     size_t start = out->len, len;

@@ -65,7 +65,7 @@ static inline struct db_value db_boolean(bool v)
     return (struct db_value){.type = DB_BOOL, .as.boolean = v};
 }
 
-/** NULL when t.data is NULL. */
+/** Returns SQL NULL if t.data is NULL. */
 static inline struct db_value db_text_value(struct text t)
 {
     return t.data == NULL ? db_null()

@@ -194,8 +194,8 @@ static bool roll_back(struct db_session *session)
     return !session->broken;
 }
 
-/* The transaction is over whatever the answer, but only some errors prove that
- * nothing was committed. */
+/* The transaction ends whether or not COMMIT succeeds, but only some errors
+ * prove that nothing was committed. */
 static enum status commit(struct db_session *session, struct diag *diag)
 {
     enum status status = STATUS_OK;
@@ -299,7 +299,8 @@ static enum status lookup(struct db_session *session,
     return end_alone(session, status, diag);
 }
 
-/* A DDL statement would commit the transaction's earlier work. */
+/* Refuses DDL in an ordinary transaction, because it would commit the
+ * transaction's earlier work. */
 static enum status check_ddl(struct db_session *session, struct diag *diag)
 {
     if (!session->in_transaction || session->schema)
@@ -423,7 +424,8 @@ static int64_t round_trips(const struct db_session *session)
     return session->round_trips;
 }
 
-/* mysql_connect_limit applies it before the next statement of a script. */
+/* Only records the wait. mysql_connect_limit applies it before a script's next
+ * statement. */
 static const char *lock_wait(struct db_session *session, enum db_wait wait)
 {
     session->script_wait = wait;

@@ -16,7 +16,8 @@ static void append_mark(struct driver_bulk_text *text, size_t column)
     marks->order[marks->count++] = column;
 }
 
-/* A decimal is sent as text, which the server would add as a double. */
+/* A decimal parameter needs a cast: it is sent as text, which the server would
+ * add as a double. */
 static void append_sum(struct driver_bulk_text *text, size_t column)
 {
     const struct db_column *c = &text->table->columns[column];
@@ -82,7 +83,8 @@ enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
 /* --- several rows in one statement ---------------------------------------- */
 
 #define MARKS_MAX 8192
-/* A text parameter in a derived table is a VARCHAR(16383). */
+/* Size limit of a value in a join: the server types a text parameter in a
+ * derived table as VARCHAR(16383). */
 #define JOINED_BYTES_MAX 16000
 
 static bool is_join(const struct db_queued *item)
@@ -100,13 +102,15 @@ size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
         if (mysql_param_size(&rows[i]) > JOINED_BYTES_MAX)
             nrows = i / width;
     }
-    /* Each size is another prepared statement, so there are only five. */
+    /* Each row count needs its own prepared statement, so only five counts are
+     * used. */
     while (size > 1 && (size > nrows || size * width > MARKS_MAX))
         size /= 4;
     return size;
 }
 
-/* A UUID in another collation than its column's would bypass the index. */
+/* Returns the parameter mark for a type. A UUID must have its column's
+ * collation, or the server would not use the index. */
 static const char *typed_mark(enum db_type declared, enum db_type actual)
 {
     switch (actual == DB_NULL || declared == DB_UUID ? declared : actual) {
@@ -171,7 +175,8 @@ void mysql_bulk_rows_text(const struct db_queued *item,
     const struct db_table *table = item->table;
 
     if (is_join(item)) {
-        /* A scan of a small table would wait for other workers' rows. */
+        /* Avoid a table scan: even on a small table, it would wait for rows
+         * that other workers have locked. */
         buffer_append_string(out, item->what == DB_UPDATE
                                       ? "UPDATE /*+ INDEX(t) */ ("
                                       : "DELETE /*+ INDEX(t) */ t FROM (");

@@ -16,8 +16,9 @@ static void statement_free(struct mysql_statement *statement)
     mem_free(statement);
 }
 
-/* After an execution with an integer, MySQL would convert 'five' to 0. Each
- * combination of types therefore has its own statement. */
+/* Once a statement has run with an integer parameter, MySQL converts later text
+ * such as 'five' to 0. Each combination of parameter types therefore has its
+ * own statement. */
 bool mysql_cache_matches(const struct mysql_statement *statement,
                          const struct db_sql *sql,
                          const struct db_value *params, size_t nparams)
@@ -66,8 +67,8 @@ struct mysql_statement *mysql_cache_find(struct db_session *session,
     return found;
 }
 
-/* Uses a free slot, or evicts the least recently used statement. If that one is
- * in use, its user frees it. */
+/* Caches a statement in a free slot, or evicts the least recently used
+ * statement. An evicted statement that is in use is freed on release. */
 static void add(struct db_session *session, struct mysql_statement *statement)
 {
     int place = 0;
@@ -115,8 +116,8 @@ static bool has_returning(struct text sql)
     return false;
 }
 
-/* max_prepared_stmt_count is shared by all sessions. At the limit, this one
- * releases its cached statements and tries once more. */
+/* max_prepared_stmt_count is shared by all sessions. At that limit, this
+ * session releases its cached statements and tries once more. */
 static bool prepare_text(struct db_session *session, MYSQL_STMT *handle,
                          const struct buffer *text)
 {
@@ -195,8 +196,8 @@ enum status mysql_cache_take(struct db_session *session,
         statement_free(found);
         return status;
     }
-    if (find(session, sql, params, nparams) <
-        0) /* otherwise an equal one is cached but in use */
+    /* An equal statement may already be cached, but in use. */
+    if (find(session, sql, params, nparams) < 0)
         add(session, found);
     *statement = found;
     return STATUS_OK;

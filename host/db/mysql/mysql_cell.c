@@ -3,7 +3,7 @@
 #include "base/memory.h"
 
 #define CELL_FIRST 256 /* bytes of a text column's first buffer */
-/* Larger buffers are freed with their result. */
+/* Buffers up to this size are kept. Larger ones are freed with their result. */
 #define CELL_KEPT ((size_t)65536)
 
 #define CHARSET_BINARY 63

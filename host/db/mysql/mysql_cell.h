@@ -34,14 +34,15 @@ struct mysql_cell *mysql_cell_of(const struct db_rows *rows, size_t column);
 bool mysql_cell_is_integer(const struct mysql_cell *cell);
 bool mysql_cell_is_double(const struct mysql_cell *cell);
 bool mysql_cell_is_time(const struct mysql_cell *cell);
-/** Whether its value is in its buffer: text, bytes, or a number as text. */
+/** Whether the cell's value is in `buffer`: text, bytes, or a number as
+ * text. */
 bool mysql_cell_is_text(const struct mysql_cell *cell);
 
 /** Creates the cells for the statement's result if needed, and binds them. */
 enum status mysql_cell_bind_result(struct db_session *session,
                                    struct mysql_statement *statement,
                                    struct diag *diag) MUST_CHECK;
-/** Replaces the cells with one that holds this value. */
+/** Replaces the statement's cells with a single cell that holds `value`. */
 void mysql_cell_set_integer(struct mysql_statement *statement, int64_t value);
 /** Fills the library's description of a cell. It takes effect when the result
  * is bound again. */

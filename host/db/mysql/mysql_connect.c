@@ -18,10 +18,11 @@
     "ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION,ANSI_QUOTES,"           \
     "NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT"
 
-/* Gives the server's own SELECT limit time to act first, because it needs no
- * second connection. */
+/* Delay before the watch interrupts an overdue statement. The server's own
+ * SELECT time limit should act first, because it needs no second connection. */
 #define WATCH_GRACE_US 50000
-/* Below the shortest wait_timeout, and above the default poll interval. */
+/* Idle time after which a connection is pinged before use. It is below the
+ * shortest wait_timeout and above the default poll interval. */
 #define PING_AFTER_US 750000
 
 /* --- reaching the server -------------------------------------------------- */
@@ -37,7 +38,8 @@ static bool requires_tls(const struct mysql_url *url)
     return url->tls != MYSQL_TLS_DISABLED && url->tls != MYSQL_TLS_PREFERRED;
 }
 
-/* After the empty reply, the server asks for the account's own plugin. */
+/* Fails the login if the server has no TLS. Otherwise sends an empty reply,
+ * after which the server asks for the account's own authentication plugin. */
 static int log_in_over_tls(MYSQL_PLUGIN_VIO *vio, MYSQL *handle)
 {
     if ((handle->server_capabilities & CLIENT_SSL) == 0)
@@ -167,7 +169,8 @@ static enum status reach(struct db_session *session, struct diag *diag)
     bool guarded = tls && preferred && url->password != NULL;
     bool connected = connect_once(session, tls, guarded);
 
-    /* A proxy for MariaDB may refuse the guard's unknown plugin. */
+    /* A proxy for MariaDB may refuse the plugin of guard_login, which it does
+     * not know. Retry without the plugin. */
     if (!connected && guarded && session->handle != NULL &&
         (session->handle->server_capabilities & CLIENT_MYSQL) == 0 &&
         session->handle->server_capabilities != 0) {
@@ -222,7 +225,8 @@ static enum status check_server(struct db_session *session, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Rounds up to whole seconds, the server's resolution, and at least one. */
+/* Returns the busy timeout rounded up to whole seconds, the server's
+ * resolution. The minimum is 1. */
 static int64_t lock_seconds(const struct db_session *session)
 {
     int64_t seconds = (session->busy_timeout + CLOCK_SECOND - 1) / CLOCK_SECOND;
@@ -264,7 +268,8 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                   " lock_wait_timeout = %" PRId64 ","
                   " foreign_key_checks = 1, unique_checks = 1,"
                   " completion_type = NO_CHAIN, sql_auto_is_null = 0,"
-                  " lc_messages = 'en_US'," /* some messages are parsed */
+                  /* The driver parses some messages. */
+                  " lc_messages = 'en_US',"
                   " sql_safe_updates = 0, sql_big_selects = 1,"
                   " sql_select_limit = 18446744073709551615,"
                   " group_concat_max_len = 1048576,"
@@ -355,7 +360,8 @@ static enum status start_watch(struct db_session *session, int64_t connect_us,
                    mysql_thread_id(session->handle), (uint64_t)clock_now(NULL));
     (void)snprintf(text, sizeof(text), "DO GET_LOCK('%s', 0)", watched.lock);
     status = mysql_statement_run(session, text, diag);
-    /* Galera may refuse named locks. Only interrupting needs one. */
+    /* Galera may refuse named locks. The lock is only needed to interrupt
+     * statements, which a server with its own timeouts does itself. */
     if (status == STATUS_PERMANENT && session->server->has_timeouts)
         watched.lock[0] = '\0';
     else if (status != STATUS_OK)
@@ -404,8 +410,9 @@ void mysql_connect_close(struct db_session *session)
     session->broken = true;
 }
 
-/* MySQL's wait_timeout also applies between transactions. Switching it on and
- * off would add two statements to each transaction. */
+/* MySQL's wait_timeout also closes a connection that is idle between
+ * transactions. Reconnecting is cheaper than switching the timeout on and off,
+ * which would add two statements to each transaction. */
 void mysql_connect_revive(struct db_session *session)
 {
     struct diag unseen;
@@ -427,8 +434,9 @@ void mysql_connect_revive(struct db_session *session)
 
 /* --- the time limit of scripts -------------------------------------------- */
 
-/* The remaining time shrinks with each statement. Setting it each time would
- * double the round trips, so a limit up to a quarter too long is kept. */
+/* The time left until the deadline shrinks with each statement. Updating the
+ * server's limit each time would double the round trips, so a limit that is up
+ * to a quarter too long is kept. */
 static bool limit_fits(int64_t limit, int64_t left)
 {
     return limit >= left && limit <= left + left / 4 + 10000;
@@ -457,8 +465,9 @@ void mysql_connect_watch(struct db_session *session, bool limited)
     mysql_watch_arm(session->watch, &wait, now);
 }
 
-/* InnoDB reports a deadlock as soon as a wait begins, so yielding means not to
- * wait. Only MariaDB can do that; MySQL waits for at least a second. */
+/* InnoDB reports a deadlock as soon as a wait begins, so DB_WAIT_YIELD must not
+ * wait at all. Only MariaDB supports that; MySQL waits for at least a
+ * second. */
 static enum status set_lock_wait(struct db_session *session, enum db_wait wait,
                                  struct diag *diag)
 {
@@ -482,7 +491,8 @@ enum status mysql_connect_limit(struct db_session *session,
 {
     int64_t limit = 0;
     char text[96];
-    /* Not waiting at all would fail on the host's own busy rows. */
+    /* The host's statements keep the usual lock wait. Without any wait, they
+     * would fail on the host's own frequently locked rows. */
     bool usual = origin == DB_HOST && session->script_wait != DB_WAIT_BRIEF;
     enum status status = set_lock_wait(
         session, usual ? DB_WAIT_USUAL : session->script_wait, diag);

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <mysqld_error.h>
 
-/* Error codes of one of the two servers that the client's header lacks. */
+/* MySQL or MariaDB error codes that the client library's header lacks. */
 #define ERROR_FILE_CREATE       1
 #define ERROR_FILE_WRITE        3 /* "Error writing file ... Errcode: 28" */
 #define ERROR_NO_MEMORY         5
@@ -12,7 +12,7 @@
 #define ERROR_CLUSTER_NOT_READY 1047 /* a Galera node outside the cluster */
 #define ERROR_FORCED_RECOVERY   1881
 #define ERROR_QUERY_TIMEOUT     3024 /* MySQL's equivalent of MariaDB's 1969 */
-#define ERROR_REPLICATION_HOOK  3100 /* a member has left its group */
+#define ERROR_REPLICATION_HOOK  3100 /* a replication member left its group */
 #define ERROR_CERTIFICATION     3101 /* a conflict with another member */
 #define ERROR_SESSION_KILLED    3169
 #define ERROR_LOCK_NOWAIT       3572
@@ -24,9 +24,10 @@
 enum error_class {
     CLASS_PERMANENT,
     CLASS_UNIQUE,
-    CLASS_CONFLICT,  /* the server rolled everything back */
-    CLASS_LOCK_WAIT, /* only the statement was rolled back; we undo the rest */
-    CLASS_STALE,     /* the prepared statement is out of date */
+    CLASS_CONFLICT, /* the server rolled everything back */
+    /* The server undid only the statement; the driver undoes the rest. */
+    CLASS_LOCK_WAIT,
+    CLASS_STALE, /* the prepared statement is out of date */
     CLASS_LOST,
     CLASS_READ_ONLY,
     CLASS_UNAVAILABLE,
@@ -49,7 +50,7 @@ static const struct {
     {ER_LOCK_WAIT_TIMEOUT, CLASS_LOCK_WAIT},
     {ER_LOCK_ABORTED, CLASS_LOCK_WAIT},
     {ER_QUERY_INTERRUPTED, CLASS_LOCK_WAIT},
-    {ER_TABLE_DEF_CHANGED, CLASS_LOCK_WAIT}, /* since the snapshot was taken */
+    {ER_TABLE_DEF_CHANGED, CLASS_LOCK_WAIT}, /* altered after the snapshot */
     {ER_NEED_REPREPARE, CLASS_STALE},
     {CR_NEW_STMT_METADATA, CLASS_STALE},
     {CR_SERVER_GONE_ERROR, CLASS_LOST},
@@ -166,7 +167,8 @@ static enum status unique(const char *message, struct diag *diag)
 static void roll_all_back(struct db_session *session)
 {
     session->gone = session->in_transaction;
-    /* After a short wait, the other answers are read, as after a deadlock. */
+    /* With a shortened lock wait, the caller reads the outstanding answers and
+     * then rolls back, as after a deadlock. */
     if (!session->in_transaction ||
         (session->unanswered > 0 && session->server_wait != DB_WAIT_USUAL))
         return;
@@ -194,7 +196,7 @@ static enum status lost(struct db_session *session, unsigned code,
 enum status mysql_fault(struct db_session *session, unsigned code,
                         const char *message, struct diag *diag)
 {
-    /* A ROLLBACK clears the connection's message. */
+    /* Copy the message, because a ROLLBACK clears it on the connection. */
     char copy[MYSQL_ERRMSG_SIZE];
 
     text_clean(text_of(message), copy, sizeof(copy));
@@ -222,7 +224,8 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         if (strstr(copy, "read-only") == NULL &&
             strstr(copy, "read_only") == NULL)
             break;
-        /* After a failover, another server takes writes. */
+        /* The server is read-only. Reconnect, because after a failover another
+         * server accepts writes. */
         session->broken = true;
         return diag_set(diag, STATUS_LOST, DRIVER_READ_ONLY ": %s (%u)", copy,
                         code);

@@ -1,6 +1,7 @@
 /*
  * An operator sets read_only on the old primary before a switchover. The server
- * exempts administrators, so for them the driver checks it before each commit.
+ * still lets administrators write, so for such accounts the driver checks
+ * read_only before each commit.
  */
 #include "db/mysql/mysql_session.h"
 

@@ -81,7 +81,7 @@ static bool is_forbidden(const struct mysql_token *token,
 {
     if (token->kind == MYSQL_TOKEN_HIDDEN || is_one_of(token, functions))
         return true;
-    /* Variables would outlive the handler's call. */
+    /* Variables are refused, because they would outlive the handler's call. */
     if (token->kind == MYSQL_TOKEN_SIGN && token->text.data[0] == '@')
         return true;
     if (mysql_scan_is(last, "INTO") &&
@@ -154,7 +154,7 @@ static struct mysql_token main_keyword(struct mysql_scan *scan)
 
 /*
  * Refuses writes to host tables. For INSERT and REPLACE, only the target table
- * counts, and the data may come from any table. UPDATE and DELETE can name
+ * is checked, and the data may come from any table. UPDATE and DELETE can name
  * several tables and use aliases, so no host table may appear before SET or
  * WHERE.
  */
@@ -176,7 +176,8 @@ static enum status check_targets(struct mysql_scan scan,
         struct mysql_scan ahead = scan;
         struct mysql_token next = mysql_scan_next(&ahead);
 
-        /* Neither a subquery's WHERE nor a column t.set ends the list. */
+        /* Track parentheses and dots, so that neither a subquery's WHERE nor a
+         * column such as t.set ends the table list. */
         depth += is_sign(&token, '(') - is_sign(&token, ')');
         qualified = is_sign(&token, '.');
         if (token.kind != MYSQL_TOKEN_WORD && token.kind != MYSQL_TOKEN_NAME)

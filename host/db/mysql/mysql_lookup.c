@@ -64,7 +64,8 @@ static enum status give_rows(const struct lookup *lookup, struct db_rows *rows,
         int64_t place = map_get(lookup->places,
                                 mysql_value_text(rows, key_column));
 
-        if (place == MAP_ABSENT) /* the column's collation is not exact */
+        /* An inexact collation matched a different key. */
+        if (place == MAP_ABSENT)
             continue;
         status = lookup->fn(lookup->arg, (size_t)place, rows, diag);
         if (status != STATUS_OK)

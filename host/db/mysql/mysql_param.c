@@ -256,7 +256,7 @@ enum status mysql_param_bind(struct db_session *session,
 
 struct column {
     struct db_session *session;
-    const struct db_value *values; /* the value in the first row */
+    const struct db_value *values; /* this column's value in the first row */
     size_t nrows;
     size_t stride;
     unsigned number;
@@ -354,7 +354,8 @@ static enum status bind_texts(const struct column *column, enum db_type type,
 static enum status bind_numbers(const struct column *column, enum db_type type,
                                 MYSQL_BIND *bind, struct diag *diag)
 {
-    /* One allocation serves all three types, whose values take 8 bytes or 1. */
+    /* One allocation serves integers, doubles and booleans, which take at most
+     * 8 bytes each. */
     int64_t *integers = arena_alloc(&column->session->params,
                                     column->nrows * sizeof(*integers));
     double *numbers = (double *)integers;

@@ -23,7 +23,8 @@ struct sent {
     size_t item;                       /* index in the queue */
     struct mysql_statement *statement; /* in use until it is answered */
     int64_t expect;                    /* rows, or DB_ANY_ROWS */
-    const struct db_value *row;        /* the only row of a bulk, or NULL */
+    /* The bulk statement's row if it has only one, or NULL. */
+    const struct db_value *row;
     bool *found; /* receives whether it matched a row; may be NULL */
 };
 
@@ -82,7 +83,8 @@ static enum status check_rows(struct run *run, const struct sent *sent,
                     affected, sent->expect);
 }
 
-/* The overflow of ~0 is the key guard of append_conflict in mysql_bulk.c. */
+/* Explains the ~0 + 1 overflow error, which append_conflict in mysql_bulk.c
+ * raises when a row violates another unique key. */
 static void explain_upsert(const struct db_queued *item, unsigned code,
                            struct diag *diag)
 {
@@ -111,7 +113,8 @@ static void take_answer(struct run *run, const struct sent *sent)
         status = mysql_fault_handle(run->session, run->diag);
         explain_upsert(&run->queue[sent->item], code, run->diag);
     } else if (mysql_field_count(handle) > 0) {
-        run->session->broken = true; /* its rows cannot be read any more */
+        /* The statement's rows can no longer be read. */
+        run->session->broken = true;
         status = diag_set(run->diag, STATUS_PERMANENT,
                           "a queued statement returned rows");
     } else if (run->status == STATUS_OK) {
@@ -133,7 +136,8 @@ static bool gives_up(const struct run *run)
 {
     if (run->status == STATUS_OK)
         return false;
-    /* On MySQL, the watch interrupts the rest. */
+    /* MySQL keeps the connection after a time limit, because the watch
+     * interrupts the remaining statements. */
     return (run->status == STATUS_FAILED &&
             run->session->server->has_timeouts) ||
            clock_monotonic() - run->failed_at >=
@@ -224,7 +228,7 @@ static enum status send(struct run *run, const struct sent *sent)
         status = mysql_fault_statement(session, stmt, run->diag);
     (void)mysql_options(session->handle, MARIADB_OPT_SKIP_READ_RESPONSE, &off);
     if (status != STATUS_OK) {
-        session->broken = true; /* part of it may have been sent */
+        session->broken = true; /* the statement may be partly sent */
         untake(run, sent->statement);
         return status;
     }
@@ -391,7 +395,8 @@ static enum status send_part(struct run *run, size_t index,
     return send(run, &sent);
 }
 
-/* For a DB_MERGE of keys alone, which has nothing to update. */
+/* Checks whether a row exists. Used for a DB_MERGE with only key columns, which
+ * has nothing to update. */
 static enum status find_row(struct run *run, const struct db_sql *sql,
                             const struct db_value *keys, size_t nkeys,
                             bool *found)
@@ -410,7 +415,8 @@ static enum status find_row(struct run *run, const struct db_sql *sql,
     return status;
 }
 
-/* Sends one UPDATE per row, because the answer to an array has only a total. */
+/* Sends one UPDATE per row, because an array execution reports only the total
+ * row count. */
 static enum status update_rows(struct run *run, size_t index,
                                const struct db_sql *sql, const size_t *order,
                                bool *found)
@@ -451,8 +457,9 @@ static enum status send_rows(struct run *run, size_t index,
     bool arrays = session->server->binds_arrays;
     size_t limit = arrays ? PART_ROWS : MYSQL_LISTED_MAX;
 
-    /* The server reports matched rows only for single executions. The retry
-     * after a miscount reveals whether this session depends on that report. */
+    /* The server reports matched (not just changed) rows only for single
+     * executions. After a wrong row count, the retry sends rows one by one,
+     * which reveals whether this session needs the matched count. */
     if (arrays && item.what == DB_UPDATE &&
         (session->counts_changed || session->recount == sql->hash)) {
         session->recount = 0;
@@ -470,7 +477,8 @@ static enum status send_rows(struct run *run, size_t index,
     return status;
 }
 
-/* Missing rows are upserted: another session may insert them meanwhile. */
+/* Updates the rows, then upserts the missing ones. A plain insert could collide
+ * with another session's insert. */
 static enum status merge_rows(struct run *run, size_t index, struct db_sql sql,
                               size_t *order)
 {

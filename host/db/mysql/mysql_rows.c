@@ -32,7 +32,7 @@ static enum status run(struct db_session *session,
     if (status != STATUS_OK)
         return status;
     if (mysql_stmt_field_count(statement->handle) == 0) {
-        mysql_cell_free_all(statement); /* a statement that only writes */
+        mysql_cell_free_all(statement); /* the statement returns no rows */
         return STATUS_OK;
     }
     return mysql_cell_bind_result(session, statement, diag);
@@ -40,7 +40,8 @@ static enum status run(struct db_session *session,
 
 static void save(struct mysql_rows *rows);
 
-/* A host's write returns LAST_INSERT_ID(value) as a row, like RETURNING. */
+/* If a host statement set LAST_INSERT_ID(value), returns that value as a row.
+ * This emulates RETURNING. */
 static void return_insert_id(struct mysql_rows *rows)
 {
     int64_t id = (int64_t)mysql_stmt_insert_id(rows->statement->handle);
@@ -92,8 +93,8 @@ static void end(struct mysql_rows *rows)
 
     if (rows->statement == NULL)
         return;
-    /* Releasing the statement discards any streaming rows, even another
-     * result's, so read those first. */
+    /* Releasing the statement discards any rows still on the connection, even
+     * another result's, so buffer those rows first. */
     if (rows->session->streaming != rows)
         mysql_rows_settle(rows->session);
     while (*at != rows)
@@ -135,18 +136,19 @@ static enum status fetch_long(struct mysql_rows *rows, struct diag *diag)
             return mysql_fault_statement(rows->session, statement->handle,
                                          diag);
     }
-    /* the next row goes into the new buffers */
+    /* Bind again, so that the next row goes into the new buffers. */
     if (grown &&
         mysql_stmt_bind_result(statement->handle, statement->binds) != 0)
         return mysql_fault_statement(rows->session, statement->handle, diag);
     return STATUS_OK;
 }
 
-/* The next row from the connection. */
+/* Fetches the next row from the connection. */
 static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
 {
     enum status status;
-    bool watched = rows->statement->origin != DB_HOST; /* it has a deadline */
+    /* Scripts have a deadline. */
+    bool watched = rows->statement->origin != DB_HOST;
     int code;
 
     if (watched)

@@ -64,7 +64,7 @@ static void skip_quoted(struct mysql_scan *scan)
             continue;
         if (peek(scan, 0) != quote)
             return;
-        scan->at++; /* doubled: part of the text */
+        scan->at++; /* a doubled quote is part of the text */
     }
 }
 

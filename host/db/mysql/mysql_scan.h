@@ -16,7 +16,7 @@ enum mysql_token_kind {
     MYSQL_TOKEN_END,
     MYSQL_TOKEN_WORD,   /* keyword or plain name */
     MYSQL_TOKEN_NAME,   /* quoted name */
-    MYSQL_TOKEN_STRING, /* also an unterminated one */
+    MYSQL_TOKEN_STRING, /* string, even if unterminated */
     MYSQL_TOKEN_PARAM,  /* ? or ?12 */
     MYSQL_TOKEN_HIDDEN, /* a comment that the server executes */
     MYSQL_TOKEN_SIGN,   /* one other character */
@@ -70,7 +70,7 @@ struct catalog_name; /* db/catalog.h */
 enum status mysql_guard(struct text sql, enum db_origin origin, bool creates,
                         const struct catalog_name *hosts,
                         struct diag *diag) MUST_CHECK;
-/** The same for a table that a bulk statement writes. */
+/** Like mysql_guard, for the table that a bulk statement writes. */
 enum status mysql_guard_table(const char *table, enum db_origin origin,
                               const struct catalog_name *hosts,
                               struct diag *diag) MUST_CHECK;

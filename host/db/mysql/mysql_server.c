@@ -2,7 +2,7 @@
 
 static const struct mysql_server mariadb = {
     .dialect = {.name = "mysql", .can = DB_CAN_MANY_HOSTS},
-    .oldest = 100600, /* JSON_TABLE */
+    .oldest = 100600, /* first version with JSON_TABLE */
     .collation = "utf8mb4_nopad_bin",
     .key_type = "VARCHAR(255) COLLATE utf8mb4_nopad_bin",
     .isolation = "tx_isolation",

@@ -1,6 +1,6 @@
 /*
  * MySQL server -- the differences between MariaDB and Oracle MySQL that concern
- * the driver. Those in the host's statements are in sql/mysql8.
+ * the driver. Differences in the host's statements are handled in sql/mysql8.
  */
 #ifndef HOST_DB_MYSQL_MYSQL_SERVER_H
 #define HOST_DB_MYSQL_MYSQL_SERVER_H
@@ -9,15 +9,16 @@
 
 struct mysql_server {
     struct db_dialect dialect;
-    unsigned long oldest;    /* in the format of mysql_get_server_version */
+    /** Oldest supported version, as in mysql_get_server_version. */
+    unsigned long oldest;
     const char *collation;   /* compares bytes, including trailing spaces */
     const char *key_type;    /* for error messages */
-    const char *isolation;   /* the name of the session variable */
-    const char *read_only;   /* likewise, for the access mode */
+    const char *isolation;   /* session variable for the isolation level */
+    const char *read_only;   /* session variable for the access mode */
     const char *schema_lock; /* an expression for the name of the lock */
     bool binds_arrays;
     bool keeps_types;  /* parameters keep the types of an earlier execution */
-    bool has_timeouts; /* for writes and for idle transactions */
+    bool has_timeouts; /* has time limits for writes and idle transactions */
     bool has_read_only_schemas;
     bool hashes_unique; /* accepts a unique index on LONGTEXT */
     bool repeats_ddl;   /* has IF NOT EXISTS for indexes and views */

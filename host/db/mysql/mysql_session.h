@@ -44,9 +44,9 @@
 #define MYSQL_CACHE_MAX  128 /* prepared statements kept per session */
 #define MYSQL_LISTED_MAX 256 /* rows per statement without array binding */
 
-/* Time limits in seconds. A dead server is noticed once the answer to the
- * longest allowed statement is overdue. The server releases the locks of a host
- * that stays silent. */
+/* Time limits in seconds: for a statement; for its answer, after which the
+ * server is considered dead; and for a silent host, after which the server
+ * releases its locks. */
 #define MYSQL_STATEMENT_SECONDS 60
 #define MYSQL_ANSWER_SECONDS    75
 #define MYSQL_SILENCE_SECONDS   120
@@ -63,8 +63,9 @@ struct mysql_statement {
     bool in_use;
     uint64_t used; /* time of last use, counted in statements */
     struct mysql_marks marks;
-    enum db_type *types; /* bound so far; NULL unless the server keeps them */
-    bool gives_rows;     /* returns a result set, not just a row count */
+    /** Parameter types bound so far; NULL unless the server keeps types. */
+    enum db_type *types;
+    bool gives_rows;          /* returns a result set, not just a row count */
     struct mysql_cell *cells; /* one per column of the result */
     MYSQL_BIND *binds;
     size_t ncells;
@@ -100,7 +101,7 @@ struct db_session {
     bool counts_changed;    /* a pooler has dropped CLIENT_FOUND_ROWS */
     uint64_t recount; /* hash of a bulk statement that missed rows; 0: none */
 
-    bool in_transaction; /* the core's view; see `gone` */
+    bool in_transaction; /* as the core sees it; see also `gone` */
     bool writes;         /* the transaction was begun for writing */
     bool schema;         /* begun by begin_schema: DDL is allowed */
     bool touched;        /* a COMMIT or ROLLBACK is needed */
@@ -109,9 +110,9 @@ struct db_session {
     size_t unanswered;   /* statements that were sent and not answered */
 
     enum db_wait script_wait; /* see db_lock_wait */
-    enum db_wait server_wait; /* as the server has it */
+    enum db_wait server_wait; /* the wait currently set on the server */
     int64_t deadline;         /* clock_monotonic; 0: none */
-    /* The server's current limit in microseconds; 0: default. */
+    /* The server's current statement time limit in microseconds; 0: default. */
     int64_t time_limit;
 
     struct mysql_statement *cache[MYSQL_CACHE_MAX];
@@ -145,7 +146,8 @@ enum status mysql_connect_limit(struct db_session *session,
 
 /* --- mysql_fence.c -------------------------------------------------------- */
 
-/* Later servers name the state of read_only instead of numbering it. */
+/* Newer servers report read_only as a word, such as OFF, instead of a
+ * number. */
 #define MYSQL_IS_READ_ONLY                                                     \
     "(@@global.read_only NOT IN ('0', 'OFF') OR @@innodb_read_only"            \
     " OR @@global.%s)"
@@ -153,8 +155,8 @@ enum status mysql_connect_limit(struct db_session *session,
 /** Sets `ignores_read_only`. */
 enum status mysql_fence_open(struct db_session *session,
                              struct diag *diag) MUST_CHECK;
-/** Before a write is committed. If the server is read-only and would not refuse
- * the write itself, rolls back and returns LOST. */
+/** Call before committing a write. If the server is read-only but would accept
+ * this account's write, rolls back and returns LOST. */
 enum status mysql_fence_check(struct db_session *session,
                               struct diag *diag) MUST_CHECK;
 /** See db_check_writable. */
@@ -168,11 +170,11 @@ enum status mysql_fence_writable(struct db_session *session,
  * a deadlock (1213). */
 enum status mysql_fault(struct db_session *session, unsigned code,
                         const char *message, struct diag *diag);
-/** The same for the last call of the connection, or of a statement. */
+/** Like mysql_fault, for the last error of the connection or of a statement. */
 enum status mysql_fault_handle(struct db_session *session, struct diag *diag);
 enum status mysql_fault_statement(struct db_session *session, MYSQL_STMT *stmt,
                                   struct diag *diag);
-/** PERMANENT: too large for one packet. */
+/** Returns PERMANENT, saying that `what` is too large for one packet. */
 enum status mysql_fault_size(const struct db_session *session, const char *what,
                              uint64_t size, struct diag *diag);
 
@@ -287,11 +289,12 @@ struct uuid mysql_value_uuid(struct db_rows *rows, size_t column);
 enum status mysql_bulk_text(struct db_session *session, enum db_bulk what,
                             const struct db_table *table, size_t *order,
                             size_t *norder, struct diag *diag) MUST_CHECK;
-/** Without array binding: how many of these rows the next statement takes. */
+/** Returns how many of these rows fit into the next statement, for servers
+ * without array binding. */
 size_t mysql_bulk_fit(const struct db_queued *item, const struct db_value *rows,
                       size_t nrows);
-/** Appends that statement, with one mark per value. mysql_bulk_text must have
- * accepted the table. */
+/** Appends a statement for `nrows` rows (see mysql_bulk_fit), with one `?` per
+ * value. mysql_bulk_text must have accepted the table. */
 void mysql_bulk_rows_text(const struct db_queued *item,
                           const struct db_value *rows, size_t nrows,
                           struct buffer *out);

@@ -66,7 +66,8 @@ static bool is_long(const struct db_shape_column *column)
            column->kind == DB_KIND_OTHER;
 }
 
-/* 64 VARCHAR(255) fields exceed the row size limit; LONGTEXT does not count. */
+/* In a wide table, stores text columns as LONGTEXT. 64 VARCHAR(255) columns
+ * exceed the row size limit, which does not include LONGTEXT values. */
 static struct db_shape_column stored_column(struct db_shape_column column,
                                             size_t ncolumns)
 {
@@ -114,8 +115,8 @@ void mysql_shape_print(const struct db_session *session,
     }
     driver_shape_print_key(shape, '`', out);
     /* The indexes are part of CREATE TABLE, because each DDL statement commits.
-     * Unique indexes are constraints, and the others get the remaining
-     * slots. */
+     * Unique indexes are constraints and come first. Other indexes are added
+     * until INDEXES_MAX is reached. */
     for (size_t i = 0; i < shape->ncolumns; i++) {
         const struct db_shape_column column = stored_column(shape->columns[i],
                                                             shape->ncolumns);
@@ -161,8 +162,9 @@ enum status mysql_shape_create(struct db_session *session,
                                mysql_statement_script, diag);
 }
 
-/* MODIFY would convert the old values, which can fail. A column that is dropped
- * and added in one statement stays in the indexes that use it. */
+/* A retyped column is dropped and added, because MODIFY would convert the old
+ * values, which can fail. If one statement does both, the column stays in the
+ * indexes that use it. */
 static void print_changes(const struct mysql_server *server,
                           const struct db_alteration *alteration,
                           struct buffer *out)
@@ -363,8 +365,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     " AND (@@lower_case_table_names > 0 OR BINARY table_name = ?1)"            \
     " ORDER BY ordinal_position"
 
-/* A unique index of a prefix is refused by the server or covers the whole
- * value. */
+/* Lists the single-column indexes. An index on a prefix is not reported as
+ * unique, because it does not cover the whole value. */
 #define INDEXES(column)                                                        \
     "SELECT min(" column "), max(non_unique) = 0 AND max(sub_part) IS NULL"    \
     " FROM information_schema.statistics"                                      \
@@ -373,7 +375,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     " AND index_name <> 'PRIMARY'"                                             \
     " GROUP BY index_name HAVING count(*) = 1"
 
-/* Also finds the column in the expression of print_index_key. */
+/* The name of an indexed column, even inside the hash expression that
+ * print_index_key writes. */
 #define HASHED_COLUMN                                                          \
     "COALESCE(column_name, IF(expression LIKE 'unhex(sha2(`%`,256))',"         \
     " SUBSTRING_INDEX(SUBSTR(expression, 13), '`', 1), ''))"
@@ -432,7 +435,7 @@ static bool fits(const struct db_shape_column *wanted,
         return holds_decimal(wanted, actual);
     case DB_KIND_TEXT:
         return is_text(actual);
-    case DB_KIND_KEY: /* trailing spaces count, too */
+    case DB_KIND_KEY: /* trailing spaces must be significant */
         return is_text(actual) && counts_spaces(actual->declared);
     case DB_KIND_DOCUMENT:
         return strncasecmp(actual->declared, "longtext", 8) == 0;

@@ -138,8 +138,8 @@ enum status mysql_statement_execute(struct db_session *session,
     status = mysql_param_bind(session, statement, params, nparams, diag);
     if (status == STATUS_OK)
         status = execute(session, statement, affected, diag);
-    /* After an error in the middle of a result, the library would wait for the
-     * remaining rows. */
+    /* After an error in the middle of a result, drop the statement. Otherwise
+     * the library would wait for the remaining rows. */
     if (status != STATUS_OK && statement->gives_rows)
         mysql_cache_drop(session, statement);
     else
@@ -192,8 +192,8 @@ static bool accept_query(struct mysql_scan *scan)
 }
 
 /* The database's collation may treat `A-1` and `a-1` as one key. Returns where
- * to insert a binary default into a CREATE TABLE, or NULL if the statement is
- * something else, copies a table or sets its own default. */
+ * to insert a binary default collation into a CREATE TABLE. Returns NULL if the
+ * statement is something else, copies a table or sets its own default. */
 static const char *collation_place(struct text sql)
 {
     struct mysql_scan scan = {sql.data, sql.data + sql.len};

@@ -34,7 +34,8 @@ static int hex_digit(char c)
     return -1;
 }
 
-/* Errors name the part with `what`, because its text may be the password. */
+/* Percent-decodes a part of the URL. Errors call the part `what` instead of
+ * quoting it, because it may be the password. */
 static enum status decode(struct mysql_url *parsed, struct text raw,
                           const char *what, const char **out, struct diag *diag)
 {
@@ -179,7 +180,7 @@ static enum status parse_authority(struct mysql_url *parsed, struct text part,
 enum option_kind { OPTION_TEXT, OPTION_TIMEOUT, OPTION_TLS, OPTION_VERIFY };
 
 static const struct {
-    const char *name; /* with _ for - */
+    const char *name; /* spelled with _ instead of - */
     enum option_kind kind;
     size_t offset; /* OPTION_TEXT: offset of the string field */
 } options[] = {

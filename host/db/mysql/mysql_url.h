@@ -26,7 +26,7 @@ enum mysql_tls {
     MYSQL_TLS_DISABLED,
     MYSQL_TLS_REQUIRED,
     MYSQL_TLS_VERIFY_CA,       /* signed by ssl_ca */
-    MYSQL_TLS_VERIFY_IDENTITY, /* and issued for this host */
+    MYSQL_TLS_VERIFY_IDENTITY, /* signed by ssl_ca and issued for this host */
 };
 
 /** Strings live in `arena`, and are NULL if the URL omits them. */

@@ -10,8 +10,9 @@
 #include <stdio.h>
 #include <sys/socket.h>
 
-#define NEVER     MYSQL_WATCH_NEVER
-#define REPEAT_US 20000 /* a pipeline may hold more slow statements */
+#define NEVER MYSQL_WATCH_NEVER
+/* Interval between interruptions; a pipeline may hold more slow statements. */
+#define REPEAT_US 20000
 
 struct mysql_watch {
     struct mysql_watched watched;
@@ -19,7 +20,7 @@ struct mysql_watch {
     pthread_mutex_t lock;
     pthread_cond_t changed;
     struct mysql_wait wait;
-    uint64_t changes; /* of `wait` */
+    uint64_t changes; /* number of changes to `wait` */
     int64_t due;
     int64_t wakes_at;
     bool fired;
@@ -75,7 +76,7 @@ static int64_t next_due(const struct mysql_wait *wait, int64_t now)
                : due;
 }
 
-/* The lock is held during KILL, so that it cannot hit a later statement. */
+/* The mutex is held during KILL, so that KILL cannot hit a later statement. */
 static void act(struct mysql_watch *watch, enum finding finding, MYSQL *handle)
 {
     int64_t now = clock_monotonic();

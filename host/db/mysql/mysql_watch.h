@@ -19,8 +19,9 @@ struct mysql_watch;
 
 struct mysql_watched {
     const struct mysql_url *url; /* borrowed */
-    /** A lock that the session holds. Unlike a connection id, its name cannot
-     * refer to another session after a restart or failover. "": none. */
+    /** The name of a lock that the session holds, or "" if there is none.
+     * Unlike a connection id, the name cannot refer to another session after a
+     * restart or failover. */
     char lock[64];
     int socket;
     int64_t probe_timeout_us;
@@ -29,8 +30,10 @@ struct mysql_watched {
 /** One wait for the server. Times are clock_monotonic. */
 struct mysql_wait {
     int64_t probe_interval_us;
-    int64_t overdue_at;   /* from then on, a server without the lock is lost */
-    int64_t interrupt_at; /* from then on, every statement is interrupted */
+    /** After this time, a server that lacks the session's lock is considered
+     * lost. */
+    int64_t overdue_at;
+    int64_t interrupt_at; /* after this time, every statement is interrupted */
 };
 
 /** UNAVAILABLE if the thread cannot start. */
@@ -41,11 +44,11 @@ void mysql_watch_close(struct mysql_watch *watch);
 
 void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
                      int64_t now);
-/** The session is left alone after this returns. */
+/** Ends the wait. After this returns, the watch does not touch the session. */
 void mysql_watch_disarm(struct mysql_watch *watch);
 /** Whether an interruption was sent since the last mysql_watch_arm. */
 bool mysql_watch_fired(struct mysql_watch *watch);
-/** Whether it has closed the socket. */
+/** Whether the watch has closed the session's socket. */
 bool mysql_watch_gave_up(struct mysql_watch *watch);
 
 #endif

@@ -105,7 +105,7 @@ static bool roll_back(struct db_session *session)
     forget_transaction(session);
     if (session->in_flight) /* this transaction has sent nothing */
         return true;
-    session->deadline = 0; /* it must not be interrupted */
+    session->deadline = 0; /* ROLLBACK must not be interrupted */
     if (session->conn == NULL || PQstatus(session->conn) == CONNECTION_BAD)
         return false;
     if (PQtransactionStatus(session->conn) == PQTRANS_IDLE)
@@ -132,7 +132,8 @@ static enum status run(struct db_session *session,
     return status;
 }
 
-/* A pooler may send the two parts of such a pipeline to different servers. */
+/* DB_END_LEAVE needs a direct connection. Its pipeline has two parts, which a
+ * pooler may send to different servers. */
 static bool leaves(const struct db_session *session)
 {
     return session->prepare;
@@ -148,7 +149,7 @@ static enum status answer(struct db_session *session, size_t *failed,
                           "the connection to the database is lost");
     else if (session->in_flight)
         status = postgres_pipe_answer(session, failed, diag);
-    /* A table may have been altered. */
+    /* Forget the cached columns, because a table may have been altered. */
     if (status == STATUS_PERMANENT)
         postgres_columns_forget(session);
     return status;

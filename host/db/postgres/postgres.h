@@ -86,7 +86,8 @@ struct postgres_statement {
     size_t nparams;
     bool on_server; /* the server has a statement with this slot's name */
     bool ready;     /* the server's statement has this text */
-    uint64_t pipe;  /* the last pipeline that used it; pinned until that ends */
+    /** The last pipeline that used it; not evicted until that pipeline ends. */
+    uint64_t pipe;
     uint64_t used;  /* order of last use */
     uint64_t runs;  /* executions since it was cached */
     uint64_t plans; /* value of `runs` at which it is prepared again */
@@ -185,14 +186,16 @@ struct db_session {
     char usual_wait[80]; /* the statement that restores lock_timeout */
     int64_t deadline;    /* clock_monotonic; 0: none */
     bool cancelled;      /* the deadline passed in this pipeline */
-    int64_t give_up_at;  /* if `cancelled` */
+    /** If `cancelled`: when to stop waiting for the answer. */
+    int64_t give_up_at;
 
     /* The commands of the current pipeline. */
     struct postgres_command *commands;
     size_t ncommands;
     size_t commands_capacity;
-    size_t nread;     /* number of commands already answered */
-    bool in_flight;   /* their COMMIT was sent; its answer is read later */
+    size_t nread; /* number of commands already answered */
+    /** The pipeline's COMMIT was sent, and its answer is still unread. */
+    bool in_flight;
     bool streaming;   /* command `nread` is being read row by row */
     uint64_t streams; /* number of streams started so far */
     uint64_t pipe;
@@ -238,7 +241,7 @@ const char *postgres_connect_settings(struct db_session *session);
 
 /* --- postgres_probe.c ---------------------------------------------------- */
 
-/* Differs between the servers that one address may lead to. */
+/* An expression that tells apart the servers that one address may lead to. */
 #define PG_SERVER_IDENTITY                                                     \
     "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
 
@@ -285,7 +288,8 @@ bool postgres_error_is(const PGresult *result, const char *sqlstate);
 
 /* --- postgres_pipe.c ----------------------------------------------------- */
 
-/** Starts a pipeline; sends BEGIN when the transaction has none yet. */
+/** Starts a pipeline, and sends BEGIN if the transaction has not sent it
+ * yet. */
 enum status postgres_pipe_start(struct db_session *session,
                                 struct diag *diag) MUST_CHECK;
 /** Like postgres_pipe_start, but first sends the announced queries as a
@@ -400,11 +404,11 @@ void postgres_param_free(struct postgres_params *params);
 enum status postgres_guard_check(struct text sql, enum db_origin origin,
                                  const struct catalog_name *hosts,
                                  struct diag *diag) MUST_CHECK;
-/** The same for a statement in a DDL script. */
+/** Like postgres_guard_check, for a statement in a DDL script. */
 enum status postgres_guard_check_script(struct text sql,
                                         const struct catalog_name *hosts,
                                         struct diag *diag) MUST_CHECK;
-/** The same for a bulk statement on a table. */
+/** Like postgres_guard_check, for a bulk statement on a table. */
 enum status postgres_guard_check_table(const char *table, enum db_origin origin,
                                        const struct catalog_name *hosts,
                                        struct diag *diag) MUST_CHECK;
@@ -490,7 +494,8 @@ PGresult *postgres_ahead_take(struct db_session *session,
  * announcement. */
 bool postgres_ahead_comes(struct db_session *session, const struct db_sql *sql,
                           const struct db_value *params, size_t nparams);
-/** Records that no announced rows are next on the connection any more. */
+/** Records that the next rows on the connection no longer belong to an
+ * announced query. */
 void postgres_ahead_none_comes(struct db_session *session);
 /** Leaves a slot's rows on the connection until they are requested. */
 void postgres_ahead_leave(struct db_session *session, size_t place);
@@ -519,10 +524,11 @@ enum status postgres_bulk_run(struct db_session *session,
 enum status postgres_bulk_name(struct buffer *out, const char *name,
                                struct diag *diag) MUST_CHECK;
 
-/** The same for a name that was already checked. */
+/** Like postgres_bulk_name, for a name that was already checked. */
 void postgres_bulk_append(struct buffer *out, const char *name);
-/** Finds the database's columns in the order of `table`. PERMANENT names a
- * missing one. They live as long as those of postgres_columns_of. */
+/** Fills `wants` with the database's definition of each column of `table`.
+ * PERMANENT names a missing column. The definitions stay valid as long as the
+ * result of postgres_columns_of. */
 enum status postgres_bulk_columns(struct db_session *session,
                                   const struct db_table *table,
                                   const struct postgres_column **wants,
@@ -577,7 +583,8 @@ const char *postgres_shape_fits(const struct db_session *session,
 
 /* --- postgres_scratch.c -------------------------------------------------- */
 
-/** Creates a schema for a test or, if `out` is NULL, drops that of `url`. */
+/** Creates a schema for a test. If `out` is NULL, drops the schema named in
+ * `url` instead. */
 enum status postgres_scratch(const char *url, struct buffer *out,
                              struct diag *diag) MUST_CHECK;
 

@@ -61,7 +61,7 @@ enum status postgres_bulk_columns(struct db_session *session,
 
 /* --- parts of statements ------------------------------------------------- */
 
-/* Names were checked when the columns were found. */
+/* This cannot fail: the names were checked when the columns were looked up. */
 void postgres_bulk_append(struct buffer *out, const char *name)
 {
     enum status status = postgres_bulk_name(out, name, NULL);
@@ -74,7 +74,8 @@ static void append_column(const struct bulk *bulk, size_t i)
     postgres_bulk_append(bulk->out, bulk->table->columns[i].name);
 }
 
-/* Assigning text to a character column checks the length; a cast would cut. */
+/* Text is not cast to a character type: an assignment checks the length,
+ * whereas a cast would truncate. */
 bool postgres_bulk_needs_cast(unsigned element, unsigned target)
 {
     if (element == target)
@@ -132,7 +133,7 @@ static void append_insert(const struct bulk *bulk, bool numbered)
     append_rows(bulk, numbered);
 }
 
-/* The part of an assignment between the column and the new value. */
+/* Appends the part of an assignment between the column and the new value. */
 static void append_equals(const struct bulk *bulk, size_t i)
 {
     buffer_append_string(bulk->out, " = ");
@@ -256,7 +257,8 @@ static void append_update(const struct bulk *bulk)
     buffer_append_string(bulk->out, " RETURNING v.n)");
 }
 
-/* Missing rows are upserted: another session may insert them meanwhile. */
+/* Updates the rows, then upserts the missing ones. A plain insert could collide
+ * with another session's insert. */
 static void append_merge(const struct bulk *bulk)
 {
     bool sets = false;
@@ -471,7 +473,7 @@ enum status postgres_bulk_run(struct db_session *session,
         status = postgres_pipe_leave(session, diag);
     else
         status = postgres_pipe_finish(session, NULL, failed, diag);
-    /* A table may have been altered. */
+    /* Forget the cached columns, because a table may have been altered. */
     if (status == STATUS_PERMANENT)
         postgres_columns_forget(session);
     return status;

@@ -13,8 +13,9 @@
  */
 #define FIRST_PLAN 16
 
-/* Large arrays count as many runs, or a burst after a long quiet time would
- * keep the plan of the small table. */
+/* Every BYTES_PER_RUN bytes of parameters count as one more run. Otherwise a
+ * burst of large arrays after a long quiet period would keep the plan made for
+ * the small table. */
 #define BYTES_PER_RUN 256
 
 /* The server-side name of a slot's statement. */
@@ -53,7 +54,8 @@ void postgres_cache_clear(struct db_session *session)
     }
 }
 
-/* Preparing is not transactional: it holds even if the transaction fails. */
+/* Preparing is not transactional: a statement stays prepared even if the
+ * transaction fails. */
 void postgres_cache_answered(struct db_session *session, int place,
                              enum postgres_sent sent, bool good)
 {

@@ -78,8 +78,9 @@ enum status postgres_columns_of(struct db_session *session, const char *table,
     if (status == STATUS_OK)
         status = postgres_statement_ask(
             session,
-            /* A cast to a domain or to plain CHARACTER truncates. Values are
-             * cast to the unbounded base type and checked on assignment. */
+            /* A cast to a domain or to plain CHARACTER truncates. The query
+             * therefore returns the unbounded base type; values are cast to it
+             * and checked on assignment. */
             "WITH RECURSIVE c (name, type) AS (SELECT attname, atttypid"
             " FROM pg_catalog.pg_attribute"
             " WHERE attrelid = to_regclass(?1::text) AND attnum > 0"

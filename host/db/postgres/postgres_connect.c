@@ -78,8 +78,9 @@ static bool has_several_hosts(const PQconninfoOption *options)
            strchr(postgres_connect_option(options, "hostaddr"), ',') != NULL;
 }
 
-/* libpq reports "any" also if nobody has set it. A service with one host is
- * left alone, because there is no other server to choose. */
+/* Whether the driver should ask libpq for a writable server. libpq reports
+ * target_session_attrs as "any" even if it is unset. A service with one host
+ * keeps its setting, because there is no other server to choose. */
 static bool seeks_primary(const char *url, const PQconninfoOption *given)
 {
     if (getenv("PGTARGETSESSIONATTRS") != NULL ||
@@ -97,8 +98,8 @@ static void swallow(void *arg, const char *message)
     (void)message; /* such as "relation exists, skipping" */
 }
 
-/* Later words override earlier ones, and all override the service file and the
- * environment. */
+/* Later connection parameters override earlier ones, and all of them override
+ * the service file and the environment. */
 /* The URL overrides the defaults before it, but not the parameters after it. */
 static void choose_words(const char *url, const struct postgres_hosts *hosts,
                          struct words *words)
@@ -141,7 +142,8 @@ static void dial(struct db_session *session)
     choose_words(session->url, NULL, &words);
     session->conn = PQconnectdbParams(words.keys, words.values, 1);
     took = clock_monotonic() - began;
-    /* The time may include timeouts of other hosts. */
+    /* With several hosts, the connection time may include other hosts'
+     * timeouts, so cap it. */
     options = PQconninfo(session->conn);
     if (has_several_hosts(options) && took > CLOCK_SECOND / 2)
         took = CLOCK_SECOND / 2;
@@ -222,8 +224,8 @@ static void append_settings(const struct db_session *session, bool local,
         {"statement_timeout", "0"},
         {"idle_session_timeout", "0"},
         {"client_connection_check_interval", ALIVE_CHECK},
-        /* Statements join with unnest, which both generic and custom plans
-         * handle well. */
+        /* The host's statements join with unnest, which both generic and custom
+         * plans handle well. */
         {"plan_cache_mode", "auto"},
     };
 
@@ -284,9 +286,9 @@ static enum status set_up(struct db_session *session, struct diag *diag)
     " THEN current_setting('search_path') END, current_user::text,"            \
     " pg_backend_pid()::text, " PG_SERVER_IDENTITY ", " IS_READ_ONLY
 
-/* Refuses a replica, whose marks and checkpoints may be stale. Also refuses a
- * session without a current schema, where every statement would fail with an
- * unhelpful error. */
+/* Refuses a replica, whose data (such as checkpoints) may be stale. Also
+ * refuses a session without a current schema, where every statement would fail
+ * with an unhelpful error. */
 static enum status judge_server(const struct db_session *session,
                                 const PGresult *about, struct diag *diag)
 {
@@ -325,7 +327,7 @@ static enum status check_server(struct db_session *session, struct diag *diag)
                         "the server is PostgreSQL %.64s; PostgreSQL 14 or "
                         "later is required",
                         PQparameterStatus(session->conn, "server_version"));
-    buffer_clear(&session->settings); /* they depend on the version */
+    buffer_clear(&session->settings); /* settings depend on the version */
     status = postgres_statement_ask(session, ABOUT_SERVER, NULL, 0, &about,
                                     diag);
     if (status == STATUS_OK && PQntuples(about) == 1) {

@@ -55,7 +55,9 @@ static enum status status_of(const char *sqlstate)
     return STATUS_PERMANENT;
 }
 
-/* These share SQLSTATE 54000 with values that are too large. */
+/* Whether the server has run out of transaction ids, multixact ids or
+ * notification queue space. These errors share SQLSTATE 54000 with values that
+ * are too large. */
 static bool is_exhausted(const PGresult *result)
 {
     const char *function = field(result, PG_DIAG_SOURCE_FUNCTION);
@@ -170,7 +172,8 @@ static enum status connection_message(const char *message, enum status status,
     while (text.len > 0 &&
            (text.data[text.len - 1] == '\n' || text.data[text.len - 1] == ' '))
         text.len--;
-    for (size_t i = 0; i < text.len; i++) /* a hint is a line of its own */
+    /* Join the lines of a message and its hint. */
+    for (size_t i = 0; i < text.len; i++)
         if (text.data[i] == '\n')
             buffer_append_string(&line, "; ");
         else if (text.data[i] != '\t')
@@ -244,7 +247,8 @@ enum status postgres_error_lost(struct db_session *session, struct diag *diag)
     return lost(PQerrorMessage(session->conn), diag);
 }
 
-/* libpq's message for a replica gives no advice, so this adds some. */
+/* libpq's error for connecting to a replica gives no advice, so this function
+ * adds some. */
 enum status postgres_error_connect(struct db_session *session,
                                    struct diag *diag)
 {

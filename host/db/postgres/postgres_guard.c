@@ -191,7 +191,7 @@ static const char *const first_words[] = {"SELECT", "INSERT", "UPDATE",
                                           "DELETE", "WITH",   "VALUES",
                                           "MERGE",  "TABLE",  NULL};
 
-/* The same for DDL scripts. */
+/* The allowed first words of a statement in a DDL script. */
 static const char *const script_words[] = {"CREATE", "COMMENT", "INSERT",
                                            "UPDATE", "DELETE",  "WITH",
                                            "SELECT", "GRANT",   NULL};

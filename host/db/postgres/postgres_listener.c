@@ -8,7 +8,8 @@
 
 #include <poll.h>
 
-/* libpq applies connect_timeout only to connections that block. */
+/* Connection timeout per host. libpq applies connect_timeout only to blocking
+ * connections. */
 #define HOST_TIMEOUT_US (2 * CLOCK_SECOND)
 
 /* LISTEN is repeated to notice a server that hangs or was demoted. */
@@ -19,21 +20,22 @@ enum step {
     STEP_ASK,    /* query the channel's name */
     STEP_LISTEN, /* send LISTEN */
     STEP_HEAR,
-    STEP_CHECK, /* it hears, and awaits the answer to a repeated LISTEN */
+    STEP_CHECK, /* listening; awaits the answer to a repeated LISTEN */
 };
 
 struct postgres_ear {
     struct listener base;
     PGconn *conn;
     enum step step;
-    PostgresPollingStatusType wants; /* STEP_CONNECT */
-    bool unsent;                     /* libpq has unsent bytes */
-    char *question;                  /* the query for the channel's name */
+    /* In STEP_CONNECT: the event to wait for. */
+    PostgresPollingStatusType wants;
+    bool unsent;    /* libpq has unsent bytes */
+    char *question; /* the query for the channel's name */
     char *channel;
     char *url;
-    int64_t due_at;     /* of the next host or check */
-    int64_t timeouts;   /* of hosts so far */
-    bool was_read_only; /* when it connected */
+    int64_t due_at;     /* when to try the next host or repeat LISTEN */
+    int64_t timeouts;   /* connection attempts that timed out so far */
+    bool was_read_only; /* the server was read-only when it connected */
 };
 
 static void close_ear(struct listener *listener)
@@ -254,8 +256,8 @@ static enum status take_answers(struct postgres_ear *ear, bool *heard,
         } else if (ear->step == STEP_ASK) {
             status = ask_to_listen(ear, diag);
         } else {
-            /* Earlier commits sent no notification here, so the owner must
-             * poll. */
+            /* Commits before LISTEN sent no notification to this connection, so
+             * the owner must poll. */
             *heard |= ear->step == STEP_LISTEN;
             ear->step = STEP_HEAR;
         }

@@ -70,7 +70,8 @@ static struct db_sql lookup_sql(struct db_session *session,
     while (table->columns[key].role != DB_KEY)
         key++;
     build_lookup(&session->text, table, wants, key);
-    /* A prepared statement fails once if its result types have changed. */
+    /* A prepared statement fails once if its result types have changed. Putting
+     * the types into the text makes it a new statement instead. */
     buffer_append_string(&session->text, " /*");
     for (size_t i = 0; i < table->ncolumns; i++)
         buffer_printf(&session->text, " %u", wants[i]->type);

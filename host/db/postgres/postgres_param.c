@@ -8,7 +8,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* The server counts from 2000-01-01. */
+/* PostgreSQL's binary timestamps count from 2000-01-01. */
 #define EPOCH_2000 INT64_C(946684800000000)
 
 #define BORROWED SIZE_MAX /* the value is the caller's own text */
@@ -335,13 +335,14 @@ unsigned postgres_param_element(const struct db_table *table,
     }
     if (type == DB_NULL || type == DB_DECIMAL)
         return PG_TEXT;
-    /* the server would round it */
+    /* The server would round a double when casting it to these types. */
     if (type == DB_DOUBLE && (is_integer(target) || target == PG_NUMERIC))
         return PG_TEXT;
-    /* a cast would keep only the lowest bit */
+    /* A cast to bit would keep only the lowest bit. */
     if (target == PG_BIT)
         return PG_TEXT;
-    /* there is no cast from a number or boolean to these */
+    /* The server has no cast from a number or boolean to JSON, or from bigint
+     * to boolean. */
     if (target == PG_JSON || target == PG_JSONB ||
         (target == PG_BOOL && type == DB_INT64))
         return PG_TEXT;

@@ -78,8 +78,8 @@ enum status postgres_pipe_text(struct db_session *session,
     return postgres_pipe_note(session, sent, -1, PG_NO_ITEM, sent_ok, diag);
 }
 
-/* READ WRITE would override default_transaction_read_only, which fences the old
- * primary in a switchover. */
+/* BEGIN omits READ WRITE, which would override default_transaction_read_only.
+ * That setting blocks writes to the old primary in a switchover. */
 static enum status send_begin(struct db_session *session, struct diag *diag)
 {
     return postgres_pipe_text(
@@ -319,7 +319,8 @@ enum status postgres_pipe_end(struct db_session *session, struct diag *diag)
     return flush(session, diag);
 }
 
-/* `status` is the result of sending. */
+/* Reads the remaining answers. `status` is the result of sending the
+ * pipeline. */
 static enum status read_rest(struct answers *answers, enum status status,
                              PGresult **last)
 {
@@ -367,7 +368,8 @@ enum status postgres_pipe_read_to(struct db_session *session, size_t end,
     return status;
 }
 
-/* How many commands the first part has; 0 when there is none. */
+/* Returns the number of commands in the pipeline's separately answered first
+ * part, or 0 if it has none. */
 static size_t first_part(const struct db_session *session)
 {
     for (size_t i = session->nread; i < session->ncommands; i++)
@@ -376,8 +378,8 @@ static size_t first_part(const struct db_session *session)
     return 0;
 }
 
-/* Whether the first part is a single large result. That stays on the connection
- * until it is requested. */
+/* Whether the pipeline's first part is a single announced query with a large
+ * result. Such a result stays on the connection until it is requested. */
 static bool waits(const struct db_session *session, size_t end, size_t *place)
 {
     size_t count = 0;
@@ -391,7 +393,8 @@ static bool waits(const struct db_session *session, size_t end, size_t *place)
     return count == 1 && session->ahead[*place].sql.large;
 }
 
-/* Reads the announced queries. A failed one runs again when it is needed. */
+/* Reads the results of the announced queries. A failed query runs again when it
+ * is needed. */
 static enum status read_first_part(struct db_session *session,
                                    struct diag *diag)
 {

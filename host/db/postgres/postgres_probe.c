@@ -37,7 +37,7 @@ static bool finish_connecting(PGconn *conn, int64_t until)
     return true;
 }
 
-/* Returns NULL without an answer. */
+/* Runs a query. Returns NULL if no answer arrives by `until`. */
 static PGresult *ask(PGconn *conn, const char *query, int64_t until)
 {
     if (PQsendQuery(conn, query) == 0)

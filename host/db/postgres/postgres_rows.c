@@ -7,7 +7,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-/* The server counts from 2000-01-01. */
+/* PostgreSQL's binary timestamps count from 2000-01-01. */
 #define EPOCH_2000 INT64_C(946684800000000)
 
 /*
@@ -208,7 +208,8 @@ static bool whole_numeric(struct cell cell, int64_t *value)
         return false;
     count = wire_short(cell.data);
     weight = wire_short(cell.data + 2);
-    negative = wire_short(cell.data + 4) != 0; /* or NaN or infinity */
+    /* Also true for NaN and infinity. */
+    negative = wire_short(cell.data + 4) != 0;
     if (wire_short(cell.data + 4) != 0 && wire_short(cell.data + 4) != 0x4000)
         return false;
     for (int i = 0; i <= weight; i++) {

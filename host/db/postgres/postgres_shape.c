@@ -240,10 +240,12 @@ static void read_type(unsigned type, int modifier,
     }
 }
 
-/* Columns: name, type id, modifier, formatted type, not null, in the primary
- * key, indexed, unique, exact collation. An index counts if it is not partial
- * and covers only this column. A unique one must also allow several NULLs,
- * which is read through jsonb because older servers lack that column. */
+/*
+ * Columns: name, type id, modifier, formatted type, not null, in the primary
+ * key, indexed, unique, exact collation. Only non-partial, single-column
+ * indexes are considered. A unique index must also allow several NULLs. That
+ * flag is read through jsonb, because older servers lack its catalog column.
+ */
 #define DESCRIBE                                                               \
     "SELECT a.attname::text, a.atttypid::bigint, a.atttypmod::bigint,"         \
     " format_type(a.atttypid, a.atttypmod) ||"                                 \
@@ -281,7 +283,8 @@ static void take_column(struct db_rows *rows, struct arena *arena,
     column->unique = postgres_rows_get_bool(rows, 7);
     read_type((unsigned)postgres_rows_get_int64(rows, 1),
               (int)postgres_rows_get_int64(rows, 2), column);
-    /* such a collation would merge keys that differ: `A-1` and `a-1` */
+    /* An inexact collation would merge keys that differ, such as `A-1` and
+     * `a-1`. */
     if (!postgres_rows_get_bool(rows, 8))
         column->kind = DB_KIND_OTHER;
 }

@@ -79,10 +79,9 @@ static enum status send_counted(struct db_session *session,
     return status;
 }
 
-/*
- * A function called by a query can write, so the server must enforce read-only
- * mode. Setting that mode inside a savepoint ends it with the savepoint.
- */
+/* A function called by a query can write, so the server must enforce read-only
+ * mode. The mode is set inside a savepoint, so that it ends with the
+ * savepoint. */
 static enum status send_reading(struct db_session *session,
                                 const struct db_sql *sql, size_t item,
                                 struct diag *diag)

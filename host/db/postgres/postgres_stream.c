@@ -14,7 +14,8 @@ enum status postgres_stream_start(struct db_session *session, struct diag *diag)
     size_t at = session->ncommands - 1;
     enum status status = postgres_pipe_end(session, diag);
 
-    /* a read-only query is followed by the release of its savepoint */
+    /* A read-only query is followed by a command that ends its savepoint;
+     * stream the query, not that command. */
     if (session->commands[at].sent == PG_SENT_SETTING)
         at--;
     if (status == STATUS_OK)
@@ -38,8 +39,8 @@ enum status postgres_stream_start(struct db_session *session, struct diag *diag)
 }
 
 /* Starts streaming command `at`. If an earlier command failed, it reads the
- * part to its end and there are no rows. Returns false if the connection is
- * unusable. */
+ * rest of the pipeline part and the stream has no rows. Returns false if the
+ * connection is unusable. */
 static bool start_at(struct db_session *session, size_t at)
 {
     bool failed = false;
@@ -131,7 +132,8 @@ void postgres_stream_drain(struct db_session *session)
 {
     struct diag diag;
 
-    /* A script that hit a limit may leave an endless result. */
+    /* Cancel a script's query instead of reading it to the end: a script that
+     * hit a limit may leave an endless result. */
     if (session->streaming &&
         session->commands[session->nread].origin >= DB_SCRIPT)
         postgres_wait_cancel(session);

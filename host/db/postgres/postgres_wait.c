@@ -1,7 +1,7 @@
 /*
  * Waits for the server as long as it works on the request. A slow statement is
- * cancelled at its deadline, which fails a message. A server that hangs counts
- * as a lost connection, which fails none.
+ * cancelled at its deadline, which fails the message being handled. A hung
+ * server is treated as a lost connection, which fails no message.
  */
 #include "db/postgres/postgres.h"
 
@@ -12,13 +12,17 @@
 #include <pthread.h>
 #include <sys/socket.h>
 
-/* For the error of a cancelled statement. The supervisor charges a handler that
- * waits 8 s past its limit. That must happen only if the server is known to run
- * the statement. */
+/*
+ * How long to wait for the error of a cancelled statement. The supervisor
+ * blames a handler that waits 8 s past its limit. That must happen only if the
+ * server is known to be running the statement, so the shorter wait applies
+ * otherwise.
+ */
 #define CANCEL_GRACE       (10 * CLOCK_SECOND)
 #define CANCEL_GRACE_BLIND (3 * CLOCK_SECOND)
 
-/* Silence before a probe, in a session that belongs to no host. */
+/* How long the server may be silent before a probe, if the session sets no
+ * `silence`. */
 #define SILENCE_DEFAULT (60 * CLOCK_SECOND)
 
 /* --- cancelling ----------------------------------------------------------- */
@@ -49,7 +53,8 @@ void postgres_wait_cancel(struct db_session *session)
         (void)send_cancel(request);
     } else if (pthread_timedjoin_np(thread, NULL, &time) != 0) {
         pthread_detach(thread);
-        /* A late request would cancel another statement of this session. */
+        /* Close the connection, because a late cancel request would cancel
+         * another statement of this session. */
         (void)shutdown(PQsocket(session->conn), SHUT_RDWR);
     }
 }
@@ -86,7 +91,8 @@ static enum status meet_deadline(struct db_session *session, short events,
         return not_working(diag);
     if (finding == PG_FOUND_IDLE)
         return lost_if_silent(session, events, diag);
-    /* Cancelling this wait would confirm a commit that no replica has. */
+    /* Extend the deadline. Cancelling a wait for a synchronous replica would
+     * confirm a commit that no replica has. */
     if (finding == PG_FOUND_REPLICATING) {
         *deadline = clock_monotonic() + DRIVER_PROBE_INTERVAL_US;
         return STATUS_OK;

@@ -72,8 +72,8 @@ const char *sqlite_file_of(const char *url)
     return strcmp(path, MEMORY_PATH) != 0 ? path : NULL;
 }
 
-/* Replaces CONFLICT for a file that is locked at open, since there is no
- * transaction to retry yet. */
+/* Reports a file that is locked at open as `status` instead of CONFLICT,
+ * because there is no transaction to retry yet. */
 static enum status locked_as(enum status status, struct diag *diag)
 {
     if (diag != NULL)
@@ -143,7 +143,7 @@ static bool roll_back(struct db_session *session)
     /* some errors end the transaction by themselves */
     if (!in_transaction(session))
         return true;
-    session->origin = DB_HOST; /* it may be a script's statement that failed */
+    session->origin = DB_HOST; /* a script's statement may have failed last */
     (void)sqlite3_exec(session->handle, "ROLLBACK", NULL, NULL, NULL);
     return !in_transaction(session);
 }
@@ -164,7 +164,8 @@ static void set_deadline(struct db_session *session, int64_t at_us)
                                  at_us != 0 ? past_deadline : NULL, session);
 }
 
-/* `settled`: the previous connection has accounted for a missing -wal. */
+/* Opens the same database file again. If `settled`, the previous connection has
+ * already handled a missing -wal, so there is no wait for it. */
 static enum status open_same(struct db_session *session, bool settled,
                              struct diag *diag)
 {

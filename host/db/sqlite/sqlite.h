@@ -51,12 +51,12 @@ struct sqlite_rows {
     struct db_session *session;
     struct sqlite_statement *statement; /* NULL: ended with its transaction */
     struct sqlite_rows *next;           /* list of open results */
-    bool ended;                         /* the last row was passed */
+    bool ended;                         /* all rows have been read */
 };
 
 struct db_session {
     sqlite3 *handle;
-    char *path; /* full path; ":memory:" */
+    char *path; /* full path, or ":memory:" */
     bool memory;
     bool read_only;
     int64_t busy_timeout;
@@ -93,7 +93,8 @@ enum status sqlite_file_open(struct db_session *session, bool create,
  * file is locked. */
 enum status sqlite_file_configure(struct db_session *session,
                                   struct diag *diag) MUST_CHECK;
-/** UNAVAILABLE when file or log were moved, deleted or replaced. */
+/** UNAVAILABLE if the database file or its write-ahead log was moved, deleted
+ * or replaced. */
 enum status sqlite_file_check(const struct db_session *session,
                               struct diag *diag) MUST_CHECK;
 
@@ -105,7 +106,7 @@ void sqlite_file_wal_growth(struct db_session *session, struct buffer *out);
 /** Turns the last call's failure into a status and a message. */
 enum status sqlite_error(struct db_session *session, int code,
                          struct diag *diag);
-/** The same for a connection that could not be opened. */
+/** Like sqlite_error, for a connection that could not be opened. */
 enum status sqlite_error_open(const char *path, int code, int system_error,
                               struct diag *diag);
 
@@ -119,7 +120,8 @@ enum status sqlite_cache_take(struct db_session *session,
 /** Resets the statement, releasing its snapshot and borrowed parameters. */
 void sqlite_cache_give(struct db_session *session,
                        struct sqlite_statement *statement);
-/** Finalizes all statements. One in use is finalized when it is given back. */
+/** Finalizes all statements. A statement in use is finalized when it is given
+ * back. */
 void sqlite_cache_clear(struct db_session *session);
 /** For sqlite3_set_authorizer; `arg` is the session. */
 int sqlite_cache_authorize(void *arg, int action, const char *first,

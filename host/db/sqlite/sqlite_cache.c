@@ -228,7 +228,8 @@ static enum status prepare_error(struct db_session *session, int code,
                        sql.len > SHOWN_STATEMENT ? "..." : "");
 }
 
-/* Nothing but white space, comments and semicolons may follow. */
+/* Whether the text after the first statement has only white space, comments and
+ * semicolons. */
 static bool only_one(struct db_session *session, const char *tail, size_t len)
 {
     while (len > 0) {
@@ -323,7 +324,7 @@ void sqlite_cache_give(struct db_session *session,
         statement_free(statement);
         return;
     }
-    (void)sqlite3_reset(statement->handle); /* repeats the step's error */
+    (void)sqlite3_reset(statement->handle); /* only repeats the last error */
     (void)sqlite3_clear_bindings(statement->handle);
 }
 

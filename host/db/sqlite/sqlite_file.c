@@ -9,11 +9,12 @@
 
 #define LOCK_RETRY_MS 5
 
-/* A host under load leaves the writer's lock for moments only. SQLite's own
- * pauses grow to 100 ms and miss them for seconds. */
+/* Pause between attempts to get the write lock. A host under load releases the
+ * lock only briefly. SQLite's own pauses grow to 100 ms and can miss those
+ * moments for seconds. */
 #define BUSY_RETRY_MS 1
-/* After this many tries, the lock is not a short transaction's, so retry less
- * often to save CPU. */
+/* After this many tries, a long transaction must be holding the lock, so retry
+ * less often to save CPU. */
 #define BUSY_QUICK_TRIES     100
 #define BUSY_LONG_TIMEOUT_MS 10
 
@@ -205,8 +206,8 @@ static int wait_for_lock(void *arg, int tries)
 
 /* --- the log's size ------------------------------------------------------ */
 
-/* Allows twice the limit, because one long host transaction may exceed it
- * briefly. */
+/* Whether the write-ahead log exceeds twice its limit. One long host
+ * transaction may briefly exceed the limit itself. */
 static bool log_is_long(const struct db_session *session, struct stat *info)
 {
     return !session->memory && stat_log(session, info) &&

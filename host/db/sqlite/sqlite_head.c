@@ -16,7 +16,7 @@ static void head(sqlite3_context *context, int count, sqlite3_value **values)
                                  sqlite3_value_int64(values[2]), 0, &blob);
 
     (void)count;
-    if (code == SQLITE_ERROR) { /* such as a NULL */
+    if (code == SQLITE_ERROR) { /* the value is NULL or a number */
         sqlite3_result_null(context);
         (void)sqlite3_blob_close(blob);
         return;

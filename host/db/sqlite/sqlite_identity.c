@@ -34,7 +34,8 @@ void sqlite_identity_record(struct sqlite_identity *identity, const char *path)
 
         forget(&identity->files[i]);
         buffer_printf(&name, "%s%s", path, SUFFIXES[i]);
-        /* Closing any other kind of descriptor would drop SQLite's locks. */
+        /* Use O_PATH, because closing any other kind of descriptor would drop
+         * SQLite's locks on the file. */
         pin = open(name.data, O_PATH | O_CLOEXEC);
         if (pin >= 0 && fstat(pin, &info) == 0) {
             identity->files[i] = (struct sqlite_known_file){
@@ -55,7 +56,8 @@ void sqlite_identity_free(struct sqlite_identity *identity)
 
 enum place { PLACE_SAME, PLACE_EMPTY, PLACE_OTHER };
 
-/* What is at the file's path now. */
+/* Determines whether the file's path now has the same file, another file or
+ * none. */
 static enum place place_of(const struct sqlite_known_file *file)
 {
     struct stat info;
@@ -86,7 +88,8 @@ static enum status gone(const struct sqlite_known_file *file, struct diag *diag)
                     file->path);
 }
 
-/* SQLite would apply the previous file's log to the new file. */
+/* Refuses a replaced database file while the old -wal or -shm remains, because
+ * SQLite would apply the old log to the new file. */
 static enum status check_leftovers(const struct sqlite_identity *identity,
                                    struct diag *diag)
 {
@@ -135,7 +138,7 @@ enum status sqlite_identity_same(const struct sqlite_identity *identity,
 
 /* --- a new connection ---------------------------------------------------- */
 
-/* The suffix of the first missing companion, or NULL. */
+/* Returns the suffix of the first missing -wal or -shm file, or NULL. */
 static const char *missing_suffix(const char *path)
 {
     struct buffer name = BUFFER_EMPTY;
@@ -172,8 +175,8 @@ static bool has_other_wal_user(sqlite3 *handle)
     return code == SQLITE_BUSY;
 }
 
-/* A connection that is opening or closing also has the lock without the files,
- * but only briefly. */
+/* A connection that is opening or closing briefly holds the lock while the -wal
+ * or -shm is missing, so retry until the timeout. */
 enum status sqlite_identity_await_complete(sqlite3 *handle, int64_t timeout_us,
                                            struct diag *diag)
 {
@@ -204,7 +207,7 @@ static enum status save_deleted_wal(const struct sqlite_known_file *wal,
     struct stat info;
 
     if (fstat(wal->pin, &info) == 0 && info.st_size == 0)
-        return STATUS_OK; /* another connection has saved it */
+        return STATUS_OK; /* another connection has checkpointed the -wal */
     if (stat(wal->path, &info) == 0 && info.st_size > 0)
         return diag_set(diag, STATUS_PERMANENT,
                         "%s was replaced while it was open, so recent commits "
@@ -243,7 +246,9 @@ void sqlite_identity_release(struct sqlite_identity *identity, sqlite3 *handle)
     const enum place wal = place_of(&identity->files[SQLITE_PART_WAL]);
     const enum place shm = place_of(&identity->files[SQLITE_PART_SHM]);
 
-    /* Without a file at the -wal's path, the checkpoint saves its commits. */
+    /* Skip the checkpoint on close if the -wal or -shm may be another
+     * connection's. If there is no file at the -wal's path, the checkpoint must
+     * run to save the log's commits. */
     if (handle != NULL &&
         (wal == PLACE_OTHER || (wal == PLACE_SAME && shm != PLACE_SAME)))
         (void)sqlite3_db_config(handle, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1,

@@ -50,8 +50,9 @@ enum status sqlite_identity_await_complete(sqlite3 *handle, int64_t timeout_us,
 
 /**
  * Call outside a transaction, before replacing a connection. Saves the commits
- * of a deleted -wal in the database file. UNAVAILABLE: keep the connection,
- * because a file can still return. PERMANENT: those commits cannot be saved.
+ * of a deleted -wal in the database file. On UNAVAILABLE, keep the connection,
+ * because a moved file may still be put back. PERMANENT means that the commits
+ * cannot be saved.
  */
 enum status sqlite_identity_settle(const struct sqlite_identity *identity,
                                    sqlite3 *handle,

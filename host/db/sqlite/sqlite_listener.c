@@ -56,7 +56,7 @@ static void find_log(struct file_listener *own)
     if (own->log < 0 && own->born < 0) {
         own->born = inotify_add_watch(own->fd, own->folder,
                                       IN_CREATE | IN_MOVED_TO);
-        watch_log(own); /* it may have appeared in the meantime */
+        watch_log(own); /* the log may have appeared meanwhile */
     }
     if (own->log >= 0 && own->born >= 0) {
         (void)inotify_rm_watch(own->fd, own->born);

@@ -158,7 +158,8 @@ enum status sqlite_shape_create(struct db_session *session,
     "SELECT name, sql FROM sqlite_schema WHERE type = 'index'"                 \
     " AND tbl_name = ?1 COLLATE NOCASE AND instr(lower(sql), lower(?2)) > 0"
 
-/* DROP COLUMN refuses an indexed column, so its indexes are created again. */
+/* DROP COLUMN refuses an indexed column, so its indexes are dropped first and
+ * recreated afterwards. */
 static enum status print_indexes_using(struct db_session *session,
                                        const char *table, const char *column,
                                        struct buffer *drops,
@@ -188,8 +189,9 @@ static enum status print_indexes_using(struct db_session *session,
     return status;
 }
 
-/* There is no ALTER COLUMN. In legacy mode, DROP COLUMN leaves alone the views
- * and triggers that name the column, and they then use the new one. */
+/* SQLite has no ALTER COLUMN, so a retyped column is dropped and added. In
+ * legacy mode, DROP COLUMN keeps the views and triggers that name the column,
+ * and they then use the new column. */
 static enum status add_column(struct db_session *session, const char *table,
                               const struct db_column_change *change,
                               struct diag *diag)
@@ -264,7 +266,8 @@ static enum db_kind kind_of(const char *declared)
     return DB_KIND_OTHER;
 }
 
-/* Another collation would merge keys that differ: `A-1` and `a-1`. */
+/* A collation other than BINARY would merge keys that differ, such as `A-1` and
+ * `a-1`. */
 static void read_collation(struct db_session *session, const char *table,
                            struct arena *arena, struct db_shape_column *column)
 {
@@ -323,7 +326,8 @@ static void read_kind(const char *definition, struct arena *arena,
     }
 }
 
-/* Each check of print_kind names its column in the first double quotes. */
+/* Each CHECK constraint that print_kind writes has its column's name in the
+ * first pair of double quotes. */
 static void read_kinds(const char *sql, struct arena *arena,
                        struct db_shape_column *columns, size_t count)
 {
