@@ -16,7 +16,7 @@
 #define POLLS_PER_BEAT 10
 #define POLL_PAUSE_MIN (CLOCK_SECOND / 100)
 
-/* Delay between another instance's expiry time and the poll for it. */
+/* Delay between another instance's expiry and the poll that detects it. */
 #define EXPIRY_GRACE (CLOCK_SECOND / 200)
 
 void coordinator_init(struct coordinator *k, struct db *db,
@@ -203,7 +203,8 @@ static void add_change(struct coordinator *k,
     k->changes[k->nchanges++] = *change;
 }
 
-/* The stored lease overrides the one in memory. */
+/* Decides whether to take or hand over one partition. The lease in the database
+ * overrides the copy in memory. */
 static void decide_lease(struct coordinator *k,
                          struct coordinator_consumer *consumer, int partition,
                          const struct coordinator_lease *lease, bool wanted)
@@ -290,8 +291,8 @@ enum status coordinator_poll(struct coordinator *k, bool *acts,
     if (status != STATUS_OK)
         return status;
     if (!mine) {
-        /* presumed dead; it keeps its leases until another instance takes them
-         */
+        /* This instance was presumed dead, so join again. It keeps its leases
+         * until another instance takes them. */
         status = coordinator_join(k, diag);
         return status;
     }

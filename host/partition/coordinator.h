@@ -2,12 +2,13 @@
  * Coordinator -- one instance's part in dividing its consumers' partitions
  * among all instances that run them.
  *
- * A poll reads the live instances and the leases in one statement. It decides
- * to hand over the partitions assigned elsewhere, and to take those assigned
- * here that are free or held by an expired instance. Acting on that takes a few
- * statements, however many consumers there are. Both steps run between batches,
- * and between them the caller saves its progress in the departing partitions.
- * Every claim raises the lease's generation.
+ * A poll reads the live instances and the leases in one statement. It plans to
+ * hand over the partitions that are assigned to other instances. It also plans
+ * to take the partitions assigned to this instance that are free or held by an
+ * expired instance. Carrying out the plan takes a few statements, however many
+ * consumers there are. Both steps run between batches. Between the two steps,
+ * the caller saves its progress in the partitions to be handed over. Every
+ * claim increments the lease's generation.
  *
  * The coordinator never waits for a lock. A locked lease is left for the next
  * poll.
@@ -32,11 +33,12 @@ struct coordinator_times {
 struct coordinator_consumer {
     const char *type, *name; /* borrowed */
     bool together;           /* distribution = "single-owner" */
-    struct leases *leases;   /* borrowed; filled here */
-    bool changing;           /* set by the last poll: partitions come or go */
-    bool busy;               /* a batch is in progress: hand nothing over */
-    bool deferred; /* set by the last poll: a handover awaits that batch */
-    bool away;     /* the instance is not a member and holds no leases */
+    struct leases *leases;   /* borrowed; the coordinator fills it */
+    bool changing; /* the last poll chose partitions to take or hand over */
+    bool busy;     /* a batch is in progress: hand nothing over */
+    /** The last poll postponed a handover until the current batch ends. */
+    bool deferred;
+    bool away; /* the instance is not a member and holds no leases */
 };
 
 struct coordinator {
@@ -49,7 +51,7 @@ struct coordinator {
     size_t count;
     int partitions;
 
-    /* Fields for coordinator.c, _act.c and _view.c. */
+    /* Private to coordinator.c, coordinator_act.c and coordinator_view.c. */
     bool joined;
     bool outdated;   /* an `away` flag changed since the last join */
     bool awaits;     /* an assigned partition is not held yet */

@@ -45,7 +45,7 @@ static enum status write_missing(struct coordinator *k, struct diag *diag)
                     params, 3, DB_ANY_ROWS, -1, diag);
 }
 
-/* Marks which of the wanted leases were locked. */
+/* Locks the wanted leases, and records in `locked` which locks it obtained. */
 static enum status lock(struct coordinator *k, const struct lease_list *wanted,
                         bool *locked, struct diag *diag)
 {
@@ -72,8 +72,9 @@ static enum status lock(struct coordinator *k, const struct lease_list *wanted,
     return status;
 }
 
-/* Locks the instances that are still expired. A row that is already locked is
- * skipped, because its lock may last as long as its session. */
+/* Locks the rows of the instances that are still expired. A row that is already
+ * locked is skipped, because that lock may last as long as its holder's
+ * session. */
 static enum status lock_expired(struct coordinator *k, struct text *ids,
                                 size_t *count, struct diag *diag)
 {
@@ -139,7 +140,8 @@ static enum status take(struct coordinator *k, const struct lease_list *wanted,
                       diag);
 }
 
-/* Updates memory; call it only after a confirmed commit. */
+/* Applies the changes to the in-memory leases. Call it only after a confirmed
+ * commit. */
 static void acted(struct coordinator *k, const bool *locked)
 {
     for (size_t i = 0, at = 0; i < k->nchanges; i++) {

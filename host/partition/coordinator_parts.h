@@ -10,9 +10,9 @@
 struct coordinator_change {
     struct coordinator_consumer *consumer;
     int partition;
-    bool takes;         /* false: hand it over */
+    bool takes;         /* true: take the partition; false: hand it over */
     int64_t generation; /* as read by the poll */
-    bool expired;       /* the holder expired without releasing it */
+    bool expired;       /* the holder expired without releasing the lease */
 };
 
 /** Schedules the next poll. The argument is the time in microseconds until

@@ -24,7 +24,7 @@ struct coordinator_seen {
     bool mine;                        /* this instance is among the members */
 };
 
-/** All of it lives in the coordinator's arena. */
+/** The result of one poll. It is allocated in the coordinator's arena. */
 struct coordinator_view {
     struct coordinator_seen *consumers; /* in the coordinator's order */
     int64_t expires_in; /* microseconds until another instance expires */

@@ -6,7 +6,7 @@
 
 #include <unistd.h>
 
-/* The column's width, which exceeds any machine name. */
+/* The width of the host name column, which exceeds any machine name. */
 #define HOST_NAME_MAX_LEN 255
 
 void instance_new_id(struct uuid_source *ids, char id[UUID_TEXT_LEN + 1])

@@ -1,10 +1,9 @@
 /*
- * Instance -- a process's liveness row in PARTITION_INSTANCES.
- *
- * An instance's leases are live while its `expires_at` is in the future by the
- * database's clock. An expired instance that is still running only needs to
- * refresh its row. It learns from their generations which leases others have
- * taken. Each run has a new random id.
+ * Instance -- a process's liveness row in PARTITION_INSTANCES. An instance's
+ * leases are live while its `expires_at` is in the future by the database's
+ * clock. An expired instance that is still running only needs to refresh its
+ * row. The leases' generations show which of them other instances have taken.
+ * Each run has a new random id.
  */
 #ifndef HOST_PARTITION_INSTANCE_H
 #define HOST_PARTITION_INSTANCE_H
@@ -22,8 +21,8 @@ enum status instance_write(struct db *db, const struct catalog *catalog,
                            struct diag *diag) MUST_CHECK;
 
 /** Sends the heartbeat of `count` instances as one statement, in its own
- * transaction. *refreshed counts those that had a row. The others must write
- * theirs again. */
+ * transaction. *refreshed is the number of instances that had a row. An
+ * instance without a row must write it again. */
 enum status instance_refresh(struct db *db, const struct catalog *catalog,
                              const char *const *ids, size_t count,
                              int64_t lives_us, int64_t *refreshed,

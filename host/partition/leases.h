@@ -19,7 +19,7 @@ struct leases {
     int64_t *mine;        /* the held partitions, ascending */
     int64_t *generations; /* parallel to `mine` */
     size_t count;
-    bool changed;          /* changed since the consumer last read them */
+    bool changed; /* the leases changed since the consumer last read them */
     struct leases *mirror; /* receives every change, or NULL */
 };
 

@@ -75,8 +75,9 @@ static int by_rank(const void *left, const void *right)
     return a->member - b->member;
 }
 
-/* Computes each member's share. The remainder goes to the members that hold the
- * most partitions, so that fewer have to move. */
+/* Computes how many partitions each member gets. The remainder goes to the
+ * members that hold the most partitions, so that fewer partitions have to
+ * move. */
 static void shares(const struct rendezvous *r, const struct scores *scores,
                    const int *loads, int *room)
 {

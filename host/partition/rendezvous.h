@@ -18,7 +18,7 @@
 
 struct rendezvous {
     const char *type, *name;    /* of the consumer */
-    bool together;              /* all of its partitions go to one member */
+    bool together;              /* all partitions go to one member */
     const struct text *members; /* ids, sorted and distinct */
     int nmembers;
     int partitions;
