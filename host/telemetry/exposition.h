@@ -30,7 +30,8 @@ void exposition_set_labels(struct exposition *e, const char *const *pairs);
 
 void exposition_integer(struct exposition *e, const char *suffix,
                         int64_t value);
-/** Adds value / 1,000,000, such as microseconds as seconds. Negative is 0. */
+/** Adds a sample of value / 1,000,000, such as microseconds as seconds. A
+ * negative value is written as 0. */
 void exposition_millionths(struct exposition *e, const char *suffix,
                            int64_t value);
 

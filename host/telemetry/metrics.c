@@ -42,7 +42,7 @@ static const int64_t bounds_us[METRICS_BUCKETS - 1] = {
 struct series {
     atomic_bool ready; /* the next three fields are complete */
     unsigned metric;
-    char name[1024]; /* 255 characters */
+    char name[1024]; /* room for 255 UTF-8 characters */
     char detail[32];
     _Atomic int64_t value;
     _Atomic int64_t buckets[METRICS_BUCKETS];
@@ -87,7 +87,8 @@ static struct series *find(struct metrics *metrics, enum metric metric,
     if (series == NULL) {
         metrics->dropped++;
     } else if (!series->ready) {
-        /* The first writer may have died, so each writes the same bytes. */
+        /* The process that claimed the slot may have died, so every process
+         * that finds it incomplete writes the same bytes. */
         series->metric = metric;
         memcpy(series->name, name.data, name.len);
         memcpy(series->detail, detail.data, detail.len);

@@ -14,7 +14,7 @@
 struct exposition;
 struct metrics; /* metrics_size() bytes, initially zero */
 
-/** metrics.c has their names and labels. */
+/** The metrics. Their names and labels are in metrics.c. */
 enum metric {
     METRIC_EVENTS_HANDLED,
     METRIC_HANDLER_DURATION,

@@ -8,19 +8,22 @@
 
 #include <stdint.h>
 
-/** Longer text ends with "...", which bounds the size of a span. */
+/** Longer text is truncated and ends with "...". This bounds the size of a
+ * span. */
 #define OTLP_TEXT_MAX 1024
 
-/** Accepts any bytes. */
+/** Appends `value` as a JSON string. It need not be valid UTF-8. */
 void otlp_string(struct buffer *out, struct text value);
 
-/* Both append to the open array at the end of `out`. */
+/* Both functions append an attribute to the open JSON array at the end of
+ * `out`. */
 void otlp_text_attribute(struct buffer *out, const char *key,
                          struct text value);
 void otlp_integer_attribute(struct buffer *out, const char *key, int64_t value);
 
-/** The number of spans that a successful export response reports as rejected.
- * Appends the collector's explanation to `message`. Accepts any bytes. */
+/** Returns the number of spans that a successful export response reports as
+ * rejected. Appends the collector's explanation to `message`. `response` need
+ * not be valid JSON. */
 int64_t otlp_rejected_spans(struct text response, struct buffer *message);
 
 #endif

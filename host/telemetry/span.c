@@ -27,7 +27,8 @@ bool span_begin(struct span *span, struct tracer *tracer, enum span_kind kind,
                    ? TRACER_SAMPLED
                    : TRACER_UNSAMPLED;
     }
-    /* The last 52 bits of the id, so that all processes decide alike. */
+    /* Sample by the last 52 bits of the trace id, so that all processes make
+     * the same decision. */
     if (!tracer_samples(tracer, from,
                         (double)strtoull(trace + 19, NULL, 16) / 0x1p52))
         return false;

@@ -9,7 +9,7 @@
 
 struct tracer;
 
-/** The numbers are OTLP's. */
+/** The values are those that OTLP defines. */
 enum span_kind {
     SPAN_INTERNAL = 1,
     SPAN_SERVER = 2,
@@ -18,28 +18,29 @@ enum span_kind {
 };
 
 struct span {
-    struct tracer *tracer;                 /* NULL: it is not recording */
-    char traceparent[TRACEPARENT_LEN + 1]; /* for its children */
+    struct tracer *tracer;                 /* NULL: the span is not recorded */
+    char traceparent[TRACEPARENT_LEN + 1]; /* passed to child spans */
     int64_t began_at;                      /* monotonic */
     struct buffer json;
 };
 
 /** Begins a span, in a new trace unless `parent` is valid. Returns false if
- * there is no tracer or the trace is not sampled. Call the other functions only
- * after true, and then always call span_end. */
+ * there is no tracer or the trace is not sampled. Call the other span functions
+ * only if it returns true, and then always call span_end. */
 bool span_begin(struct span *span, struct tracer *tracer, enum span_kind kind,
                 struct text parent);
-/** The same, but it never starts a trace. */
+/** Like span_begin, but returns false instead of starting a new trace. */
 bool span_continue(struct span *span, struct tracer *tracer,
                    enum span_kind kind, struct text parent);
 
-/** Adds an attribute, unless it is TEXT_NONE. */
+/** Adds an attribute, unless `value` is TEXT_NONE. */
 void span_text(struct span *span, const char *key, struct text value);
 void span_integer(struct span *span, const char *key, int64_t value);
 
 struct span_message {
     const char *operation; /* send, receive or process */
-    const char *address;   /* only its scheme is recorded; NULL: internal */
+    /** Only its scheme is recorded; NULL for an internal message. */
+    const char *address;
     const char *destination;
     struct text id, type;
 };

@@ -4,7 +4,8 @@
 #ifndef HOST_TELEMETRY_TELEMETRY_H
 #define HOST_TELEMETRY_TELEMETRY_H
 
-/** Both are borrowed and thread-safe. NULL: that kind is not recorded. */
+/** Both pointers are borrowed and thread-safe. If one is NULL, that kind of
+ * telemetry is not recorded. */
 struct telemetry {
     struct metrics *metrics; /* telemetry/metrics.h */
     struct tracer *tracer;   /* telemetry/tracer.h */

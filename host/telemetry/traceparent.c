@@ -18,7 +18,7 @@ bool traceparent_valid(struct text value)
         if (dash ? s[i] != '-' : !hex)
             return false;
     }
-    /* Later versions may add fields. */
+    /* Versions after 00 may append fields. */
     if (value.len > TRACEPARENT_LEN &&
         (memcmp(s, "00", 2) == 0 || s[TRACEPARENT_LEN] != '-'))
         return false;
@@ -58,7 +58,8 @@ struct text traceparent_get(struct text metadata)
     return traceparent_valid(found) ? found : TEXT_NONE;
 }
 
-/* Writes "{" and all other members, each followed by a comma. */
+/* Writes "{" and all members except the traceparent, each followed by a
+ * comma. */
 static bool write_others(struct text metadata, struct buffer *out)
 {
     struct buffer scratch = BUFFER_EMPTY;

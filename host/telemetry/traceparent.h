@@ -24,7 +24,8 @@ struct text traceparent_get(struct text metadata);
 struct text traceparent_set(struct text metadata, struct text value,
                             int64_t limit, struct arena *arena);
 
-/** The same, except that a traceparent in the metadata takes precedence. */
+/** Like traceparent_set, but keeps a traceparent that the metadata already
+ * has. */
 struct text traceparent_default(struct text metadata, struct text value,
                                 int64_t limit, struct arena *arena);
 

@@ -21,14 +21,16 @@
 struct tracer {
     struct tracer_settings settings;
     struct metrics *metrics;
-    int64_t capacity, threshold; /* spans; the second starts a request early */
-    _Atomic int64_t close_by;    /* monotonic; 0 while it is open */
+    /* In spans; reaching `threshold` starts a request early. */
+    int64_t capacity, threshold;
+    /* Monotonic deadline for closing; 0 while the tracer is open. */
+    _Atomic int64_t close_by;
     pthread_t thread;
-    struct log log; /* the thread's own */
+    struct log log; /* used only by the export thread */
     CURL *curl;
     struct buffer response;
 
-    pthread_mutex_t mutex; /* guards the rest */
+    pthread_mutex_t mutex; /* guards the fields below */
     pthread_cond_t changed;
     struct buffer queue; /* spans, separated by commas */
     int64_t count;
@@ -59,7 +61,8 @@ void tracer_queue(struct tracer *tracer, struct text span)
     pthread_mutex_unlock(&tracer->mutex);
 }
 
-/* Returns early when the tracer closes or the queue holds `spans`. */
+/* Waits for `us` microseconds, or until the tracer closes or the queue holds
+ * `spans` spans. */
 static void wait_for(struct tracer *tracer, int64_t us, int64_t spans)
 {
     int64_t at = clock_monotonic() + us;
@@ -101,8 +104,8 @@ static int64_t take(struct tracer *tracer, struct buffer *body)
     return count;
 }
 
-/* Returns the HTTP status, or 0. The URL may hold a secret and is not logged.
- */
+/* Returns the HTTP status, or 0 if the request failed. The URL may hold a
+ * secret and is not logged. */
 static long post(struct tracer *tracer, const struct buffer *body)
 {
     CURLcode result;

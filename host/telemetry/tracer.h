@@ -12,13 +12,15 @@ struct tracer;
 
 enum tracer_parent { TRACER_ROOT, TRACER_SAMPLED, TRACER_UNSAMPLED };
 
-/** NULL: tracing is off. Invalid settings are only logged, because the OTEL_*
- * variables may be meant for another program. `metrics` may be NULL. */
+/** Returns NULL if tracing is off. Invalid settings are only logged, because
+ * the OTEL_* variables may be meant for another program. `metrics` may be
+ * NULL. */
 struct tracer *tracer_open(const struct log *log, struct metrics *metrics);
 /** Sends the remaining spans for about two seconds at most. NULL is allowed. */
 void tracer_close(struct tracer *tracer);
 
-/** `draw` is the trace's random number, from 0 to below 1. */
+/** Whether to sample a trace. `draw` is the trace's random number, from 0 to
+ * below 1. */
 bool tracer_samples(const struct tracer *tracer, enum tracer_parent parent,
                     double draw);
 /** Copies the JSON of one span, or drops it if the queue is full. */

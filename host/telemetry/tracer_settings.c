@@ -50,7 +50,8 @@ static bool read_number(const char *name, const char *fallback, int min,
     return false;
 }
 
-/* Trims and percent-decodes. NULL: the result has a control character. */
+/* Trims and percent-decodes a value. Returns NULL if the result has a control
+ * character. */
 static const char *decode(const char *from, const char *to, struct arena *arena)
 {
     const char *result;
