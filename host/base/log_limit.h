@@ -15,9 +15,8 @@
 
 #define LOG_LIMIT_FIRST 5                   /* lines written without limit */
 #define LOG_LIMIT_PAUSE (30 * CLOCK_SECOND) /* interval between later lines */
-#define LOG_LIMIT_QUIET                                                        \
-    (60 * CLOCK_SECOND)     /* limit resets after this silence */
-#define LOG_LIMIT_KINDS 256 /* kinds of line tracked at once */
+#define LOG_LIMIT_QUIET (60 * CLOCK_SECOND) /* silence that ends limiting */
+#define LOG_LIMIT_KINDS 256                 /* kinds of line tracked at once */
 
 struct log_limit; /* base/log_limit.c */
 
