@@ -141,3 +141,68 @@ enum status deployment_rivals(const struct deployment *deployment,
     db_rollback(app->db);
     return status;
 }
+
+static enum status watch_absence(struct application *app,
+                                 const struct declaration *d,
+                                 struct deployment_absence *absence,
+                                 struct diag *diag)
+{
+    const struct consumer_name name = name_of(d);
+    const struct db_value params[] = {db_string(name.type),
+                                      db_string(name.name)};
+    struct deployment_rivals rivals = {.running = 0};
+    struct owner owner;
+    enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
+
+    if (status == STATUS_OK)
+        status = db_rows_each(app->db,
+                              catalog_sql(app->catalog, SQL_CONSUMER_HOSTS),
+                              params, 2, take_hosts, &rivals, diag);
+    if (status != STATUS_OK || rivals.running > 0 ||
+        strncmp(owner.version, d->version, FINGERPRINT_VERSION_PREFIX) != 0 ||
+        owner_allows(&owner, d->version))
+        absence->since = 0;
+    else if (absence->since == 0 ||
+             strcmp(owner.version, absence->owner.version) != 0)
+        *absence = (struct deployment_absence){owner, clock_monotonic()};
+    return status;
+}
+
+static bool is_abandoned(const struct application *app,
+                         const struct deployment_absence *absence)
+{
+    return absence->since != 0 && clock_monotonic() - absence->since >=
+                                      2 * app->settings->lease_heartbeat_us;
+}
+
+enum status deployment_adopt(struct application *app,
+                             const struct declaration *d,
+                             struct deployment_absence *absence,
+                             struct diag *diag)
+{
+    bool locked = is_abandoned(app, absence);
+    char prefix[FINGERPRINT_VERSION_PREFIX + 1] = "";
+    enum status status = db_begin(app->db, diag);
+
+    memcpy(prefix, d->version, FINGERPRINT_VERSION_PREFIX);
+    /* The lock excludes a concurrent deployment. */
+    if (status == STATUS_OK && locked)
+        status = checkpoint_lock_all(app->db, app->catalog,
+                                     absence->owner.consumer_id, diag);
+    if (status == STATUS_OK)
+        status = watch_absence(app, d, absence, diag);
+    if (status != STATUS_OK || !locked || !is_abandoned(app, absence)) {
+        db_rollback(app->db);
+        return status;
+    }
+    status = owner_write(app->db, app->catalog, absence->owner.consumer_id,
+                         prefix, true, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK)
+        log_write(&app->log, LOG_WARN, &(struct log_about){.consumer = d->name},
+                  "no host runs the code that was deployed last; continuing "
+                  "with this host's code");
+    return status;
+}

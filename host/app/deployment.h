@@ -7,6 +7,7 @@
 #define HOST_APP_DEPLOYMENT_H
 
 #include "app/application.h"
+#include "consumer/store/owner.h"
 
 struct deployment {
     struct application *app;
@@ -31,5 +32,19 @@ struct deployment_rivals {
 enum status deployment_rivals(const struct deployment *deployment,
                               struct deployment_rivals *rivals,
                               struct diag *diag) MUST_CHECK;
+
+/** What deployment_adopt has seen of one consumer. Initially zero. */
+struct deployment_absence {
+    struct owner owner;
+    int64_t since; /* monotonic time when no instance ran it first, or 0 */
+};
+
+/** Call it repeatedly for a consumer that another version owns. If that version
+ * differs only in its code, and no instance has run the consumer for two
+ * heartbeats, lets any code run it until the next deployment. */
+enum status deployment_adopt(struct application *app,
+                             const struct declaration *declaration,
+                             struct deployment_absence *absence,
+                             struct diag *diag) MUST_CHECK;
 
 #endif

@@ -20,7 +20,8 @@ local function listener(...)
 end
 
 local function saga(...)
-  return NOTE .. ([[return { m.listener "tables" { tables = "seen.sql", on = { Never = function() end } },
+  return NOTE .. ([[return { m.listener "tables" { start = "now", tables = "seen.sql",
+      on = { Never = function() end } },
     m.saga "c" { id = m.by "id", starts = { "%s" }, on = { %s } } }]])
     :format(table.concat({ ... }, '", "'), handlers({ ... }, "function(_, e, ctx) note(e, ctx) end"))
 end
@@ -164,6 +165,17 @@ dialect.each(function(database)
       append "Paid"
       await_seen("Paid", 40)
       await_owners(2)
+    end)
+
+    it("continues with the old code when the host with newer code has left #slow", function()
+      start("old", listener "Paid")
+      start("new", (listener "Paid":gsub("e.type%)", '"newer")')))
+      append "Paid"
+      await_seen("newer", 20)
+      stop "new"
+      append "Paid"
+      await_seen("Paid", 20)
+      assert.matches("continuing with this host's code", hosts.old:err())
     end)
 
     it("does not fence the other workers of the host that reloads #slow", function()

@@ -158,12 +158,18 @@ bool fingerprint_was_replaced(struct text stored)
 void fingerprint_version(const struct fingerprint *fingerprint,
                          char out[DIGEST_LEN + 1])
 {
+    char code[DIGEST_LEN + 1];
     struct digest digest;
 
     digest_begin(&digest);
-    for (int p = 0; p < FINGERPRINT_PARTS; p++)
+    for (int p = 0; p < FINGERPRINT_CODE; p++)
         digest_text(&digest, text_of(fingerprint->part[p]));
     digest_end(&digest, out);
+    digest_begin(&digest);
+    digest_text(&digest, text_of(fingerprint->part[FINGERPRINT_CODE]));
+    digest_end(&digest, code);
+    memcpy(out + FINGERPRINT_VERSION_PREFIX, code,
+           DIGEST_LEN - FINGERPRINT_VERSION_PREFIX);
 }
 
 void fingerprint_accept(struct text stored, const struct fingerprint *declared,

@@ -34,9 +34,8 @@ enum status owner_read(struct db *db, const struct catalog *catalog,
 
 bool owner_allows(const struct owner *owner, const char *version)
 {
-    return owner->version[0] == '\0' ||
-           strcmp(owner->version, OWNER_ANY) == 0 ||
-           strcmp(owner->version, version) == 0;
+    return strcmp(owner->version, OWNER_ANY) == 0 ||
+           strncmp(owner->version, version, strlen(owner->version)) == 0;
 }
 
 enum status owner_write(struct db *db, const struct catalog *catalog,

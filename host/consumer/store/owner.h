@@ -29,7 +29,8 @@ enum status owner_read(struct db *db, const struct catalog *catalog,
                        const struct consumer_name *name, struct owner *owner,
                        struct diag *diag) MUST_CHECK;
 
-/** Whether a declaration with this version may run the consumer. */
+/** Whether a declaration with this version may run the consumer. The stored
+ * version may be only a prefix, which allows any code. */
 bool owner_allows(const struct owner *owner, const char *version);
 
 /** Queues the write of the owner. Without `replace`, a stored owner stays. The

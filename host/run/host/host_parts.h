@@ -6,6 +6,7 @@
 #define HOST_RUN_HOST_HOST_PARTS_H
 
 #include "app/declared_consumer.h"
+#include "app/deployment.h"
 #include "base/backoff.h"
 #include "consumer/batch/pending_commit.h"
 #include "run/host/host.h"
@@ -45,6 +46,7 @@ struct host_consumer {
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
     bool stall_logged;
+    struct deployment_absence absence; /* of the owning version */
     /* failed during a rebuild, with no progress since */
     bool failed_in_rebuild;
     struct backoff stall_backoff; /* the wait before each retry */

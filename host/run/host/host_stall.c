@@ -56,8 +56,13 @@ enum status host_handle_error(struct host *host, struct host_consumer *hosted,
  * retry does not disturb other hosts. */
 static enum status begin_again(struct host *host, struct host_consumer *hosted)
 {
-    enum status status;
+    enum status status = host_wait_commit(host, NULL, &hosted->error);
 
+    if (status == STATUS_OK && hosted->declared.consumer.declaration.superseded)
+        status = deployment_adopt(host->app, hosted->declared.declaration,
+                                  &hosted->absence, &hosted->error);
+    if (status != STATUS_OK)
+        return status;
     if (!hosted->started)
         return host_start_late(host, hosted, &hosted->error);
     status = checkpoint_cache_reload(&hosted->declared.consumer,
