@@ -9,9 +9,10 @@
 #include <inttypes.h>
 #include <strings.h>
 
-#define SCRIPT_BYTES   ((size_t)64 << 20)
-#define STREAMS_MAX    1000 /* ids that are tried per aggregate */
-#define RELATED_FACTOR 10   /* times --rows: related rows and events */
+#define SCRIPT_BYTES ((size_t)64 << 20)
+#define STREAMS_MAX  1000 /* ids that are tried per aggregate */
+/* Up to this many times --rows related rows and events are exported. */
+#define RELATED_FACTOR 10
 
 struct selection {
     struct op_call *call;
@@ -21,11 +22,12 @@ struct selection {
     struct spec_text *spec;
     struct op_notes *notes;
     struct buffer code;  /* the declaration's file and the shared modules */
-    struct map known;    /* each of `values` to its `scan` */
-    struct text *values; /* that may identify a row or a stream */
+    struct map known;    /* maps each of `values` to the `scan` that found it */
+    struct text *values; /* values that may identify a row or a stream */
     size_t nvalues;
-    int64_t
-        scan; /* counts tables; 0 while the message and its state are read */
+    /* Number of the table being read; 0 while the message and its state are
+     * read. */
+    int64_t scan;
     struct text *tables; /* in reverse order of insertion */
     size_t ntables;
 };
@@ -34,9 +36,10 @@ enum choice {
     ROWS_OF_KEY,
     ROWS_OF_SAGA,
     ROWS_RELATED, /* a unique column has a known value */
-    ROWS_RIVALS,  /* like ROWS_OWN, but not the letter's own read model */
-    ROWS_OWN,     /* all, or the related rows of a large table */
-    ROWS_NAMED,   /* the same, and the spec creates the table */
+    /* Like ROWS_OWN, but without the row of the dead letter's key. */
+    ROWS_RIVALS,
+    ROWS_OWN,   /* all rows, or only the related rows of a large table */
+    ROWS_NAMED, /* like ROWS_OWN, and the spec creates the table */
 };
 
 struct table {
@@ -68,7 +71,8 @@ static void learn_value(struct selection *s, struct text value)
     map_put(&s->known, s->values[s->nvalues++], s->scan, &added);
 }
 
-/* Learns the values in a JSON document, or else the text itself. */
+/* Adds the values of a JSON document to the known values. Text that is not JSON
+ * is added as one value. */
 static void learn(struct selection *s, struct text text)
 {
     struct buffer decoded = BUFFER_EMPTY;
@@ -97,7 +101,8 @@ static struct text text_of_cell(const struct db_value *v, char digits[24])
     return text_of(digits);
 }
 
-/* Servers quote the duplicate, which the handler may have computed. */
+/* Whether the error quotes this value as a duplicate key. The handler may have
+ * computed the value, so it can be missing from the message. */
 static bool is_duplicate(const struct selection *s, struct text value)
 {
     const char *at = s->letter->reason, *end;
@@ -245,8 +250,9 @@ static enum status add_table(struct selection *s, struct db *db,
     return status;
 }
 
-/* A dead letter that blocks nothing may have been overtaken, so the state that
- * it met is computed from the earlier messages. */
+/* If a dead letter does not block its key, later messages may have changed the
+ * read model. The state at the failure is therefore computed from the earlier
+ * messages. */
 static enum status add_overtaken_model(struct selection *s, bool *added,
                                        struct diag *diag)
 {
@@ -302,7 +308,7 @@ static enum status add_state(struct selection *s, struct diag *diag)
             status = add_table(s, s->app->db, d->table, ROWS_RIVALS, diag);
         return status;
     }
-    if (has_class(s, "unknown:")) /* it met no saga */
+    if (has_class(s, "unknown:")) /* no saga existed for the message */
         return STATUS_OK;
     if (overtaken && (d->kind == DECLARATION_SAGA || d->tables_file != NULL))
         op_note(s->notes, "this dead letter does not block its key, so later "

@@ -15,7 +15,7 @@ struct reader {
     struct diff_table *table;
     enum row_side side;
     struct db_shape shape;
-    size_t *order, ncolumns; /* places in `shape` of the compared columns */
+    size_t *order, ncolumns; /* indexes in `shape` of the compared columns */
     size_t *keys, nkeys;
     struct buffer key, json;
 };
@@ -80,7 +80,8 @@ static enum status take_row(void *arg, const struct db_value *row,
         json, diag);
 }
 
-/* A read model is kept as one line with its columns, followed by its state. */
+/* Stores a read model for comparison as one line with its field columns,
+ * followed by its state. */
 static enum status take_read_model(void *arg, const struct db_value *key,
                                    const struct db_value *state,
                                    struct text columns, struct diag *diag)
@@ -113,7 +114,7 @@ static struct state_row row_of(const struct diff_table *t, struct text json)
                               {json.data, (size_t)(end - json.data)}};
 }
 
-/* ncolumns if the shape has no such column. */
+/* Returns the index of the named column, or ncolumns if there is none. */
 static size_t place_of(const struct db_shape *shape, const char *name)
 {
     size_t i = 0;
@@ -143,8 +144,8 @@ static void choose_key(struct reader *r, bool primary)
     }
 }
 
-/* Sorted by name, because ALTER TABLE and a new CREATE differ in their order.
- */
+/* Sorts the compared columns by name, because an altered table and a newly
+ * created one can have different column orders. */
 static void choose_columns(struct reader *r)
 {
     const struct db_shape_column *columns = r->shape.columns;

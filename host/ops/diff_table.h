@@ -22,8 +22,8 @@ struct diff_line {
     struct text key, path, stored, computed;
 };
 
-/** Its memory belongs to the call, whose arguments `ignore`, `key` and `limit`
- * apply. */
+/** The comparison of one table. Its memory belongs to `call`, whose arguments
+ * `ignore`, `key` and `limit` apply. */
 struct diff_table {
     /* set by the caller */
     struct op_call *call;
@@ -31,7 +31,7 @@ struct diff_table {
     size_t number;
     struct db_shape shape;           /* of the scratch table */
     const struct declaration *keyed; /* NULL for a SQL projection */
-    bool keeps_rows;                 /* a rebuild would not remove any */
+    bool keeps_rows;                 /* a rebuild would not remove any rows */
     /* results */
     bool missing;
     int64_t unchanged, changed, added, removed, listed;
@@ -44,7 +44,8 @@ struct diff_table {
 
 enum status diff_table_read(struct diff_table *table, struct db *db,
                             enum row_side side, struct diag *diag) MUST_CHECK;
-/** Call after reading both sides. */
+/** Compares the stored and computed rows. Call diff_table_read for both
+ * first. */
 enum status diff_table_compare(struct diff_table *table,
                                struct diag *diag) MUST_CHECK;
 

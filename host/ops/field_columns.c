@@ -37,7 +37,8 @@ void field_columns_write_value(struct buffer *out, const struct db_value *v)
     }
 }
 
-/* A column may be wider than its field, or lack its type. */
+/* Converts a column value to its field's type. The column may be wider than the
+ * field, or the database may lack that type. */
 static struct db_value normalize(const struct declaration_field *field,
                                  struct db_value value, struct arena *arena)
 {
@@ -97,12 +98,12 @@ void field_columns_write(struct buffer *out, const struct declaration *d,
 
 struct reading {
     const struct declaration_field *
-        *fields; /* of the columns after the first two */
+        *fields; /* the field of each result column after the first two */
     size_t count;
     field_columns_fn fn;
     void *arg;
     struct buffer json;
-    struct arena arena; /* of one row */
+    struct arena arena; /* memory for the current row */
 };
 
 static enum status take_row(void *arg, const struct db_value *row,
@@ -148,7 +149,8 @@ enum status field_columns_each(struct db *db, const struct declaration *d,
         *column = *found;
         r.fields[r.count++] = f;
         if (f->type == FIELD_DECIMAL && column->kind == DB_KIND_INTEGER) {
-            column->kind = DB_KIND_DECIMAL; /* it may hold scaled values */
+            /* The column may hold scaled values. */
+            column->kind = DB_KIND_DECIMAL;
             column->scale = f->scale;
         }
     }

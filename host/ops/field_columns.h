@@ -12,7 +12,8 @@
 void field_columns_write_value(struct buffer *out,
                                const struct db_value *value);
 
-/** Appends the object for one value per declared field. */
+/** Appends the JSON object for `values`, which has one value per declared
+ * field. */
 void field_columns_write(struct buffer *out,
                          const struct declaration *declaration,
                          const struct db_value *values);

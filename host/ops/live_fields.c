@@ -28,8 +28,8 @@ static struct declaration_field field_of(const char *name,
     return field;
 }
 
-/* The request gives the name, because a database may fold that of the column.
- */
+/* Takes the field's name from the request, because a database may change the
+ * case of the column name. */
 static enum status add_field(const struct declaration *declared,
                              const struct db_shape *table, const char *name,
                              struct declaration_field *fields, size_t *count,

@@ -16,7 +16,7 @@
 #define PAGE_MESSAGES 5000
 #define PAGE_BYTES    ((size_t)8 << 20)
 
-#define SLOT 0 /* the only read model */
+#define SLOT 0 /* slot of the only read model */
 
 struct materializer {
     struct application *app;
@@ -28,11 +28,11 @@ struct materializer {
     struct skips skips;
     bool replaying; /* a rebuild is in progress */
     int64_t incomplete;
-    /* the fold */
+    /* the state that is being computed */
     struct buffer state;   /* kept between pages; valid if `present` */
-    struct buffer columns; /* of that state */
+    struct buffer columns; /* the field columns of `state` */
     bool present;
-    bool loaded; /* the slot holds it */
+    bool loaded; /* the slot holds `state` */
     bool found;  /* the current message has the key */
     struct event_page page;
 };
@@ -152,7 +152,7 @@ static enum status read_stored(struct materializer *m, struct diag *diag)
     return STATUS_OK;
 }
 
-/* --- the fold ------------------------------------------------------------ */
+/* --- computing the state -------------------------------------------------- */
 
 static enum status report_failure(const struct message *message,
                                   const char *what,

@@ -68,7 +68,8 @@ bool op_flag(const struct op_call *call, const char *name)
     return op_integer(call, name) != 0;
 }
 
-/* The parsers append their complaint to the argument's name in `diag`. */
+/* On an error, the parse functions append the reason to the argument name that
+ * is already in `diag`. */
 static enum status parse_choice(const struct op_arg *arg, struct diag *diag)
 {
     const char *const *choices = arg->param->choices;
@@ -180,7 +181,8 @@ enum status op_set(struct op_call *call, const char *name, struct text value,
     return STATUS_OK;
 }
 
-/* Turns --every-key into 'every_key', which has the same length. */
+/* Rewrites option names in a message as parameter names, in place: --every-key
+ * becomes 'every_key', which has the same length. */
 static void rename_options(const struct op *op, char *message)
 {
     for (const struct op_param *p = op->params; p->name != NULL; p++) {

@@ -9,7 +9,8 @@
 #include "ops/ops.h"
 
 extern const struct op op_consumers[];
-enum { OP_STATUS, OP_CONSUMERS_SHOW }; /* its first rows */
+/* Indexes of the first op_consumers entries. */
+enum { OP_STATUS, OP_CONSUMERS_SHOW };
 
 /** The data of consumers.rebuild. */
 struct op_rebuilt {

@@ -150,7 +150,8 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = write_spec(call, found.items, &spec, &result->notes, &out,
                             diag);
-    /* a secret found in the data may also be in text that was written before */
+    /* Write the spec again if the data revealed new secrets, because they may
+     * also occur in text that was already written. */
     if (status == STATUS_OK && spec.nsecrets > configured)
         status = write_spec(call, found.items, &spec, &result->notes, &out,
                             diag);
@@ -171,7 +172,7 @@ static enum status run_export(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Local, because it can read any table. */
+/* This operation has no HTTP route, because it can read any table. */
 const struct op op_dead_letter_export[] = {
     {.name = "dead-letters.export",
      .doc = "Write a spec that reproduces a failure",

@@ -40,7 +40,7 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
-/* Changes apply to every match, so they take no limit. */
+/* The parameters without the limit, for operations that change every match. */
 #define FILTER_PARAMS (params + 2)
 
 static int64_t time_ago(const struct op_call *call, const char *name)

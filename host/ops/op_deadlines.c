@@ -27,7 +27,7 @@ static const struct op_param params[] = {
     {.name = NULL},
 };
 
-/* Changes apply to every match, so they take no limit. */
+/* The parameters without the limit, for operations that change every match. */
 #define FILTER_PARAMS (params + 2)
 
 static enum status filter_of(const struct op_call *call, int64_t now,
@@ -55,7 +55,7 @@ static enum status filter_of(const struct op_call *call, int64_t now,
                 due);
         filter->due_before = ahead < CLOCK_MAX - now ? now + ahead : CLOCK_MAX;
     }
-    if (filter->due_before == 0) /* would select every deadline */
+    if (filter->due_before == 0) /* 0 would select every deadline */
         filter->due_before = -1;
     return STATUS_OK;
 }

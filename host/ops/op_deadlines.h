@@ -18,7 +18,7 @@ extern const struct op op_deadlines[];
 /** The data of deadlines.list and deadlines.show. */
 struct op_deadline_list {
     struct deadline_list list;
-    int64_t now; /* by the clock that fires them */
+    int64_t now; /* current time on the deadline clock */
 };
 
 #endif

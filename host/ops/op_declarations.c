@@ -98,7 +98,7 @@ static void write_typed_listeners(struct buffer *out,
     }
 }
 
-/* Only the scheme, because a URL may contain a secret. */
+/* Writes only the scheme of the address, because a URL may contain a secret. */
 static void write_transport(struct buffer *out, const char *address)
 {
     bool first = false;
@@ -163,7 +163,8 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Reads the loaded copy, so no name can reach the file system. */
+/* Returns a script's source from the loaded scripts, so that a requested name
+ * never reaches the file system. */
 static enum status run_source(struct op_call *call, struct diag *diag)
 {
     struct buffer bundle = BUFFER_EMPTY;

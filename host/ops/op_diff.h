@@ -7,7 +7,8 @@
 #include "ops/diff_table.h"
 #include "ops/replay.h"
 
-/** The failures with one cause, and the first of them. */
+/** A group of failures with the same cause, and details of the first
+ * failure. */
 struct diff_failure {
     const char *cause, *topic, *reason;
     struct text key;

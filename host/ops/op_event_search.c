@@ -5,7 +5,8 @@
 
 #include <inttypes.h>
 
-/* Correlation ids have no index, so a call returns early with a cursor. */
+/* Time limit of one search. Correlation ids have no index, so a long search
+ * returns early with a cursor. */
 #define SEARCH_US     (CLOCK_SECOND / 2)
 #define PAGE_MESSAGES 1000
 
@@ -72,8 +73,8 @@ static void take(struct op_call *call, struct op_event_reader *reader,
     }
 }
 
-/* Topics are read forwards, so this moves a window back and adapts its width
- * until it fits in a page. */
+/* Searches a topic backwards. Topics can only be read forwards, so a window of
+ * positions moves back, and its width is adapted until it fits in a page. */
 static enum status run_search(struct op_call *call, struct diag *diag)
 {
     struct application *app = call->context.app;

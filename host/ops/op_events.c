@@ -109,7 +109,8 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Refuses a read model topic that is not switched on, since it is empty. */
+/* Refuses a read model topic that is switched off, because it has no
+ * messages. */
 static enum status check_topic(struct application *app, const char *topic,
                                struct diag *diag)
 {

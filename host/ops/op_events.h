@@ -19,7 +19,7 @@ struct op_event_reader {
     size_t page_bytes;
 };
 
-/** The reader borrows from `call`. USAGE if the topic is not on. */
+/** The reader borrows from `call`. USAGE if the topic is switched off. */
 enum status op_events_open(struct op_call *call, struct application *app,
                            struct op_event_reader *reader,
                            struct diag *diag) MUST_CHECK;

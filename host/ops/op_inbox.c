@@ -51,7 +51,7 @@ struct walk {
     struct arena *arena;
 };
 
-/* Reads the first page. */
+/* Starts a walk over the dead letters and reads its first page. */
 static enum status begin(struct walk *w, struct op_call *call,
                          const char *inbox, size_t limit, struct diag *diag)
 {
@@ -79,7 +79,7 @@ static enum status begin(struct walk *w, struct op_call *call,
                     w->filter.id);
 }
 
-/* Leaves the object open. */
+/* Writes a dead letter as a JSON object, without the closing brace. */
 static void write_letter(struct buffer *out, const struct inbox_letter *letter)
 {
     bool first = true;

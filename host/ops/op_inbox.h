@@ -9,10 +9,10 @@
 #include "ops/ops.h"
 
 struct op_inbox_result {
-    struct inbox_letters letters; /* list, show */
-    struct wire_message message;  /* show */
-    int64_t changed;              /* retry, delete, pause, resume */
-    int64_t refused;              /* retry */
+    struct inbox_letters letters; /* set by list and show */
+    struct wire_message message;  /* set by show */
+    int64_t changed;              /* set by retry, delete, pause and resume */
+    int64_t refused;              /* set by retry */
 };
 
 extern const struct op op_inbox[];

@@ -13,7 +13,7 @@ struct op_job_list {
     struct jobs jobs;
     bool more;
     const struct event_types *types; /* for job_view_status */
-    struct typed_event *events;      /* NULL: without payloads */
+    struct typed_event *events;      /* NULL if payloads were not requested */
 };
 
 extern const struct op op_jobs[];

@@ -99,7 +99,8 @@ static enum status parse_where(const char *given, struct arena *arena,
                     given);
 }
 
-/* "F:desc" is "-F", "F:asc" is "F". */
+/* Converts the sort order "FIELD:desc" to "-FIELD", and "FIELD:asc" to
+ * "FIELD". */
 static const char *parse_order(const char *given, struct buffer *out)
 {
     size_t len;
@@ -135,8 +136,8 @@ static enum status parse_wait(const char *given, struct op_read *read,
                     given);
 }
 
-/* A cursor is the order, the last key and its value in the order's field, if
- * it has one, separated by NUL. */
+/* A cursor has up to three parts, separated by NUL: the sort order, the last
+ * key, and that row's value in the sort field, if it has one. */
 static enum status parse_cursor(const char *given, struct arena *arena,
                                 struct read_model_request *request,
                                 struct diag *diag)

@@ -15,11 +15,13 @@ extern const struct op op_read_models[];
 /** The data of a checked call. */
 struct op_read {
     struct read_model_request request; /* without the declaration */
-    struct text wait_topic;            /* NULL data: the projection's */
+    /* Topic to wait for; if .data is NULL, the projection's source topic. */
+    struct text wait_topic;
     int64_t wait;
 };
 
-/** USAGE with the nearest name. */
+/** Finds a projection by name. USAGE if it is unknown, suggesting the nearest
+ * name. */
 enum status op_read_projection(const struct script *script, const char *name,
                                const struct declaration **found,
                                struct diag *diag) MUST_CHECK;

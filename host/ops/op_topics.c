@@ -5,7 +5,8 @@
 #include <inttypes.h>
 #include <time.h>
 
-/* How long switching a topic off retries after conflicts with a host. */
+/* Switching a topic off is retried for this long after conflicts with a
+ * host. */
 #define TRY_FOR_US (10 * CLOCK_SECOND)
 
 static const struct op_param off_params[] = {
@@ -114,7 +115,7 @@ static enum status check_scripts(const struct op_call *call, const char *name,
     return STATUS_OK;
 }
 
-/* An unknown name is probably a typo. */
+/* Refuses an unknown projection name, which is probably a typo. */
 static enum status check_name(const struct op_call *call, const char *name,
                               bool declared, struct diag *diag)
 {

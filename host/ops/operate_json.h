@@ -9,11 +9,11 @@
 #include "base/buffer.h"
 #include "consumer/operate/operate_dead_letters.h"
 
-/** An object, without a line end. */
+/** Appends the result as a JSON object, without a newline. */
 void operate_json_result(struct buffer *out,
                          const struct operate_result *result);
 
-/** What rebuild_run did; an object, without a line end. */
+/** Appends the result of rebuild_run as a JSON object, without a newline. */
 void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
                           const struct rebuild_report *report);
 
@@ -21,7 +21,8 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
 void operate_json_letters(struct buffer *out, const struct letters *letters,
                           bool whole);
 
-/** What operate_retry or, with `deleted`, operate_delete changed. */
+/** Appends the result of operate_retry or, with `deleted`, of
+ * operate_delete. */
 void operate_json_change(struct buffer *out,
                          const struct dead_letters_result *result,
                          bool deleted);

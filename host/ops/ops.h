@@ -19,8 +19,8 @@ struct op_param {
     const char *argument; /* the value's name in help: "AGE" */
     const char *doc;
     const char *const *choices;
-    int64_t min, max; /* OP_INTEGER */
-    int64_t fallback; /* OP_INTEGER, OP_DURATION */
+    int64_t min, max; /* range of an OP_INTEGER */
+    int64_t fallback; /* default of an OP_INTEGER or OP_DURATION */
     enum op_type type;
     bool required;
     bool repeated;
@@ -68,7 +68,7 @@ struct op {
     enum status (*run)(struct op_call *call, struct diag *diag);
 };
 
-/** Borrowed. */
+/** The environment of an operation. All pointers are borrowed. */
 struct op_context {
     struct application *app;
     const char *script_error;                  /* why app->script is NULL */
@@ -84,23 +84,24 @@ struct op_call {
     bool command_line; /* errors say --older-than, not 'older_than' */
     struct op_arg *args;
     size_t nargs;
-    struct arena arena;   /* arguments and results */
-    struct arena adopted; /* the arena of a result that has its own */
+    struct arena arena; /* arguments and results */
+    /* Takes over the arena of a result that has its own. */
+    struct arena adopted;
     /* set by op_run */
     struct op_context context;
     struct operate_env env;
     /* set by the operation */
-    struct buffer json; /* without a line end */
-    const void *data;   /* its type is stated in the subject's header */
-    bool missing;       /* it failed because its subject does not exist */
-    bool differs;       /* it found differences: exit status 2 */
+    struct buffer json; /* the result, without a newline */
+    const void *data;   /* its type is stated in the operation's op_*.h */
+    bool missing;       /* the requested item does not exist */
+    bool differs;       /* differences were found: exit status 2 */
 };
 
 extern const struct op_param op_no_params[];
 
-/** NULL after the last one. */
+/** Returns the operation at `index`, or NULL after the last operation. */
 const struct op *op_at(size_t index);
-/** Both return NULL for an unknown name. */
+/** op_find and op_param_find return NULL for an unknown name. */
 const struct op *op_find(const char *name);
 const struct op_param *op_param_find(const struct op *op, const char *name);
 
@@ -125,11 +126,12 @@ int64_t op_integer(const struct op_call *call, const char *name);
 /** Allocates call->data, zeroed. */
 void *op_data(struct op_call *call, size_t size);
 
-/** For OP_SCRIPTS. NULL if no script declares this consumer. */
+/** Returns the consumer's declaration, or NULL if no script declares it. Only
+ * for operations with OP_SCRIPTS. */
 const struct declaration *op_declaration(const struct op_call *call,
                                          const char *name);
 
-/** Sentences that qualify a result. */
+/** Notes for the user that explain the limits of a result. */
 struct op_notes {
     struct arena *arena;
     struct text *items;

@@ -77,7 +77,8 @@ int64_t read_progress_of(const struct read_progress *progress, struct text key)
         .clear;
 }
 
-/* Raises the partition's `clear` to the position if it can. */
+/* Advances the partition's `clear` to `position` if no message up to that
+ * position is pending. */
 static enum status probe(struct read_progress *progress, int64_t p,
                          int64_t position, struct diag *diag)
 {

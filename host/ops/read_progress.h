@@ -13,8 +13,8 @@
 
 struct read_partition {
     int64_t checkpoint;
-    int64_t clear;   /* no message is pending up to here */
-    int64_t pending; /* a message is pending at or before this */
+    int64_t clear;   /* no message up to this position is pending */
+    int64_t pending; /* a message at or before this position is pending */
 };
 
 /** A snapshot that any number of checks can share. */
@@ -24,11 +24,11 @@ struct read_progress {
     struct read_partition *partitions;
     char consumer_id[UUID_TEXT_LEN + 1];
     bool halted, undelivered;
-    int64_t mark;               /* -1: not read yet */
-    struct read_progress *next; /* of the next source, or NULL */
+    int64_t mark; /* readable end of the topic; -1: not read yet */
+    struct read_progress *next; /* progress in the next source topic, or NULL */
 };
 
-/** Load it before reading the read models. */
+/** Loads the progress snapshot. Call it before reading the read models. */
 enum status read_progress_load(struct read_progress *progress,
                                struct application *app,
                                const struct declaration *declaration,

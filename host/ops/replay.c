@@ -15,11 +15,11 @@ struct pass {
     struct application *app;
     struct scratch_projection *scratch;
     const struct replay_source *source;
-    const struct declaration *declaration; /* for that source */
+    const struct declaration *declaration; /* the declaration for `source` */
     struct event_page page;
     struct recorded undelivered; /* in the page's arena */
     const struct message *message;
-    struct arena arena; /* of the units */
+    struct arena arena; /* memory for the units */
     struct unit *units;
     size_t count;
 };
@@ -234,8 +234,9 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
                                : status;
 }
 
-/* Only the event store never changes. A long snapshot delays the database's
- * cleanup, so it is kept only when necessary. */
+/* Whether the whole replay must read one snapshot. Only the event store is
+ * immutable. A long snapshot delays the database's cleanup, so it is kept only
+ * when necessary. */
 static bool needs_snapshot(const struct replay *r)
 {
     return r->nsources > 1 || r->sources[0].holds ||

@@ -12,9 +12,11 @@
 
 struct replay_source {
     const char *topic;
-    struct checkpoints checkpoints; /* the topic's end, if it is new */
+    /* At the topic's end if the source has no stored checkpoints. */
+    struct checkpoints checkpoints;
     int64_t lowest, highest, end;
-    int64_t deleted_through; /* messages up to here may be missing; or 0 */
+    /* Messages up to this position may have been deleted; 0: none. */
+    int64_t deleted_through;
     bool is_new, compacts, holds;
 };
 
@@ -22,9 +24,10 @@ struct replay {
     /* set by the caller */
     struct op_call *call; /* its arena holds the sources */
     const struct declaration *declaration;
-    struct text key;             /* only this key; may be TEXT_NONE */
-    bool with_held;              /* also apply undelivered messages */
-    const struct letter *before; /* only earlier messages; may be NULL */
+    struct text key; /* only this key; may be TEXT_NONE */
+    bool with_held;  /* also apply undelivered messages */
+    /* Replay only messages before this dead letter; may be NULL. */
+    const struct letter *before;
     void (*failed)(void *arg, const char *topic, const struct unit *unit,
                    const char *reason);
     void *arg;
@@ -43,7 +46,8 @@ struct replay {
  */
 enum status replay_begin(struct replay *replay, struct diag *diag) MUST_CHECK;
 
-/** May replace that transaction by a newer one. STOPPED on a signal. */
+/** Replays the messages into `scratch`. It may replace the transaction of
+ * replay_begin with a newer one. STOPPED on a signal. */
 enum status replay_run(struct replay *replay,
                        struct scratch_projection *scratch,
                        struct diag *diag) MUST_CHECK;

@@ -2,7 +2,8 @@
 
 #include "db/url.h"
 
-/* These are not in the catalog, whose statements must fit the host's schema. */
+/* These statements are not in the SQL catalog, because catalog statements must
+ * match the host's schema. */
 #define CREATE                                                                 \
     "CREATE TABLE pairs (t INTEGER, k TEXT, a TEXT, b TEXT, na INTEGER,"       \
     " nb INTEGER, PRIMARY KEY (t, k))"

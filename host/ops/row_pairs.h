@@ -11,7 +11,7 @@ enum row_side { ROW_STORED, ROW_COMPUTED };
 
 struct row_pair {
     struct text key;
-    struct text json[2]; /* by side; TEXT_NONE if it has no such row */
+    struct text json[2]; /* by side; TEXT_NONE if that side lacks the row */
     int64_t count[2];    /* above 1 only in a table without a key */
 };
 

@@ -18,7 +18,7 @@ struct scratch_projection {
     struct application *app;
     struct declaration *declaration; /* a copy, for the current source */
     struct arena arena;
-    struct buffer url; /* of the scratch schema on a server */
+    struct buffer url; /* URL of the scratch schema on a server */
     struct db *db;
     struct catalog *catalog;
     struct projection *keyed;
@@ -53,7 +53,8 @@ static enum status take_outside(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* A qualified name would reach past the scratch schema. */
+/* Refuses SQL with qualified names that would access objects outside the
+ * scratch schema. */
 static enum status confine(void *arg, struct text sql, struct diag *diag)
 {
     struct scratch_projection *s = arg;
@@ -91,7 +92,8 @@ static enum status connect_scratch(struct scratch_projection *s,
     return db_open(&options, &s->db, diag);
 }
 
-/* A pooler may ignore the part of the URL that selects the schema. */
+/* Checks that the connection uses the scratch schema. A pooler may ignore the
+ * part of the URL that selects the schema. */
 static enum status check_isolated(struct scratch_projection *s,
                                   struct diag *diag)
 {
@@ -301,8 +303,8 @@ static enum status copy_missing_table(struct scratch_projection *s,
                                : diag_wrap(diag, "cannot copy table %s", name);
 }
 
-/* The keys of one message stay together if possible, because they may exchange
- * unique values. */
+/* Returns the index at which to split the units. The keys of one message stay
+ * together if possible, because they may exchange unique values. */
 static size_t middle(const struct unit *units, size_t count)
 {
     for (size_t i = 0; i < count; i++) {

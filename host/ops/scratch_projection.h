@@ -21,7 +21,8 @@ enum status scratch_projection_open(struct application *app,
                                     struct diag *diag) MUST_CHECK;
 void scratch_projection_close(struct scratch_projection *scratch);
 
-/** Later units come from this result of declaration_source. */
+/** Sets the source of the units that are applied next. `source` is a result of
+ * declaration_source. */
 void scratch_projection_select(struct scratch_projection *scratch,
                                const struct declaration *source);
 

@@ -7,11 +7,13 @@
 #include <ctype.h>
 #include <inttypes.h>
 
-/* A shorter secret is masked only under its name; it could be ordinary text. */
+/* A secret shorter than this is masked only where it appears under a secret
+ * name, because elsewhere it could be ordinary text. */
 #define SECRET_MIN 8
 #define EXACT_MAX  (INT64_C(1) << 53)
 
-/* Returns its number, which keeps different secrets different in the spec. */
+/* Records a secret and returns its number. The numbers give different secrets
+ * different masks in the spec. */
 static size_t add_secret(struct spec_text *s, struct text secret)
 {
     for (size_t i = 0; i < s->nsecrets; i++)
@@ -94,7 +96,8 @@ static void write_mask(struct spec_text *s, struct buffer *out,
     s->masked = true;
 }
 
-/* A mask would not fit a field such as token_expires or token_price. */
+/* Times and amounts are not masked, because a mask would be invalid in a field
+ * such as token_expires or token_price. */
 static bool is_time_or_amount(struct text value)
 {
     char form[32] = ""; /* each run of digits becomes one 9 */
@@ -115,7 +118,7 @@ static bool is_time_or_amount(struct text value)
 
 struct nesting {
     bool secret;  /* within the value of a member with a secret name */
-    size_t depth; /* open brackets of that value */
+    size_t depth; /* nesting depth within the secret value */
 };
 
 static void skip_punctuation(struct nesting *n, const char *at, const char *end)

@@ -23,7 +23,7 @@ static bool is_object(struct text json)
     return json.data != NULL && json_first(json).kind == JSON_OBJECT;
 }
 
-/* NULL data when the object has no such member. */
+/* Returns the JSON of the named member; .data is NULL if there is none. */
 static struct text member_of(struct text object, struct text name)
 {
     struct json_members members = json_members_of(json_first(object));
@@ -55,7 +55,7 @@ static void compare_members(struct walk *walk, struct text one,
         struct text there = member_of(other, key);
 
         if (swapped && there.data != NULL)
-            continue; /* was compared from the other side */
+            continue; /* already compared in the first pass */
         buffer_append_string(&walk->path, len > 0 ? "." : "");
         buffer_append_text(&walk->path, key);
         if (swapped)

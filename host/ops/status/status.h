@@ -22,13 +22,13 @@ struct status_topic {
     int64_t mark;
     int64_t end;
     int64_t start;
-    const char *blocked; /* what holds the mark back, or NULL */
+    const char *blocked; /* the reason why the mark cannot advance, or NULL */
 };
 
 struct status_undelivered {
     const char *status; /* FAILED, WAITING, HALTED ... */
     int64_t count;      /* messages */
-    int64_t failed;     /* those that failed, rather than wait */
+    int64_t failed;     /* messages that failed, rather than wait */
     int64_t oldest_at;  /* when the oldest was recorded */
 };
 
@@ -36,25 +36,26 @@ struct status_undelivered {
 #define STATUS_FAILED_LIMIT 20
 
 struct status_failure {
-    int64_t position; /* 0: there is none */
+    int64_t position; /* 0: there is no failure */
     const char *key;
-    const char *type; /* message type; "" in the newest failure */
+    const char *type; /* message type; "" in status_consumer.failure */
     const char *status;
     int64_t count;       /* failed attempts */
     const char *reason;  /* class, message, script and line */
-    int64_t recorded_at; /* 0 in the list */
+    int64_t recorded_at; /* 0 in status_consumer.failed */
 };
 
 /** One instance that holds partitions of a consumer. */
 struct status_owner {
     const char *instance;
     const char *host; /* "" if unknown */
-    bool live;        /* false: expired, and others will take over */
+    /* False: the lease has expired, and other instances will take over. */
+    bool live;
     int64_t *partitions;
     size_t npartitions;
 };
 
-/** A consumer's progress in one topic. The consumer has the sums. */
+/** A consumer's progress in one topic. status_consumer has the totals. */
 struct status_source {
     const char *name;
     int64_t *positions; /* by partition */
@@ -70,14 +71,15 @@ struct status_consumer {
     const char *source;
     struct status_source *sources; /* in the order of the declaration */
     size_t nsources;
-    bool declared;           /* by the scripts that were loaded */
-    bool registered;         /* has a row */
+    bool declared;           /* declared by the loaded scripts */
+    bool registered;         /* has a row in the database */
     const char *state;       /* RUNNING, PAUSED, HALTED, REBUILDING, NEW */
     const char *halt_reason; /* "" unless HALTED */
     int64_t state_since;
     /* The declaration compared with the stored one; EQUAL if either is
      * absent. */
-    bool has_other_code; /* it ran with code that may have been reverted */
+    /* The consumer has run with other code, which may have been reverted. */
+    bool has_other_code;
     struct fingerprint_change change;
     bool rebuild_on_change;
     bool awaits_switch;       /* a side-by-side rebuild covers the change */
@@ -89,22 +91,25 @@ struct status_consumer {
     const char *table_problem; /* a sentence, or NULL */
     int64_t sagas;             /* active sagas of an undeclared consumer */
     int64_t epoch;
-    int64_t position; /* all messages up to here are done; 0: none */
-    int64_t lag;      /* messages to apply; STATUS_UNKNOWN when undeclared */
-    int64_t lag_us;   /* age of the oldest of them, or 0 */
-    int64_t replay_through;     /* end of the running replay, or 0 */
-    int64_t incomplete_through; /* history was missing up to here; 0: none */
+    /* All messages up to this position are processed; 0: none. */
+    int64_t position;
+    int64_t lag;    /* messages to apply; STATUS_UNKNOWN when undeclared */
+    int64_t lag_us; /* age of the oldest message to apply, or 0 */
+    int64_t replay_through; /* end of the running replay, or 0 */
+    /* The history was incomplete up to this position; 0: it was complete. */
+    int64_t incomplete_through;
     struct status_undelivered *undelivered;
     size_t nundelivered;
     bool retry_at_once;         /* a FAILED message is due */
     int64_t next_retry_at;      /* earliest future retry, or 0 */
     bool unresolved;            /* some messages have unknown keys */
-    int64_t blocking;           /* those that block partitions */
-    int64_t blocked_partitions; /* partitions that they block */
-    int64_t blocked_by;         /* position of the first, or 0 */
-    const char *blocked_reason; /* the first one's reason, or "" */
+    int64_t blocking;           /* messages that block partitions */
+    int64_t blocked_partitions; /* number of blocked partitions */
+    int64_t blocked_by; /* position of the first blocking message, or 0 */
+    /* Failure reason of the first blocking message, or "". */
+    const char *blocked_reason;
     /* Set only if there is an earlier report; otherwise UNKNOWN and 0. */
-    double rate;           /* messages per second since then */
+    double rate;           /* messages per second since the earlier report */
     int64_t left_us;       /* estimated time until the replay ends */
     int64_t rising;        /* consecutive polls in which the lag grew */
     int64_t stalled_polls; /* consecutive polls with lag but no progress */
@@ -130,11 +135,11 @@ struct status_deadlines {
     int64_t count;
     int64_t failed;     /* will be retried */
     int64_t dead;       /* waiting for an operator */
-    int64_t dead_host;  /* dead ones that the host set itself */
+    int64_t dead_host;  /* dead deadlines that the host itself had set */
     int64_t overdue;    /* should have fired by now */
     int64_t overdue_at; /* earliest missed due time, or 0 */
     int64_t next_at;    /* next due time, or 0 */
-    /* the latest dead one, and the latest one awaiting a retry */
+    /* the latest dead deadline, and the latest deadline that awaits a retry */
     struct status_deadline_failure last_dead, last_failed;
 };
 
@@ -207,7 +212,7 @@ struct status_request {
     size_t ndeclarations;
     /* The load error, or NULL. */
     const char *script_error;
-    const char *consumer; /* only this one, or NULL */
+    const char *consumer; /* report only this consumer; NULL: all */
     /* An earlier report for the same request, used to compute rates; or
      * NULL. */
     const struct status_report *before;

@@ -15,7 +15,7 @@
 /* Temporary data about a consumer, used while reading. */
 struct found {
 
-    char newest[UUID_TEXT_LEN + 1]; /* id of its last failure's row, or "" */
+    char newest[UUID_TEXT_LEN + 1]; /* row id of the newest failure, or "" */
     bool newest_halted;
 };
 
@@ -23,7 +23,7 @@ struct lookup {
     struct status_reading *reading;
     struct arena *arena;
     struct map by_id;    /* consumer id -> index in the report */
-    struct found *found; /* by that index */
+    struct found *found; /* by index in the report */
     struct map met;      /* messages with unknown keys seen so far */
     const char *only;    /* id of the requested consumer, or NULL */
 };
@@ -283,7 +283,8 @@ static void take_newest(struct found *found, struct text id, bool halted)
     found->newest_halted = halted;
 }
 
-/* Adds a row to the totals. It counts one message or all of one status. */
+/* Adds a result row to the consumer's totals. A row stands for one message or
+ * for all messages with one status. */
 static enum status take_undelivered(void *arg, struct db_rows *row,
                                     struct diag *diag)
 {

@@ -61,8 +61,8 @@ void status_declaration_halted(const struct status_consumer *consumer,
                               consumer->name, sentence);
 }
 
-/* Whether a start compares the fingerprint. It does for a running consumer, and
- * for one whose halting message it will retry. */
+/* Whether the next host start compares the consumer's fingerprint. It does if
+ * the consumer is running, or if the message that halted it will be retried. */
 static bool start_compares(const struct status_consumer *consumer)
 {
     return consumer->declared && consumer->registered &&

@@ -15,7 +15,8 @@
 void status_declaration_halted(const struct status_consumer *consumer,
                                struct buffer *sentence);
 
-/** Whether the next start will halt the consumer, and the warning about it. */
+/** status_declaration_will_halt returns whether the next start will halt the
+ * consumer. status_declaration_warn appends the warning. */
 bool status_declaration_will_halt(const struct status_consumer *consumer);
 void status_declaration_warn(const struct status_consumer *consumer,
                              struct buffer *sentence);

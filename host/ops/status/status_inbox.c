@@ -34,8 +34,9 @@ enum status status_inbox_read(struct application *app,
         state->source.lag = -1;
         if (exists)
             status = inbox_state_read(&env, arena, state, diag);
-        if (list->items[i].secret !=
-            NULL) { /* left by a former broker source */
+        /* An HTTP inbox ignores the error and lag left by a former broker
+         * source. */
+        if (list->items[i].secret != NULL) {
             state->error = NULL;
             state->source = (struct inbox_source){state->source.paused_at, -1,
                                                   0};

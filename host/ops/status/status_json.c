@@ -165,7 +165,7 @@ static void write_replay(struct buffer *out, bool *first,
     buffer_append_char(out, '}');
 }
 
-/* Which instances hold its partitions. */
+/* Writes the instances that hold the consumer's partitions. */
 static void write_owners(struct buffer *out, bool *first,
                          const struct status_consumer *consumer)
 {

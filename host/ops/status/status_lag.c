@@ -4,7 +4,8 @@
 #include "ops/status/status.h"
 #include "topic/event_census.h"
 
-#define LONG_STRETCH 1000 /* positions; use a census from here on */
+/* A range of at least this many positions is counted with a census. */
+#define LONG_STRETCH 1000
 
 struct status_lag_stretch {
     const char *source;

@@ -19,7 +19,7 @@ struct status_lag_counts {
 };
 
 struct status_lag {
-    /* in */
+    /* input */
     struct status_lag_counts *counts; /* shared by consumers, or NULL */
     const struct declaration *declaration;
     const int64_t *positions; /* by partition; count 0: nothing read yet */
@@ -27,7 +27,7 @@ struct status_lag {
     int64_t lowest; /* lowest of the positions, or 0 */
     int64_t upto;   /* end of the topic */
     int64_t now_us;
-    /* out */
+    /* output */
     int64_t messages; /* STATUS_LAG_LIMIT: that many or more */
     int64_t age_us;   /* 0 without lag */
 };

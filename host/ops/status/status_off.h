@@ -7,7 +7,7 @@
 
 #include "ops/status/status.h"
 
-/** Adds a note for each, in the caller's transaction. */
+/** Adds a note for each such topic, in the caller's transaction. */
 enum status status_off_read(struct application *app,
                             struct status_report *report,
                             struct diag *diag) MUST_CHECK;

@@ -8,7 +8,8 @@
 
 #include <inttypes.h>
 
-/* Without a backlog, an outage that no host has met for this long is over. */
+/* If a publisher has no backlog, an outage that no host has observed for this
+ * long is considered over. */
 #define OUTAGE_STALE_US (60 * CLOCK_SECOND)
 
 static void PRINTF_LIKE(3, 4)

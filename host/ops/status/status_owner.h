@@ -12,8 +12,8 @@
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag) MUST_CHECK;
 
-/** Whether messages wait for a running consumer that has an expired owner, or
- * have waited for several seconds without any owner. */
+/** Whether a running consumer has waiting messages and either an owner whose
+ * lease has expired, or no owner for several seconds. */
 bool status_owner_missing(const struct status_consumer *consumer);
 
 #endif

@@ -199,7 +199,8 @@ static bool has_waiting(const struct status_consumer *consumer)
     return false;
 }
 
-/* False if the scripts could not be loaded, because the answer is unknown. */
+/* Whether no script declares the consumer. False if the scripts could not be
+ * loaded, because the answer is unknown then. */
 static bool is_undeclared(const struct status_request *request,
                           const struct status_consumer *consumer)
 {

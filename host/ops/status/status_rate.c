@@ -58,7 +58,8 @@ static void judge_replay(struct status_consumer *now,
                                          (double)moved);
 }
 
-/* The position alone is not enough: an idle worker saves its own rarely. */
+/* Whether the oldest unprocessed message is still the same. The position alone
+ * does not show this, because an idle worker rarely saves its checkpoint. */
 static bool same_oldest(const struct status_consumer *now,
                         const struct status_consumer *then, int64_t elapsed)
 {
@@ -110,7 +111,8 @@ enum status status_rate_read(struct status_reading *reading,
     return status;
 }
 
-/* Some host seems to be running, so only time can show a stall. */
+/* Whether a stall is possible although a host seems to be running. Only further
+ * polls can confirm such a stall. */
 static bool may_be_stalled(const struct status_report *report,
                            const struct status_consumer *consumer, int polls)
 {

@@ -13,7 +13,7 @@ enum status status_saga_read(struct application *app,
                              struct status_report *report,
                              struct diag *diag) MUST_CHECK;
 
-/** Adds a sentence for each to report->problems. */
+/** Adds a problem to report->problems for each entry of report->sagas. */
 void status_saga_problems(struct status_report *report);
 
 #endif

@@ -26,7 +26,7 @@ static struct status_script *host_of(struct status_report *report,
     return &report->scripts[report->nscripts++];
 }
 
-/* The newest come first. */
+/* The rows are ordered newest first. */
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct reading *reading = arg;

@@ -6,8 +6,8 @@
 
 #include "ops/status/status.h"
 
-/** In the report's transaction: describes each rebuild, and removes the shadows
- * that are only kept for a rollback from the consumers. */
+/** Describes each side-by-side rebuild, in the report's transaction. Shadows
+ * that are kept only for a rollback are removed from the report's consumers. */
 enum status status_shadow_read(struct application *app,
                                const struct status_request *request,
                                struct status_report *report,

@@ -8,10 +8,10 @@
 #include "consumer/store/registry.h"
 #include "ops/status/status.h"
 
-/** "5 s", "3 min", "2 h", "4 d". */
+/** Appends an age such as "5 s", "3 min", "2 h" or "4 d". */
 void status_word_age(struct buffer *out, int64_t us);
 
-/** "1 message", "2 messages". */
+/** Appends a count such as "1 message" or "2 messages". */
 void status_word_count(struct buffer *out, int64_t count, const char *what);
 
 bool status_word_is_in(const struct status_consumer *consumer,
