@@ -38,7 +38,7 @@ struct totals {
     int64_t repeated;
     int64_t first_position; /* 0: none */
     int64_t last_position;
-    struct input_place place; /* all events up to it are committed */
+    struct input_place place; /* all events up to this place are committed */
 };
 
 struct run {
@@ -62,7 +62,7 @@ static void count_results(struct run *run)
             continue;
         }
         totals->written++;
-        if (result->position == 0) /* a typed event */
+        if (result->position == 0) /* typed events have no position */
             continue;
         if (totals->first_position == 0)
             totals->first_position = result->position;

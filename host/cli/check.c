@@ -238,7 +238,8 @@ static void write_publisher(struct buffer *out,
 
     buffer_append_char(out, '{');
     write_place(out, &first, publisher->name, publisher->file, publisher->line);
-    json_member_string(out, &first, "to", publisher->to); /* null: a function */
+    /* Null if the publisher is a function. */
+    json_member_string(out, &first, "to", publisher->to);
     buffer_append_char(out, '}');
 }
 

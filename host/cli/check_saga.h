@@ -7,7 +7,8 @@
 #include "base/buffer.h"
 #include "model/declaration.h"
 
-/** Append readable lines, or members of the JSON object. */
+/** check_saga_print appends readable lines. check_saga_write appends members of
+ * the JSON object. */
 void check_saga_print(struct buffer *out, const struct declaration *saga);
 void check_saga_write(struct buffer *out, bool *first,
                       const struct declaration *saga);

@@ -48,8 +48,9 @@ struct cli_subcommand {
     const char *doc;       /* one line */
     const char *details;   /* extra text for `help SUBCOMMAND`, or NULL */
     const struct cli_option *options; /* never NULL */
-    /* Its operation (ops/ops.h), whose parameters are options too; with
-     * `words`, the subject of one operation per word. May be NULL. */
+    /* Name of the subcommand's operation (ops/ops.h), whose parameters also
+     * become options. With `words`, it is a prefix, and each word names one
+     * operation. May be NULL. */
     const char *ops;
     int min_args;
     int max_args; /* CLI_MANY: no limit */
@@ -82,7 +83,8 @@ struct cli {
      * otherwise -1. If it is set, no error is printed. */
     int exit_code;
     struct log_queue *log_queue; /* NULL: `err` is written directly */
-    /* Until this flag is set, the exit waits for the queue. May be NULL. */
+    /* At exit, the process waits for the log queue to drain, unless this flag
+     * becomes set. May be NULL. */
     const volatile sig_atomic_t *keep_log_until;
     /* private; use the functions below */
     struct cli_given *given;

@@ -14,12 +14,12 @@
 struct console {
     struct cli *cli;
     const struct settings *settings;
-    struct buffer database; /* independent of the working folder */
+    struct buffer database; /* does not depend on the working folder */
     struct buffer masked;   /* the last result of console_mask */
     int exit_code;
 };
 
-/* --- the settings as the table that core.host takes ---------------------- */
+/* --- converting the settings to a table for core.host --------------------- */
 
 static void set_string(lua_State *L, const char *key, const char *value)
 {
@@ -96,7 +96,8 @@ static void push_schema(lua_State *L, const struct settings *settings)
     lua_setfield(L, -2, "schema");
 }
 
-/* With the default periods, run() would delete rows too early. */
+/* Passes a configured retention period on. With the default periods, run()
+ * would delete rows too early. */
 static void set_keep(lua_State *L, const char *group, int64_t us)
 {
     lua_newtable(L);
@@ -107,8 +108,9 @@ static void set_keep(lua_State *L, const char *group, int64_t us)
     lua_setfield(L, -2, group);
 }
 
-/* The `app` table has lost the origin of its values. Without this list, a
- * failure in run() could store a secret that came from `env` or `file`. */
+/* Pushes the list of secrets. The `app` table does not record which values came
+ * from `env` or `file`, so without this list a failure in run() could store a
+ * secret. */
 static void push_secrets(lua_State *L, char *const *secrets)
 {
     lua_newtable(L);
@@ -196,7 +198,8 @@ static int run_console(lua_State *L)
     lua_getfield(L, -1, "host");
     push_configuration(L, console);
     lua_pushstring(L, console->settings->app_dir);
-    /* open late, so that inspecting a halted consumer does not restart it */
+    /* open the host lazily, so that inspecting a halted consumer does not
+     * restart it */
     lua_pushboolean(L, 1);
     lua_call(L, 3, 1);
     lua_remove(L, -2);

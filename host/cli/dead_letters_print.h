@@ -13,7 +13,7 @@ void dead_letters_print_list(struct cli *cli, const struct letters *letters,
                              int64_t now_us);
 /** Prints each dead letter in full, including its message. */
 void dead_letters_print_whole(struct cli *cli, const struct letters *letters);
-/** What retry (or delete) changed. */
+/** Prints the result of retry or, with `deleted`, of delete. */
 void dead_letters_print_change(struct cli *cli,
                                const struct dead_letters_result *result,
                                bool deleted);

@@ -16,7 +16,7 @@ static void print_rest(struct cli *cli, const struct deadline_list *list)
     buffer_free(&line);
 }
 
-/* "in 5m", "3s ago" */
+/* Appends a relative time such as "in 5m" or "3s ago". */
 static void append_when(struct buffer *out, int64_t at, int64_t now)
 {
     if (at > now) {

@@ -11,8 +11,8 @@
 /** Prints call->data as text. Not called with --json. */
 typedef void (*operator_print_fn)(struct cli *cli, const struct op_call *call);
 
-/** `positional` names the parameters that the arguments after the action word
- * fill, and ends with NULL. It may be NULL. */
+/** Runs the subcommand's operation. `positional` is a NULL-terminated list of
+ * the parameters that take the arguments after the action word, or NULL. */
 enum status operator_run(struct cli *cli, const char *const *positional,
                          operator_print_fn print, struct diag *diag) MUST_CHECK;
 /** Only builds and checks the call. Call op_end even after a failure. */
@@ -36,7 +36,8 @@ struct operator_options {
 const struct cli_option *
 operator_options(const struct cli_subcommand *subcommand,
                  struct operator_options *storage);
-/** The same, valid until the end of the enclosing block. */
+/** Like operator_options; the result is valid until the end of the enclosing
+ * block. */
 #define OPERATOR_OPTIONS(subcommand)                                           \
     operator_options(subcommand, &(struct operator_options){.names = {""}})
 

@@ -60,7 +60,7 @@ void output_field_time(FILE *out, int width, const char *name, int64_t time_us);
  * combining ones none). */
 size_t output_width(struct text text);
 
-/** "1,234,567" */
+/** Appends a number with thousands separators: "1,234,567". */
 void output_grouped(struct buffer *out, int64_t value);
 
 /** "1.2 s", "3 min", "2 h 5 min", "4 d": for lag and elapsed time. */

@@ -9,7 +9,7 @@
 
 struct progress {
     FILE *out;        /* NULL: show nothing */
-    const char *what; /* "events" */
+    const char *what; /* the unit that is counted, such as "events" */
     int64_t started_us;
     int64_t shown_us;
     bool visible;  /* the line is on the terminal */

@@ -95,7 +95,8 @@ struct waiting {
     bool reported;
 };
 
-/* A replay needs a running host, but a new host takes a moment to appear. */
+/* Polls to wait before reporting that no host runs the replay. A host that was
+ * just started takes a moment to appear. */
 #define POLLS_WITHOUT_HOST 2
 /* A running host needs a few polls to notice a new shadow consumer. */
 #define POLLS_WITHOUT_SHADOW_HOST 15

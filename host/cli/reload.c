@@ -6,7 +6,8 @@
 #include "cli/output.h"
 #include "ops/op_scripts.h"
 
-/* The text may come from another user's process. */
+/* Escapes control characters, because the text may come from another user's
+ * process. */
 static void print_lines(const char *lines, FILE *out)
 {
     struct buffer safe = BUFFER_EMPTY;

@@ -158,7 +158,8 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     stop_within(settings->stop_timeout_us);
-    if (cli_given(cli, "until-idle")) /* its log may be read with a pager */
+    /* The log of such a run may be read slowly, with a pager. */
+    if (cli_given(cli, "until-idle"))
         cli->keep_log_until = start.stop;
     status = start_application(&start, settings,
                                APPLICATION_DATABASE | APPLICATION_SCRIPTS |

@@ -85,7 +85,8 @@ static void print_names(struct cli *cli, const struct names *names)
     buffer_free(&out);
 }
 
-/* Printing must also work while the server is unreachable. */
+/* Determines the server's SQL dialect. Printing the schema must also work while
+ * the server is unreachable. */
 static const char *server_dialect(struct cli *cli,
                                   const struct settings *settings)
 {

@@ -75,7 +75,7 @@ static enum status show_once(struct poll_state *poll_state, struct diag *diag)
     return status;
 }
 
-/* "2", "0.5" or "500ms". */
+/* Parses the watch interval, such as "2", "0.5" or "500ms". */
 static enum status watch_interval(const struct cli *cli, int64_t *interval,
                                   struct diag *diag)
 {

@@ -8,9 +8,9 @@
 #include <inttypes.h>
 
 #define COLUMNS_MAX 8
-#define ERROR_CHARS                                                            \
-    60 /* of a reason in the table; `status CONSUMER` has all                  \
-        */
+/* Maximum characters of a failure reason in the table; `status CONSUMER` shows
+ * the whole reason. */
+#define ERROR_CHARS 60
 
 static void print_problems(FILE *out, bool color,
                            const struct status_report *report)
@@ -78,7 +78,8 @@ static void print_lag(struct output_table *table,
     buffer_free(&cell);
 }
 
-/* "2 FAILED (3 min 5 s), 5 WAITING (2 s)": with the age of the oldest. */
+/* Prints the count of each status and the age of its oldest message, for
+ * example "2 FAILED (3 min 5 s), 5 WAITING (2 s)". */
 static void print_undelivered(struct output_table *table,
                               const struct status_report *report,
                               const struct status_consumer *consumer)

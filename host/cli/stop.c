@@ -21,7 +21,8 @@ static void on_signal(int number)
         (void)alarm((unsigned)stop_seconds);
 }
 
-/* An open transaction rolls back, as if the process had been killed. */
+/* Exits when the stop timeout expires. An open transaction rolls back, as if
+ * the process had been killed. */
 static void on_alarm(int number)
 {
     static const char text[] = "moontide: the current batch did not finish "

@@ -29,15 +29,16 @@ static void prepare(FILE **stream, int fd)
     struct stat about;
     FILE *replacement;
 
-    /* A database file must not get this number. With the wrong access mode,
-     * using the stream remains an error. */
+    /* Fill a closed descriptor, so that a database file cannot get its number.
+     * /dev/null is opened with the wrong access mode, so that using the stream
+     * remains an error. */
     if (fstat(fd, &about) != 0) {
         if (errno == EBADF)
             (void)open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY);
         return;
     }
-    /* A replacement has no descriptor, so Lua cannot tell that it is a
-     * terminal. */
+    /* Replace the stream only if necessary. A replacement has no descriptor, so
+     * Lua could not detect a terminal. */
     if (!S_ISFIFO(about.st_mode) && !S_ISSOCK(about.st_mode) &&
         (flags & O_NONBLOCK) == 0)
         return;
@@ -73,7 +74,8 @@ enum status streams_queue_log(struct cli *cli, struct diag *diag)
 struct masked_stream {
     FILE *target;
     char *const *secrets;
-    struct buffer held; /* may be the start of a secret */
+    /* Output that is held back because it may be the start of a secret. */
+    struct buffer held;
 };
 
 static bool release(struct masked_stream *stream, size_t len)

@@ -88,7 +88,8 @@ enum status cli_test(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     run.scripts = settings->scripts;
-    signal(SIGPIPE, SIG_DFL); /* programs that specs start expect it */
+    /* Programs started by specs expect the default action. */
+    signal(SIGPIPE, SIG_DFL);
     status = lua_runtime_run(&runtime, diag);
     if (status == STATUS_OK)
         cli->exit_code = run.exit_code;
