@@ -4,7 +4,8 @@
 #include <sodium.h>
 #include <strings.h>
 
-/* Any other name could be pointed at this machine by DNS rebinding. */
+/* Whether the Host header names the local machine. An attacker could point any
+ * other name at this machine by DNS rebinding. */
 static bool is_local(const char *host)
 {
     size_t len = host[0] == '[' ? strcspn(host, "]") + 1 : strcspn(host, ":");
@@ -44,7 +45,8 @@ static bool is_json(const char *type)
     return false;
 }
 
-/* Comparing digests hides the length of the secret too. */
+/* Compares digests instead of the strings, so that the timing does not reveal
+ * the secret's length either. */
 static bool is_secret(const char *given, const char *secret)
 {
     unsigned char a[crypto_generichash_BYTES], b[sizeof(a)];

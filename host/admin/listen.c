@@ -27,7 +27,7 @@ static enum status bind_to(struct admin_listener *listener,
     return STATUS_OK;
 }
 
-/* A killed host leaves its socket file behind. */
+/* Removes the socket file that a killed host has left behind. */
 static void remove_stale(const struct sockaddr_un *address)
 {
     struct stat about;

@@ -8,8 +8,8 @@
 
 struct admin_listener {
     int fd;             /* -1: none */
-    struct buffer url;  /* with the real port */
-    struct buffer file; /* of a Unix socket that this process created */
+    struct buffer url;  /* contains the port that was actually bound */
+    struct buffer file; /* path of the Unix socket that this process created */
 };
 
 /**

@@ -7,11 +7,12 @@
 #include "admin/routes.h"
 #include "telemetry/span.h"
 
-/** For an authorized request. A recorded span replaces its traceparent header,
- * so routes pass the header on whether or not tracing is on. */
+/** Begins the span of an authorized request. If the span is recorded, it
+ * replaces the request's traceparent header, so routes pass that header on
+ * whether or not tracing is on. */
 void admin_measure_begin(const struct telemetry *telemetry,
                          struct admin_request *request, struct span *span);
-/** For every request. */
+/** Records the metrics and ends the span. Call it for every request. */
 void admin_measure_end(const struct telemetry *telemetry,
                        const struct admin_request *request, struct span *span);
 

@@ -8,7 +8,7 @@
 
 extern const struct admin_route admin_openapi_routes[];
 
-/** JSON text without escaped quotes. */
+/** Turns its arguments into a string, so that JSON needs no escaped quotes. */
 #define ADMIN_JSON(...) #__VA_ARGS__
 
 #endif

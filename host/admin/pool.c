@@ -15,8 +15,8 @@
  * load one thread makes larger batches and never conflicts with itself. */
 #define OVERTAKE_US (20 * INT64_C(1000))
 
-/* Calls to admin_pool_is_hung count for at most this, so that a suspended
- * process does not look hung. */
+/* At most this much of the time between two calls to admin_pool_is_hung is
+ * counted, so that a suspended process does not look hung. */
 #define HUNG_STEP_US  CLOCK_SECOND
 #define HUNG_GRACE_US (2 * CLOCK_SECOND)
 
@@ -31,16 +31,17 @@ struct thread {
     pthread_cond_t wake;
     bool started;
     int64_t delay_us;
-    int64_t sleeps_until; /* 0 while it works */
+    int64_t sleeps_until; /* 0 while the thread works */
     struct admin_session session;
-    /* of the server's thread */
+    /* The running script call and its duration; used only by the server's
+     * thread. */
     int64_t call;
     int64_t call_us;
 };
 
 struct lane {
     struct queue ready, postponed;
-    int64_t due_at; /* of the earliest postponed request */
+    int64_t due_at; /* due time of the earliest postponed request */
     struct thread threads[THREADS_MAX];
 };
 
@@ -169,8 +170,8 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
             request->failure != STATUS_UNAVAILABLE)
             continue;
         session->lost = true;
-        /* The connection may have been closed long ago. Reads are safe to
-         * repeat. */
+        /* The database connection may have been closed long ago, so retry once.
+         * Reads are safe to repeat. */
         if (!request->retried && strcmp(request->method, "GET") == 0) {
             request->retried = true;
             request->code = 0;

@@ -26,7 +26,7 @@ struct admin_request *admin_pool_take(struct admin_pool *pool);
 bool admin_pool_is_hung(struct admin_pool *pool);
 /** Queued requests still run; postponed ones get 503. */
 void admin_pool_drain(struct admin_pool *pool);
-/** All requests must have been taken. */
+/** Closes the pool. All requests must have been taken with admin_pool_take. */
 void admin_pool_close(struct admin_pool *pool);
 
 #endif

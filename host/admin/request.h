@@ -60,7 +60,7 @@ struct admin_request {
     int64_t began_at;    /* monotonic */
 
     const struct admin_task *task; /* initially the route's */
-    void *state;                   /* the task's own */
+    void *state;                   /* private state of the task */
     void (*release)(void *state);  /* may be NULL */
 
     int code; /* 0: not answered yet */
@@ -68,8 +68,8 @@ struct admin_request {
     const char *content_type; /* NULL: application/json */
     struct admin_fields response_headers;
     struct buffer response;
-    /** Streams the body. When it returns 0 the task runs again, and any answer
-     * but 200 ends the stream. -1 ends it too. */
+    /** Streams the response body. If it returns 0, the task runs again, and any
+     * answer but 200 ends the stream. Returning -1 also ends the stream. */
     ssize_t (*read)(void *state, char *out, size_t size);
 
     /* private to the server and the pool */

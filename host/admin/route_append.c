@@ -8,7 +8,8 @@
 
 #define EVENTS_MAX 10000
 
-/* One request; its events are `count` from `first` on in the group. */
+/* One request of a group. It has `count` of the group's events, starting at
+ * index `first`. */
 struct part {
     struct admin_request *request;
     struct input *input;
@@ -24,7 +25,8 @@ struct group {
     size_t count;
 };
 
-/* Retries rely on this result never changing. */
+/* Derives an event id from the idempotency key. The result must never change,
+ * because retried requests rely on it. */
 static void derive_id(struct append_event *event, const char *key, size_t index)
 {
     char source[48];
@@ -115,7 +117,8 @@ static void answer(const struct group *group, const struct part *part)
     part->request->code = 200;
 }
 
-/* A refused transaction is halved until the request at fault is alone. */
+/* Writes the requests in one transaction. If it is refused, the requests are
+ * split in half repeatedly to find the one at fault. */
 static void write_parts(struct group *group, struct part *parts, size_t count)
 {
     const struct part *last = &parts[count - 1];

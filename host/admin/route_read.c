@@ -12,7 +12,8 @@ static void prepare(struct admin_request *request)
         admin_problem(request, 400, "'timeout' is at most 60s");
 }
 
-/* Otherwise the request is answered or postponed. */
+/* Whether the read can proceed. If not, the request has been answered or
+ * postponed. */
 static bool is_ready(struct admin_request *request,
                      struct read_progress *progress)
 {

@@ -31,8 +31,8 @@ static enum status poll_once(struct application *app, const char *consumer,
     status = status_read(app, &asked, &report, diag);
     if (status != STATUS_OK)
         return status;
-    /* A reload may free the declarations before the next poll compares names.
-     */
+    /* Copy the names, because a reload may free the declarations before the
+     * next poll compares them. */
     for (size_t i = 0; i < report.nconsumers; i++)
         report.consumers[i].name = arena_string(
             &report.arena, text_of(report.consumers[i].name));

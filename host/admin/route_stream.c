@@ -31,7 +31,7 @@ struct stream {
     int64_t resume; /* Last-Event-ID, or -1 */
     int64_t heartbeat_at;
     struct shared_page *shared;
-    size_t next; /* message of `shared` */
+    size_t next; /* index of the next message in `shared` */
     struct text unsent;
 };
 
@@ -90,7 +90,8 @@ static ssize_t read_frames(void *state, char *out, size_t size)
     return (ssize_t)len;
 }
 
-/* Returns the pause that the delivery costs. */
+/* Passes the shared page to a stream. Returns the time to add to the pause
+ * after this round. */
 static int64_t deliver(struct stream *stream, struct shared_page *shared)
 {
     struct buffer frame = BUFFER_EMPTY;

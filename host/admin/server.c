@@ -20,9 +20,11 @@
 #define STREAM_BLOCK ((size_t)32 << 10)
 #define SMALL_BODY   ((int64_t)64 << 10)
 #define PEM_MAX      ((size_t)1 << 20)
-#define BODIES_HELD  8 /* times admin.max_body, over all large requests */
-#define SWEEP_MS     200
-#define FLUSH_US     CLOCK_SECOND /* for the last responses of a stop */
+/* Large request bodies may use this many times admin.max_body in total. */
+#define BODIES_HELD 8
+#define SWEEP_MS    200
+/* Time allowed at shutdown for sending the last responses. */
+#define FLUSH_US CLOCK_SECOND
 
 struct client {
     LIST_ENTRY(client) link;
@@ -193,8 +195,8 @@ static void begin_request(struct client *client, const char *method,
         .began_at = clock_monotonic(),
         .connection = client,
     };
-    /* Copies, because the library may reuse its buffer before they are logged.
-     */
+    /* Copy the strings, because the library may reuse its buffer before they
+     * are logged. */
     if (strcmp(method, "HEAD") != 0)
         request->method = arena_string(&request->arena, text_of(method));
     if (strncmp(url, server->admin->base_path, base) == 0)
@@ -217,8 +219,8 @@ static void begin_request(struct client *client, const char *method,
         check_size(server, request, strtoll(length, NULL, 10));
 }
 
-/* The library cannot respond in the middle of a body, so the rest of a refused
- * one is discarded, within reason. */
+/* The library cannot respond in the middle of a request body, so the rest of a
+ * refused body is read and discarded, up to a limit. */
 static enum MHD_Result take_body(struct client *client, const char *data,
                                  size_t *size)
 {
@@ -333,7 +335,8 @@ static void on_connection(void *arg, struct MHD_Connection *connection,
     expect_input(client);
 }
 
-/* Routes decode each segment, so that a key can contain a slash. */
+/* Disables the library's URL decoding. Routes decode each segment, so that a
+ * key can contain a slash. */
 static size_t keep_escapes(void *arg, struct MHD_Connection *connection,
                            char *text)
 {
@@ -344,7 +347,8 @@ static size_t keep_escapes(void *arg, struct MHD_Connection *connection,
 
 static void sweep(struct server *server, int64_t now)
 {
-    /* The library's own timeout restarts with every byte. */
+    /* Enforce the deadlines here, because the library's own timeout restarts
+     * with every byte. */
     for (struct client *c = LIST_FIRST(&server->clients); c != NULL;
          c = LIST_NEXT(c, link))
         if (c->deadline != 0 && c->deadline < now)

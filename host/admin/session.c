@@ -21,7 +21,8 @@ static enum status load(struct admin_session *session, int fd,
     return STATUS_OK;
 }
 
-/* A reload can discard the version that is being read; then read the next. */
+/* Loads the live scripts. If a reload discards the version that is being read,
+ * the next version is read. */
 static enum status follow_scripts(struct admin_session *session,
                                   const struct admin_options *options,
                                   struct diag *diag)

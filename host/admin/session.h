@@ -20,7 +20,7 @@ struct admin_options {
     const struct settings *settings;
     struct admin_shared *shared;
     struct telemetry telemetry;
-    int scripts_fd; /* of the script store */
+    int scripts_fd; /* descriptor of the script store */
     int listen_fd;
     int stop_fd; /* becomes readable to stop the server */
     bool quiet;
