@@ -11,7 +11,8 @@ struct connector {
     bool unacknowledged;
     bool drained;
     int64_t read_through;
-    /* The backlog at `goal_at` (0: none) ends after `owed` more messages. */
+    /* The backlog that was measured at `goal_at` (0: none) is consumed after
+     * `owed` more messages. */
     int64_t goal_at, owed;
     size_t received; /* messages of the last batch, without gaps */
 };

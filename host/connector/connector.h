@@ -32,12 +32,14 @@ struct connector_target {
 
 enum connector_outcome {
     CONNECTOR_SENT,     /* the destination has stored or accepted it */
-    CONNECTOR_REJECTED, /* this message was refused: count the attempt */
-    CONNECTOR_OVERSIZE, /* it can never fit: park it */
-    CONNECTOR_OUTAGE,   /* not this message's fault: back off the publisher */
+    CONNECTOR_REJECTED, /* this message was refused; the attempt counts */
+    CONNECTOR_OVERSIZE, /* the message is too large for any retry; park it */
+    CONNECTOR_OUTAGE,   /* not this message's fault: the publisher backs off */
     CONNECTOR_TIMEOUT,  /* sent without an answer; it may have arrived */
     CONNECTOR_GONE,     /* HTTP 410: pause the publisher */
-    CONNECTOR_UNTRIED,  /* the batch ended first: refund it, with no backoff */
+    /* The batch ended before this message; no attempt is counted, and there is
+     * no backoff. */
+    CONNECTOR_UNTRIED,
 };
 
 /** Whether one message may have caused an OUTAGE; see outbox/suspects.h. */
@@ -102,7 +104,8 @@ struct connector_batch {
     struct wire_message *messages; /* the caller's, with room for `max` */
     size_t max;
     struct arena *arena;
-    /** The answer to `wants_marks`; valid for one call. */
+    /** The stored marks, passed after the connector has set `wants_marks`.
+     * Valid for one call. */
     bool has_stored;
     const struct connector_mark *stored;
     size_t stored_count;
@@ -133,8 +136,9 @@ bool connector_drained(const struct connector *connector);
 enum status connector_measure(struct connector *connector, int64_t *lag,
                               struct diag *diag) MUST_CHECK;
 
-/** A value of clock_monotonic. Every message that the source held at that time
- * is acknowledged. 0: unknown. Receiving and measuring advance it. */
+/** Returns a clock_monotonic time such that every message that the source held
+ * at that time is acknowledged, or 0 if unknown. Receiving and measuring
+ * advance it. */
 int64_t connector_read_through(const struct connector *connector);
 
 /** Acknowledges the whole batch of the last connector_receive. UNAVAILABLE:

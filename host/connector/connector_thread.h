@@ -26,7 +26,8 @@ bool connector_thread_busy(struct connector_thread *thread);
 /** Blocks until the thread is idle. */
 void connector_thread_wait(struct connector_thread *thread);
 
-/** Waits for the job; connector_interrupt shortens that. NULL is allowed. */
+/** Waits for the running job and closes the thread. connector_interrupt
+ * shortens the wait. NULL is allowed. */
 void connector_thread_close(struct connector_thread *thread);
 
 #endif

@@ -154,7 +154,8 @@ static enum status resolve_http(struct endpoint *endpoint,
                                   diag) != STATUS_OK)
         return STATUS_CONFIG;
     endpoint->secret = keep(endpoint, secret);
-    /* No default here: it would send one site's credentials to every site. */
+    /* HTTP has no default broker, because one site's credentials would then be
+     * sent to every site. */
     if (target->broker == NULL)
         return STATUS_OK;
     broker = connector_settings_broker(settings, target->broker);

@@ -23,7 +23,7 @@ struct endpoint {
     const char *username, *password;
     bool tls;
     const char *tls_ca, *tls_cert, *tls_key;
-    struct connector_pair *options; /* those that are not fields above */
+    struct connector_pair *options; /* options that have no field above */
     size_t option_count;
     atomic_bool interrupted;
 };

@@ -31,7 +31,8 @@ static struct text take(struct buffer *buffer, struct arena *arena)
 
 /* --- templates ------------------------------------------------------------ */
 
-/* An attribute is data, and must not be able to start another header. */
+/* Percent-encodes control characters, so that an attribute cannot start another
+ * header. */
 static void append_clean(struct buffer *out, struct text value)
 {
     for (size_t i = 0; i < value.len; i++)

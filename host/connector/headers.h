@@ -14,8 +14,8 @@
 enum status headers_check(struct text json, bool templates,
                           struct diag *diag) MUST_CHECK;
 
-/** The event's headers, plus the filled templates with other names. A template
- * that needs a missing attribute is left out. */
+/** Returns the event's headers, plus the expanded templates whose names the
+ * event does not use. A template that needs a missing attribute is left out. */
 struct text headers_fill(const struct cloudevent *event, struct text templates,
                          struct arena *arena);
 

@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Relative to the file that holds this code. */
+/* Folders to search for modules, relative to the binary that contains this
+ * code. */
 static const char *const FOLDERS[] = {
     "lib/moontide/connectors",            /* the program in a build tree */
     MOONTIDE_MODULES_FROM_BIN,            /* the installed program */

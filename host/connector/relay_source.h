@@ -44,7 +44,8 @@ struct relay_failure {
 struct relay_outcome {
     struct text *sent;
     size_t nsent;
-    struct text *released; /* pending again, with the attempt refunded */
+    /* Rows to make pending again, without counting the attempt. */
+    struct text *released;
     size_t nreleased;
     struct relay_failure *failed;
     size_t nfailed;
@@ -74,7 +75,8 @@ struct relay_source_ops {
     enum status (*prune)(void *self, int64_t now, bool *more,
                          struct diag *diag);
     void (*close)(void *self);
-    /** It has its own connection, so it runs on the publisher's thread. */
+    /** The source has its own connection, so it runs on the publisher's
+     * thread. */
     bool remote;
 };
 

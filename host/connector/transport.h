@@ -32,7 +32,7 @@ struct transport_receipt {
     int64_t deadline; /* for the first message */
     struct arena *arena;
     size_t bytes;
-    size_t gaps;      /* among the messages */
+    size_t gaps;      /* number of messages that stand for gaps */
     bool catching_up; /* an empty batch does not mean an empty source */
     bool restart;     /* discard the batch and reconnect, without an error */
     /* See struct connector_batch. */
@@ -44,9 +44,10 @@ struct transport_receipt {
 
 struct transport_backlog {
     int64_t lag;    /* starts as -1, which means unknown */
-    int64_t unseen; /* at most this many more may be on their way */
-    /** Whether the backlog is done that was measured when this was last true. A
-     * transport sets it if the source is shared; otherwise it is counted. */
+    int64_t unseen; /* at most this many more messages may be in transit */
+    /** Whether the backlog has been consumed that was measured when this flag
+     * was last true. The transport sets it for a shared source; otherwise
+     * connector.c counts the messages. */
     bool reached;
 };
 
@@ -54,14 +55,15 @@ struct transport {
     enum cloudevent_binding binding;
     bool shares_source;
     size_t session_size; /* connect gets this many zeroed bytes */
-    /** Validates without I/O. This and `close` may be NULL. */
+    /** Validates the endpoint without I/O. `check` and `close` may be NULL. */
     enum status (*check)(const struct endpoint *, struct diag *);
-    /** The endpoint outlives the session. `close` also follows a failure. */
+    /** The endpoint outlives the session. `close` is also called after a failed
+     * connect. */
     enum status (*connect)(void *session, const struct endpoint *,
                            int64_t deadline, struct diag *);
     void (*close)(void *session);
-    /** The status decides the unsettled messages. OK and LIMIT: untried; BUSY:
-     * timed out; any other: an outage. */
+    /** The returned status sets the outcome of unsettled messages. OK and
+     * LIMIT: untried; BUSY: timed out; any other status: an outage. */
     enum status (*publish)(void *session, struct transport_batch *,
                            struct diag *);
     enum status (*receive)(void *session, struct transport_receipt *,
@@ -81,10 +83,11 @@ void transport_settle(struct transport_batch *batch,
 
 /** Milliseconds until the deadline; 0 after it or after an interrupt. */
 int transport_left_ms(const struct endpoint *endpoint, int64_t deadline);
-/** The same, but short enough for a wait that an interrupt cannot end. */
+/** Like transport_left_ms, but limited to a short slice, for waits that an
+ * interrupt cannot end. */
 int transport_slice_ms(const struct endpoint *endpoint, int64_t deadline);
 
-/** Returns BUSY. */
+/** Reports a timeout in `diag` and returns BUSY. */
 enum status transport_timeout(struct diag *diag);
 
 /** A received batch ends when it holds this many bytes. */
@@ -97,11 +100,12 @@ void transport_add_message(struct transport_receipt *receipt, struct text key,
 void transport_add_header(struct transport_receipt *receipt, struct text name,
                           struct text value);
 
-/** Of the last message's headers with exactly one name, keeps only the last. */
+/** If several headers of the last message have exactly the same name, keeps
+ * only the last of them. */
 void transport_drop_overridden(struct transport_receipt *receipt);
 
 /** Sets the last message's position. The epoch of `mark` is appended unless it
- * is 0, so that a recreated source does not repeat the positions of the old. */
+ * is 0, so that a recreated source does not repeat earlier positions. */
 void transport_add_position(struct transport_receipt *receipt,
                             const struct connector_mark *mark,
                             const char *format, ...) PRINTF_LIKE(3, 4);
@@ -115,13 +119,14 @@ void transport_add_gap(struct transport_receipt *receipt,
 /** A positive hash of the last message's content and `salt`. */
 int64_t transport_proof(const struct transport_receipt *receipt, int64_t salt);
 
-/** Whether the stored marks are here. If not, the next call gets them. */
+/** Whether the receipt has the stored marks. If not, requests them for the next
+ * call. */
 bool transport_has_marks(struct transport_receipt *receipt);
 /** NULL if the partition has no stored mark. */
 const struct connector_mark *
 transport_stored_mark(const struct transport_receipt *receipt,
                       int32_t partition);
-/** Has the mark stored with this batch. */
+/** Adds a mark that is to be stored with this batch. */
 void transport_mark(struct transport_receipt *receipt,
                     const struct connector_mark *mark);
 

@@ -14,7 +14,7 @@
 #define CONCURRENCY       16
 #define CONCURRENCY_MAX   256
 #define RETRY_AFTER_MAX_S 86400
-#define REFUSALS_MAX      3 /* in a row; then the batch ends */
+#define REFUSALS_MAX      3 /* consecutive refusals that end the batch */
 #define HEADER_BYTES_MAX  65536
 #define HEADER_OPTION     "headers."
 #define NAME_CHARACTERS                                                        \
@@ -33,7 +33,7 @@ struct http {
     struct request *requests;
     long slots;
     long active;
-    long refusals; /* in a row, in this batch */
+    long refusals; /* consecutive refusals in this batch */
 };
 
 static const char *header_name(const struct connector_pair *option)
@@ -276,8 +276,8 @@ static enum status http_publish(void *session, struct transport_batch *batch,
                                 struct diag *diag)
 {
     struct http *http = session;
-    /* A request that started later could time out through no fault of its own.
-     */
+    /* No request starts after this time, because it would have too little time
+     * left and could time out. */
     int64_t last_start = (clock_monotonic() + batch->deadline) / 2;
     size_t next = 0, end = batch->count;
 

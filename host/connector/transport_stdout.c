@@ -1,6 +1,7 @@
 /*
- * Writes each message to standard output as one line of JSON. Workers and
- * their threads share that descriptor, so a batch locks it against both.
+ * Writes each message to standard output as one line of JSON. Workers and their
+ * threads share that descriptor, so a batch locks out other processes and
+ * threads.
  */
 #include "connector/transport.h"
 
@@ -50,7 +51,8 @@ static void unlock(void)
     funlockfile(stdout);
 }
 
-/* Valid JSON has line breaks only between tokens, where a space is the same. */
+/* Appends the JSON as one line. Valid JSON has line breaks only between tokens,
+ * so they can be replaced by spaces. */
 static void append_line(struct buffer *lines, struct text json)
 {
     size_t start = lines->len;

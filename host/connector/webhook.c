@@ -183,8 +183,8 @@ static enum status verify_standard(const char *const *names, const char *secret,
     return good ? STATUS_OK : mismatch(names[2], diag);
 }
 
-/* The services use the text of a secret as the key. A timestamp, if there is
- * one, precedes the body. */
+/* Checks a third-party service's signature. The key is the text of the secret,
+ * and the signed data is the timestamp, if any, followed by the body. */
 static bool is_signed(enum webhook_scheme scheme, struct text key,
                       struct text timestamp, struct text body,
                       struct text signatures)
@@ -237,7 +237,8 @@ static enum status verify_service(enum webhook_scheme scheme,
     if (signatures.len == 0)
         return diag_set(diag, STATUS_REFUSED, "the header %s is required",
                         names[scheme]);
-    /* Users choose GitHub's secret, and one word of a phrase is not a key. */
+    /* A GitHub secret is chosen by the user and may contain spaces, so it is
+     * not split into several keys. */
     if (scheme == WEBHOOK_GITHUB)
         return is_signed(scheme, rest, TEXT_NONE, request->body, signatures)
                    ? STATUS_OK

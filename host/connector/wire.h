@@ -22,8 +22,8 @@ struct wire_message {
     /** Received messages only: the place in the broker, such as "orders/2/41",
      * which is the same in every delivery. TEXT_NONE for RabbitMQ. */
     struct text position;
-    /** Set if this stands for messages that the broker deleted before they were
-     * read. It describes them. */
+    /** Set if this is a placeholder for messages that the broker deleted before
+     * they were read. The text describes those messages. */
     struct text gap;
     bool tombstone; /* a Kafka record whose value is null */
 };

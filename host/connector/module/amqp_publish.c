@@ -2,7 +2,8 @@
 
 #include <stdlib.h>
 
-#define PROPERTIES_BYTES 1024 /* of a header frame, besides the headers */
+/* Bytes reserved in a header frame for properties other than headers. */
+#define PROPERTIES_BYTES 1024
 #define UNROUTABLE                                                             \
     "the message is unroutable; declare the queue or bind one to the exchange"
 
@@ -55,7 +56,8 @@ static int send_one(struct rabbit *rabbit, const struct transport_send *send,
                               bytes_of(wire->body));
 }
 
-/* Such a header would close the channel, and so fail the whole batch. */
+/* Whether the message has a header for which the broker would close the
+ * channel, which would fail the whole batch. */
 static bool has_illegal_header(const struct wire_message *wire)
 {
     for (size_t i = 0; i < wire->header_count; i++) {
@@ -110,8 +112,9 @@ static bool is_returned(const amqp_basic_properties_t *properties,
     return true;
 }
 
-/* A return precedes its message's ack and has no tag. A headers exchange can
- * route some messages of a batch and return others. */
+/* Handles a message that the broker returned as unroutable. A return precedes
+ * its message's ack and has no delivery tag. A headers exchange can route some
+ * messages of a batch and return the rest. */
 static enum status take_return(struct rabbit *rabbit,
                                struct transport_batch *batch, struct diag *diag)
 {

@@ -22,7 +22,8 @@ enum status rabbit_count(struct rabbit *rabbit, struct diag *diag)
     return declare(rabbit, true, diag);
 }
 
-/* A refusal closes the channel. If its text has `word`, opens a new one. */
+/* A refusal closes the channel. If the error text contains `word`, this opens a
+ * new channel. */
 static bool recover(struct rabbit *rabbit, enum status status,
                     const struct diag *diag, const char *word)
 {
@@ -62,8 +63,8 @@ static enum status subscribe(struct rabbit *rabbit, bool exclusive,
     return rabbit_last_reply(rabbit, diag);
 }
 
-/* An exclusive consumer cannot overtake the messages that the previous reader's
- * connection still holds. */
+/* The subscription is exclusive, so that this reader cannot overtake the
+ * messages that the previous reader's connection still holds. */
 enum status rabbit_consume(struct rabbit *rabbit, struct diag *diag)
 {
     enum status status;
@@ -99,7 +100,8 @@ enum status rabbit_measure(void *session, struct transport_backlog *backlog,
     struct rabbit *rabbit = session;
     enum status status;
 
-    /* A stream counts its messages whether or not they were read. */
+    /* A stream's message count includes messages that were already read, so it
+     * does not show the lag. */
     if (rabbit->is_stream)
         return STATUS_OK;
     rabbit->deadline = clock_monotonic() + CONNECTOR_CONNECT_US;
@@ -107,8 +109,8 @@ enum status rabbit_measure(void *session, struct transport_backlog *backlog,
     status = rabbit_count(rabbit, diag);
     rabbit->deadline = 0;
     backlog->lag = rabbit->backlog;
-    /* The count omits deliveries that have been sent, which precede the reply.
-     */
+    /* The count omits deliveries that the broker has already sent. They arrive
+     * before the reply. */
     if (amqp_frames_enqueued(rabbit->connection) || !rabbit->consuming)
         backlog->unseen = PREFETCH;
     return status;

@@ -5,7 +5,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* A stream does not say when it has nothing more to deliver. */
+/* A stream does not signal its end, so silence for this long counts as the
+ * end. */
 #define STREAM_QUIET_US CLOCK_SECOND
 #define STREAM_CHECK_US (3 * CLOCK_SECOND)
 
@@ -113,8 +114,8 @@ static enum status take(struct rabbit *rabbit,
     return status;
 }
 
-/* The stream is not the one that was marked. Reading all of it loses nothing,
- * because the inbox recognizes duplicates. */
+/* Restarts at the beginning, because the mark belongs to another stream.
+ * Reading everything again is safe, because the inbox recognizes duplicates. */
 static void rewind_stream(struct rabbit *rabbit,
                           struct transport_receipt *receipt)
 {
@@ -126,7 +127,9 @@ static void rewind_stream(struct rabbit *rabbit,
     rabbit->stream.phase = RABBIT_STALE;
 }
 
-/* Decides about the last message of the receipt, which came from a stream. */
+/* Compares the offset of the receipt's last message, which came from a stream,
+ * with the mark. Keeps the message and advances the mark, or drops the
+ * message. */
 static void follow_stream(struct rabbit *rabbit,
                           struct transport_receipt *receipt)
 {
@@ -142,7 +145,7 @@ static void follow_stream(struct rabbit *rabbit,
                        TEXT_LITERAL("x-stream-offset")))
             offset = strtoll(message.headers[i].value.data, NULL, 10);
     stream->heard_at = clock_monotonic();
-    if (offset < 0) { /* an older server ignores the offset of other queues */
+    if (offset < 0) { /* not a stream: older servers ignore the offset */
         rabbit->is_stream = false;
     } else if (stream->phase == RABBIT_UNCHECKED && offset < next) {
         receipt->count--;

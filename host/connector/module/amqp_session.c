@@ -152,8 +152,8 @@ static enum status open_socket(struct rabbit *rabbit, struct diag *diag)
     return rabbit_status(rabbit, code, diag);
 }
 
-/* This changes only the library's limit. The memory is used only if such a
- * frame arrives. */
+/* Raises only the library's frame size limit, not the broker's. The memory is
+ * used only if such a large frame arrives. */
 static int accept_large_frames(amqp_connection_state_t connection)
 {
     return amqp_tune_connection(connection, amqp_get_channel_max(connection),

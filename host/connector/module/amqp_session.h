@@ -12,19 +12,20 @@
 #include <pthread.h>
 
 #define RABBIT_CHANNEL   1
-#define RABBIT_SHORT_MAX 255 /* bytes of a name or a property */
+#define RABBIT_SHORT_MAX 255 /* maximum bytes of a name or a property */
 
 /* A stream keeps no offset for its readers. The mark's `next` is the offset to
- * read, and its proof is that of the message before it. */
+ * read, and its `proof` is a hash of the message before that offset. */
 struct rabbit_stream {
     struct connector_mark mark;
     enum {
         RABBIT_UNCHECKED, /* the message before `next` has not arrived yet */
-        RABBIT_CHECKED,   /* offsets that the next message skips were unused */
+        /* If the next message skips offsets, they were never used. */
+        RABBIT_CHECKED,
         RABBIT_READING,
         RABBIT_STALE, /* subscribe again once the mark is stored */
     } phase;
-    int64_t heard_at; /* of the last delivery, or of the subscription */
+    int64_t heard_at; /* time of the last delivery, or of the subscription */
 };
 
 struct rabbit {
@@ -34,9 +35,9 @@ struct rabbit {
     bool usable; /* logged in, and the library has reported no error */
     bool consuming, is_stream;
     struct rabbit_stream stream;
-    uint64_t tag;       /* of the last message published or received */
+    uint64_t tag; /* delivery tag of the last message published or received */
     uint32_t backlog;   /* messages that the queue held at the last check */
-    uint32_t consumers; /* of the queue, at the last check */
+    uint32_t consumers; /* the queue's consumer count at the last check */
     /* librabbitmq's writes have no timeout, and a broker that is short of
      * memory stops reading. A watchdog shuts the socket down instead. */
     pthread_t watchdog;
@@ -46,7 +47,7 @@ struct rabbit {
 
 /** Reports a library status. BUSY after the deadline, else UNAVAILABLE. */
 enum status rabbit_status(struct rabbit *rabbit, int code, struct diag *diag);
-/** The same for a reply; REFUSED: the server sent an error. */
+/** Like rabbit_status, for an RPC reply. REFUSED: the server sent an error. */
 enum status rabbit_reply(struct rabbit *rabbit, amqp_rpc_reply_t reply,
                          struct diag *diag);
 /** rabbit_reply for the last synchronous method. */

@@ -8,7 +8,8 @@
 #define TOPIC_CHARACTERS                                                       \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
 
-/* The delivery guarantees depend on these options. */
+/* Options that users cannot set, because the delivery guarantees depend on
+ * them. */
 static const char *const RESERVED[] = {
     "enable.auto.commit",
     "enable.partition.eof",
@@ -123,8 +124,9 @@ enum status kafka_health(struct kafka *kafka, int64_t deadline,
         return diag_set(diag, STATUS_UNAVAILABLE, "%s", kafka->error);
     if (!kafka->suspect)
         return STATUS_OK;
-    /* The client also reports this when it has yet to try a host's second
-     * address, or after a broker has closed an idle connection. */
+    /* Probe the brokers, because the client also reports all brokers down when
+     * it has yet to try a host's second address, or after a broker has closed
+     * an idle connection. */
     if (rd_kafka_metadata(kafka->client, 0, NULL, &metadata,
                           ms < PROBE_MS ? ms : PROBE_MS))
         return diag_set(diag, STATUS_UNAVAILABLE, "no broker is available. %s",

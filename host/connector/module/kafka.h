@@ -8,17 +8,22 @@
 
 #include <librdkafka/rdkafka.h>
 
-/* An assigned partition. The mark's `next` is an offset, and its proof is that
- * of the record before it. */
+/* An assigned partition. The mark's `next` is an offset, and its `proof` is a
+ * hash of the record before that offset. */
 struct kafka_partition {
     struct connector_mark mark;
-    int64_t low, committed; /* when it was assigned; committed < 0: none */
-    int64_t position;       /* the offset that is expected next */
-    bool checking; /* the record before the mark shows if the topic is the same
-                    */
-    int64_t gap_from; /* < 0: none; otherwise a gap up to `low` is unreported */
+    /* Offsets at the time of assignment; committed < 0: none. */
+    int64_t low, committed;
+    int64_t position; /* the offset that is expected next */
+    /* The record before the mark is being fetched, to check that the topic was
+     * not recreated. */
+    bool checking;
+    /* Start of an unreported gap that ends at `low`; < 0: none. */
+    int64_t gap_from;
     bool at_end;
-    bool has_commit; /* so a missing offset means that the topic was deleted */
+    /* An offset was committed, so a missing offset means that the topic was
+     * deleted. */
+    bool has_commit;
 };
 
 struct kafka {
@@ -33,15 +38,17 @@ struct kafka {
     /* Consumer: */
     bool subscribed, assigned, leaving;
     bool stale; /* the positions are wrong, so the session must end */
-    rd_kafka_topic_partition_list_t *offered; /* by the group, not yet taken */
+    /* Partitions that the group has offered and that are not taken yet. */
+    rd_kafka_topic_partition_list_t *offered;
     int64_t offered_at;
     struct kafka_partition *partitions;
     size_t partition_count;
     int64_t confirmed_at;
-    /* Asks for offsets, which would wait behind the fetches of `client`. */
+    /* A second client for offset queries, which would otherwise wait for the
+     * fetches of `client`. */
     rd_kafka_t *probe;
     rd_kafka_topic_partition_list_t *goal; /* see transport_backlog.reached */
-    rd_kafka_topic_partition_list_t *offsets; /* to commit */
+    rd_kafka_topic_partition_list_t *offsets; /* offsets to commit */
 };
 
 /** UNAVAILABLE: no broker answers, or the client has failed permanently. */
@@ -74,7 +81,7 @@ enum status kafka_receive(void *session, struct transport_receipt *receipt,
 enum status kafka_acknowledge(void *session, int64_t deadline,
                               struct diag *diag);
 
-/* kafka_offsets.c: questions to the broker. */
+/* Offset queries (kafka_offsets.c). */
 
 struct kafka_survey {
     rd_kafka_topic_partition_list_t *low, *high, *committed;

@@ -6,7 +6,8 @@
 
 #include "base/memory.h"
 
-/* A new topic's leaders need a moment before they answer. */
+/* How long to retry taking offered partitions. A new topic's leaders need a
+ * moment before they answer. */
 #define OFFER_PATIENCE_US (10 * CLOCK_SECOND)
 
 struct kafka_partition *kafka_partition(const struct kafka *kafka, int32_t id)
@@ -35,7 +36,8 @@ static void assign_offered(struct kafka *kafka)
     kafka->assigned = true;
 }
 
-/* The group waits for the answer to an offer, which needs the stored marks. */
+/* Accepting offered partitions needs the stored marks, so it is deferred. The
+ * group waits meanwhile. */
 void kafka_on_rebalance(rd_kafka_t *client, rd_kafka_resp_err_t event,
                         rd_kafka_topic_partition_list_t *partitions,
                         void *session)
@@ -90,8 +92,8 @@ int64_t kafka_continue(struct kafka *kafka, struct kafka_partition *p,
                                           .epoch = p->mark.epoch + 1};
     else if ((p->committed >= 0 || p->mark.next > 0) && reached < p->low)
         p->gap_from = reached;
-    /* With an offset on every partition, a deleted topic cannot go unnoticed.
-     */
+    /* Commit an offset for every partition, so that a deleted topic is always
+     * detected. */
     if (p->position != p->committed && p->gap_from < 0)
         kafka_advance(kafka, p->mark.partition, p->position);
     return p->position;
@@ -127,7 +129,7 @@ static int64_t locate(struct kafka *kafka, struct kafka_partition *p,
         if (p->committed >= p->low)
             kafka_advance(kafka, p->mark.partition, p->committed);
     }
-    /* A group that is older than the marks gets one from its last record. */
+    /* A group without a stored mark gets one from its last committed record. */
     if (p->mark.next == 0 && p->committed > p->low)
         p->mark.next = p->committed;
     if (p->mark.next <= p->low)
@@ -208,8 +210,9 @@ enum status kafka_subscribe(struct kafka *kafka, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Leaving spares the next reader the session timeout. rd_kafka_consumer_close
- * would wait for that timeout itself when the broker is down. */
+/* Leaves the group, so that the next reader need not wait for the session
+ * timeout. rd_kafka_consumer_close would wait for that timeout itself when the
+ * broker is down. */
 void kafka_leave_group(struct kafka *kafka)
 {
     rd_kafka_queue_t *queue = rd_kafka_queue_new(kafka->client);

@@ -1,7 +1,8 @@
 #include "connector/module/kafka.h"
 
 #define ASK_MS 2000
-/* Deleting a topic and creating it again takes longer than this. */
+/* A check that the topic still exists is valid for this long. Deleting and
+ * recreating a topic takes longer. */
 #define CONFIRMED_US (CLOCK_SECOND / 50)
 
 void kafka_drop_list(rd_kafka_topic_partition_list_t **list)
@@ -146,8 +147,8 @@ static void count_backlog(struct kafka *kafka, struct kafka_survey *s,
     }
 }
 
-/* Receiving reports outages. Ending the session here would cause a rebalance.
- */
+/* Ignores errors, because ending the session here would cause a rebalance. The
+ * receive call reports outages. */
 enum status kafka_measure(void *session, struct transport_backlog *backlog,
                           struct diag *diag)
 {

@@ -101,7 +101,8 @@ enum status kafka_publish(void *session, struct transport_batch *batch,
             produce(kafka, send);
             status = await_reports(kafka, diag);
         }
-        /* The client would remember a missing topic or right for minutes. */
+        /* Fail the session, because the client would cache a missing topic or
+         * permission for minutes. */
         if (send->result->outcome == CONNECTOR_OUTAGE)
             status = diag_set(diag, STATUS_UNAVAILABLE, "%s",
                               send->result->error);

@@ -20,13 +20,14 @@ static int64_t add_record(const rd_kafka_message_t *message,
              !rd_kafka_header_get_all(headers, i, &name, &value, &len); i++)
             transport_add_header(receipt, text_of(name),
                                  (struct text){value, len});
-    /* A processor appends to the headers of its input; clients read the last.
-     */
+    /* A stream processor appends to the headers of its input, and Kafka clients
+     * use the last header with a name. */
     transport_drop_overridden(receipt);
     return transport_proof(receipt, rd_kafka_message_timestamp(message, NULL));
 }
 
-/* `message` is the first answer to a fetch of the record before the mark. */
+/* Checks whether the topic was recreated. `message` is the first result of
+ * fetching the record before the mark. */
 static void check(struct kafka *kafka, struct kafka_partition *p,
                   const rd_kafka_message_t *message,
                   struct transport_receipt *receipt)
@@ -182,7 +183,8 @@ enum status kafka_acknowledge(void *session, int64_t deadline,
 
     if (kafka->offsets->cnt == 0)
         return STATUS_OK;
-    /* An offset of the old topic would skip records of a new one. */
+    /* If the topic was recreated, committing an offset of the old topic would
+     * skip records of the new one. */
     if (kafka_confirm(kafka, diag) != STATUS_OK)
         return STATUS_UNAVAILABLE;
     if (kafka->stale)

@@ -24,7 +24,7 @@ struct mongodb {
     mongoc_collection_t *outbox;
     mongoc_collection_t *checkpoint; /* NULL: none */
     bson_t *unsent;                  /* the filter of a scan */
-    struct arena arena;              /* for one document */
+    struct arena arena;              /* memory for the current document */
 };
 
 __attribute__((constructor)) static void load_library(void)
@@ -32,7 +32,8 @@ __attribute__((constructor)) static void load_library(void)
     char counters[32];
 
     mongoc_init();
-    /* Otherwise each killed process would leave this file behind. */
+    /* Remove the driver's shared memory file, which each killed process would
+     * otherwise leave behind. */
     (void)snprintf(counters, sizeof(counters), "/mongoc-%d", (int)getpid());
     (void)shm_unlink(counters);
     mongoc_log_set_handler(NULL, NULL); /* its warnings can quote the URL */
@@ -48,7 +49,8 @@ static enum status fail(const bson_error_t *error, struct diag *diag)
     return diag_set(diag, STATUS_UNAVAILABLE, "MongoDB: %s", error->message);
 }
 
-/* This waits for the first scan, because mongodb+srv URLs need DNS. */
+/* The client is created at the first scan, because mongodb+srv URLs need a DNS
+ * lookup. */
 static enum status create_client(struct mongodb *mongo, struct diag *diag)
 {
     mongoc_uri_t *uri = mongo->uri;
@@ -159,7 +161,8 @@ static bson_t *still_claimed(const char *token, const struct text *ids,
     return filter;
 }
 
-/* Takes the filter and the update. An error is reported by `execute`. */
+/* Takes ownership of `filter` and `update`. An error is reported by
+ * `execute`. */
 static void add_update(mongoc_bulk_operation_t *bulk, bson_t *filter,
                        bson_t *update, bool upsert)
 {

@@ -10,7 +10,7 @@
 
 struct request {
     struct buffer subject, body;
-    int64_t deadline;        /* 0: the usual time from now */
+    int64_t deadline;        /* 0: the default timeout from now */
     struct json_value reply; /* valid until the link's next read */
 };
 

@@ -24,11 +24,11 @@ struct nats_link {
     struct tls_trust trust;
     struct buffer host;
     struct buffer input, queued;
-    size_t parsed;  /* bytes of `input` */
+    size_t parsed;  /* bytes of `input` that are parsed */
     char inbox[48]; /* replies arrive at INBOX.TOKEN */
-    int64_t token;  /* the last one used */
+    int64_t token;  /* the last token used */
     int64_t max_payload;
-    bool before_2_9; /* the server's version */
+    bool before_2_9; /* the server is older than 2.9 */
     char error[CURL_ERROR_SIZE];
 };
 

@@ -37,7 +37,8 @@ static bool write_headers(const struct transport_send *send,
         buffer_printf(out, TEXT_FORMAT ": " TEXT_FORMAT "\r\n", TEXT_ARGS(name),
                       TEXT_ARGS(wire->headers[i].value));
     }
-    /* A stream deduplicates across all its subjects and senders. */
+    /* A stream deduplicates across all its subjects and senders, so the id
+     * includes the source and the subject. */
     if (wire_header(wire, "Nats-Msg-Id").data == NULL)
         buffer_printf(
             out,

@@ -79,8 +79,9 @@ enum status jetstream_await(struct jetstream *js, int64_t token,
     return status;
 }
 
-/* The server ends a request that it cannot fill with a status message. A lost
- * one does no harm: `synchronize` notices what went wrong. */
+/* Requests `count` messages. If the server cannot fill the request, it sends a
+ * status message. Losing that message is harmless, because `synchronize`
+ * detects the problem. */
 static enum status fetch(struct jetstream *js, size_t count, struct diag *diag)
 {
     struct buffer subject = BUFFER_EMPTY, body = BUFFER_EMPTY;
@@ -148,7 +149,8 @@ static enum status synchronize(struct jetstream *js, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Accounts for the sequence numbers before `sequence`, which are gone. */
+/* Advances the mark to `sequence`. If `lost`, the skipped messages are reported
+ * as a gap. */
 static void skip_to(struct jetstream *js, int64_t sequence, bool lost,
                     struct transport_receipt *receipt)
 {
@@ -163,8 +165,9 @@ static void skip_to(struct jetstream *js, int64_t sequence, bool lost,
     transport_mark(receipt, &js->mark);
 }
 
-/* In a stream with other subjects, the deleted messages may all have been of
- * those. They count as a gap only if this reader was `behind`. */
+/* Skips deleted messages. If the stream has other subjects, all deleted
+ * messages may have belonged to those subjects, so a gap is reported only if
+ * this reader was `behind`. */
 static void skip_deleted(struct jetstream *js,
                          struct transport_receipt *receipt)
 {
@@ -193,7 +196,8 @@ static enum status resume(struct jetstream *js,
         (stored->moved || !js->consumer.has_history))
         *mark = (struct connector_mark){.epoch = mark->epoch + 1,
                                         .next = !stored->moved};
-    /* A purge raises the floor too, so it counts only without a better mark. */
+    /* A purge also raises the consumer's ack floor, so the floor is used only
+     * if there is no better mark. */
     if (js->about.first <= mark->next ||
         (stored == NULL && mark->next == 0 && js->consumer.has_history))
         skip_to(js, js->consumer.floor + 1, false, receipt);

@@ -18,14 +18,15 @@ struct jetstream_held {
 struct jetstream_stream {
     int64_t first, last; /* sequence numbers */
     int64_t identity;    /* a hash of the name and the time of creation */
-    bool exclusive; /* it holds only the inbox's subject, without compaction */
+    /* The stream holds only the inbox's subject, without compaction. */
+    bool exclusive;
     bool by_limits; /* acknowledgements of other consumers delete nothing */
 };
 
 struct jetstream_consumer {
     int64_t deliveries, waiting, unacknowledged;
     int64_t floor;    /* every message up to this sequence is acknowledged */
-    bool has_history; /* it has acknowledged a message */
+    bool has_history; /* the consumer has acknowledged a message */
 };
 
 struct jetstream {
@@ -34,7 +35,8 @@ struct jetstream {
     struct buffer stream, durable;                /* names */
     struct jetstream_held held[JETSTREAM_WINDOW]; /* sorted by sequence */
     size_t held_count;
-    size_t given; /* the first of `held` form the current batch */
+    /* This many leading entries of `held` form the current batch. */
+    size_t given;
     struct jetstream_consumer consumer;
     bool recovering; /* an unacknowledged message may be missing in `held` */
     bool resumed;    /* `mark` is current */

@@ -6,7 +6,8 @@
 
 #include <limits.h>
 
-/* proto-max-bulk-len and client-query-buffer-limit are at least 1 MiB. */
+/* An entry of this size always fits, because proto-max-bulk-len and
+ * client-query-buffer-limit are at least 1 MiB. */
 #define ALWAYS_FITS ((size_t)1000000)
 
 static enum status redis_check(const struct endpoint *endpoint,
@@ -52,7 +53,8 @@ static enum status redis_connect(void *session, const struct endpoint *e,
         return status;
     if (strncmp(link->reply->str, "BUSYGROUP", 9) == 0)
         return STATUS_OK;
-    /* A full server refuses the command even if the group exists. */
+    /* A server that is out of memory refuses to create the group even if it
+     * exists, so check whether it exists. */
     if (redis_link_call(link, deadline, NULL, "XPENDING", e->destination,
                         e->group, NULL) == STATUS_OK)
         return STATUS_OK;
@@ -98,8 +100,9 @@ static bool is_large(const struct transport_send *send)
     return send->wire.body.len + wire_header_bytes(&send->wire) > ALWAYS_FITS;
 }
 
-/* Redis closes the connection on an entry above one of its limits, so a large
- * one goes alone, after the others. Only one of the limits has a reply. */
+/* Redis closes the connection if an entry exceeds one of its size limits, so a
+ * large entry is sent alone, after the small ones. Only one of the limits
+ * produces an error reply. */
 static enum status publish_large(struct redis *redis,
                                  struct transport_batch *batch,
                                  struct transport_send *send, struct diag *diag)

@@ -1,6 +1,7 @@
 /*
- * Entry ids have holes, so deleted entries show only in a count: Redis 7 counts
- * the entries that were ever added, and the mark counts those that were read.
+ * Detects deleted entries. Entry ids are not consecutive, so only counts reveal
+ * a deletion: Redis 7 counts the entries that were ever added, and the mark
+ * counts the entries that were read.
  */
 #include "connector/module/redis_session.h"
 
@@ -9,11 +10,12 @@
 /* Generated ids start with the time in milliseconds, and so never repeat. */
 #define GENERATED_FROM "1000000000000-0"
 
-/* A number is -1 if the server is too old or denies XINFO. */
+/* The stream's state from XINFO. A number is -1 if the server is too old or
+ * denies XINFO. */
 struct survey {
     int64_t length, added;
     struct text first, last; /* ids; `last` may have been deleted */
-    /* of the group */
+    /* state of the consumer group */
     int64_t pending, read, lag;
     struct text delivered;
 };
@@ -200,7 +202,8 @@ enum status redis_measure(void *session, struct transport_backlog *backlog,
     status = survey(redis, &s, diag);
     if (status != STATUS_OK || s.length < 0 || s.pending < 0)
         return status;
-    /* The server's figure is missing or too high after deletions. */
+    /* The lag that the server reports is missing or too high after
+     * deletions. */
     if (redis_compare_ids(s.delivered, s.last) >= 0)
         s.lag = 0;
     else if (starts_after(&s, s.delivered))

@@ -1,6 +1,7 @@
 #include "connector/module/redis_session.h"
 
-/* Every reader uses one name, and so inherits the pending entries. */
+/* All readers use the same consumer name, so a new reader inherits the pending
+ * entries. */
 #define CONSUMER    "moontide"
 #define FIRST_COUNT 16
 #define AUDIT_US    CLOCK_SECOND
@@ -33,7 +34,7 @@ static void take_entry(struct redis *redis, const redisReply *entry,
     if (!trimmed) {
         redis_add_entry(entry, receipt);
         transport_add_position(receipt, mark, TEXT_FORMAT, TEXT_ARGS(id));
-    } else if (is_new) { /* otherwise only its acknowledgement was lost */
+    } else if (is_new) { /* an old entry was already stored */
         transport_add_gap(receipt, mark, 1, true, "entry " TEXT_FORMAT,
                           TEXT_ARGS(id));
     }
@@ -77,8 +78,8 @@ static enum status read_group(struct redis *redis, const char *from,
         wait, "STREAMS", e->destination, from, NULL);
 }
 
-/* Another reader can take entries while this one waits. New entries must not
- * overtake those, so they are used only if no older entry is pending. */
+/* Another reader can take entries while this reader waits. To keep the order,
+ * new entries are used only if no older entry is pending. */
 static enum status take_new_entries(struct redis *redis,
                                     struct transport_receipt *receipt,
                                     struct diag *diag)

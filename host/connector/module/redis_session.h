@@ -42,7 +42,8 @@ enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
 enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
                         struct diag *diag);
 
-/** These accept NULL, and return NULL or TEXT_NONE for an absent element. */
+/** These accessors accept NULL, and return NULL or TEXT_NONE for an absent
+ * element. */
 static inline const redisReply *redis_at(const redisReply *reply, size_t index)
 {
     return reply != NULL && index < reply->elements ? reply->element[index]
