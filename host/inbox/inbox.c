@@ -9,9 +9,11 @@
 #include "sql_statements.h"
 #include "telemetry/span.h"
 
-/* Consumers on the same worker wait while a batch is decoded. */
+/* Time limit for decoding one batch, because consumers on the same worker wait
+ * meanwhile. */
 #define DECODE_US (CLOCK_SECOND / 4)
-/* Compressed bodies can be far larger than the batch that was received. */
+/* Size limit for one decoded batch. Decompressed bodies can be far larger than
+ * the batch that was received. */
 #define DECODE_BYTES ((size_t)32 << 20)
 
 enum { COLUMN_COUNT = 6, LOOKUP_COLUMNS = 2 };
@@ -25,7 +27,7 @@ static const struct db_column COLUMNS[COLUMN_COUNT] = {
 /* One distinct message id of the batch. */
 struct receipt {
     bool has_row;
-    int64_t resend;                  /* the highest counter so far; -1: none */
+    int64_t resend; /* the highest resend counter so far; -1: none */
     const struct inbox_item *newest; /* NULL: the row does not change */
 };
 
@@ -38,7 +40,7 @@ struct storing {
     size_t nreceipts;
     size_t *receipt_of; /* by item */
     struct span *spans; /* by item; NULL: tracing is off */
-    size_t decoded;     /* items; the batch may take fewer */
+    size_t decoded;     /* number of decoded items; the batch may store fewer */
     bool trial;         /* roll back instead of committing */
 };
 
@@ -194,7 +196,8 @@ static enum status store(struct storing *s, struct diag *diag)
                     : db_commit(s->env->db, NULL, diag);
 }
 
-/* One transaction. After a failure, the items are as they were before. */
+/* Stores the batch in one transaction. After a failure, the items are
+ * unchanged. */
 static enum status attempt(struct storing *s, struct diag *diag)
 {
     struct inbox_item *items = s->batch->items;
@@ -219,9 +222,9 @@ static bool may_depend_on_content(enum status status)
            status == STATUS_INVALID || status == STATUS_LIMIT;
 }
 
-/* Tries an empty event in place of the batch's first message, and rolls it
- * back. A constraint may require a known type or key, so the trial can borrow
- * those. */
+/* Whether the database accepts an empty event in place of the batch's first
+ * message. The trial is rolled back. With `borrow`, the event has that
+ * message's type and key, which a constraint may require. */
 static bool accepts_other(const struct storing *s, bool borrow)
 {
     const struct append_event *refused = &s->batch->items[0].event;
@@ -251,7 +254,8 @@ static bool accepts_other(const struct storing *s, bool borrow)
     return attempt(&trial, &ignored) == STATUS_OK;
 }
 
-/* The database's encoding may be the reason for the refusal. */
+/* Converts the reason to ASCII, because the database may have refused the
+ * message for its encoding. */
 static const char *ascii_reason(struct arena *arena, const char *reason)
 {
     char *copy = arena_alloc(arena, INBOX_REASON_SIZE);

@@ -37,7 +37,7 @@ struct inbox_env {
     const struct log *log;
     struct telemetry telemetry;
     struct inbox_code code;
-    int64_t *sources; /* inbox_source_usable keeps its answer here */
+    int64_t *sources; /* cached result of inbox_source_usable */
 };
 
 enum inbox_outcome {
@@ -58,8 +58,8 @@ struct inbox_item {
     enum inbox_outcome outcome;
     const char *reason; /* REFUSED only */
     bool by_database;   /* the reason quotes the database */
-    /* unless REFUSED or IGNORED */
-    struct uuid id; /* of its row in INBOX */
+    /* set unless the outcome is REFUSED or IGNORED */
+    struct uuid id; /* id of the message's row in INBOX */
     struct cloudevent attributes;
     struct append_event event;
     int64_t expires_at;
@@ -69,9 +69,10 @@ struct inbox_batch {
     const struct inbox_declaration *inbox;
     const struct wire_message *messages;
     size_t count;
-    const struct uuid *retried; /* their dead letters; NULL: they are new */
-    struct arena *arena;        /* holds the results */
-    /** Stored with the last message. */
+    /* Ids of the dead letters that are retried; NULL for new messages. */
+    const struct uuid *retried;
+    struct arena *arena; /* holds the results */
+    /** Marks to store in the same transaction as the batch's last message. */
     const struct connector_mark *marks;
     size_t mark_count;
     /* results */

@@ -29,7 +29,8 @@ enum status inbox_body_decompress(struct text body, size_t limit,
         z.avail_out = sizeof(part);
         code = inflate(&z, Z_NO_FLUSH);
         buffer_append(&plain, part, sizeof(part) - z.avail_out);
-        if (code == Z_STREAM_END && z.avail_in > 0) /* another member follows */
+        /* Another gzip member follows. */
+        if (code == Z_STREAM_END && z.avail_in > 0)
             code = inflateReset(&z);
     }
     if (plain.len > limit)

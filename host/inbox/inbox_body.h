@@ -7,8 +7,8 @@
 #include "base/arena.h"
 #include "base/status.h"
 
-/** Judges by the first bytes, with which no JSON text starts. Senders label
- * compression in many ways, or not at all. */
+/** Detects gzip by its first bytes, which cannot start a JSON text. Headers are
+ * not used, because senders label compression in many ways, or not at all. */
 bool inbox_body_is_gzip(struct text body);
 
 /** INVALID: the data is damaged, or has more than `limit` bytes. */

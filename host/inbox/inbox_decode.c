@@ -8,8 +8,9 @@
 #include <inttypes.h>
 #include <limits.h>
 
-#define ID_BYTES_MAX   1000
-#define ENVELOPE_BYTES 65536 /* that a body may have besides its payload */
+#define ID_BYTES_MAX 1000
+/* Bytes that a body may have besides its payload. */
+#define ENVELOPE_BYTES 65536
 
 struct decoding {
     const struct inbox_env *env;
@@ -109,7 +110,8 @@ static enum status open_body(struct decoding *d, struct diag *diag)
                                                          : STATUS_INVALID;
 }
 
-/* The other sources of an id do not count, so that ids cannot get mixed. */
+/* Takes the id only from the configured header, so that ids from different
+ * sources cannot get mixed. */
 static enum status read_id_header(struct decoding *d, struct diag *diag)
 {
     struct text id = wire_header(&d->unmarked, d->inbox->id_header);
@@ -141,7 +143,8 @@ static enum status read_attributes(struct decoding *d, struct diag *diag)
         *a = (struct cloudevent){.payload = message->body};
     }
     status = apply_map(d, diag);
-    /* A filter on the missing attributes must not discard the message. */
+    /* If the attributes were unreadable, refuse the message, so that a `map`
+     * that filters on them cannot discard it. */
     if (status == STATUS_OK && d->item->reason != NULL && a->id.len == 0)
         return diag_set(diag, STATUS_INVALID, "%s", d->item->reason);
     return status;
@@ -202,7 +205,8 @@ static enum status read_expiry(struct decoding *d, struct diag *diag)
     return STATUS_OK;
 }
 
-/* These describe one delivery, so values from an earlier hop are dropped. */
+/* Whether a metadata member describes a single delivery. Such values from an
+ * earlier hop are dropped. */
 static bool is_of_delivery(struct text name)
 {
     return is(name, "inbox") || is(name, "message_id") ||

@@ -26,7 +26,7 @@ static void measure(struct inbox_fetch *f)
     f->measured_at = clock_monotonic();
 }
 
-/* Returns whether there is news. */
+/* Receives a batch. Returns whether the owner has a result to handle. */
 static bool receive(struct inbox_fetch *f)
 {
     const struct connector_batch *batch = &f->batch;

@@ -25,8 +25,8 @@ struct inbox_fetch {
     _Atomic int64_t read_through;
 };
 
-/** The job for the thread. It returns only with news, so that a quiet source
- * rarely wakes the host. */
+/** The job for the thread. It returns only when the owner has a result to
+ * handle, so that a quiet source rarely wakes the host. */
 void inbox_fetch_run(void *fetch);
 
 /** Whether the lag should be stored now. */

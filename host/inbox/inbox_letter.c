@@ -3,7 +3,8 @@
 #include "inbox/inbox_decode.h"
 #include "sql_statements.h"
 
-/* An oversized body must still fit MySQL's max_allowed_packet. */
+/* A body is stored in parts of this size, so that even an oversized body fits
+ * MySQL's max_allowed_packet. */
 #define PART_BYTES ((size_t)256 * 1024)
 
 enum { PART_COLUMNS = 5 };
@@ -49,7 +50,8 @@ static struct parts split(const struct inbox_batch *batch,
                           .digest = inbox_decode_namespace(batch->inbox->name)};
     struct text rest = or_empty(message->body);
 
-    if (message->gap.data != NULL) /* first, where `status` looks for it */
+    /* The gap comes first, because `status` looks for it there. */
+    if (message->gap.data != NULL)
         add_part(&parts, "gap", TEXT_NONE, message->gap);
     if (message->tombstone)
         add_part(&parts, "tombstone", TEXT_NONE, TEXT_NONE);

@@ -22,7 +22,8 @@ struct inbox_letters {
 
 struct inbox_letter_filter {
     const char *inbox, *id; /* NULL: any */
-    struct uuid after;      /* an `arrival`; zero: from the first */
+    /* Start after this `arrival`; zero: from the first letter. */
+    struct uuid after;
     size_t limit;
 };
 

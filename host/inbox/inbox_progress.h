@@ -11,7 +11,7 @@
 /** The times are 0 if unknown. */
 struct inbox_progress {
     int64_t read_through; /* every message that had arrived by then is stored */
-    int64_t received_at;  /* of the last message */
+    int64_t received_at;  /* time of the last message */
 };
 
 /** Runs its own transaction. */

@@ -16,17 +16,18 @@ struct inbox_reader {
     struct inbox_fetch fetch;
     bool started;  /* a fetch has used the connector */
     bool fetched;  /* a fetch was started, and its result is not stored yet */
-    size_t stored; /* messages of that fetch */
+    size_t stored; /* messages of the current fetch that are stored */
     struct arena arena;
-    /* Read from the database for the connector, or kept only here if the
-     * database has no table for them. */
+    /* The connector's marks. They are read from the database, or kept only here
+     * if the database has no table for them. */
     struct arena mark_arena;
     struct connector_mark *marks;
     size_t mark_count;
     bool paused;
     bool shared;
     struct leases leases;
-    int64_t generation; /* of the lease that the connector was opened under */
+    /* Generation of the lease under which the connector was opened. */
+    int64_t generation;
     bool drained;
     struct backoff backoff;
     int64_t retry_at; /* monotonic */
@@ -241,7 +242,8 @@ static enum status store(struct inbox_reader *r, bool usable, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Does the database's part of a fetch, or some of it. */
+/* Stores the lag, the messages and the marks of a fetch. A large batch may need
+ * several calls. */
 static enum status use_fetch(struct inbox_reader *r, struct diag *diag)
 {
     struct inbox_fetch *f = &r->fetch;
@@ -284,13 +286,15 @@ static enum status settle(struct inbox_reader *r, bool *worked,
     *worked |= status == STATUS_OK && batch->count > 0;
     if (status != STATUS_OK && backoff_helps(status))
         return status;
-    /* Other news does not show yet that an outage is over. */
+    /* An empty result clears the error only if the source is drained or paused.
+     * Otherwise the outage may not be over. */
     if (status != STATUS_OK || batch->count > 0 || r->drained || r->paused)
         set_error(r, status != STATUS_OK ? diag->message : NULL);
     r->fetched = status != STATUS_OK || r->stored < batch->count;
     if (r->paused && status == STATUS_OK)
         r->retry_at = clock_monotonic() + PAUSED_POLL_US;
-    /* The next fetch returns soon, for another attempt to clear the error. */
+    /* If the error state could not be stored, make the next fetch return soon,
+     * so that storing it is retried. */
     r->fetch.drained &= r->reported;
     return STATUS_OK;
 }

@@ -41,7 +41,8 @@ void inbox_reader_close(struct inbox_reader *reader);
 /** The leases that the owner maintains; NULL if the broker assigns readers. */
 struct leases *inbox_reader_leases(struct inbox_reader *reader);
 
-/** Microseconds until a step has work; INT64_MAX: after `wake` or a lease. */
+/** Microseconds until a step has work. INT64_MAX while the reader waits for
+ * `wake` or for a lease. */
 int64_t inbox_reader_delay(struct inbox_reader *reader);
 
 /** Call it outside a transaction, when the delay is 0. It returns only
@@ -49,9 +50,10 @@ int64_t inbox_reader_delay(struct inbox_reader *reader);
 enum status inbox_reader_step(struct inbox_reader *reader, bool *worked,
                               struct diag *diag) MUST_CHECK;
 
-/** A value of clock_monotonic. Every message that the broker held at that time
- * is stored, on Kafka in all partitions of the group. 0: unknown. It advances
- * without a wake-up, but not during a pause or an outage. */
+/** Returns a clock_monotonic time such that every message that the broker held
+ * at that time is stored, or 0 if unknown. On Kafka this covers all partitions
+ * of the group. It advances without a wake-up, but not during a pause or an
+ * outage. */
 int64_t inbox_reader_read_through(const struct inbox_reader *reader);
 
 /** Whether the source is empty, paused, failing, or read by another instance.

@@ -6,7 +6,9 @@
 #include "sql_statements.h"
 
 #define RECHECK_US (5 * CLOCK_SECOND)
-#define USABLE     INT64_MAX /* otherwise *env->sources is when to ask again */
+/* Value of *env->sources if the tables are usable; any other value is the time
+ * of the next check. */
+#define USABLE INT64_MAX
 
 enum { MARK_COLUMNS = 7 };
 
@@ -76,8 +78,9 @@ enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
         return status;
     if (!db_in_transaction(env->db))
         return read_row(env, inbox, out, diag);
-    /* A user who was set up before this table may lack the privilege, which
-     * cannot be checked inside a transaction. */
+    /* A database user that was created before this table existed may lack the
+     * privilege to read it, and privileges cannot be checked inside a
+     * transaction. */
     status = db_savepoint(env->db, diag);
     if (status == STATUS_OK)
         status = read_row(env, inbox, out, diag);

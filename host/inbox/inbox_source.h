@@ -18,7 +18,8 @@ struct inbox_source {
 };
 
 /** Whether the tables exist and may be written. Call it outside a transaction.
- * The answer is cached: yes for good, and no for some seconds. */
+ * A positive result is cached permanently, and a negative one for a few
+ * seconds. */
 enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
                                 struct diag *diag) MUST_CHECK;
 
@@ -27,13 +28,15 @@ enum status inbox_source_usable(const struct inbox_env *env, bool *usable,
 enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
                               struct inbox_source *out,
                               struct diag *diag) MUST_CHECK;
-/** The same for a host, which uses the cached answer about the tables. */
+/** Reads whether the inbox is paused. For hosts: it uses the cached result of
+ * inbox_source_usable. */
 enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
                                 bool *paused, struct diag *diag) MUST_CHECK;
 
 /* The remaining functions need the tables. */
 
-/** These two run a transaction of their own. A `paused_at` of 0 resumes. */
+/** inbox_source_pause and inbox_source_report each run their own transaction. A
+ * `paused_at` of 0 resumes the inbox. */
 enum status inbox_source_pause(const struct inbox_env *env, const char *inbox,
                                int64_t paused_at, struct diag *diag) MUST_CHECK;
 enum status inbox_source_report(const struct inbox_env *env, const char *inbox,

@@ -11,10 +11,10 @@ struct inbox_state {
     int64_t counts[INBOX_OUTCOMES];
     int64_t dead_letters;
     int64_t gaps;    /* the dead letters that stand for deleted messages */
-    const char *gap; /* describes one of them */
+    const char *gap; /* describes one of the gaps */
     struct inbox_source source;
-    int64_t received_at; /* of the last message; 0: none */
-    const char *error;   /* why it cannot receive; NULL: no error */
+    int64_t received_at; /* time of the last message; 0: none */
+    const char *error;   /* why the inbox cannot receive; NULL: no error */
 };
 
 /** Queues the batch's counts. Call it last, because it locks the inbox's row.
@@ -27,7 +27,8 @@ enum status inbox_state_count(const struct inbox_env *env,
 enum status inbox_state_report(const struct inbox_env *env, const char *inbox,
                                const char *error, struct diag *diag) MUST_CHECK;
 
-/** Completes a state that has its name. The error is allocated in `arena`. */
+/** Fills in `state`, whose name must be set. The error is allocated in
+ * `arena`. */
 enum status inbox_state_read(const struct inbox_env *env, struct arena *arena,
                              struct inbox_state *state,
                              struct diag *diag) MUST_CHECK;

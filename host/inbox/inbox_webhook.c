@@ -71,8 +71,9 @@ static struct text github_type(const struct wire_message *request,
     return type;
 }
 
-/* GitHub and Shopify do not sign their ids. The body cannot stand in for one,
- * because different events can have the same body. */
+/* Reads the attributes of a service's webhook. GitHub and Shopify do not sign
+ * their ids. The body cannot serve as an id, because different events can have
+ * the same body. */
 static struct cloudevent read_service(enum webhook_scheme scheme,
                                       const struct wire_message *request,
                                       struct arena *arena)
@@ -110,7 +111,8 @@ enum status inbox_webhook_read(const char *signature,
         !text_utf8_valid(event.source))
         return diag_set(diag, STATUS_INVALID,
                         "the id, type and source must be UTF-8");
-    /* host:deliver sends these two as it does for any other inbox. */
+    /* host:deliver sends the id and type in the same way as for any other
+     * inbox. */
     if (event.id.len == 0)
         event.id = attributes->id;
     if (event.type.len == 0)
