@@ -73,7 +73,8 @@ foreign_columns_find(const struct foreign_columns *columns, const char *role)
     return NULL;
 }
 
-/* A table with other status values would look empty forever. */
+/* Checks that the table uses the default status values, unless others are
+ * declared. With unknown values, the table would always look empty. */
 static enum status check_statuses(const struct foreign_columns *columns,
                                   struct db *db, struct diag *diag)
 {

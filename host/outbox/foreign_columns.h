@@ -9,8 +9,9 @@
 #include "outbox/outbox.h"
 
 struct found_column {
-    const char *name;    /* quoted */
-    const char *content; /* reads text or bytes from the alias t */
+    const char *name; /* quoted */
+    /* SQL that reads the column as text or bytes from the alias t. */
+    const char *content;
     bool is_boolean, is_number, is_time, nullable;
     int64_t length; /* in characters; 0: unlimited */
 };

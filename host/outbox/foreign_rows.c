@@ -29,7 +29,8 @@ enum status foreign_rows_detect(struct foreign_rows *rows, struct diag *diag)
                         diag);
 }
 
-/* With its own type, an id can use the table's primary key. */
+/* Converts an id to the id column's type, so that queries can use the table's
+ * primary key. */
 static struct db_value id_value(const struct foreign_rows *rows, struct text id)
 {
     struct uuid uuid;
@@ -47,7 +48,8 @@ static struct db_value id_value(const struct foreign_rows *rows, struct text id)
     return errno == ERANGE ? db_decimal(id) : db_integer(number);
 }
 
-/* Repeats an id to fill a short list. An empty one matches no row. */
+/* Fills all id parameters, repeating the first id if there are too few. Without
+ * ids, the parameters are NULL and match no row. */
 static void fill_ids(const struct foreign_rows *rows, const struct text *ids,
                      size_t count, struct db_value *params)
 {
@@ -81,7 +83,8 @@ static enum status refuse_unchanged(struct diag *diag)
                     "security policies and triggers");
 }
 
-/* A row that is missing from the count may just have been deleted. */
+/* Marks the rows as sent, then checks that none is still unsent. The update
+ * count cannot show this, because a row may just have been deleted. */
 static enum status mark_sent(const struct foreign_rows *rows,
                              const struct db_value *params, size_t count,
                              struct diag *diag)
@@ -139,7 +142,8 @@ enum status foreign_rows_fail(const struct foreign_rows *rows,
         return STATUS_OK;
     params[3] = id_value(rows, failure->id);
     status = db_execute(rows->db, update, params, 4, &changed, diag);
-    /* Its unchanged status would release the row at once. */
+    /* If the row's status did not change to parked, the row would be released
+     * again at once. */
     if (status == STATUS_OK && changed == 0 && failure->parked &&
         rows->table.shows_parked)
         return refuse_unchanged(diag);

@@ -36,15 +36,15 @@ enum status foreign_rows_update(const struct foreign_rows *rows,
                                 const struct text *ids, size_t count,
                                 int64_t now, struct diag *diag) MUST_CHECK;
 
-/** Runs `fail` or `park`. `params` has their first three parameters, and room
- * for the id. */
+/** Runs `fail` or `park`. `params` holds the statement's first three
+ * parameters, and has room for the id. */
 enum status foreign_rows_fail(const struct foreign_rows *rows,
                               const struct relay_failure *failure,
                               struct db_value *params,
                               struct diag *diag) MUST_CHECK;
 
-/** Runs the statements for no row, in a transaction of its own. An error is the
- * whole table's, such as a missing privilege. */
+/** Runs the statements without matching any row, in a transaction of its own.
+ * An error therefore concerns the whole table, such as a missing privilege. */
 enum status foreign_rows_probe(const struct foreign_rows *rows,
                                const struct relay_claim *claim,
                                struct diag *diag) MUST_CHECK;

@@ -15,7 +15,7 @@ struct source {
     struct foreign_rows rows;
     struct map missed; /* ids that a scan reported and a claim could not read */
     struct arena missed_ids;
-    struct arena arena; /* of one call */
+    struct arena arena; /* memory for the current call */
 };
 
 /* Row ids, each followed by NUL. */
@@ -97,7 +97,7 @@ static enum status write_claims(struct source *source, enum db_bulk what,
                          diag);
 }
 
-/* Which of the rows the claim holds. */
+/* Finds the rows among `ids` that the claim holds. */
 static enum status read_held(struct source *source,
                              const struct relay_claim *claim,
                              const struct text *ids, size_t count,
@@ -167,7 +167,8 @@ static void report_error(const struct claiming *claiming, struct text id,
                                      .error = error});
 }
 
-/* A row can vanish between the scan and the claim, but only once. */
+/* Handles rows that were claimed but could not be read. This is tolerated once
+ * per row, because a row can be deleted between the scan and the claim. */
 static enum status note_missed(const struct foreign_work *work,
                                const struct text *ids, size_t count,
                                struct diag *diag)
@@ -224,7 +225,8 @@ static enum status claim_range(const struct foreign_work *work, size_t from,
     return status;
 }
 
-/* The table's status may stay behind, because the claim decides. */
+/* Claims a row in OUTBOX_CLAIMS only. The status in the foreign table may be
+ * outdated, because the claim takes precedence. */
 static enum status claim_aside(const struct foreign_work *work, size_t row,
                                const char *why, struct diag *diag)
 {
@@ -282,7 +284,8 @@ static enum status settle_rows(const struct foreign_work *work,
                                      held.count, work->claim->now, diag);
     if (status != STATUS_OK)
         return status;
-    if (sent && update->text.data != NULL) /* the row itself says so now */
+    /* The foreign table now records the delivery. */
+    if (sent && update->text.data != NULL)
         return write_claims(source, DB_DELETE, held.items, held.count, diag);
     return queue(source, SQL_CLAIMS_SETTLE, params, 5, diag);
 }
@@ -387,7 +390,8 @@ static enum status settle(void *self, const struct relay_claim *claim,
 
 /* --- upkeep --------------------------------------------------------------- */
 
-/* If only the claim records a delivery, it hides a later row with its id. */
+/* Parks rows that reuse the id of a sent row. If only OUTBOX_CLAIMS records the
+ * delivery, the old claim would hide the new row. */
 static enum status park_repeated(struct source *source,
                                  const struct db_value *params,
                                  struct diag *diag)

@@ -16,7 +16,7 @@ struct builder {
     struct buffer text;
 };
 
-/* In `value`, a leading sign is relative to the column's own value. */
+/* A `value` with a leading sign is added to the column's current value. */
 struct assignment {
     const char *role, *value;
 };
@@ -220,7 +220,8 @@ static const char *sent_value(const struct builder *b, int64_t *unit_us)
     return "?1";
 }
 
-/* OUTBOX_CLAIMS keeps the whole error. */
+/* The SQL for the error, truncated to the column's length. OUTBOX_CLAIMS keeps
+ * the complete text. */
 static const char *error_value(struct builder *b)
 {
     const struct found_column *c = column_of(b, "last_error");

@@ -19,14 +19,16 @@
  * of its columns. */
 struct foreign_table {
     struct arena arena;
-    struct db_sql scan, read, summary, prune, repeated; /* as in their files */
+    /* As in the foreign_*.sql files. */
+    struct db_sql scan, read, summary, prune, repeated;
     struct db_sql unsent; /* counts the unsent rows with these ids */
     struct db_sql any_id; /* shows the type of the ids */
     struct db_sql claim, sent, release; /* ?1 now */
     struct db_sql fail, park; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
     int64_t sent_unit_us;     /* if not 0, `sent` takes an integer time */
     bool numeric_ids;
-    bool shows_parked; /* its status column can release a parked row */
+    /* Changing the table's status column can release a parked row. */
+    bool shows_parked;
 };
 
 /**

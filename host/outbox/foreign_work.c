@@ -2,7 +2,8 @@
 
 #include "base/clock.h"
 
-/* A conflict after this time is a lock that a repetition would meet again. */
+/* A conflict that took this long is a lock wait, and a retry would wait for the
+ * same lock again. */
 #define LOCKED_US (CLOCK_SECOND / 5)
 
 static bool may_be_row(enum status status)
@@ -23,7 +24,8 @@ static enum status transact(const struct foreign_work *work, size_t from,
     if (status == STATUS_OK)
         status = work->run(work, from, to, diag);
     status = outbox_commit(db, status, diag);
-    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL); /* sends nothing now */
+    /* This sends no statement yet, so the result can be ignored. */
+    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     return status;
 }
 

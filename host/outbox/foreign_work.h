@@ -16,12 +16,14 @@ struct foreign_work {
     void *arg;
     enum status (*run)(const struct foreign_work *, size_t from, size_t to,
                        struct diag *);
-    /** For a row that `run` fails on. `why` is NULL if the row is locked. */
+    /** Called for a row that `run` fails on. `why` is NULL if the row is
+     * locked. */
     enum status (*set_aside)(const struct foreign_work *, size_t row,
                              const char *why, struct diag *);
 };
 
-/** Runs the rows 0 to count - 1. An error is the table's or the database's. */
+/** Processes rows 0 to count - 1. A returned error concerns the table or the
+ * database, not a single row. */
 enum status foreign_work_run(const struct foreign_work *work, size_t count,
                              struct diag *diag) MUST_CHECK;
 

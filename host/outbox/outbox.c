@@ -301,7 +301,8 @@ static enum status insert(const struct outbox *outbox,
     return db_queue_bulk(outbox->db, DB_INSERT, table, values, rows, -1, diag);
 }
 
-/* Also ends a claim, whose acknowledgement would swallow the resend. */
+/* Updates the resend counters. It also clears any claim, because acknowledging
+ * that claim would mark the resend as sent. */
 static enum status count_resends(const struct outbox *outbox,
                                  const struct staging *staging,
                                  struct diag *diag)

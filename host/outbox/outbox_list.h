@@ -15,8 +15,8 @@ struct outbox_filter {
     const char *status; /* pending, processing, published, parked; NULL: any */
     const char *type;
     const char *id;   /* row id or event id, in lower case */
-    const char *from; /* another program's outbox, instead of OUTBOX */
-    const char *row;  /* the id of a row there */
+    const char *from; /* list this foreign outbox instead of OUTBOX */
+    const char *row;  /* the id of a row in the foreign outbox */
 };
 
 /** A string is NULL if its column is. */
@@ -58,9 +58,10 @@ struct outbox_pending {
     const char *route;
     int64_t count; /* pending */
     int64_t processing, parked;
-    int64_t oldest_at; /* when the oldest of these was staged; 0: unknown */
+    /* When the oldest unsent message was staged; 0: unknown. */
+    int64_t oldest_at;
     bool paused;
-    const char *error; /* of an outage or an automatic pause, or NULL */
+    const char *error; /* cause of an outage or an automatic pause, or NULL */
 };
 
 /** Reads the three counts and the time, beginning at `column`. */

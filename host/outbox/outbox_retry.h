@@ -17,8 +17,8 @@ enum status outbox_retry(const struct operate_env *env,
                          const struct outbox_filter *filter, int64_t *changed,
                          struct diag *diag) MUST_CHECK;
 
-/** Deletes messages in the same way; by default the parked ones. Rows of
- * another program's outbox stay there and are never sent. */
+/** Deletes messages in batches, like outbox_retry; by default the parked ones.
+ * Rows of another program's outbox stay in its table and are never sent. */
 enum status outbox_delete(const struct operate_env *env,
                           const struct outbox_filter *filter, int64_t *changed,
                           struct diag *diag) MUST_CHECK;

@@ -7,8 +7,9 @@
 
 #include "outbox/outbox.h"
 
-/** Raises the clock above every committed stamp and those that caused the
- * messages. A key that moves to another host therefore keeps its order. */
+/** Advances the clock past every committed stamp and past the stamps of the
+ * events that caused the messages. A key that moves to another host therefore
+ * keeps its order. */
 enum status outbox_stamp_begin(const struct outbox *outbox,
                                const struct outgoing *messages, size_t count,
                                int64_t now_us, struct diag *diag) MUST_CHECK;

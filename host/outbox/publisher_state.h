@@ -12,7 +12,7 @@ struct publisher_state {
     bool paused;
     const char *pause_reason; /* NULL: an operator paused it */
     const char *outage;       /* NULL: none */
-    int64_t retry_at;         /* of the outage, by the database's clock */
+    int64_t retry_at; /* next retry during an outage, by the database's clock */
 };
 
 struct publisher_states {

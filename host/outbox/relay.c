@@ -19,8 +19,9 @@ struct relay {
     bool stalled; /* `status` shows the source's error */
     /* Monotonic times. */
     int64_t poll_us, poll_at, rest_until, error_until, prune_at;
-    int64_t drained_at; /* of the first empty scan in a row; 0: none */
-    int64_t scan_us;    /* the duration of the previous empty scan */
+    /* Time of the first of consecutive empty scans; 0: none. */
+    int64_t drained_at;
+    int64_t scan_us; /* the duration of the previous empty scan */
     int64_t sent;
 
     /* The job owns these while the sender is busy. */
@@ -29,7 +30,9 @@ struct relay {
     struct uuid_source tokens;
     bool *owned;
     bool probing;
-    int64_t clock_at, clock_read_at; /* the database's clock, and when */
+    /* A reading of the database's clock, and the monotonic time of that
+     * reading. */
+    int64_t clock_at, clock_read_at;
     int64_t settled;
     struct diag error;
 };
@@ -104,7 +107,8 @@ static enum status claim(struct relay *relay, struct diag *diag)
     claim.expires_at = claim.now + options->claim_us;
     if (status == STATUS_OK)
         status = relay_batch_claim(&relay->batch, &claim, diag);
-    if (status != STATUS_OK) /* later rows must not overtake these */
+    /* Later rows must not overtake the rows of this batch. */
+    if (status != STATUS_OK)
         relay_window_drop(&relay->window);
     return status;
 }
@@ -199,7 +203,8 @@ static void schedule(struct relay *relay)
         wait = sooner(wait, window->retry_at - now_of(relay));
     relay->poll_at = now + wait;
     relay->poll_us = sooner(2 * relay->poll_us, relay->options.poll_max_us);
-    /* The second bound keeps one slow answer from causing a long rest. */
+    /* Use the shorter of the last two scans, so that one slow scan does not
+     * cause a long rest. */
     relay->rest_until = now +
                         REST_FACTOR * sooner(window->scan_us, relay->scan_us);
     relay->scan_us = window->scan_us;

@@ -14,7 +14,7 @@ struct relay;
 
 /** The relay owns the source. Everything else is borrowed. */
 struct relay_options {
-    const char *name; /* for messages */
+    const char *name; /* for log and error messages */
     struct text event_source;
     struct relay_source source;
     struct sender *sender;
@@ -31,7 +31,8 @@ struct relay *relay_new(const struct relay_options *options);
 /** The sender must be idle. NULL is allowed. */
 void relay_free(struct relay *relay);
 
-/** The key partitions that it drains, for the coordinator to fill. */
+/** The leases of the key partitions that the relay drains. The coordinator
+ * fills them. */
 struct leases *relay_leases(struct relay *relay);
 
 /** Messages may have been staged: polls soon, or at once if `urgent`. */
@@ -45,14 +46,15 @@ int64_t relay_delay(const struct relay *relay);
 enum status relay_step(struct relay *relay, bool *worked,
                        struct diag *diag) MUST_CHECK;
 
-/** The number of messages that it has sent and settled. */
+/** The number of messages that the relay has sent and settled. */
 int64_t relay_sent(const struct relay *relay);
 
-/** Whether it has sent all it can since the last relay_wake. It waits for the
- * rows of other hosts for as long as a claim lasts. */
+/** Whether the relay has sent all it can since the last relay_wake. It waits
+ * for the rows of other hosts for at most the duration of a claim. */
 bool relay_is_idle(const struct relay *relay);
 
-/** For an idle relay. BUSY: messages wait; otherwise the source's error. */
+/** Reports why an idle relay has not finished: BUSY if messages are waiting,
+ * otherwise the source's error. */
 enum status relay_report(const struct relay *relay,
                          struct diag *diag) MUST_CHECK;
 

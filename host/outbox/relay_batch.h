@@ -32,7 +32,7 @@ enum status relay_batch_claim(struct relay_batch *batch,
                               const struct relay_claim *claim,
                               struct diag *diag) MUST_CHECK;
 
-/** Blocks; for the sender's thread. */
+/** Sends the claimed rows. It blocks, so call it on the sender's thread. */
 void relay_batch_send(struct relay_batch *batch);
 
 /** Stores the outcomes and adds the number of sent messages to *sent. It can be

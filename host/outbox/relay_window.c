@@ -106,7 +106,8 @@ enum status relay_window_scan(struct relay_window *window,
         if (status != STATUS_OK || window->count >= enough || scan.seen < limit)
             break;
     }
-    /* A row holds only the rows after it, and those were left out. */
+    /* A held row blocks only the later rows of its key, and the scan has
+     * already left those out. */
     map_clear(&window->held);
     window->scanned_at = clock_monotonic();
     window->scan_us = window->scanned_at - began;

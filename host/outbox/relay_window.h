@@ -30,7 +30,7 @@ struct relay_window {
     struct arena arena;
     struct relay_window_row *rows;
     size_t count, taken;
-    struct map held; /* keys */
+    struct map held; /* keys whose remaining rows are held back */
     size_t skipped;
     int64_t retry_at; /* the earliest retry; 0: none */
     bool elsewhere;   /* some rows are claimed, or ready for another host */
@@ -49,7 +49,8 @@ const struct relay_window_row *relay_window_next(struct relay_window *window);
 void relay_window_hold(struct relay_window *window, struct text key);
 bool relay_window_holds(const struct relay_window *window, struct text key);
 
-/** Whether it is used up, or so old that retries and released keys starve. */
+/** Whether the window is used up, or so old that retries and released keys
+ * would wait too long. */
 bool relay_window_spent(const struct relay_window *window);
 void relay_window_drop(struct relay_window *window);
 void relay_window_free(struct relay_window *window);

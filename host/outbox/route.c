@@ -15,13 +15,14 @@
 /* More simultaneous timeouts than this are an outage. */
 #define SUSPECTS_MAX 8
 
-/* After this many doubtful outages, a message makes room for other keys. */
+/* After this many outages that a message may have caused, it is deferred so
+ * that other keys are sent. */
 #define DOUBTS_MAX 3
 
 /* A message that timed out while nothing else succeeded. */
 struct suspect {
-    uint64_t id;   /* hashed */
-    uint64_t sent; /* the route's count at that time */
+    uint64_t id;   /* hash of the message id */
+    uint64_t sent; /* route->sent at the time of the timeout */
 };
 
 /* The messages of one unit. An event that is split can have several. */
@@ -29,7 +30,7 @@ struct entry {
     struct text name; /* position and key */
     struct part *parts;
     int attempt;
-    uint64_t step; /* the last step that applied it */
+    uint64_t step; /* the last step that applied this unit */
 };
 
 struct part {
@@ -62,7 +63,7 @@ struct route {
     bool applied; /* this step reached the end of a batch */
     bool sending;
     bool retrying; /* the batch consists of earlier failures */
-    bool full;     /* the topic has more than the batch */
+    bool full;     /* the topic has more messages than the batch */
     bool doubtful; /* one of the messages may have caused the outage */
     int64_t mark;  /* keeps the batch from growing between passes; 0: none */
     struct arena send_arena;
@@ -229,7 +230,8 @@ static enum apply_verdict judge(struct route *route, struct entry *entry,
             entry->attempt == attempt) {
             failure_set(failure, result->outcome == CONNECTOR_OVERSIZE,
                         "publish", "%s", result->error);
-            /* Holds the key at no cost, so that other keys get their turn. */
+            /* A message without an answer blocks its key without using an
+             * attempt, so that other keys are sent. */
             failure->waits = !delivery_failed(&p->delivery);
             return APPLY_FAILED;
         }
@@ -414,8 +416,9 @@ static bool note_timeout(struct route *route, struct text id)
     return false;
 }
 
-/* A page or a retry can consist of one key, so one batch cannot distinguish a
- * message that always times out from an outage. */
+/* Decides whether timeouts are the messages' fault. A page or a retry can
+ * consist of one key, so one batch cannot distinguish a message that always
+ * times out from an outage. */
 static void judge_timeouts(struct route *route)
 {
     size_t unanswered = 0;
@@ -435,8 +438,9 @@ static void judge_timeouts(struct route *route)
     }
 }
 
-/* Only the success of other messages can show that these are at fault. A page
- * that is not full gets them by growing. */
+/* Defers messages that repeatedly meet an outage, because only the success of
+ * other messages can show that they are at fault. A page that is not full needs
+ * no deferral, because it grows to include other messages. */
 static void judge_doubts(struct route *route)
 {
     route->doubtful = false;

@@ -160,7 +160,7 @@ void sender_stop(struct sender *sender, int64_t until)
 
 /* The next message of every key that has not failed. */
 struct wave {
-    size_t *places; /* in the deliveries */
+    size_t *places; /* indexes into the deliveries */
     struct cloudevent *events;
     struct connector_result *results;
     struct span *spans; /* NULL: tracing is off */
@@ -184,8 +184,9 @@ static size_t *chain_keys(struct delivery *const *deliveries, size_t count,
         next[i] = NO_NEXT;
         if (!first)
             map_set(&last, key, (int64_t)i);
+        /* This delivery and the later ones of its key are not sent. */
         if (deliveries[i]->result.outcome != CONNECTOR_UNTRIED)
-            continue; /* the chain of its key ends before it */
+            continue;
         if (first)
             wave->places[wave->count++] = i;
         else

@@ -17,7 +17,8 @@
 
 struct sender;
 
-/** The outcome starts as UNTRIED; any other start counts as the result. */
+/** A message to send. Set its outcome to UNTRIED; any other initial outcome is
+ * kept as the result. */
 struct delivery {
     struct cloudevent event;
     struct connector_result result;
@@ -31,7 +32,7 @@ struct sender_function {
                                     struct arena *arena);
     void (*close)(void *self); /* may be NULL */
     void *self;
-    bool immediate; /* it never blocks, so it needs no thread */
+    bool immediate; /* `send` never blocks, so it needs no thread */
 };
 
 /** Borrowed until sender_close, except for the function, which is owned. */
@@ -84,8 +85,9 @@ void sender_stop(struct sender *sender, int64_t until);
 void sender_send(struct sender *sender, struct delivery *const *deliveries,
                  size_t count, struct arena *arena);
 
-/** Called by a job: how often the delivery has met an outage that it may have
- * caused itself; 0 if its last result is another. */
+/** Returns how often the delivery has met an outage that it may have caused
+ * itself, or 0 if its last result was not such an outage. Call it from a
+ * job. */
 int sender_doubts(const struct sender *sender, const struct delivery *delivery);
 
 /** After a job: logs and stores an outage or its end, and pauses a publisher

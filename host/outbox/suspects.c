@@ -2,7 +2,8 @@
 
 #include "base/hash.h"
 
-/* The failure from which on a message can be blamed. */
+/* A message can be blamed after this many refusals, or this many other
+ * failures. */
 #define REFUSALS_MIN 2
 #define FAILURES_MIN 4
 

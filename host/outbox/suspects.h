@@ -14,7 +14,7 @@
 #define SUSPECTS_MAX 1024
 
 struct suspect {
-    uint64_t id; /* hashed */
+    uint64_t id; /* hash of the message id */
     int failures;
     bool alone; /* other messages were sent since it first failed */
 };
@@ -26,7 +26,8 @@ struct suspects {
     bool outage; /* the latest new messages have failed */
 };
 
-/** How often the message with this id has failed in doubt. */
+/** How often the message with this id has met an outage that it may have
+ * caused. */
 int suspects_failures(const struct suspects *suspects, struct text id);
 
 /** Takes the results of messages that were sent together. A blamed message's
