@@ -27,12 +27,12 @@ struct caller {
     struct entry *entries;
     size_t count;
     struct entry *running;
-    struct journal fresh; /* of a run without an entry */
-    size_t admitted;      /* units of this step */
-    size_t messages;      /* that those units belong to */
+    struct journal fresh; /* journal of a handler run that has no entry yet */
+    size_t admitted;      /* units admitted in this step */
+    size_t messages;      /* messages that the admitted units belong to */
     int64_t position;     /* of the last admitted unit */
-    int isolated;         /* messages left to run alone */
-    bool needs_isolation; /* the last admitted unit does */
+    int isolated;         /* remaining messages that get a transaction each */
+    bool needs_isolation; /* the last admitted unit needs its own transaction */
     bool closed;          /* the rest of the batch is left out */
     bool suspended;
     int64_t rate_at, delay;
@@ -96,8 +96,8 @@ static void judge(void *self, const struct unit *unit,
     }
     if (!c->suspended)
         return;
-    /* A failure is recorded by the pass that commits. Until then, nothing may
-     * overtake it. */
+    /* A failure is recorded by the pass that commits. Until then, no later unit
+     * may run. */
     c->closed = c->needs_isolation || *verdict == APPLY_STUCK ||
                 (*verdict == APPLY_FAILED &&
                  (e == NULL || !e->journal.suspended));

@@ -11,7 +11,8 @@
 
 struct caller;
 
-/** Both are borrowed. Installs itself with listener_set_gate. */
+/** The arguments are borrowed. The new object installs itself with
+ * listener_set_gate. */
 struct caller *caller_new(struct listener *listener,
                           const struct declaration *declaration);
 void caller_free(struct caller *caller); /* NULL is allowed */

@@ -23,7 +23,7 @@ struct http_transfer {
     CURLU *url;
     CURL *curl;
     struct curl_slist *headers;
-    bool added, ended; /* known to the thread only */
+    bool added, ended; /* used only by the background thread */
     /* protected by the client's mutex */
     struct http_transfer *next;
     bool running, released;
@@ -33,7 +33,7 @@ struct http_client {
     struct http_options options;
     struct connector_thread *thread;
     CURLM *multi;
-    pthread_mutex_t mutex; /* protects the rest */
+    pthread_mutex_t mutex; /* protects the fields below */
     pthread_cond_t changed;
     struct http_transfer *running;
     bool stops;
@@ -334,7 +334,8 @@ const struct http_response *http_transfer_response(struct http_transfer *t,
     return running ? NULL : &t->response;
 }
 
-/* CURLINFO_RETRY_AFTER would miss the responses of the testing kit. */
+/* Parses the header itself, because CURLINFO_RETRY_AFTER would miss the testing
+ * kit's mock responses. */
 int64_t http_transfer_retry_after(struct http_transfer *t, int64_t now)
 {
     const struct http_response *response = http_transfer_response(t, false);

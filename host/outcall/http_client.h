@@ -30,7 +30,7 @@ struct http_response {
     char error[256]; /* "" if a response arrived */
 };
 
-/** Borrowed. */
+/** Options of the client. All pointers are borrowed. */
 struct http_options {
     const char *const *allow; /* NULL-terminated, or NULL */
     int64_t timeout_us, max_response;

@@ -10,7 +10,7 @@
 struct journal_call {
     struct http_transfer *transfer;
     char digest[DIGEST_LEN + 1];
-    bool reads; /* its method has no effect on the service */
+    bool reads; /* the HTTP method has no effect on the service */
 };
 
 void journal_clear(struct journal *journal)
@@ -106,7 +106,8 @@ struct effects_scope journal_begin(struct journal *journal,
                                   .delivery_id = delivery_id};
 }
 
-/* Headers are left out, because they may hold a time or a signature. */
+/* Computes what identifies a request across runs. Headers are left out, because
+ * they may hold a time or a signature. */
 static void identify(const struct http_request *request,
                      struct journal_call *call)
 {

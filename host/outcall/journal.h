@@ -47,8 +47,9 @@ int64_t journal_retry_after(const struct journal *journal, int64_t now);
 /** Whether the last run stopped before a blocking call, and must run alone. */
 bool journal_needs_isolation(const struct journal *journal);
 
-/** After a complete run: describes a call that only an earlier run made, and
- * sets *has_effect unless all such calls only read. False: there is none. */
+/** After a complete run, describes in `out` a call that only an earlier run
+ * made, and sets *has_effect unless all such calls only read. Returns false if
+ * there is no such call. */
 bool journal_unused(const struct journal *journal, bool *has_effect, char *out,
                     size_t size);
 

@@ -10,7 +10,8 @@
 /* Starts that were missed during this time may be made together. */
 #define RATE_BURST_US (CLOCK_SECOND / 20)
 
-/** How many may start now. For each that does, add `interval` to *next_at. */
+/** Returns how many handlers may start now. For each start, the caller adds
+ * `interval` to *next_at. */
 static inline int64_t rate_allowance(int64_t *next_at, int64_t interval,
                                      int64_t now)
 {
