@@ -6,11 +6,14 @@
 
 #include <stdlib.h>
 
-#define HANDLERS_US                                                            \
-    (CLOCK_SECOND / 20) /* a transaction starts no job after this time */
-#define STEP_US      (CLOCK_SECOND / 2) /* nor a step another transaction */
-#define LONG_WAIT_US (CLOCK_SECOND / 5) /* for a lock, in vain */
-#define WARY_US      (2 * CLOCK_SECOND) /* of short waits after a long one */
+/* A transaction starts no further job after this time. */
+#define HANDLERS_US (CLOCK_SECOND / 20)
+/* A step starts no further transaction after this time. */
+#define STEP_US (CLOCK_SECOND / 2)
+/* A failed lock wait of this length counts as long. */
+#define LONG_WAIT_US (CLOCK_SECOND / 5)
+/* Lock waits are kept short for this time after a long wait. */
+#define WARY_US      (2 * CLOCK_SECOND)
 #define LOSSES_ALONE 3
 #define LOSSES_MAX   13
 
@@ -29,7 +32,8 @@ struct pass {
     bool explained; /* `failure` says why the transaction failed */
 };
 
-/* By the job's earlier attempts, according to its last error. */
+/* Returns the number of requests that succeeded in the job's earlier attempts,
+ * as recorded in its last error. */
 static int confirmed_before(const struct job *job)
 {
     const char *note = job->error != NULL ? strstr(job->error, CONFIRMED)
@@ -55,7 +59,8 @@ static void fail(const struct pass *p, struct task *task)
     buffer_free(&error);
 }
 
-/* A retry may skip a call on purpose, so this is no failure. */
+/* Completes a task. If it did not repeat all requests of an earlier attempt,
+ * this only logs a warning, because a retry may skip a call on purpose. */
 static void complete(const struct pass *p, struct task *task)
 {
     int before = confirmed_before(&task->job);
@@ -84,7 +89,8 @@ static bool may_run(const struct pass *p, const struct task *task)
            (task->journal.count > 0 || p->batch->room > 0);
 }
 
-/* A job is often locked with many others, and each wait delays the rest. */
+/* Chooses how long to wait for locks. One transaction often blocks many jobs,
+ * and each wait delays the remaining jobs. */
 static enum db_wait lock_wait(const struct pass *p)
 {
     if (clock_monotonic() < *p->batch->wary_until)
@@ -263,7 +269,8 @@ static void postpone(const struct pass *p, struct task *task)
         fail(p, task);
 }
 
-/* One transaction. *blamed: one of its jobs caused the returned error. */
+/* Runs the jobs in one transaction. Sets *blamed if one of the jobs caused the
+ * returned error. */
 static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
 {
     struct db *db = p->batch->env->db;
@@ -278,7 +285,8 @@ static enum status transact(struct pass *p, bool *blamed, struct diag *diag)
     if (began && status != STATUS_OK && !p->explained)
         explain(p, status, diag);
     db_rollback(db);
-    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL); /* sends nothing now */
+    /* This sends no statement yet, so the result can be ignored. */
+    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
     if (began)
         p->applier.ops->end(p->applier.self);
     if (began && status == STATUS_LOST && ++p->tasks[0]->losses >= LOSSES_MAX)

@@ -31,7 +31,7 @@ struct task {
     enum task_state state;
     bool permanent;
     bool started;
-    int losses;        /* of the connection */
+    int losses;        /* how often the connection was lost */
     int64_t resume_at; /* monotonic */
     struct journal journal;
 };
@@ -42,10 +42,11 @@ struct job_batch {
     struct listener *listener;
     const struct log *log;
     struct tracer *tracer; /* may be NULL */
-    int64_t time_limit;    /* of queued statements */
+    int64_t time_limit;    /* time limit of queued statements */
     int64_t room;          /* how many more jobs may be suspended */
     bool isolates;         /* a handler blocks: one transaction per job */
-    int64_t *wary_until;   /* monotonic; locks were held too long recently */
+    /* Monotonic time until which lock waits are kept short. */
+    int64_t *wary_until;
     /* results */
     size_t started, completed;
     bool blocked; /* a handler has reached a blocking call */

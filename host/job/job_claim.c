@@ -4,16 +4,18 @@
 #include "outcall/rate.h"
 #include "sql_statements.h"
 
-#define BATCH_BYTES                                                            \
-    (1 << 20) /* of events; their rows take several times as much memory */
+/* Maximum bytes of events in a batch; their rows take several times as much
+ * memory. */
+#define BATCH_BYTES    (1 << 20)
 #define ORDERED_WINDOW 100
 
 #define LEASE_EXPIRED                                                          \
     "crash: the worker stopped responding during this attempt, and its lease " \
     "expired"
 
-/* A renamed listener keeps hosts with its former name from claiming, by storing
- * an expiry as that name's next start. This offset tells the two apart. */
+/* A renamed listener keeps hosts that use its former name from claiming. It
+ * stores an expiry time in that name's next start, plus this offset, which
+ * distinguishes an expiry from a real start time. */
 #define SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
 
 struct ordering {
@@ -100,7 +102,8 @@ enum status job_claim_supersede(const struct typed_env *env,
     return job_store_end(env, status, diag);
 }
 
-/* The limits must also count the jobs that outdated hosts have just emitted. */
+/* Takes over the jobs under the listener's former names. The limits must also
+ * count the jobs that outdated hosts have just emitted. */
 static enum status adopt_former(const struct typed_env *env,
                                 const struct declaration *listener,
                                 struct diag *diag)
@@ -172,7 +175,9 @@ static void screen(const struct typed_env *env,
     }
 }
 
-/* A crash costs every job of its batch an attempt. No job may fail for that. */
+/* A crash costs every job of its batch an attempt. A job therefore runs alone
+ * on its last attempt or after an expired lease, so that it cannot fail because
+ * of another job. */
 static bool runs_alone(const struct declaration *listener,
                        const struct job *job)
 {

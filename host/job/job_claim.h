@@ -12,7 +12,7 @@ struct job_claim {
     int64_t lease_us;
     int64_t limit;
     /* results, in env->arena */
-    struct jobs changed; /* the running ones are claimed */
+    struct jobs changed; /* the jobs with status running are the claimed ones */
     int64_t rate_at;     /* the earliest next start */
     bool superseded;     /* a host runs the listener under a newer name */
 };
@@ -21,8 +21,8 @@ struct job_claim {
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag) MUST_CHECK;
 
-/** Stops the claims under the listener's former names until that time, if it
- * has `ordered` or `concurrency`. */
+/** Stops claims under the listener's former names until `until`, if the
+ * listener has `ordered` or `concurrency`. */
 enum status job_claim_supersede(const struct typed_env *env,
                                 const struct declaration *listener,
                                 int64_t until, struct diag *diag) MUST_CHECK;

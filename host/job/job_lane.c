@@ -7,14 +7,17 @@
 #include "job/job_lock.h"
 #include "sql_statements.h"
 
-/* The database's clock is only estimated. */
+/* Margin after a postponed job's due time, because the database's clock is only
+ * estimated. */
 #define POSTPONED_GRACE_US (CLOCK_SECOND / 4)
 
 #define BATCH_MAX       1000
 #define WAITING_DEFAULT 10
-#define QUIET_WAITS     5 /* for a lock; about a second and a half */
+/* Lock waits before a warning is logged; about 1.5 seconds in total. */
+#define QUIET_WAITS 5
 
-/* Nobody can renew a lease during an outage. */
+/* A grace period for expired leases after an outage, during which no worker
+ * could renew them. */
 struct lease_grace {
     int64_t polled_at, ends_at; /* monotonic */
     int64_t polled_db_time;
@@ -29,12 +32,13 @@ struct job_lane {
     struct arena arena, spare; /* the tasks move between them after each step */
     struct task *tasks;
     size_t count;
-    int64_t limit; /* of the next claim */
+    int64_t limit; /* maximum jobs in the next claim */
     int64_t rate_at;
     struct lease_grace grace;
     bool isolates;
     int64_t wary_until;
-    int64_t postponed_until; /* monotonic; of the last job, or 0 */
+    /* Monotonic time when the last postponed job is due, or 0. */
+    int64_t postponed_until;
 };
 
 static int64_t least(int64_t a, int64_t b)
@@ -207,7 +211,8 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
     return STATUS_OK;
 }
 
-/* Whether a conflict came from jobs whose token has changed. Forgets those. */
+/* Whether a conflict was caused by jobs whose token has changed. Removes those
+ * jobs from the lane. */
 static bool drop_lost(struct job_lane *lane)
 {
     struct jobs own = {.count = 0}, stored = {.count = 0};
@@ -367,7 +372,7 @@ static enum status run_claimed(struct job_lane *lane,
 enum status job_lane_step(struct job_lane *lane, const struct job_head *head,
                           struct job_progress *progress, struct diag *diag)
 {
-    /* Its own leases are renewed before expired ones are recovered. */
+    /* The lane renews its own leases before it recovers expired ones. */
     enum status status = run_claimed(lane, progress, diag);
 
     if (clock_monotonic() > lane->postponed_until + POSTPONED_GRACE_US)

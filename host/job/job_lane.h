@@ -41,10 +41,10 @@ enum status job_lane_release(struct job_lane *lane,
                              struct diag *diag) MUST_CHECK;
 
 bool job_lane_has_jobs(const struct job_lane *lane);
-/** Whether a job that it postponed for a lock is not due yet. */
+/** Whether a job that the lane postponed because of a lock is not due yet. */
 bool job_lane_awaits_lock(const struct job_lane *lane);
-/** The next time after `now` at which a step has work that nothing signals, or
- * JOB_NEVER. */
+/** The next time after `now` at which a step has work without being notified,
+ * or JOB_NEVER. */
 int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
                      int64_t now);
 

@@ -4,7 +4,7 @@
 
 #define PREFIX "conflict: postponed, wait "
 
-/* Together about a minute. */
+/* The waits add up to about a minute. */
 #define WAITS_MAX     18
 #define WAIT_FIRST_US (CLOCK_SECOND / 20)
 #define WAIT_MAX_US   (5 * CLOCK_SECOND)

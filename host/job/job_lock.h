@@ -1,7 +1,7 @@
 /*
- * Job lock -- postpones a job whose transaction met another one's lock, at no
- * cost to its attempts. The count of waits is kept in the job's error, so that
- * any worker can continue it.
+ * Job lock -- postpones a job that needs a lock held by another transaction,
+ * without counting an attempt. The number of waits is kept in the job's error,
+ * so that any worker can continue the count.
  */
 #ifndef HOST_JOB_JOB_LOCK_H
 #define HOST_JOB_JOB_LOCK_H

@@ -91,7 +91,8 @@ enum status job_operate_pause(const struct typed_env *env,
 
     if (status != STATUS_OK)
         return status;
-    /* A former name stands for the current one, once that is deployed. */
+    /* A former listener name refers to the current name, once the renamed
+     * listener is deployed. */
     head = d != NULL ? job_upkeep_head(&heads, d->name) : NULL;
     if (head == NULL)
         head = job_upkeep_head(&heads, op->filter.listener);
@@ -118,8 +119,8 @@ struct replay {
     struct jobs added, again;
 };
 
-/* One event type. All are read side by side, to keep the order of their events.
- */
+/* The events of one type. All types are read together, to keep the order of
+ * their events. */
 struct stream {
     const struct event_type *type;
     struct typed_page page;
@@ -165,8 +166,8 @@ static enum status plan_jobs(struct replay *r, const struct stream *s,
     return status;
 }
 
-/* Reads a page of each type, and cuts them all where the first full one ends.
- */
+/* Reads a page of each type, and truncates all pages at the earliest end of a
+ * full page. */
 static enum status read_pages(struct replay *r, struct stream *streams,
                               size_t count, bool *more, struct diag *diag)
 {

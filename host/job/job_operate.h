@@ -11,9 +11,10 @@
 
 struct job_operation {
     struct job_filter filter;
-    const volatile sig_atomic_t *stop; /* may be NULL; leads to STOPPED */
-    int64_t now;                       /* from job_store_now */
-    int64_t changed;                   /* the result */
+    /* May be NULL; once the flag is set, the operation returns STOPPED. */
+    const volatile sig_atomic_t *stop;
+    int64_t now;     /* from job_store_now */
+    int64_t changed; /* output: the number of changes */
 };
 
 /** CONFLICT: a worker changed a job meanwhile; call again to continue. */
@@ -24,14 +25,15 @@ enum status job_operate_delete(const struct typed_env *env,
                                struct job_operation *op,
                                struct diag *diag) MUST_CHECK;
 
-/** Pauses or resumes the filter's listener. USAGE: the database lacks it. */
+/** Pauses or resumes the filter's listener. USAGE if the database has no such
+ * listener. */
 enum status job_operate_pause(const struct typed_env *env,
                               struct job_operation *op, bool paused,
                               struct diag *diag) MUST_CHECK;
 
-/** Gives the listener a pending job for each recorded event that was stored
- * since then, unless it has an unfinished one. Uses the filter's type and key.
- * USAGE: it handles no such type. */
+/** Creates a pending job for each recorded event stored since `since`, unless
+ * the listener has an unfinished job for that event. Uses the filter's type and
+ * key. USAGE if the listener does not handle that type. */
 enum status job_operate_replay(const struct typed_env *env,
                                struct job_operation *op,
                                const struct declaration *listener,

@@ -33,8 +33,9 @@ static enum status change(const struct typed_env *env,
     return job_store_end(env, status, diag);
 }
 
-/* A predecessor releases the next job, unless it ran under another name or
- * without `ordered`. */
+/* Releases held jobs that no longer need to wait. A job normally releases its
+ * successor, but not if it ran under another listener name or without
+ * `ordered`. */
 static enum status review_held(const struct typed_env *env,
                                const struct declaration *listener,
                                struct job *cursor, struct diag *diag)

@@ -11,7 +11,7 @@
 /** NULL if the listener has no row. */
 const struct job_head *job_upkeep_head(const struct job_heads *heads,
                                        const char *listener);
-/** Whether it has a job that is not done. NULL is allowed. */
+/** Whether the listener has a job that is not done. NULL is allowed. */
 bool job_upkeep_has_jobs(const struct job_head *head);
 
 /** `cursor` starts as zero and moves through the listener's held jobs. */
@@ -21,8 +21,8 @@ enum status job_upkeep_listener(const struct typed_env *env,
                                 struct job *cursor,
                                 struct diag *diag) MUST_CHECK;
 
-/** These delete one batch, and set *more if further ones may follow. An event
- * stays while it has a job that is not done. */
+/** The expire functions delete one batch, and set *more if further batches may
+ * follow. An event is kept while it has a job that is not done. */
 enum status job_upkeep_expire_jobs(const struct typed_env *env,
                                    const char *listener, int64_t until,
                                    bool *more, struct diag *diag) MUST_CHECK;

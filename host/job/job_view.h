@@ -11,9 +11,11 @@
 /** All fields are optional. */
 struct job_filter {
     const char *id, *event, *listener, *type, *key;
-    const char *status;      /* NULL: any, but done only with `id` or `event` */
-    size_t limit;            /* maximum per listener and stored status */
-    int64_t skip_retried_at; /* keeps a retry from meeting its own jobs again */
+    /* NULL: any status, but done jobs only if `id` or `event` is set. */
+    const char *status;
+    size_t limit; /* maximum per listener and stored status */
+    /* Keeps a retry from selecting the jobs that it has already retried. */
+    int64_t skip_retried_at;
 };
 
 struct job_count {
