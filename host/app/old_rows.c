@@ -203,10 +203,8 @@ static enum status take_consumer(void *arg, struct db_rows *row,
     change = fingerprint_compare(db_get_text(row, 7), &d->fingerprint);
     sources = !change.part[FINGERPRINT_SOURCES];
     shape = !change.part[FINGERPRINT_SHAPE];
-    if (s->table != NULL ? sources || shape : sources && shape)
-        s->owner = name;
-    else if (s->owner == NULL && s->table != NULL && !s->shared &&
-             d->resettable)
+    if ((s->table != NULL ? sources || shape : sources && shape) ||
+        (s->owner == NULL && s->table != NULL && !s->shared && d->resettable))
         s->owner = name;
     return STATUS_OK;
 }

@@ -333,11 +333,11 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
 }
 
 enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
-                               bool *any)
+                               bool *worked)
 {
     struct consumer *consumer = &hosted->declared.consumer;
     enum status status = STATUS_OK;
-    bool worked = false;
+    bool applied = false;
 
     if (!hosted->started)
         status = host_start_late(host, hosted, &hosted->error);
@@ -351,10 +351,10 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
         hosted->reload = status != STATUS_OK;
     }
     if (status == STATUS_OK && host_shadow_allows(hosted) &&
-        host_sources_allow(host, hosted, any))
-        status = run_consumer(host, hosted, &worked, &hosted->error);
-    *any |= worked;
-    if (status == STATUS_OK && worked) {
+        host_sources_allow(host, hosted, worked))
+        status = run_consumer(host, hosted, &applied, &hosted->error);
+    *worked |= applied;
+    if (status == STATUS_OK && applied) {
         hosted->stall_logged = hosted->failed_in_rebuild = false;
         backoff_reset(&hosted->stall_backoff);
     }

@@ -153,7 +153,7 @@ static void every_wrong_member_is_named(void **state)
                    "projection \"p\": unknown key [1]; expected one of: "
                    "source, aggregates, key, on, on_missing_history, retry, "
                    "on_error, distribution, revision, on_change, fields, "
-                   "initial, table, topic, changes");
+                   "initial, table, topic, changes, renamed_from");
     expect_refused(
         ON ", on_change = 'rebuilt'",
         "projection \"p\": on_change is \"rebuilt\"; it must be \"rebuild\", "
