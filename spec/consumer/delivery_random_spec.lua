@@ -153,7 +153,7 @@ end
 
 function Model:rebuild()
   if self.replay then return end
-  local upto = self.read
+  local upto = self.read > 0 and self.read or #self.events -- an unread topic is replayed to its end
   self.rows, self.skipped, self.read, self.seen, self.paused = {}, {}, 0, {}, false
   self.replay = upto > 0 and upto or nil
 end
