@@ -216,6 +216,9 @@ static enum status prepare_tables(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag)
 {
+    /* A replacement worker: a later deployment may have changed the table. */
+    if (declaration_is_projection(declaration) && former == script)
+        return STATUS_OK;
     if (declaration_is_projection(declaration)) {
         bool renamed;
         enum status status = old_rows_check(app, script, declaration, &renamed,

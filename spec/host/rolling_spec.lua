@@ -142,6 +142,22 @@ dialect.each(function(database)
       assert.equal(0, number "SELECT count(r) FROM totals")
     end)
 
+    it("stalls only the renamed projection when a worker of the old host is replaced #slow", function()
+      start("old", projection(FIELDS, "Paid"))
+      append "Paid"
+      await_total(20)
+      local renamed = projection('renamed_from = "c", ' .. FIELDS, "Paid"):gsub('projection "c"', 'projection "d"')
+      start("new", renamed)
+      process.signal(hosts.old:worker(), "KILL")
+      wait(function() return hosts.old:err():find "from a later deployment" end)
+      write("old", renamed)
+      app:ok(on("old", "reload"))
+      stop "new"
+      append "Paid"
+      await_total(40)
+      assert.equal("d", app.db:value "SELECT consumer_name FROM CONSUMERS")
+    end)
+
     it("goes back to older scripts with a restart #slow", function()
       start("old", listener "Paid")
       start("new", listener("Paid", "Refunded"))
