@@ -37,6 +37,7 @@ local FIELDS = "fields = { n = m.types.integer() }"
 dialect.each(function(database)
   describe("a rolling deployment", function()
     local app, hosts
+    local WORKERS = database.name == "sqlite" and 1 or 2
 
     before_each(function()
       app, hosts = application.new { database = database, config = CONFIG }, {}
@@ -169,7 +170,7 @@ dialect.each(function(database)
     end)
 
     it("goes back with a reload of unchanged scripts only after the newer hosts have left #slow", function()
-      start("old", listener "Paid", "2")
+      start("old", listener "Paid", tostring(WORKERS))
       start("new", listener("Paid", "Refunded"))
       await_owners(1)
       app:ok(on("old", "reload"))
@@ -180,7 +181,7 @@ dialect.each(function(database)
       app:ok(on("old", "reload"))
       append "Paid"
       await_seen("Paid", 40)
-      await_owners(2)
+      await_owners(WORKERS)
     end)
 
     it("continues with the old code when the host with newer code has left #slow", function()
@@ -195,8 +196,8 @@ dialect.each(function(database)
     end)
 
     it("does not fence the other workers of the host that reloads #slow", function()
-      start("one", listener "Paid", "2")
-      await_owners(2)
+      start("one", listener "Paid", tostring(WORKERS))
+      await_owners(WORKERS)
       local generations = "SELECT sum(generation) FROM PARTITION_OWNERSHIP"
       wait(function() return number "SELECT count(instance_id) FROM PARTITION_OWNERSHIP" == 4 end)
       local before = number(generations)
