@@ -98,6 +98,7 @@ struct connector_mark {
     int64_t proof;  /* recognizes the source, or its last message; 0: none */
     char entry[48]; /* Redis: the id of the last entry */
     bool moved;     /* stored when the inbox had a different `from` */
+    bool recreated; /* reports a new source that keeps the epoch; not stored */
 };
 
 struct connector_batch {

@@ -183,14 +183,17 @@ void transport_mark(struct transport_receipt *receipt,
                     const struct connector_mark *mark)
 {
     size_t i = 0;
+    bool recreated;
 
     while (i < receipt->mark_count &&
            receipt->marks[i].partition != mark->partition)
         i++;
+    recreated = i < receipt->mark_count && receipt->marks[i].recreated;
     if (i == receipt->mark_count)
         receipt->marks = arena_grow(receipt->arena, receipt->marks,
                                     receipt->mark_count++, sizeof(*mark));
     receipt->marks[i] = *mark;
+    receipt->marks[i].recreated |= recreated;
 }
 
 static bool is_known(const char *name, const char *const *known)

@@ -201,7 +201,8 @@ static void remember_marks(struct inbox_reader *r)
         if (at == r->mark_count)
             r->marks = arena_grow(&r->mark_arena, r->marks, r->mark_count++,
                                   sizeof(*mark));
-        if (mark->epoch > r->marks[at].epoch && !r->marks[at].moved)
+        if ((mark->recreated || mark->epoch > r->marks[at].epoch) &&
+            !r->marks[at].moved)
             log_write(
                 r->options.env->log, LOG_WARN,
                 &(struct log_about){.alike = inbox->name},
@@ -209,6 +210,7 @@ static void remember_marks(struct inbox_reader *r)
                 "the start; unread messages of the old one are lost",
                 inbox->name, inbox->from);
         r->marks[at] = *mark;
+        r->marks[at].recreated = false;
     }
 }
 

@@ -62,6 +62,17 @@ describe("Redis streams", function()
     assert.equal("1 3", t.inbox:payloads())
   end)
 
+  it("reports a recreated stream with generated ids once, whether it is shorter or longer #slow", function()
+    t.inbox:declare 'map = function(message) return { id = message.position, type = "T", payload = {} } end'
+    for round, length in ipairs { 2, 1, 3 } do
+      call("DEL", t.topic)
+      for _ = 1, length do call("XADD", t.topic, "*", "a", "b") end
+      assert.equal(round > 1, t.inbox:run().err:find "was recreated" ~= nil)
+      assert.not_matches("was recreated", t.inbox:run().err)
+    end
+    assert.equal(6, #t.inbox:events())
+  end)
+
   it("passes the fields of a plain entry to map", function()
     call("XADD", t.topic, "*", "orderId", "7", "orderid", "8", "data", "x")
     t.inbox:declare 'map = function(message) return { id = 1, type = "T", payload = message.fields } end'

@@ -97,6 +97,16 @@ static bool starts_after(const struct survey *s, struct text id)
     return s->length == 0 || redis_compare_ids(s->first, id) > 0;
 }
 
+/* The entries that were read are gone, but the stream has not deleted as many,
+ * and the group is new. */
+static bool lacks_history(const struct survey *s,
+                          const struct connector_mark *mark)
+{
+    return s->added >= 0 && starts_after(s, text_of(mark->entry)) &&
+           s->added - s->length < mark->next &&
+           redis_compare_ids(s->delivered, TEXT_NONE) == 0;
+}
+
 static enum status is_recreated(struct redis *redis, const struct survey *s,
                                 struct transport_receipt *receipt, bool *out,
                                 struct diag *diag)
@@ -108,7 +118,7 @@ static enum status is_recreated(struct redis *redis, const struct survey *s,
     *out = mark->moved ||
            (s->length >= 0 &&
             redis_compare_ids(s->last, text_of(mark->entry)) < 0) ||
-           (s->added >= 0 && s->added < mark->next);
+           (s->added >= 0 && s->added < mark->next) || lacks_history(s, mark);
     if (*out || mark->proof == 0 || s->length < 0)
         return STATUS_OK;
     status = redis_link_call(
@@ -150,8 +160,10 @@ enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
         .epoch = mark->epoch + (redis_compare_ids(text_of(mark->entry),
                                                   text_of(GENERATED_FROM)) < 0),
         .next = -1,
+        .recreated = true,
     };
     transport_mark(receipt, mark);
+    mark->recreated = false;
     return STATUS_OK;
 }
 
