@@ -45,6 +45,21 @@ struct inbox_env inboxes_env(struct application *app)
     };
 }
 
+static enum status check_group(const struct inbox_declarations *inboxes,
+                               const struct inbox_declaration *inbox,
+                               struct diag *diag)
+{
+    for (const struct inbox_declaration *other = inboxes->items; other < inbox;
+         other++)
+        if (inbox_source_is_shared(inbox, other))
+            return diag_set(diag, STATUS_CONFIG,
+                            "inbox \"%s\" at %s:%d has the same source and "
+                            "group, so each would miss messages; give each "
+                            "inbox its own group",
+                            other->name, other->file, other->line);
+    return STATUS_OK;
+}
+
 enum status inboxes_check(const struct application *app,
                           const struct script *script, struct diag *diag)
 {
@@ -63,6 +78,8 @@ enum status inboxes_check(const struct application *app,
         else
             status = inbox_reader_connect(settings, inbox, &connector, diag);
         connector_close(connector);
+        if (status == STATUS_OK)
+            status = check_group(inboxes, inbox, diag);
         if (status != STATUS_OK)
             return diag_wrap(diag, "%s:%d: inbox \"%s\"", inbox->file,
                              inbox->line, inbox->name);

@@ -307,6 +307,9 @@ static enum status start_fetch(struct inbox_reader *r, struct diag *diag)
 
     if (r->paused || !r->started || r->error[0] != '\0')
         status = check_paused(r, diag);
+    if (status == STATUS_OK && !r->started)
+        status = inbox_source_check_group(r->options.env, r->options.inbox,
+                                          diag);
     if (status != STATUS_OK && backoff_helps(status))
         return status;
     if (status == STATUS_OK && r->fetch.connector == NULL)

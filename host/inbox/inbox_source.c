@@ -5,6 +5,8 @@
 #include "schema/schema.h"
 #include "sql_statements.h"
 
+#include <string.h>
+
 #define RECHECK_US (5 * CLOCK_SECOND)
 /* Value of *env->sources if the tables are usable; any other value is the time
  * of the next check. */
@@ -153,8 +155,74 @@ enum status inbox_source_report(const struct inbox_env *env, const char *inbox,
     return status == STATUS_OK ? write_row(env, columns, row, 3, diag) : status;
 }
 
-struct reading {
+/* RabbitMQ has no groups: its streams give each reader every message. */
+static bool has_group(const struct inbox_declaration *inbox)
+{
+    return inbox->secret == NULL && strncmp(inbox->from, "amqp:", 5) != 0;
+}
+
+/* The source, broker and group on three lines. They identify the position that
+ * the broker keeps. `from` contains no line break. */
+static const char *address_of(const struct inbox_declaration *inbox,
+                              struct arena *arena)
+{
+    struct text scheme = {inbox->from, strcspn(inbox->from, ":")};
+    struct buffer lines = BUFFER_EMPTY;
     const char *address;
+
+    buffer_printf(&lines, "%s\n%s\n%s", inbox->from,
+                  inbox->broker != NULL ? inbox->broker
+                                        : arena_string(arena, scheme),
+                  inbox->group);
+    address = arena_string(arena, buffer_text(&lines));
+    buffer_free(&lines);
+    return address;
+}
+
+bool inbox_source_is_shared(const struct inbox_declaration *a,
+                            const struct inbox_declaration *b)
+{
+    struct arena arena = ARENA_EMPTY;
+    bool shared = has_group(a) && has_group(b) &&
+                  strcmp(address_of(a, &arena), address_of(b, &arena)) == 0;
+
+    arena_free(&arena);
+    return shared;
+}
+
+static enum status on_rival(void *arg, struct db_rows *row, struct diag *diag)
+{
+    char name[1024];
+
+    (void)arg;
+    text_clean(db_get_text(row, 0), name, sizeof(name));
+    return diag_set(diag, STATUS_REFUSED,
+                    "inbox '%s' has read this source with the same group; "
+                    "restore that name, use another group, or follow "
+                    "\"Renaming an inbox\" in docs/inbox.md",
+                    name);
+}
+
+enum status inbox_source_check_group(const struct inbox_env *env,
+                                     const struct inbox_declaration *inbox,
+                                     struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const struct db_value params[] = {db_string(inbox->name),
+                                      db_string(address_of(inbox, &arena))};
+    bool usable = false;
+    enum status status = inbox_source_usable(env, &usable, diag);
+
+    if (status == STATUS_OK && usable && has_group(inbox))
+        status = db_rows_each(env->db,
+                              catalog_sql(env->catalog, SQL_INBOX_MARKS_RIVAL),
+                              params, 2, on_rival, NULL, diag);
+    arena_free(&arena);
+    return status;
+}
+
+struct reading {
+    const char *from;
     struct arena *arena;
     struct connector_mark *marks;
     size_t count;
@@ -163,13 +231,17 @@ struct reading {
 static enum status on_mark(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct reading *r = arg;
+    struct text from = db_get_text(row, 1);
+    const char *end = memchr(from.data, '\n', from.len);
     struct connector_mark *mark;
 
     (void)diag;
+    if (end != NULL)
+        from.len = (size_t)(end - from.data);
     r->marks = arena_grow(r->arena, r->marks, r->count, sizeof(*mark));
     mark = &r->marks[r->count++];
     mark->partition = (int32_t)db_get_int64(row, 0);
-    mark->moved = !text_equal(db_get_text(row, 1), text_of(r->address));
+    mark->moved = !text_equal(from, text_of(r->from));
     mark->epoch = db_get_int64(row, 2);
     mark->next = db_get_int64(row, 3);
     mark->proof = db_get_int64(row, 4);
@@ -184,7 +256,7 @@ enum status inbox_source_read_marks(const struct inbox_env *env,
                                     size_t *count, struct diag *diag)
 {
     const struct db_value param = db_string(inbox->name);
-    struct reading reading = {.address = inbox->from, .arena = arena};
+    struct reading reading = {.from = inbox->from, .arena = arena};
     enum status status = db_rows_each(
         env->db, catalog_sql(env->catalog, SQL_INBOX_MARKS_READ), &param, 1,
         on_mark, &reading, diag);
@@ -220,7 +292,7 @@ enum status inbox_source_queue_marks(const struct inbox_env *env,
 
         row[0] = db_string(batch->inbox->name);
         row[1] = db_integer(mark->partition);
-        row[2] = db_string(batch->inbox->from);
+        row[2] = db_string(address_of(batch->inbox, batch->arena));
         row[3] = db_integer(mark->epoch);
         row[4] = db_integer(mark->next);
         row[5] = db_integer(mark->proof);

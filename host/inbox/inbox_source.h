@@ -33,6 +33,15 @@ enum status inbox_source_read(const struct inbox_env *env, const char *inbox,
 enum status inbox_source_paused(const struct inbox_env *env, const char *inbox,
                                 bool *paused, struct diag *diag) MUST_CHECK;
 
+/** Whether the two inboxes would split one source between them. */
+bool inbox_source_is_shared(const struct inbox_declaration *a,
+                            const struct inbox_declaration *b);
+/** REFUSED if another inbox has marks for the same source and group. Call it
+ * outside a transaction. */
+enum status inbox_source_check_group(const struct inbox_env *env,
+                                     const struct inbox_declaration *inbox,
+                                     struct diag *diag) MUST_CHECK;
+
 /* The remaining functions need the tables. */
 
 /** inbox_source_pause and inbox_source_report each run their own transaction. A

@@ -180,6 +180,30 @@ dialect.each(function(database)
       assert.matches("schema upgrade", app:fails(78, "inbox", "pause", "in"))
     end)
 
+    local function declare_as(...)
+      local list = {}
+      for i, name in ipairs { ... } do
+        list[i] = ('require("moontide").inbox %q { from = "redis:%s", group = "moontide-in" }'):format(name, topic)
+      end
+      app:write("handlers/in.lua", "return {" .. table.concat(list, ",") .. "}")
+    end
+
+    it("does not share its source and group with another name until its marks are renamed #slow", function()
+      declare_as("in", "new")
+      assert.matches("has the same source and group", app:fails(78, "check"))
+      declare_as "in"
+      server:send(topic, { message "1" })
+      app:ok("run", "--until-idle")
+      declare_as "new"
+      server:send(topic, { message "2" })
+      assert.matches("inbox 'in' has read this source", app:fails(75, "run", "--until-idle"))
+      assert.matches("inbox 'new' cannot receive", status().problems[1])
+      assert.equal(1, app:count "EVENT_CAPTURE_RECORDS")
+      app.db:execute "UPDATE MOONTIDE_INBOX_MARKS SET inbox_name = 'new' WHERE inbox_name = 'in'"
+      app:ok("run", "--until-idle")
+      assert.same({ 2, {} }, { app:count "EVENT_CAPTURE_RECORDS", status().problems })
+    end)
+
     it("acknowledges nothing while the database refuses the batch", function()
       app:ok("run", "--until-idle")
       app:start("run", "--workers", "0") -- a worker that starts late would recreate the table

@@ -12,7 +12,7 @@ CREATE TABLE IF NOT EXISTS ${inbox_sources_table} (
 CREATE TABLE IF NOT EXISTS ${inbox_marks_table} (
     inbox_name   VARCHAR(255) NOT NULL,
     partition_no BIGINT NOT NULL,
-    address      VARCHAR(1000) NOT NULL,
+    address      TEXT NOT NULL,
     epoch        BIGINT NOT NULL,
     next_offset  BIGINT NOT NULL,
     proof        BIGINT NOT NULL,
