@@ -204,6 +204,15 @@ dialect.each(function(database)
       assert.same({ 2, {} }, { app:count "EVENT_CAPTURE_RECORDS", status().problems })
     end)
 
+    it("has its dead letters reported after its declaration is removed #slow", function()
+      server:send(topic, { message() })
+      app:ok("run", "--until-idle")
+      app:write("handlers/in.lua", 'return require("moontide").event_type "T" {}')
+      assert.matches("inbox 'in' is not declared but has 1 dead letter;", status().problems[1])
+      app:ok("inbox", "delete", "--inbox", "in")
+      assert.same({}, status().problems)
+    end)
+
     it("acknowledges nothing while the database refuses the batch", function()
       app:ok("run", "--until-idle")
       app:start("run", "--workers", "0") -- a worker that starts late would recreate the table

@@ -4,8 +4,57 @@
 #include "base/json_member.h"
 #include "ops/status/status_word.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
+
+struct counting {
+    const struct inbox_declarations *declared;
+    struct status_report *report;
+};
+
+static enum status on_count(void *arg, struct db_rows *row, struct diag *diag)
+{
+    const struct counting *counting = arg;
+    struct status_report *report = counting->report;
+    const char *name = arena_string(&report->arena, db_get_text(row, 0));
+    int64_t letters = db_get_int64(row, 1);
+    struct buffer sentence = BUFFER_EMPTY;
+
+    (void)diag;
+    if (inbox_declaration_find(counting->declared, name) != NULL)
+        return STATUS_OK;
+    buffer_printf(&sentence,
+                  "inbox '%s' is not declared but has %" PRId64
+                  " dead letter%s; see moontide inbox, then declare the inbox "
+                  "and retry, or delete",
+                  name, letters, letters == 1 ? "" : "s");
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     &sentence);
+    buffer_free(&sentence);
+    return STATUS_OK;
+}
+
+static enum status report_undeclared(const struct inbox_env *env,
+                                     struct counting *counting,
+                                     struct diag *diag)
+{
+    bool exists = false;
+    enum status status = schema_has_table(env->db, env->names,
+                                          TABLE_INBOX_LETTERS, &exists, diag);
+
+    if (status != STATUS_OK || !exists)
+        return status;
+    status = db_savepoint(env->db, diag);
+    if (status == STATUS_OK)
+        status = db_rows_each(
+            env->db, catalog_sql(env->catalog, SQL_INBOX_LETTER_COUNTS), NULL,
+            0, on_count, counting, diag);
+    /* An application without inboxes needs no privilege on the table. */
+    if (status == STATUS_PERMANENT)
+        return db_rollback_to(env->db, diag);
+    return status == STATUS_OK ? db_release(env->db, diag) : status;
+}
 
 enum status status_inbox_read(struct application *app,
                               const struct status_request *request,
@@ -19,9 +68,12 @@ enum status status_inbox_read(struct application *app,
     bool exists = false;
     enum status status;
 
-    if (script == NULL || script_inboxes(script)->count == 0)
+    if (script == NULL)
         return STATUS_OK;
     list = script_inboxes(script);
+    status = report_undeclared(&env, &(struct counting){list, report}, diag);
+    if (status != STATUS_OK || list->count == 0)
+        return status;
     report->inboxes = arena_alloc_zero(arena,
                                        list->count * sizeof(*report->inboxes));
     status = schema_has_table(env.db, env.names, TABLE_INBOX_STATE, &exists,
