@@ -6,9 +6,9 @@
 
 #include <stdlib.h>
 
-/* A transaction starts no further job after this time. */
+/* A transaction starts no further job after running this long. */
 #define HANDLERS_US (CLOCK_SECOND / 20)
-/* A step starts no further transaction after this time. */
+/* A step starts no further transaction after running this long. */
 #define STEP_US (CLOCK_SECOND / 2)
 /* A failed lock wait of this length counts as long. */
 #define LONG_WAIT_US (CLOCK_SECOND / 5)

@@ -134,9 +134,9 @@ dialect.each(function(database)
         .. "{ optional = true } }", "Paid", "Refunded"))
       await_total(40)
       local epoch = number "SELECT epoch FROM CONSUMERS"
-      wait(function() return hosts.old:err():find "from a later deployment" end)
+      wait(function() return hosts.old:err():find "has a different declaration" end)
       process.signal(hosts.old:worker(), "KILL")
-      wait(function() return select(2, hosts.old:err():gsub("from a later deployment", "")) == 2 end)
+      wait(function() return select(2, hosts.old:err():gsub("has a different declaration", "")) == 2 end)
       append "Refunded"
       await_total(60)
       assert.equal(epoch, number "SELECT epoch FROM CONSUMERS")

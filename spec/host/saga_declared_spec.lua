@@ -52,13 +52,15 @@ dialect.each(function(database)
       app:ok("run", "--until-idle")
       older = app:start("run", "--workers", "0") -- which does not reload scripts
       wait(function() return hosts() == 1 end)
+      append "trip.Booked"
+      local waiting = 20
+      wait(function()
+        return number "SELECT count(*) FROM SAGA_STEPS WHERE step_name = 'one' AND state = 'SENT'" == waiting
+      end)
       app:write("handlers/trip.lua", trip "two")
       newer = app:start("run", "--workers", "0")
-      wait(function() return hosts() == 2 end)
-      append "trip.Booked"
-      wait(function() return number "SELECT count(*) FROM SAGA_STEPS" == 20 end)
-      local waiting = number "SELECT count(*) FROM SAGA_STEPS WHERE step_name = 'one' AND state = 'SENT'"
-      assert.is_true(waiting > 0 and waiting < 20, waiting .. " await the first step")
+      wait(function() return newer:err():find "is stalled" end)
+      assert.not_matches("is stalled", older:err())
       older:signal "TERM"
       assert.equal(0, older:wait(30).code, older:err())
       append "one.Done"

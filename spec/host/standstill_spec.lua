@@ -8,8 +8,13 @@ local moontide = require "moontide"
 return {
   moontide.projection "models" { on_change = "rebuild", key = function(event) return event.key%s end,
     on = { ["spec.Put"] = function(state, event) state.n = event.position end } },
-  moontide.projection "others" { on = { ["spec.Put"] = function(state, event) state.n = event.position end } },
 }
+]]
+
+-- In a file of its own, because a declaration's version covers its whole file.
+local OTHERS = [[
+local moontide = require "moontide"
+return moontide.projection "others" { on = { ["spec.Put"] = function(state, event) state.n = event.position end } }
 ]]
 
 -- A long lease: no host dies here, and a pause on a busy machine must not look like death.
@@ -22,7 +27,7 @@ dialect.each(function(database)
     before_each(function()
       app = application.new { database = database,
         config = 'partitions = 12, workers = 1, poll = { max_interval = "20ms" }, ' .. LEASE,
-        handlers = { ["models.lua"] = MODELS:format "" } }
+        handlers = { ["models.lua"] = MODELS:format "", ["others.lua"] = OTHERS } }
       app:ok("run", "--until-idle")
     end)
 

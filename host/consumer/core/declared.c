@@ -130,8 +130,8 @@ enum status declared_owns(struct consumer *c, struct diag *diag)
         return STATUS_OK;
     return diag_set(diag, STATUS_REFUSED,
                     "%s '%s' now has a different declaration than this host "
-                    "loaded, from a later deployment: update this host's "
-                    "scripts and run `moontide reload`, or restart it",
+                    "loaded, from a later deployment: update the scripts, then "
+                    "run `moontide reload` or restart this host",
                     c->name.type, c->name.name);
 }
 
@@ -211,8 +211,10 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
                           "a side-by-side rebuild replaced this version");
     if (status == STATUS_OK)
         status = declared_owns(c, diag);
-    if (status == STATUS_OK)
-        status = declared_overtaken(c, &row, diag);
+    /* If both refuse, this message is the more precise one. */
+    if ((status == STATUS_OK || status == STATUS_REFUSED) &&
+        declared_overtaken(c, &row, diag) != STATUS_OK)
+        status = STATUS_REFUSED;
     if (status == STATUS_OK)
         status = check_fits(c, diag);
     if (status == STATUS_OK) {
