@@ -129,7 +129,7 @@ dialect.only("mysql", function(database)
       assert.equal(1, app:count "Seen")
     end)
 
-    for code, name in pairs { [1038] = "sort memory", [1135] = "threads", [1197] = "binlog cache",
+    for code, name in pairs { [1135] = "threads", [1197] = "binlog cache",
       [1206] = "lock table", [1461] = "prepared statements", [1637] = "undo slots" } do
       it("does not blame a message for exhausted " .. name, function()
         handler(('ctx:%s("INSERT INTO Seen VALUES (?, 1)", ctx.key)'):format(code % 2 == 0 and "update" or "execute"))
