@@ -132,6 +132,22 @@ static enum status change_table(void *arg, bool *changed, struct diag *diag)
     return status;
 }
 
+/* Creates the tables that a changed file adds. An unchanged file has run
+ * before, and fails now if it lacks IF NOT EXISTS. */
+static enum status run_tables_file(struct application *app,
+                                   const struct declared_consumer *declared,
+                                   struct diag *diag)
+{
+    const struct declaration *d = declared->declaration;
+    struct fingerprint_change change = fingerprint_compare(
+        registry_fingerprint(&declared->consumer.row), &d->fingerprint);
+    enum status status = declared_table_script(app, d, diag);
+
+    return status == STATUS_CONFIG && !change.part[FINGERPRINT_SHAPE]
+               ? STATUS_OK
+               : status;
+}
+
 static enum status start(struct application *app,
                          struct declared_consumer *declared,
                          struct rebuild_terms terms,
@@ -143,7 +159,7 @@ static enum status start(struct application *app,
     enum status status = check_start(app, d, terms.force, trial, &unfit, diag);
 
     if (status == STATUS_OK)
-        status = declared_table_script(app, d, diag);
+        status = run_tables_file(app, declared, diag);
     if (status != STATUS_OK)
         return status;
     terms.change_table = unfit ? change_table : NULL;
