@@ -133,19 +133,28 @@ static enum status change_table(void *arg, bool *changed, struct diag *diag)
 }
 
 /* Creates the tables that a changed file adds. An unchanged file has run
- * before, and fails now if it lacks IF NOT EXISTS. */
+ * before, and may fail now because it lacks IF NOT EXISTS. */
 static enum status run_tables_file(struct application *app,
                                    const struct declared_consumer *declared,
                                    struct diag *diag)
 {
     const struct declaration *d = declared->declaration;
-    struct fingerprint_change change = fingerprint_compare(
-        registry_fingerprint(&declared->consumer.row), &d->fingerprint);
-    enum status status = declared_table_script(app, d, diag);
+    struct consumer_row row = {.exists = false};
+    struct fingerprint_change change;
+    struct diag ignored;
+    enum status read, status = declared_table_script(app, d, diag);
 
-    return status == STATUS_CONFIG && !change.part[FINGERPRINT_SHAPE]
-               ? STATUS_OK
-               : status;
+    if (status != STATUS_CONFIG)
+        return status;
+    read = db_begin_read(app->db, &ignored);
+    if (read == STATUS_OK)
+        read = registry_read(app->db, app->catalog, &declared->consumer.name,
+                             &row, &ignored);
+    db_rollback(app->db);
+    if (read != STATUS_OK || !row.has_fingerprint)
+        return status;
+    change = fingerprint_compare(registry_fingerprint(&row), &d->fingerprint);
+    return change.part[FINGERPRINT_SHAPE] ? status : STATUS_OK;
 }
 
 static enum status start(struct application *app,
