@@ -2,6 +2,7 @@
 
 import os
 import pathlib
+import signal
 import time
 
 BEGIN_SECONDS = 60  # a program takes no longer to watch for signals
@@ -54,8 +55,9 @@ class Tracked:
             text = pathlib.Path(f"/proc/{self.pid}/status").read_text(encoding="utf-8")
         except OSError:
             return False
-        caught = [line.split()[1] for line in text.splitlines()
-                  if line.startswith("SigCgt:")]
+        # A host blocks SIGHUP and reads it from a signalfd.
+        mask = "SigBlk:" if number == signal.SIGHUP else "SigCgt:"
+        caught = [line.split()[1] for line in text.splitlines() if line.startswith(mask)]
         return bool(caught) and int(caught[0], 16) >> (number - 1) & 1 == 1
 
     def tell(self, number):
