@@ -287,13 +287,14 @@ class Campaign:
         return True
 
     def reload(self):
-        member = self.somebody()
-        if member is None:
-            return False
-        member.save()
-        if self.chance.random() < 0.5:
-            Tracked(member.process.pid).tell(signal.SIGHUP)
-        return True
+        """Deploys to all hosts in turn, because only hosts with the newest scripts share a
+        consumer."""
+        for member in self.chance.sample(self.members, len(self.members)):
+            member.save()
+            if self.chance.random() < 0.5 and member.runs:
+                Tracked(member.process.pid).tell(signal.SIGHUP)
+            time.sleep(self.chance.uniform(0, LEASE / 4))
+        return self.somebody() is not None
 
     def leave(self):
         member = self.somebody()
