@@ -20,6 +20,7 @@
  * could renew them. */
 struct lease_grace {
     int64_t polled_at, ends_at; /* monotonic */
+    int64_t starting_until;     /* monotonic; until then, all expiries wait */
     int64_t polled_db_time;
     int64_t horizon; /* database time; later expiries wait until `ends_at` */
 };
@@ -283,7 +284,8 @@ static enum status claim_jobs(struct job_lane *lane,
 }
 
 /* The time up to which expired leases are recovered. A gap between two polls
- * may have been an outage, so the owners get time to renew first. */
+ * may have been an outage, and so may the time before the first poll. The
+ * owners therefore get time to renew first. */
 static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
 {
     struct lease_grace *grace = &lane->grace;
@@ -295,8 +297,12 @@ static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
         grace->ends_at = monotonic + lease;
         grace->horizon = grace->polled_db_time;
     }
+    if (grace->polled_at == 0 && !lane->env.clock->stands)
+        grace->starting_until = monotonic + lease;
     grace->polled_at = monotonic;
     grace->polled_db_time = now;
+    if (monotonic < grace->starting_until)
+        return 0;
     return monotonic < grace->ends_at ? least(grace->horizon, now) : now;
 }
 
