@@ -68,9 +68,9 @@ static enum status take_apart(struct text line, struct said *said,
 
 static enum status status_of(const struct said *said)
 {
-    static const enum status known[] = {STATUS_OK,      STATUS_CONFIG,
-                                        STATUS_REFUSED, STATUS_STOPPED,
-                                        STATUS_INVALID, STATUS_PERMANENT};
+    static const enum status known[] = {
+        STATUS_OK,      STATUS_CONFIG,    STATUS_REFUSED,    STATUS_STOPPED,
+        STATUS_INVALID, STATUS_PERMANENT, STATUS_UNAVAILABLE};
 
     for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++)
         if (text_equal(buffer_text(&said->status),

@@ -58,6 +58,16 @@ bool outage_line(struct outage *outage, int workers, int64_t now,
     return false;
 }
 
+const char *outage_lasting(const struct outage *outage, int64_t now)
+{
+    const struct outage_kind *kinds[] = {&outage->kinds[0], &outage->kinds[3]};
+
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++)
+        if (kinds[i]->workers > 0 && now - kinds[i]->since >= OUTAGE_LASTING_US)
+            return kinds[i]->why;
+    return NULL;
+}
+
 void outage_over(struct outage *outage, int workers,
                  char line[OUTAGE_LINE_SIZE])
 {

@@ -18,6 +18,9 @@
 /* Delay before a line is written, so that other workers can report too. */
 #define OUTAGE_GATHER_US INT64_C(300000)
 
+/* A shorter outage may be only a reconnection. */
+#define OUTAGE_LASTING_US INT64_C(5000000)
+
 #define OUTAGE_KINDS     4 /* by status: lost, busy, conflicts, any other */
 #define OUTAGE_LINE_SIZE (DIAG_MESSAGE_SIZE + 64)
 
@@ -51,6 +54,9 @@ bool outage_end(struct outage *outage);
  */
 bool outage_line(struct outage *outage, int workers, int64_t now,
                  char line[OUTAGE_LINE_SIZE]);
+/** The error of an outage that has lasted OUTAGE_LASTING_US, or NULL. Locks and
+ * conflicts do not count. */
+const char *outage_lasting(const struct outage *outage, int64_t now);
 /** Formats the line that reports the recovery, and resets the outage. */
 void outage_over(struct outage *outage, int workers,
                  char line[OUTAGE_LINE_SIZE]);

@@ -605,6 +605,19 @@ void reloader_start(struct reloader *reloader)
     begin_round(reloader);
 }
 
+void reloader_outage(struct reloader *reloader, const char *why)
+{
+    struct diag diag;
+
+    if (why == NULL || reloader->phase < RELOADER_FIRST)
+        return;
+    diag_set(&diag, STATUS_UNAVAILABLE,
+             "the reload will continue when the database is available: %s",
+             why);
+    answer(reloader, &reloader->round, diag.status, false, "", diag.message);
+    answer(reloader, &reloader->request, diag.status, false, "", diag.message);
+}
+
 void reloader_stop(struct reloader *reloader)
 {
     if (reloader->stopped)

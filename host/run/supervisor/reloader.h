@@ -41,6 +41,10 @@ int reloader_fd(const struct reloader *reloader);
 /** Records the live version. Call when the maintenance thread has started. */
 void reloader_record_start(struct reloader *reloader);
 
+/** Reports a lasting database error (NULL: none) to the clients that wait for
+ * workers. The reload itself stays pending. */
+void reloader_outage(struct reloader *reloader, const char *why);
+
 /** Called when a worker is ready, answers a switch order, or has exited. */
 void reloader_worker_ready(struct reloader *reloader,
                            struct worker_process *worker);

@@ -385,6 +385,8 @@ static void on_check(uv_timer_t *timer)
     signals_reap_orphans(is_child, &supervisor->loop);
     log_report(&supervisor->log, false);
     log_outage(supervisor, clock_monotonic());
+    reloader_outage(supervisor->reloader,
+                    outage_lasting(&supervisor->outage, clock_monotonic()));
     for (int i = 0; i < supervisor->nworkers; i++) {
         struct worker_process *worker = &supervisor->workers[i];
 
