@@ -207,6 +207,7 @@ enum status db_rows_mismatch_error(struct db_rows *rows, struct diag *diag);
 #define DRIVER_READ_ONLY "the server is not accepting writes"
 
 #define DRIVER_PROBE_INTERVAL_US INT64_C(1000000)
+#define DRIVER_PROBE_SOONEST_US  (DRIVER_PROBE_INTERVAL_US / 4)
 
 /** Returns how often to probe a silent server. Under a deadline (0: none), a
  * hung server must be detected early, or the delay would be blamed on the
@@ -218,13 +219,26 @@ static inline int64_t driver_probe_interval(int64_t deadline, int64_t silence,
 
     if (deadline == 0)
         return silence;
-    return share > DRIVER_PROBE_INTERVAL_US ? share : DRIVER_PROBE_INTERVAL_US;
+    return share > DRIVER_PROBE_SOONEST_US ? share : DRIVER_PROBE_SOONEST_US;
 }
 
 /** How long a probe may take, given how long the session took to connect. */
 static inline int64_t driver_probe_timeout(int64_t connect_us)
 {
     return 2 * DRIVER_PROBE_INTERVAL_US + 4 * connect_us;
+}
+
+/** Shortens a probe's `timeout` under a near deadline (0: none), because even a
+ * brief hang would use up the time that is left. */
+static inline int64_t driver_probe_patience(int64_t timeout, int64_t deadline,
+                                            int64_t now)
+{
+    int64_t usual = 2 * DRIVER_PROBE_INTERVAL_US;
+    int64_t share = (deadline - now) / 4;
+
+    if (deadline == 0 || share >= usual)
+        return timeout;
+    return timeout - usual + (share > usual / 4 ? share : usual / 4);
 }
 
 extern const struct db_driver db_sqlite_driver;

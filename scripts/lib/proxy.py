@@ -13,6 +13,8 @@
                               this: an "ends" of a trace
   --nth N                     the how many-th of them (default: the first)
   --random SEED --every N     cuts at random, after N pieces on average
+  --stall TEXT                passes an answer up to the first occurrence of
+                              this text, then suspends itself (SIGSTOP)
   --delay MS                  holds each piece back, both ways
   --trace FILE                a JSON line per round trip, statement and cut
 
@@ -298,6 +300,11 @@ class Connection:
         self.asking = False
         if isinstance(self.protocol, Mysql):
             self.protocol.learn(piece)
+        if self.proxy.stall and (at := piece.find(self.proxy.stall)) >= 0:
+            self.proxy.stall = None
+            self.client.sendall(piece[:at])
+            piece = piece[at:]
+            signal.raise_signal(signal.SIGSTOP)
         if not self.awaited:
             self.client.sendall(piece)
             return
@@ -326,11 +333,12 @@ class Proxy:
     connection is cut after so many pieces on average, told by `seed`."""
 
     def __init__(self, dialect, server, *, cut=None, delay=0.0, seed=0,
-                 every=0, trace=None):
+                 every=0, trace=None, stall=None):
         self.dialect, self.server = dialect, server
         self.cut, self.delay, self.every = cut, delay, every
         self.chance = random.Random(seed)
         self.file = trace
+        self.stall = stall
         self.lock = threading.Lock()
         self.connections = set()
         self.count = self.cuts = 0
@@ -414,6 +422,7 @@ def main():
     parser.add_argument("--random", type=int, default=0, metavar="SEED")
     parser.add_argument("--every", type=int, default=0)
     parser.add_argument("--delay", type=float, default=0, metavar="MS")
+    parser.add_argument("--stall", type=str.encode, metavar="TEXT")
     parser.add_argument("--trace", metavar="FILE")
     options = parser.parse_args()
     host, port = options.server.rsplit(":", 1)
@@ -421,7 +430,7 @@ def main():
     trace = open(options.trace, "w", encoding="utf-8") if options.trace else None
     proxy = Proxy(options.dialect, (host, int(port)), cut=cut,
                   delay=options.delay / 1000, seed=options.random,
-                  every=options.every, trace=trace)
+                  every=options.every, trace=trace, stall=options.stall)
     print(proxy.port, flush=True)
     while True:
         if signal.sigwait(TURNS) == signal.SIGUSR1:

@@ -5,6 +5,7 @@ local http = require "spec.support.http"
 local ledger = require "spec.support.ledger"
 local outage = require "spec.support.outage"
 local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
 
 local await = outage.await
 local CONFIG = [[workers = 1, on_error = "dead_letter", retry = { attempts = 1 }, poll = { max_interval = "50ms" },]]
@@ -53,9 +54,37 @@ dialect.servers(function(database)
     assert.same({}, ledger.faults(app))
   end)
 
-  it("uses no attempt when the server hangs during a handler's statement #slow", function()
-    write_handler(app, postgres and "SELECT 1 FROM pg_sleep(3)" or "SELECT sleep(3) AS s")
-    app:configure(CONFIG .. 'limits = { time = "8s" }')
+  it("tells `reload` about a read-only server, and reloads when it accepts writes #slow", function()
+    app:configure(CONFIG .. "reload = { watch = false }")
+    write_handler(app, "SELECT 0 AS n")
+    local host = app:start "run"
+    outage.logged(host, "running")
+    fence(true)
+    write_handler(app, "SELECT 1 AS n")
+    assert.matches("will continue when the database is available: .*read.only", app:fails(69, "reload"))
+    fence(false)
+    outage.logged(host, "reloaded the scripts")
+    fence(true)
+    host:signal "TERM"
+    assert.equal(69, host:wait(60).code)
+  end)
+
+  it("leaves a server that hangs in the middle of a result #slow", function()
+    app:configure(CONFIG .. 'limits = { time = "1s" }, lease = { duration = "4s" }')
+    app:ok("run", "--until-idle")
+    app:append({ {}, { payload = '"second row"' } }, "--batch", "2")
+    local proxied = proxy.start(app, { stall = "second row" })
+    local host = app:start("run", "--workers", "0", "--database", proxied.url)
+    outage.logged(host, "trying again")
+    assert.matches("'ledger': the database does not answer", host:err())
+    proxied.process:signal "CONT"
+    await(host, function() return ledger.count(app) == 2 end)
+    assert.same({}, ledger.faults(app))
+  end)
+
+  local function hang_in_handler(seconds, limit, wait)
+    write_handler(app, (postgres and "SELECT 1 FROM pg_sleep(%s)" or "SELECT sleep(%s) AS s"):format(seconds))
+    app:configure(CONFIG .. ("limits = { time = %q }"):format(limit))
     app:append { {} }
     local host = app:start "run"
     await(host, function()
@@ -63,13 +92,21 @@ dialect.servers(function(database)
         or "SELECT count(*) FROM information_schema.processlist WHERE state = 'User sleep'")) > 0
     end)
     thaw = outage.freeze(server)
-    outage.logged(host, "'sql': the database does not answer")
+    wait(host)
     thaw()
     await(host, function()
       return tonumber(app.db:value [[SELECT max(position) FROM CONSUMER_CHECKPOINTS k
         JOIN CONSUMERS c ON c.id = k.consumer_id WHERE consumer_name = 'sql']]) == 1
     end)
     assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
+  end
+
+  it("uses no attempt when the server hangs during a handler's statement #slow", function()
+    hang_in_handler(3, "8s", function(host) outage.logged(host, "'sql': the database does not answer") end)
+  end)
+
+  it("uses no attempt when a brief hang outlasts the handler's time limit #slow", function()
+    hang_in_handler(1, "2s", function() process.pause(2200) end)
   end)
 
   it("fails the message whose statement is slow on a healthy server #slow", function()
@@ -81,7 +118,8 @@ dialect.servers(function(database)
     assert.matches("^timeout", app:json("dead-letters").messages[1].reason)
   end)
 
-  it("uses no attempt of a job during an outage that is longer than its lease #slow", function()
+  -- `joins`: the second host starts only after the outage.
+  local function outlast_lease(joins)
     local sink = require "spec.support.webhook_sink"(app)
     sink:answer { ["*"] = "hang" }
     app:configure(CONFIG .. 'lease = { duration = "6s" }, http = { allow = { "127.0.0.1" }, timeout = "5m" }')
@@ -94,19 +132,30 @@ dialect.servers(function(database)
     app:ok("emit", { stdin = '{"type":"T","payload":{"n":1}}' })
     local owner = app:start("run", "--workers", "0")
     sink:wait(1)
-    local other = app:start("run", "--workers", "0")
-    outage.logged(other, "running")
+    local function start_other()
+      local host = app:start("run", "--workers", "0")
+      outage.logged(host, "running")
+      return host
+    end
+    local other = not joins and start_other()
     server:crash()
     outage.logged(owner, "trying again")
     owner:signal "STOP" -- the other host reconnects first
     process.pause(7000)
     server:start()
-    outage.logged(other, "available again")
+    if other then outage.logged(other, "available again") else start_other() end
+    process.pause(500) -- time for the second host to poll the jobs
     owner:signal "CONT"
     sink:answer {}
     await(owner, function() return app:count "MOONTIDE_JOBS WHERE status = 'running'" == 0 end)
     assert.equal(1, app:count "MOONTIDE_JOBS WHERE status = 'done' AND attempts = 1")
+  end
+
+  it("uses no attempt of a job during an outage that is longer than its lease #slow", function()
+    outlast_lease(false)
   end)
+
+  it("uses no attempt of a job when a host starts after such an outage #slow", function() outlast_lease(true) end)
 
   if not postgres then return end
 

@@ -116,22 +116,27 @@ static bool has_returning(struct text sql)
     return false;
 }
 
-/* max_prepared_stmt_count is shared by all sessions. At that limit, this
- * session releases its cached statements and tries once more. */
-static bool prepare_text(struct db_session *session, MYSQL_STMT *handle,
+static bool prepare_once(struct db_session *session, MYSQL_STMT *handle,
                          const struct buffer *text)
 {
     int failed;
 
     mysql_connect_watch(session, false);
     failed = mysql_stmt_prepare(handle, text->data, text->len);
-    mysql_watch_disarm(session->watch);
-    if (failed == 0)
+    return !mysql_watch_disarm(session->watch) && failed == 0;
+}
+
+/* max_prepared_stmt_count is shared by all sessions. At that limit, this
+ * session releases its cached statements and tries once more. */
+static bool prepare_text(struct db_session *session, MYSQL_STMT *handle,
+                         const struct buffer *text)
+{
+    if (prepare_once(session, handle, text))
         return true;
     if (mysql_stmt_errno(handle) != ER_MAX_PREPARED_STMT_COUNT_REACHED)
         return false;
     mysql_cache_clear(session);
-    return mysql_stmt_prepare(handle, text->data, text->len) == 0;
+    return prepare_once(session, handle, text);
 }
 
 static enum status prepare(struct db_session *session, const struct db_sql *sql,

@@ -100,16 +100,21 @@ static void set_tls(MYSQL *handle, const struct mysql_url *url)
         guard_login(handle, true);
 }
 
-static void set_options(MYSQL *handle, const struct mysql_url *url, bool tls)
+static void set_options(const struct db_session *session, bool tls)
 {
+    const struct mysql_url *url = &session->url;
+    MYSQL *handle = session->handle;
+    /* No watch guards a probe's connection. */
+    unsigned answer = session->is_probe ? url->connect_timeout
+                                        : MYSQL_ANSWER_SECONDS;
     my_bool off = 0;
     unsigned no = 0;
     unsigned protocol = url->host != NULL ? MYSQL_PROTOCOL_TCP
                                           : MYSQL_PROTOCOL_SOCKET;
 
     set_timeout(handle, MYSQL_OPT_CONNECT_TIMEOUT, url->connect_timeout);
-    set_timeout(handle, MYSQL_OPT_READ_TIMEOUT, MYSQL_ANSWER_SECONDS);
-    set_timeout(handle, MYSQL_OPT_WRITE_TIMEOUT, MYSQL_ANSWER_SECONDS);
+    set_timeout(handle, MYSQL_OPT_READ_TIMEOUT, answer);
+    set_timeout(handle, MYSQL_OPT_WRITE_TIMEOUT, answer);
     (void)mysql_options(handle, MYSQL_OPT_RECONNECT, &off);
     (void)mysql_options(handle, MYSQL_OPT_LOCAL_INFILE, &no);
     (void)mysql_options(handle, MYSQL_OPT_PROTOCOL, &protocol);
@@ -144,7 +149,7 @@ static bool connect_once(struct db_session *session, bool tls, bool guarded)
     session->handle = mysql_init(NULL);
     if (session->handle == NULL)
         return false;
-    set_options(session->handle, url, tls);
+    set_options(session, tls);
     if (guarded)
         guard_login(session->handle, false);
     return mysql_real_connect(session->handle, url->host, url->user,
@@ -195,7 +200,7 @@ static enum status reach(struct db_session *session, struct diag *diag)
 
 MYSQL *mysql_connect_plain(const struct mysql_url *url)
 {
-    struct db_session session = {.url = *url};
+    struct db_session session = {.url = *url, .is_probe = true};
     struct diag unseen;
 
     if (reach(&session, &unseen) == STATUS_OK)
@@ -313,15 +318,15 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
         " AND @@sql_mode LIKE '%%NO_BACKSLASH_ESCAPES%%', @@server_id";
     MYSQL_RES *result;
     MYSQL_ROW row;
+    enum status status;
     bool good, replica = false;
 
     buffer_clear(&session->text);
     buffer_printf(&session->text, query, session->server->read_only,
                   session->server->isolation, session->server->collation);
-    session->round_trips++;
-    if (mysql_query(session->handle, session->text.data) != 0 ||
-        (result = mysql_store_result(session->handle)) == NULL)
-        return mysql_fault_handle(session, diag);
+    status = mysql_statement_ask(session, session->text.data, &result, diag);
+    if (status != STATUS_OK)
+        return status;
     row = mysql_fetch_row(result);
     good = row != NULL && row[0] != NULL && row[1] != NULL && row[2] != NULL &&
            *row[2] == '1';
@@ -359,13 +364,17 @@ static enum status start_watch(struct db_session *session, int64_t connect_us,
                    "moontide-session:%lx:%" PRIx64,
                    mysql_thread_id(session->handle), (uint64_t)clock_now(NULL));
     (void)snprintf(text, sizeof(text), "DO GET_LOCK('%s', 0)", watched.lock);
-    status = mysql_statement_run(session, text, diag);
+    /* The watch opens first, because the server may hang in this statement. */
+    status = mysql_watch_open(&watched, &session->watch, diag);
+    if (status == STATUS_OK)
+        status = mysql_statement_run(session, text, diag);
     /* Galera may refuse named locks. The lock is only needed to interrupt
      * statements, which a server with its own timeouts does itself. */
-    if (status == STATUS_PERMANENT && session->server->has_timeouts)
-        watched.lock[0] = '\0';
-    else if (status != STATUS_OK)
+    if (status != STATUS_PERMANENT || !session->server->has_timeouts)
         return status;
+    mysql_watch_close(session->watch);
+    session->watch = NULL;
+    watched.lock[0] = '\0';
     return mysql_watch_open(&watched, &session->watch, diag);
 }
 
@@ -400,10 +409,10 @@ enum status mysql_connect_open(struct db_session *session, struct diag *diag)
 
 void mysql_connect_close(struct db_session *session)
 {
+    mysql_rows_end_all(session); /* may wait for rows, so it needs the watch */
+    mysql_cache_clear(session);
     mysql_watch_close(session->watch);
     session->watch = NULL;
-    mysql_rows_end_all(session);
-    mysql_cache_clear(session);
     if (session->handle != NULL)
         mysql_close(session->handle);
     session->handle = NULL;
@@ -453,6 +462,7 @@ void mysql_connect_watch(struct db_session *session, bool limited)
     int64_t silence = silence_seconds(session) * CLOCK_SECOND;
     struct mysql_wait wait = {.probe_interval_us = driver_probe_interval(
                                   session->deadline, silence, now),
+                              .deadline = session->deadline,
                               .overdue_at = session->deadline != 0
                                                 ? session->deadline
                                                 : now + silence,

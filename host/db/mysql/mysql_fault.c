@@ -175,9 +175,11 @@ static void roll_all_back(struct db_session *session)
     session->round_trips++;
     /* With other answers outstanding, the ROLLBACK's answer could not be
      * identified. */
+    mysql_connect_watch(session, false);
     if (session->unanswered > 0 ||
         mysql_query(session->handle, "ROLLBACK") != 0)
         session->broken = true;
+    mysql_watch_disarm(session->watch);
 }
 
 static enum status lost(struct db_session *session, unsigned code,
@@ -200,6 +202,9 @@ enum status mysql_fault(struct db_session *session, unsigned code,
     char copy[MYSQL_ERRMSG_SIZE];
 
     text_clean(text_of(message), copy, sizeof(copy));
+    /* After a hang, an error such as a timeout is not the statement's fault. */
+    if (mysql_watch_gave_up(session->watch))
+        return lost(session, code, copy, diag);
     if (code == ER_QUERY_INTERRUPTED && mysql_watch_fired(session->watch))
         code = ERROR_QUERY_TIMEOUT;
     switch (class_of(code)) {

@@ -7,18 +7,6 @@
 
 #include <stdio.h>
 
-/* The caller frees *result. */
-static enum status ask(struct db_session *session, const char *query,
-                       MYSQL_RES **result, struct diag *diag)
-{
-    enum status status = mysql_statement_run(session, query, diag);
-
-    if (status != STATUS_OK)
-        return status;
-    *result = mysql_store_result(session->handle);
-    return *result != NULL ? STATUS_OK : mysql_fault_handle(session, diag);
-}
-
 static bool is_exempting(const char *grant)
 {
     static const char *const privileges[] = {
@@ -39,7 +27,8 @@ enum status mysql_fence_open(struct db_session *session, struct diag *diag)
 {
     MYSQL_RES *result = NULL;
     MYSQL_ROW row;
-    enum status status = ask(session, "SHOW GRANTS", &result, diag);
+    enum status status = mysql_statement_ask(session, "SHOW GRANTS", &result,
+                                             diag);
 
     session->ignores_read_only = status != STATUS_OK;
     if (status != STATUS_OK) /* skip_grant_tables refuses the statement */
@@ -61,7 +50,7 @@ static enum status check(struct db_session *session, const char *or_else,
     (void)snprintf(query, sizeof(query),
                    "SELECT 1 FROM DUAL WHERE " MYSQL_IS_READ_ONLY "%s",
                    session->server->read_only, or_else);
-    status = ask(session, query, &result, diag);
+    status = mysql_statement_ask(session, query, &result, diag);
     if (status != STATUS_OK)
         return status;
     read_only = mysql_num_rows(result) > 0;

@@ -87,6 +87,15 @@ enum status mysql_rows_query(struct db_session *session,
     return STATUS_OK;
 }
 
+/* Reads and drops the rows that are still on the connection. */
+static void discard(struct mysql_rows *rows)
+{
+    rows->session->streaming = NULL;
+    mysql_connect_watch(rows->session, false);
+    (void)mysql_stmt_free_result(rows->statement->handle);
+    mysql_watch_disarm(rows->session->watch);
+}
+
 static void end(struct mysql_rows *rows)
 {
     struct mysql_rows **at = &rows->session->open;
@@ -101,7 +110,7 @@ static void end(struct mysql_rows *rows)
         at = &(*at)->next;
     *at = rows->next;
     if (rows->session->streaming == rows)
-        rows->session->streaming = NULL;
+        discard(rows);
     mysql_cell_shrink(rows->statement);
     mysql_cache_give(rows->session, rows->statement);
     rows->statement = NULL;
@@ -147,15 +156,12 @@ static enum status fetch_long(struct mysql_rows *rows, struct diag *diag)
 static enum status fetch(struct mysql_rows *rows, bool *more, struct diag *diag)
 {
     enum status status;
-    /* Scripts have a deadline. */
-    bool watched = rows->statement->origin != DB_HOST;
     int code;
 
-    if (watched)
-        mysql_connect_watch(rows->session, false);
+    mysql_connect_watch(rows->session, false);
     code = mysql_stmt_fetch(rows->statement->handle);
-    if (watched)
-        mysql_watch_disarm(rows->session->watch);
+    if (mysql_watch_disarm(rows->session->watch))
+        code = 1; /* the library's code for an error */
     *more = false;
     if (code == 0 || code == MYSQL_DATA_TRUNCATED) {
         status = fetch_long(rows, diag);

@@ -91,6 +91,7 @@ struct db_session {
     int64_t active_at; /* clock_monotonic of the last watched statement */
     struct mysql_url url;
     bool read_only;
+    bool is_probe; /* a short-lived connection of a watch */
     int64_t busy_timeout;
     /* Idle limit in a transaction, in microseconds; 0: default. */
     int64_t silence;
@@ -136,7 +137,8 @@ MYSQL *mysql_connect_plain(const struct mysql_url *url);
 /** Outside a transaction, replaces a connection that the server closed because
  * it was idle. A failure leaves the session broken. */
 void mysql_connect_revive(struct db_session *session);
-/** Arms the watch before a wait. If `limited`, the time limit applies. */
+/** Arms the watch. Every call that waits for the server needs it. If `limited`,
+ * the time limit applies. */
 void mysql_connect_watch(struct db_session *session, bool limited);
 /** Sets the server's time limit: to the time left until the deadline for a
  * script's statement, and to the default for the host's. */
@@ -231,7 +233,11 @@ enum status mysql_param_bind_rows(struct db_session *session,
 /** Runs a statement that has no parameters and no result. */
 enum status mysql_statement_run(struct db_session *session, const char *text,
                                 struct diag *diag) MUST_CHECK;
-/** Runs two such statements in one round trip. */
+/** Runs a query without parameters. The caller frees *result. */
+enum status mysql_statement_ask(struct db_session *session, const char *text,
+                                MYSQL_RES **result,
+                                struct diag *diag) MUST_CHECK;
+/** Runs two statements without parameters or results in one round trip. */
 enum status mysql_statement_run_two(struct db_session *session,
                                     const char *first, const char *second,
                                     struct diag *diag) MUST_CHECK;

@@ -12,8 +12,21 @@ enum status mysql_statement_run(struct db_session *session, const char *text,
     session->round_trips++;
     mysql_connect_watch(session, false);
     failed = mysql_query(session->handle, text);
-    mysql_watch_disarm(session->watch);
+    failed |= mysql_watch_disarm(session->watch);
     return failed != 0 ? mysql_fault_handle(session, diag) : STATUS_OK;
+}
+
+enum status mysql_statement_ask(struct db_session *session, const char *text,
+                                MYSQL_RES **result, struct diag *diag)
+{
+    enum status status = mysql_statement_run(session, text, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    mysql_connect_watch(session, false);
+    *result = mysql_store_result(session->handle);
+    mysql_watch_disarm(session->watch);
+    return *result != NULL ? STATUS_OK : mysql_fault_handle(session, diag);
 }
 
 enum status mysql_statement_run_two(struct db_session *session,
@@ -47,7 +60,11 @@ enum status mysql_statement_run_two(struct db_session *session,
 static enum status drop_result(struct db_session *session, MYSQL_STMT *stmt,
                                int64_t *rows, struct diag *diag)
 {
-    if (mysql_stmt_store_result(stmt) != 0)
+    int failed;
+
+    mysql_connect_watch(session, false);
+    failed = mysql_stmt_store_result(stmt);
+    if (mysql_watch_disarm(session->watch) || failed != 0)
         return mysql_fault_statement(session, stmt, diag);
     *rows = (int64_t)mysql_stmt_num_rows(stmt);
     (void)mysql_stmt_free_result(stmt);
@@ -93,7 +110,7 @@ enum status mysql_statement_start(struct db_session *session, MYSQL_STMT *stmt,
     session->touched = true;
     mysql_connect_watch(session, true);
     failed = mysql_stmt_execute(stmt);
-    mysql_watch_disarm(session->watch);
+    failed |= mysql_watch_disarm(session->watch);
     return failed != 0 ? mysql_fault_statement(session, stmt, diag) : STATUS_OK;
 }
 
@@ -256,6 +273,7 @@ static enum status run_one(struct db_session *session, struct text sql,
     size_t head = place != NULL ? (size_t)(place - sql.data) : sql.len;
     unsigned ignored = 0;
     MYSQL_RES *result;
+    int failed;
 
     if (status != STATUS_OK)
         return status;
@@ -271,12 +289,15 @@ static enum status run_one(struct db_session *session, struct text sql,
         ignored = remove_if_not_exists(&session->text);
     session->round_trips++;
     session->touched = true;
-    if (mysql_real_query(session->handle, session->text.data,
-                         session->text.len) != 0)
+    mysql_connect_watch(session, false);
+    failed = mysql_real_query(session->handle, session->text.data,
+                              session->text.len);
+    result = failed == 0 ? mysql_store_result(session->handle) : NULL;
+    mysql_watch_disarm(session->watch);
+    if (failed != 0)
         return ignored != 0 && mysql_errno(session->handle) == ignored
                    ? STATUS_OK
                    : mysql_fault_handle(session, diag);
-    result = mysql_store_result(session->handle);
     if (result != NULL)
         mysql_free_result(result);
     else if (mysql_field_count(session->handle) > 0)

@@ -23,6 +23,8 @@ struct mysql_watch {
     uint64_t changes; /* number of changes to `wait` */
     int64_t due;
     int64_t wakes_at;
+    /* The time when this wait's running probe shows a hang, or NEVER. */
+    int64_t hung_at;
     bool fired;
     bool gave_up;
     bool closing;
@@ -76,6 +78,28 @@ static int64_t next_due(const struct mysql_wait *wait, int64_t now)
                : due;
 }
 
+static void give_up(struct mysql_watch *watch)
+{
+    watch->gave_up = true;
+    watch->due = NEVER;
+    (void)shutdown(watch->watched.socket, SHUT_RDWR);
+}
+
+/* The library's timeouts are whole seconds, so a shorter hang is noticed only
+ * when it ends, by the thread that gets its answer first. */
+static void notice_hang(struct mysql_watch *watch)
+{
+    if (watch->hung_at != NEVER && clock_monotonic() >= watch->hung_at)
+        give_up(watch);
+}
+
+static void end_wait(struct mysql_watch *watch)
+{
+    notice_hang(watch);
+    watch->hung_at = watch->due = NEVER;
+    watch->changes++;
+}
+
 /* The mutex is held during KILL, so that KILL cannot hit a later statement. */
 static void act(struct mysql_watch *watch, enum finding finding, MYSQL *handle)
 {
@@ -83,11 +107,11 @@ static void act(struct mysql_watch *watch, enum finding finding, MYSQL *handle)
     char text[128];
 
     watch->due = next_due(&watch->wait, now);
-    if (finding == FOUND_HUNG ||
+    notice_hang(watch);
+    watch->hung_at = NEVER;
+    if (finding == FOUND_HUNG || watch->gave_up ||
         (finding == FOUND_OTHER_SERVER && now >= watch->wait.overdue_at)) {
-        watch->gave_up = true;
-        watch->due = NEVER;
-        (void)shutdown(watch->watched.socket, SHUT_RDWR);
+        give_up(watch);
     } else if (finding == FOUND_SESSION && now >= watch->wait.interrupt_at) {
         (void)snprintf(text, sizeof(text), "KILL QUERY IS_USED_LOCK('%s')",
                        watch->watched.lock);
@@ -101,9 +125,13 @@ static void act(struct mysql_watch *watch, enum finding finding, MYSQL *handle)
 static void check(struct mysql_watch *watch)
 {
     uint64_t changes = watch->changes;
+    int64_t now = clock_monotonic();
     enum finding finding;
     MYSQL *handle;
 
+    watch->hung_at = now +
+                     driver_probe_patience(watch->watched.probe_timeout_us,
+                                           watch->wait.deadline, now);
     pthread_mutex_unlock(&watch->lock);
     finding = probe(&watch->watched, &handle);
     pthread_mutex_lock(&watch->lock);
@@ -149,7 +177,7 @@ enum status mysql_watch_open(const struct mysql_watched *watched,
     int error;
 
     made->watched = *watched;
-    made->due = NEVER;
+    made->hung_at = made->due = NEVER;
     pthread_mutex_init(&made->lock, NULL);
     pthread_condattr_init(&monotonic);
     pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
@@ -186,8 +214,8 @@ void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
     if (watch == NULL)
         return;
     pthread_mutex_lock(&watch->lock);
+    end_wait(watch);
     watch->wait = *wait;
-    watch->changes++;
     watch->due = next_due(wait, now);
     watch->fired = false;
     if (watch->due < watch->wakes_at)
@@ -195,14 +223,17 @@ void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
     pthread_mutex_unlock(&watch->lock);
 }
 
-void mysql_watch_disarm(struct mysql_watch *watch)
+bool mysql_watch_disarm(struct mysql_watch *watch)
 {
+    bool gave_up;
+
     if (watch == NULL)
-        return;
+        return false;
     pthread_mutex_lock(&watch->lock);
-    watch->changes++;
-    watch->due = NEVER;
+    end_wait(watch);
+    gave_up = watch->gave_up;
     pthread_mutex_unlock(&watch->lock);
+    return gave_up;
 }
 
 static bool read_flag(struct mysql_watch *watch, const bool *flag)
@@ -210,6 +241,7 @@ static bool read_flag(struct mysql_watch *watch, const bool *flag)
     bool value;
 
     pthread_mutex_lock(&watch->lock);
+    notice_hang(watch);
     value = *flag;
     pthread_mutex_unlock(&watch->lock);
     return value;

@@ -30,6 +30,7 @@ struct mysql_watched {
 /** One wait for the server. Times are clock_monotonic. */
 struct mysql_wait {
     int64_t probe_interval_us;
+    int64_t deadline; /* see db_deadline; 0: none */
     /** After this time, a server that lacks the session's lock is considered
      * lost. */
     int64_t overdue_at;
@@ -44,11 +45,13 @@ void mysql_watch_close(struct mysql_watch *watch);
 
 void mysql_watch_arm(struct mysql_watch *watch, const struct mysql_wait *wait,
                      int64_t now);
-/** Ends the wait. After this returns, the watch does not touch the session. */
-void mysql_watch_disarm(struct mysql_watch *watch);
+/** Ends the wait. After this returns, the watch does not touch the session.
+ * Returns mysql_watch_gave_up. */
+bool mysql_watch_disarm(struct mysql_watch *watch);
 /** Whether an interruption was sent since the last mysql_watch_arm. */
 bool mysql_watch_fired(struct mysql_watch *watch);
-/** Whether the watch has closed the session's socket. */
+/** Whether the watch has closed the session's socket. An answer that arrived
+ * after a hang must then be discarded. */
 bool mysql_watch_gave_up(struct mysql_watch *watch);
 
 #endif

@@ -77,6 +77,12 @@ static enum status lost_if_silent(const struct db_session *session,
                : not_working(diag);
 }
 
+static int64_t patience(const struct db_session *session)
+{
+    return driver_probe_patience(session->probe_timeout, session->deadline,
+                                 clock_monotonic());
+}
+
 static enum status meet_deadline(struct db_session *session, short events,
                                  int64_t *deadline, struct diag *diag)
 {
@@ -86,7 +92,7 @@ static enum status meet_deadline(struct db_session *session, short events,
         return diag_set(
             diag, STATUS_LOST,
             "the database does not answer, not even to a cancel request");
-    finding = postgres_probe(session, session->probe_timeout);
+    finding = postgres_probe(session, patience(session));
     if (finding == PG_FOUND_GONE)
         return not_working(diag);
     if (finding == PG_FOUND_IDLE)
@@ -108,7 +114,7 @@ static enum status check_progress(struct db_session *session, short events,
                                   bool overdue, struct diag *diag)
 {
     enum postgres_finding finding = postgres_probe(
-        session, session->probe_timeout * (overdue ? 2 : 1));
+        session, overdue ? 2 * session->probe_timeout : patience(session));
 
     if (finding == PG_FOUND_GONE)
         return not_working(diag);
