@@ -325,9 +325,10 @@ enum status publishing_refresh(struct publishing *publishing,
     status = publisher_states_read(&app->outbox, &arena, &states, diag);
     for (size_t i = 0; status == STATUS_OK && i < publishing->count; i++) {
         struct sender *sender = publishing->lanes[i].sender;
-        const char *name = sender_publisher(sender)->name;
+        const struct publisher_state state = publisher_states_find(
+            &states, sender_publisher(sender)->name);
 
-        sender_pause(sender, publisher_states_find(&states, name).paused);
+        status = sender_follow(sender, &state, diag);
     }
     arena_free(&arena);
     return status;

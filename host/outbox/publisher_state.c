@@ -53,6 +53,15 @@ enum status publisher_state_outage(const struct outbox *outbox,
     return status == STATUS_OK ? store(outbox, columns, values, diag) : status;
 }
 
+bool publisher_state_is_asked(const struct publisher_state *state)
+{
+    size_t len = state->outage != NULL ? strlen(state->outage) : 0;
+    size_t suffix = strlen(PUBLISHER_STATE_ASKED);
+
+    return len >= suffix &&
+           strcmp(state->outage + len - suffix, PUBLISHER_STATE_ASKED) == 0;
+}
+
 struct reading {
     struct arena *arena;
     struct publisher_states *states;

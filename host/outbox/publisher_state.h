@@ -15,6 +15,10 @@ struct publisher_state {
     int64_t retry_at; /* next retry during an outage, by the database's clock */
 };
 
+/** Ends the text of an outage whose retry_at comes from the destination. Every
+ * worker waits until then. */
+#define PUBLISHER_STATE_ASKED " (Retry-After)"
+
 struct publisher_states {
     struct publisher_state *items;
     size_t count;
@@ -29,6 +33,9 @@ enum status publisher_state_outage(const struct outbox *outbox,
                                    const char *name, const char *error,
                                    int64_t delay_us,
                                    struct diag *diag) MUST_CHECK;
+
+/** Whether the outage ends with PUBLISHER_STATE_ASKED. */
+bool publisher_state_is_asked(const struct publisher_state *state);
 
 /** Reads all rows into `arena`. */
 enum status publisher_states_read(const struct outbox *outbox,

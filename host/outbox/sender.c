@@ -5,13 +5,13 @@
 #include "base/memory.h"
 #include "connector/connector_thread.h"
 #include "connector/headers.h"
-#include "outbox/publisher_state.h"
 #include "outbox/suspects.h"
 #include "telemetry/metrics.h"
 #include "telemetry/span.h"
 
 #include <ctype.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -30,6 +30,8 @@ struct sender {
     enum health recorded;
     struct backoff backoff;
     int64_t resume_at;
+    bool asked;           /* resume_at comes from a Retry-After */
+    int64_t shared_until; /* the end of another sender's Retry-After */
 
     /* Written by the job. */
     struct suspects suspects;
@@ -415,6 +417,18 @@ static void log_change(const struct sender *sender)
                   name);
 }
 
+static enum status store_outage(const struct sender *sender, bool asked,
+                                struct diag *diag)
+{
+    char text[sizeof(sender->error) + sizeof(PUBLISHER_STATE_ASKED)];
+
+    (void)snprintf(text, sizeof(text), "%s%s", sender->error,
+                   asked ? PUBLISHER_STATE_ASKED : "");
+    return publisher_state_outage(sender->options.outbox,
+                                  sender_publisher(sender)->name, text,
+                                  sender->resume_at - time_of(sender), diag);
+}
+
 enum status sender_record(struct sender *sender, struct diag *diag)
 {
     const struct outbox *outbox = sender->options.outbox;
@@ -426,14 +440,15 @@ enum status sender_record(struct sender *sender, struct diag *diag)
     if (sender->blamed)
         backoff_reset(&sender->backoff);
     sender->blamed = false;
+    sender->asked = sender->observed == HEALTH_DOWN &&
+                    sender->retry_after_us > 0;
     if (sender->observed == HEALTH_DOWN) {
         int64_t delay = backoff_next(&sender->backoff);
 
         if (delay < sender->retry_after_us)
             delay = sender->retry_after_us;
         sender->resume_at = time_of(sender) + delay;
-        status = publisher_state_outage(outbox, name, sender->error, delay,
-                                        diag);
+        status = store_outage(sender, sender->asked, diag);
     } else if (sender->observed == HEALTH_GONE) {
         sender->paused = true;
         status = publisher_state_pause(outbox, name, true, sender->error, diag);
@@ -459,11 +474,50 @@ enum status sender_record_stall(struct sender *sender, const char *error,
         sender->options.outbox, sender_publisher(sender)->name, error, 0, diag);
 }
 
-void sender_pause(struct sender *sender, bool paused)
+static bool waits_as_asked(const struct sender *sender)
 {
-    if (paused) /* resuming ends the backoff too */
+    return sender->asked && sender->resume_at > time_of(sender);
+}
+
+enum status sender_follow(struct sender *sender,
+                          const struct publisher_state *state,
+                          struct diag *diag)
+{
+    const struct outbox *outbox = sender->options.outbox;
+    int64_t now = 0;
+    enum status status;
+
+    sender->paused = state->paused;
+    if (state->paused) /* resuming ends the backoff too */
         sender->resume_at = time_of(sender);
-    sender->paused = paused;
+    sender->shared_until = 0;
+    /* Another sender may have overwritten this sender's Retry-After. */
+    if (!publisher_state_is_asked(state))
+        return waits_as_asked(sender) ? store_outage(sender, true, diag)
+                                      : STATUS_OK;
+    if (state->paused)
+        return publisher_state_outage(outbox, state->name, NULL, 0, diag);
+    if (sender->asked)
+        return STATUS_OK;
+    status = db_clock(outbox->db, &now, diag);
+    if (status == STATUS_OK && state->retry_at > now)
+        sender->shared_until = time_of(sender) + state->retry_at - now;
+    return status;
+}
+
+enum status sender_end_wait(struct sender *sender, struct diag *diag)
+{
+    if (!waits_as_asked(sender))
+        return STATUS_OK;
+    sender->resume_at = time_of(sender);
+    return store_outage(sender, false, diag);
+}
+
+static int64_t shared_wait(const struct sender *sender)
+{
+    int64_t left = sender->shared_until - time_of(sender);
+
+    return sender->shared_until != 0 && left > 0 ? left : 0;
 }
 
 int64_t sender_delay(const struct sender *sender)
@@ -472,15 +526,20 @@ int64_t sender_delay(const struct sender *sender)
 
     if (sender->paused || sender->stopped || sender_busy(sender))
         return INT64_MAX;
-    return sender->recorded == HEALTH_DOWN && left > 0 ? left : 0;
+    return sender->recorded == HEALTH_DOWN && left > shared_wait(sender)
+               ? left
+               : shared_wait(sender);
 }
 
 enum status sender_report(const struct sender *sender, struct diag *diag)
 {
-    if (sender->recorded != HEALTH_DOWN || sender->paused)
+    bool down = sender->recorded == HEALTH_DOWN;
+
+    if (sender->paused || (!down && shared_wait(sender) == 0))
         return STATUS_OK;
     return diag_set(diag, STATUS_BUSY,
                     "publisher '%s' is unavailable: %s; its messages wait for "
                     "the next run",
-                    sender_publisher(sender)->name, sender->error);
+                    sender_publisher(sender)->name,
+                    down ? sender->error : "it has sent Retry-After");
 }

@@ -9,7 +9,7 @@
 #include "base/log.h"
 #include "connector/connector.h"
 #include "model/publisher.h"
-#include "outbox/outbox.h"
+#include "outbox/publisher_state.h"
 #include "telemetry/telemetry.h"
 
 /** No further message of a batch is started after this time. */
@@ -99,7 +99,16 @@ enum status sender_record(struct sender *sender, struct diag *diag) MUST_CHECK;
 enum status sender_record_stall(struct sender *sender, const char *error,
                                 struct diag *diag) MUST_CHECK;
 
-void sender_pause(struct sender *sender, bool paused);
+/** Applies a stored pause, and a Retry-After that another sender received. It
+ * may run its own transaction. */
+enum status sender_follow(struct sender *sender,
+                          const struct publisher_state *state,
+                          struct diag *diag) MUST_CHECK;
+
+/** Before a stop or reload: ends, for all hosts, the wait for a Retry-After
+ * that this sender received. It runs its own transaction. */
+enum status sender_end_wait(struct sender *sender,
+                            struct diag *diag) MUST_CHECK;
 
 /** Microseconds until the next batch may start; INT64_MAX while the sender is
  * busy, paused or stopped. */

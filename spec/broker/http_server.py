@@ -1,5 +1,5 @@
 """A webhook that prints each request. The payload's `n` selects the answer:
-a status code, "gather" (waits for eight such requests) or "later" (429 the first time).
+a status code, "gather" (waits for eight such requests) "later" or "tomorrow" (429 the first time).
 The argument is a PEM file for mutual TLS.
 """
 import http.server
@@ -24,10 +24,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
                               "at": time.monotonic()}), flush=True)
         if name.startswith("gather"):
             GATHERED.wait()
-        if name == "later" and name not in SEEN:
+        if name in ("later", "tomorrow") and name not in SEEN:
             SEEN.add(name)
             self.send_response(429)
-            self.send_header("Retry-After", "3")
+            self.send_header("Retry-After", "3" if name == "later" else "86400")
         else:
             self.send_response(int(name) if name.isdigit() else 200)
         self.send_header("Location", "/moved")

@@ -71,6 +71,37 @@ describe("the HTTP connector", function()
     assert.is_true(requests()[2].at - requests()[1].at > 2.9)
   end)
 
+  describe("after a Retry-After of one day", function()
+    local first
+
+    before_each(function()
+      app:configure(RELAY .. 'lease = { duration = "2s", heartbeat = "200ms", rebalance = "200ms" }')
+      out:declare(listen())
+      out:say "tomorrow"
+      first = app:start("run", "--workers", "0")
+      process.wait_until(function() return app:moontide("status").out:find "%(Retry%-After%)" end, 60, "the outage")
+    end)
+
+    it("keeps another host waiting, until the publisher is paused and resumed #slow", function()
+      first:signal "KILL"
+      first:wait(60)
+      assert.matches("Retry%-After", out:run(75).err)
+      assert.equal(1, #requests())
+      app:ok("outbox", "pause", "out")
+      out:run()
+      app:ok("outbox", "resume", "out")
+      out:run()
+      assert.same({ "published 1" }, out:rows())
+    end)
+
+    it("sends again when the host that received it is restarted", function()
+      first:signal "TERM"
+      assert.equal(0, first:wait(60).code)
+      out:run()
+      assert.same({ "published 1" }, out:rows())
+    end)
+  end)
+
   it("verifies the server, and sends the configured certificate and credentials", function()
     app:shell [[openssl req -x509 -newkey ed25519 -nodes -subj /CN=hook -addext subjectAltName=IP:127.0.0.1 \
       -keyout - >both.pem]]

@@ -91,6 +91,7 @@ void host_outbox_close(struct host *host, int64_t timeout_us)
 {
     struct publishing *publishing = &host->outbox.publishing;
     int64_t until = clock_monotonic() + timeout_us;
+    struct diag ignored;
 
     host->outbox.open = false;
     if (publishing->count == 0)
@@ -98,6 +99,8 @@ void host_outbox_close(struct host *host, int64_t timeout_us)
     for (size_t i = 0; i < publishing->count; i++) {
         sender_stop(publishing->lanes[i].sender, until);
         settle_lane(host, &publishing->lanes[i]);
+        if (host_wait_commit(host, NULL, &ignored) == STATUS_OK)
+            (void)!sender_end_wait(publishing->lanes[i].sender, &ignored);
     }
     publishing_close(publishing);
     host_lease_consumers(host);
