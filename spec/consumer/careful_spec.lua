@@ -203,7 +203,10 @@ dialect.servers(function(database)
         function() return host:err() end)
     end
 
-    -- A host that has taken over dead hosts' partitions and applied their backlog of 20 messages.
+    local function told() return select(2, host:err():gsub("partitions from a crashed instance", "")) end
+
+    -- A host that has taken over dead hosts' partitions and applied their backlog of 20 messages. Returns an upper
+    -- bound on the seconds that the backlog took.
     local function take_over(deaths)
       -- a lease long enough for a busy machine
       app = application.new { database = database, config = CONFIG:format(3):gsub("500ms", "4s"), handlers = {
@@ -222,8 +225,15 @@ dialect.servers(function(database)
         end, 30, "a death")
       end
       proxied = proxy.start(app, {})
+      local began = process.now()
       host = app:start("run", "--database", proxied.url)
+      process.wait_until(function()
+        local now = process.now()
+        if told() > 0 then return true end
+        began = now
+      end, 60, function() return host:err() end)
       applied(20)
+      return process.now() - began
     end
 
     -- The number of transactions that wrote the ledger, and of commits that wrote only undelivered messages.
@@ -239,8 +249,6 @@ dialect.servers(function(database)
       end
       return applying, counting
     end
-
-    local function told() return select(2, host:err():gsub("partitions from a crashed instance", "")) end
 
     local function stop()
       host:signal "TERM"
@@ -265,11 +273,11 @@ dialect.servers(function(database)
     end)
 
     it("are read one message per commit after two deaths, which is logged once", function()
-      take_over(2)
+      local seconds = take_over(2)
       local applying, counting = transactions()
       assert.equal(20, applying)
-      -- recording a step's first attempt needs its own commit
-      assert.is_true(counting <= 5, counting .. " transactions that only count")
+      -- Recording a step's first attempt needs its own commit, and a step ends after 200 ms.
+      assert.is_true(counting <= 2 + seconds / 0.2, ("%d counting transactions in %.1f s"):format(counting, seconds))
       assert.matches("took 12 partitions from a crashed instance after two consecutive crashes: applying one message "
         .. "at a time up to position 20,", host:err(), 1, true)
       -- until the dead host's page is passed
