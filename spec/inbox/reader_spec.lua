@@ -2,6 +2,7 @@
 local application = require "spec.support.application"
 local broker = require "spec.support.broker"
 local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
 local process = require "spec.support.process"
 
 local function declare(app, options)
@@ -178,6 +179,26 @@ dialect.each(function(database)
       assert.matches("inboxes cannot be paused", app:expect(0, "run", "--until-idle").err)
       assert.same({ 1, false }, { status().inboxes[1].stored, status().inboxes[1].paused })
       assert.matches("schema upgrade", app:fails(78, "inbox", "pause", "in"))
+    end)
+
+    it("reports its lag and its pause in the metrics #slow", function()
+      local api = http.serve(app)
+      local function gauges(paused, lag)
+        local text
+        process.wait_until(function()
+          text = api:get("/metrics").body
+          return text:find(('\nmoontide_inbox_paused{inbox="in"} %d\n'):format(paused), 1, true)
+            and text:find(('\nmoontide_inbox_lag{inbox="in"} %d\n'):format(lag), 1, true)
+        end, 60, function() return text end)
+        assert.matches('\nmoontide_inbox_gaps{inbox="in"} 0\n', text, 1, true)
+      end
+      gauges(0, 0)
+      app:ok("inbox", "pause", "in")
+      server:send(topic, { message "1", message "2", message "3" })
+      gauges(1, 3)
+      app:ok("inbox", "resume", "in")
+      gauges(0, 0)
+      api:stop()
     end)
 
     local function declare_as(...)

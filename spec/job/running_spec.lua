@@ -88,6 +88,26 @@ dialect.each(function(database)
     old:stop()
   end)
 
+  it("counts the jobs that run under a listener's former name towards its concurrency #slow", function()
+    app:configure(CONFIG .. LONG_LEASE .. "reload = { watch = false },")
+    declare 'listen("before", { concurrency = 2 }, call)'
+    local old = http.serve(app)
+    say "a"
+    sink:wait(1)
+    declare 'listen("after", { concurrency = 2, renamed_from = "before" }, call)'
+    app:start("run", "--workers", "0")
+    wait_for(1, "MOONTIDE_JOBS WHERE listener = 'after'")
+    local job = '{"type":"Said","payload":{"n":"b"}}'
+    assert.equal(200, old:post("/v1/emit", "[" .. job:rep(3, ",") .. "]").code)
+    sink:wait(2)
+    wait_for(2, "MOONTIDE_JOBS WHERE status = 'pending' AND listener = 'after'")
+    assert.same({ 2, 2 }, { #sink:requests(), app:count "MOONTIDE_JOBS WHERE status = 'running'" })
+    sink:answer {}
+    wait_for(4, "ledger")
+    assert.equal(4, #sink:requests())
+    old:stop()
+  end)
+
   it("renews a lease, and repeats the call with the same key after a crash", function()
     declare 'listen("mail", {}, call)'
     say "a"
@@ -154,5 +174,32 @@ dialect.each(function(database)
     app:start "run"
     wait_for(1, "MOONTIDE_JOBS WHERE status = 'failed' AND ordering_key = 'b'")
     wait_for(2, "ledger")
+  end)
+end)
+
+describe("http.ca", function()
+  it("replaces the system's certificate authorities", function()
+    local app = application.new {}
+    finally(function() app:close() end)
+    for _, name in ipairs { "own", "other" } do
+      app:shell(([[openssl req -x509 -newkey ed25519 -nodes -subj /CN=%s -addext subjectAltName=IP:127.0.0.1 \
+        -keyout - >%s.pem]]):format(name, name))
+    end
+    local server = app:launch("openssl", "s_server", "-accept", "127.0.0.1:0", "-cert", "own.pem", "-www")
+    local port = process.wait_until(function() return server:out():match "ACCEPT [%d.]+:(%d+)" end, 60, "the server")
+    app:write("handlers/a.lua", ([[return require("moontide").listener "a" { start = "beginning",
+      on = { E = function(_, ctx) ctx:http { url = "https://127.0.0.1:%s/" } end } }]]):format(port))
+
+    local function failures(ca)
+      app:configure(([[on_error = "dead_letter", retry = { attempts = 1 },
+        http = { allow = { "127.0.0.1" }, ca = %s }]]):format(ca and ("%q"):format(app:file(ca)) or "nil"))
+      app:append { { aggregate_id = ca or "none", type = "E" } }
+      app:ok("run", "--until-idle", { env = { SSL_CERT_FILE = ca == "other.pem" and "own.pem" or nil } })
+      return app:json("dead-letters").messages
+    end
+
+    assert.same({}, failures "own.pem")
+    assert.matches("certificate", failures "other.pem"[1].reason)
+    assert.equal(2, #failures(nil))
   end)
 end)
