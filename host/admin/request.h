@@ -9,6 +9,7 @@
 
 #include <sys/types.h>
 
+struct admin_history;
 struct admin_route;
 struct admin_routes;
 struct admin_request;
@@ -50,6 +51,7 @@ struct admin_request {
     struct arena arena;
     const struct settings *settings;
     const struct admin_routes *routes;
+    struct admin_history *history;
     const struct admin_route *route; /* NULL: none matches */
     const char *method;              /* HEAD is passed as GET */
     const char *path; /* percent-encoded, without the base path */

@@ -2,6 +2,7 @@
 
 #include "admin/console.h"
 #include "admin/health.h"
+#include "admin/history.h"
 #include "admin/openapi.h"
 #include "admin/route_append.h"
 #include "admin/route_command.h"
@@ -22,6 +23,7 @@ static const struct admin_route *const lists[] = {
     admin_read_routes,
     admin_stream_routes,
     admin_status_routes,
+    admin_history_routes,
     admin_health_routes,
     admin_openapi_routes,
     NULL,

@@ -1,6 +1,7 @@
 #include "admin/server.h"
 
 #include "admin/access.h"
+#include "admin/history.h"
 #include "admin/measure.h"
 #include "admin/pool.h"
 #include "base/log_limit.h"
@@ -45,6 +46,7 @@ struct server {
     struct log log;
     struct admin_routes routes;
     struct admin_pool *pool;
+    struct admin_history *history;
     struct MHD_Daemon *daemon;
     struct buffer certificate, key;
     LIST_HEAD(, client) clients;
@@ -190,6 +192,7 @@ static void begin_request(struct client *client, const char *method,
     *request = (struct admin_request){
         .settings = server->options->settings,
         .routes = &server->routes,
+        .history = server->history,
         .method = "GET",
         .path = "?", /* outside the base path: matches no route */
         .began_at = clock_monotonic(),
@@ -495,6 +498,8 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     admin_routes_build(&server.routes);
     status = admin_pool_open(options, server.done_fd, &server.pool, diag);
     if (status == STATUS_OK)
+        status = admin_history_open(options, &server.history, diag);
+    if (status == STATUS_OK)
         status = start(&server, diag);
     if (status == STATUS_OK) {
         run(&server);
@@ -503,6 +508,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
         MHD_stop_daemon(server.daemon);
     }
     admin_pool_close(server.pool);
+    admin_history_close(server.history);
     arena_free(&server.routes.arena);
     buffer_free(&server.certificate);
     buffer_free(&server.key);

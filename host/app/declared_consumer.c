@@ -45,6 +45,7 @@ struct effects_options declared_consumer_effects(struct application *app)
         .outgoing = outbox_outgoing(&app->outbox),
         .typed = typed_events_env(app, app->script, NULL),
         .http = app->http,
+        .metrics = app->telemetry.metrics,
         .db = app->db,
     };
 }

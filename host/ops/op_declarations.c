@@ -5,6 +5,7 @@
 #include "model/saga/saga_steps.h"
 #include "ops/read_progress.h"
 #include "script/vm/source_bundle.h"
+#include "telemetry/metrics.h"
 
 #include <inttypes.h>
 
@@ -47,6 +48,8 @@ static void write_consumer(struct op_call *call, const struct declaration *d)
                      d->line);
     json_member_string(out, &first, "source", d->source);
     declaration_write_sources(d, out);
+    if (d->topic)
+        json_member_bool(out, &first, "topic", true);
     if (d->publisher != NULL)
         json_member_string(out, &first, "publisher", d->publisher->name);
     write_texts(out, "types", d->types, d->ntypes);
@@ -224,6 +227,32 @@ static enum status run_checkpoints(struct op_call *call, struct diag *diag)
     return STATUS_OK;
 }
 
+/* `target` is KIND:NAME. */
+static void write_connection(void *arg, const char *source, const char *target,
+                             int64_t count)
+{
+    struct buffer *out = arg;
+    size_t len = strcspn(target, ":");
+    bool first = true;
+
+    buffer_append_string(out, out->data[out->len - 1] == '[' ? "{" : ",{");
+    json_member_string(out, &first, "consumer", source);
+    json_member_text(out, &first, "kind", (struct text){target, len});
+    json_member_string(out, &first, "target", target + len + 1);
+    json_member_int64(out, &first, "count", count);
+    buffer_append_char(out, '}');
+}
+
+static enum status run_connections(struct op_call *call, struct diag *diag)
+{
+    (void)diag;
+    buffer_append_string(&call->json, "{\"connections\":[");
+    metrics_each(call->context.app->telemetry.metrics, METRIC_HANDLER_EFFECTS,
+                 write_connection, &call->json);
+    buffer_append_string(&call->json, "]}");
+    return STATUS_OK;
+}
+
 static const struct op_param source_params[] = {
     OP_PARAM_REQUIRED("file", "the name of a loaded file"),
     {.name = NULL},
@@ -240,6 +269,10 @@ const struct op op_declarations[] = {
      .params = op_no_params,
      .needs = OP_SCRIPTS,
      .run = run_list},
+    {.name = "connections.list",
+     .doc = "Count the effects of handlers by target since the host started",
+     .params = op_no_params,
+     .run = run_connections},
     {.name = "scripts.source",
      .doc = "Show the text of a live script",
      .params = source_params,

@@ -18,6 +18,8 @@ static const struct definition {
         "consumer", "class", "Failed attempts to handle a message"},
     [METRIC_HANDLER_RETRIES] = {"handler_retries_total", "counter",
         "consumer", NULL, "Handler calls after a message's first attempt"},
+    [METRIC_HANDLER_EFFECTS] = {"handler_effects_total", "counter",
+        "consumer", "target", "Events, messages and commands that handlers wrote"},
     [METRIC_OUTBOX_ATTEMPTS] = {"outbox_attempts_total", "counter",
         "publisher", "result", "Attempts to send a message"},
     [METRIC_OUTBOX_DURATION] = {"outbox_send_duration_seconds", "histogram",
@@ -43,7 +45,7 @@ struct series {
     atomic_bool ready; /* the next three fields are complete */
     unsigned metric;
     char name[1024]; /* room for 255 UTF-8 characters */
-    char detail[32];
+    char detail[1056];
     _Atomic int64_t value;
     _Atomic int64_t buckets[METRICS_BUCKETS];
 };
@@ -142,6 +144,17 @@ void metrics_time(struct metrics *metrics, enum metric metric, const char *name,
 
     metrics_observe(&one, us);
     metrics_merge(metrics, metric, name, &one);
+}
+
+void metrics_each(const struct metrics *metrics, enum metric metric,
+                  metrics_visit_fn visit, void *arg)
+{
+    for (size_t i = 0; metrics != NULL && i < METRICS_SERIES_MAX; i++) {
+        const struct series *series = &metrics->series[i];
+
+        if (metrics->keys[i] != 0 && series->ready && series->metric == metric)
+            visit(arg, series->name, series->detail, series->value);
+    }
 }
 
 static void expose_histogram(const struct series *series, const char *label,

@@ -20,6 +20,7 @@ enum metric {
     METRIC_HANDLER_DURATION,
     METRIC_HANDLER_FAILURES,
     METRIC_HANDLER_RETRIES,
+    METRIC_HANDLER_EFFECTS,
     METRIC_OUTBOX_ATTEMPTS,
     METRIC_OUTBOX_DURATION,
     METRIC_HTTP_REQUESTS,
@@ -47,6 +48,12 @@ void metrics_merge(struct metrics *metrics, enum metric metric,
                    const char *name, const struct metrics_histogram *histogram);
 void metrics_time(struct metrics *metrics, enum metric metric, const char *name,
                   int64_t us);
+
+typedef void (*metrics_visit_fn)(void *arg, const char *name,
+                                 const char *detail, int64_t value);
+/** Visits every series of a counter, in no particular order. */
+void metrics_each(const struct metrics *metrics, enum metric metric,
+                  metrics_visit_fn visit, void *arg);
 
 void metrics_expose(const struct metrics *metrics, struct exposition *e);
 

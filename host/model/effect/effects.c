@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "base/memory.h"
 #include "consumer/store/deadline.h"
+#include "model/effect/effect_tally.h"
 #include "model/typed/typed_emit.h"
 
 #include <assert.h>
@@ -26,6 +27,9 @@ struct effects {
     size_t ntyped, typed_capacity, call_typed;
     struct map pinned; /* emits of the running call, per type and key */
     struct effects_scope scope;
+    const char *source; /* NULL: effects are not counted */
+    struct effect_tally tally;
+    size_t call_tally;
 };
 
 struct effects *effects_new(const struct effects_options *options)
@@ -47,6 +51,7 @@ void effects_free(struct effects *effects)
     mem_free(effects->messages);
     mem_free(effects->typed);
     map_free(&effects->pinned);
+    buffer_free(&effects->tally.entries);
     mem_free(effects);
 }
 
@@ -71,6 +76,7 @@ void effects_batch_begin(struct effects *effects)
     effects->count = effects->call = 0;
     effects->nmessages = effects->call_messages = 0;
     effects->ntyped = effects->call_typed = 0;
+    effects->tally.entries.len = effects->call_tally = 0;
 }
 
 void effects_call_begin(struct effects *effects)
@@ -78,6 +84,7 @@ void effects_call_begin(struct effects *effects)
     effects->call = effects->count;
     effects->call_messages = effects->nmessages;
     effects->call_typed = effects->ntyped;
+    effects->call_tally = effects->tally.entries.len;
     if (effects->pinned.count > 0)
         map_clear(&effects->pinned);
 }
@@ -87,12 +94,30 @@ void effects_call_undo(struct effects *effects)
     effects->count = effects->call;
     effects->nmessages = effects->call_messages;
     effects->ntyped = effects->call_typed;
+    effects->tally.entries.len = effects->call_tally;
+}
+
+void effects_set_source(struct effects *effects, const char *name)
+{
+    effects->source = name;
+}
+
+static void tally(struct effects *effects, const char *kind, struct text target)
+{
+    if (effects->source != NULL && effects->options.metrics != NULL)
+        effect_tally_add(&effects->tally, effects->source, kind, target);
+}
+
+void effects_count(struct effects *effects)
+{
+    effect_tally_flush(&effects->tally, effects->options.metrics);
+    effects->call_tally = 0;
 }
 
 struct effects_mark effects_mark(const struct effects *effects)
 {
     return (struct effects_mark){effects->count, effects->nmessages,
-                                 effects->ntyped};
+                                 effects->ntyped, effects->tally.entries.len};
 }
 
 void effects_undo_to(struct effects *effects, struct effects_mark mark)
@@ -103,6 +128,7 @@ void effects_undo_to(struct effects *effects, struct effects_mark mark)
     effects->count = mark.events;
     effects->nmessages = mark.messages;
     effects->ntyped = mark.typed;
+    effects->tally.entries.len = mark.tally;
 }
 
 struct append_event *effects_call_events(struct effects *effects, size_t *count)
@@ -138,6 +164,7 @@ enum status effects_emit(struct effects *effects,
     kept->type = arena_copy(arena, event->type);
     kept->payload = arena_copy(arena, event->payload);
     kept->metadata = arena_copy(arena, event->metadata);
+    tally(effects, "topic", TEXT_LITERAL(TOPIC_EVENT_CAPTURE));
     return STATUS_OK;
 }
 
@@ -192,6 +219,7 @@ static enum status run_listeners(struct effects *effects,
     const struct handler *handler = &effects->options.aggregates.handler;
     const struct event_types *types = effects->options.typed.types;
     const struct effects_scope outer = effects->scope;
+    const char *source = effects->source;
     struct handler_call call = {.message = message,
                                 .key = message->key,
                                 .attempt = 1,
@@ -213,9 +241,11 @@ static enum status run_listeners(struct effects *effects,
             continue;
         effects->scope = (struct effects_scope){.journal = outer.journal,
                                                 .depth = outer.depth + 1};
+        effects->source = call.declaration->name;
         status = handler->ops->apply(handler->code, &call, failure, diag);
     }
     effects->scope = outer;
+    effects->source = source;
     return status;
 }
 
@@ -229,6 +259,7 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
     size_t place = effects->ntyped, bad;
     enum status status = STATUS_OK;
 
+    tally(effects, "event", event->message.type);
     if (typed_is_stored(env->types, event->type)) {
         if (place == effects->typed_capacity) {
             effects->typed_capacity = 2 * place + 64;
@@ -307,6 +338,7 @@ enum status effects_publish(struct effects *effects,
     kept->execution_id = keep_uuid(arena, message->execution_id);
     kept->correlation_id = keep_uuid(arena, message->correlation_id);
     kept->causation_id = keep_uuid(arena, message->causation_id);
+    tally(effects, "publisher", message->route);
     return STATUS_OK;
 }
 
@@ -320,10 +352,12 @@ enum status effects_dispatch(struct effects *effects,
     if (effects->aggregates == NULL)
         status = aggregates_open(&effects->options.aggregates,
                                  &effects->aggregates, diag);
-    if (status != STATUS_OK)
-        return status;
-    return aggregate_dispatch(effects->aggregates, effects->options.db, command,
-                              outcome, failure, diag);
+    if (status == STATUS_OK)
+        status = aggregate_dispatch(effects->aggregates, effects->options.db,
+                                    command, outcome, failure, diag);
+    if (status == STATUS_OK)
+        tally(effects, "aggregate", command->aggregate);
+    return status;
 }
 
 static enum status send_typed(struct effects *effects, struct diag *diag)
@@ -397,6 +431,8 @@ enum status effects_send(struct effects *effects, struct db *db,
         class = "publish";
         status = send_messages(effects, db, diag);
     }
+    if (status == STATUS_OK)
+        effects_count(effects);
     if (status != STATUS_REFUSED && status != STATUS_INVALID &&
         status != STATUS_LIMIT)
         return status;

@@ -29,6 +29,7 @@ struct effects_options {
     struct db *db;
     struct typed_env typed;   /* without an arena */
     struct http_client *http; /* outcall/http_client.h */
+    struct metrics *metrics;  /* may be NULL */
 };
 
 /** The state of one run of a listener's handler. */
@@ -96,6 +97,11 @@ void effects_free(struct effects *effects); /* NULL is allowed */
 void effects_batch_begin(struct effects *effects);
 /** Starts a call. Its effects can be undone until the next call starts. */
 void effects_call_begin(struct effects *effects);
+/** Names the consumer or listener that the following effects are counted for.
+ * The name is borrowed. */
+void effects_set_source(struct effects *effects, const char *name);
+/** Counts the effects that were not undone. Call it after they are written. */
+void effects_count(struct effects *effects);
 void effects_call_undo(struct effects *effects);
 
 /** The number of effects buffered so far. */
@@ -103,6 +109,7 @@ struct effects_mark {
     size_t events;
     size_t messages;
     size_t typed;
+    size_t tally;
 };
 struct effects_mark effects_mark(const struct effects *effects);
 /** Discards the effects buffered after `mark`, which must be from this call. */

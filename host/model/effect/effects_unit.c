@@ -41,8 +41,10 @@ enum status effects_unit_send(struct effects *effects, struct db *db,
 {
     enum status status;
 
-    if (!effects_any(effects))
+    if (!effects_any(effects)) {
+        effects_count(effects); /* commands are written already */
         return STATUS_OK;
+    }
     status = effects_unit_flush(db, time_limit, where, arg, failure, diag);
     return status == STATUS_OK ? effects_send(effects, db, failure, diag)
                                : status;

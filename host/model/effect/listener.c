@@ -36,6 +36,7 @@ static enum status listener_apply(void *self, struct db *db, size_t unit,
     if (l->gate.self != NULL && !l->gate.admit(l->gate.self, &l->units[unit]))
         return STATUS_OK;
     effects_call_begin(l->effects);
+    effects_set_source(l->effects, l->options.declaration->name);
     status = l->inner.ops->apply(l->inner.self, db, unit, verdict, failure,
                                  diag);
     if (status == STATUS_OK && *verdict == APPLY_DONE &&

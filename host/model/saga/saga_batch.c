@@ -246,6 +246,7 @@ enum status saga_batch_run(struct saga_batch *b, struct db *db, size_t slot,
     enum status status;
 
     effects_call_begin(b->effects);
+    effects_set_source(b->effects, b->options.declaration->name);
     saga_deadlines_call_begin(b->deadlines);
     status = sql_unit_run(&b->sql, db, run_work, &run, verdict, failure, diag);
     if (status == STATUS_OK && *verdict == APPLY_DONE)

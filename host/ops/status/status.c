@@ -180,6 +180,15 @@ enum status status_read(struct application *app,
     return STATUS_OK;
 }
 
+int64_t status_failed_messages(const struct status_consumer *consumer)
+{
+    int64_t failed = 0;
+
+    for (size_t i = 0; i < consumer->nundelivered; i++)
+        failed += consumer->undelivered[i].failed;
+    return failed;
+}
+
 void status_report_free(struct status_report *report)
 {
     arena_free(&report->arena);

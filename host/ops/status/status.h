@@ -175,6 +175,15 @@ struct status_saga {
     const char *example; /* id of one of the sagas */
 };
 
+/** A problem in a form that programs can act on. */
+struct status_finding {
+    size_t problem;      /* index of its sentence in status_report.problems */
+    const char *kind;    /* listed in docs/monitoring.md */
+    const char *subject; /* name of the consumer, publisher ...; or NULL */
+    int64_t count;       /* affected messages, jobs ...; or 0 */
+    const char *error;   /* or NULL */
+};
+
 /** Memory comes from `arena`. Free with status_report_free. */
 struct status_report {
     struct arena arena;
@@ -201,6 +210,8 @@ struct status_report {
     struct job_counts jobs;
     const char **problems; /* sentences, the worst first */
     size_t nproblems;
+    struct status_finding *findings; /* not every problem has one */
+    size_t nfindings;
     const char **notes; /* informational sentences */
     size_t nnotes;
 };
@@ -229,6 +240,8 @@ enum status status_read(struct application *app,
                         struct diag *diag) MUST_CHECK;
 /** How far a replay has come, by position; 100 when none is under way. */
 int64_t status_replay_percent(const struct status_consumer *consumer);
+/** Counts the messages that `dead-letters list` shows without a filter. */
+int64_t status_failed_messages(const struct status_consumer *consumer);
 void status_report_free(struct status_report *report);
 
 #endif

@@ -31,6 +31,7 @@ static enum status on_count(void *arg, struct db_rows *row, struct diag *diag)
                   name, letters, letters == 1 ? "" : "s");
     status_word_keep(&report->arena, &report->problems, &report->nproblems,
                      &sentence);
+    status_word_classify(report, "inbox_dead_letters", name, letters, NULL);
     buffer_free(&sentence);
     return STATUS_OK;
 }
@@ -110,6 +111,8 @@ void status_inbox_problems(struct status_report *report)
                           state->name, state->error);
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
+            status_word_classify(report, "inbox_unavailable", state->name, 0,
+                                 state->error);
         }
         if (state->gaps > 0) {
             buffer_printf(&sentence,
@@ -119,6 +122,8 @@ void status_inbox_problems(struct status_report *report)
                           state->gaps == 1 ? "" : "s, for example", state->gap);
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
+            status_word_classify(report, "inbox_gaps", state->name, state->gaps,
+                                 state->gap);
         }
         if (letters > 0) {
             buffer_printf(&sentence,
@@ -127,6 +132,8 @@ void status_inbox_problems(struct status_report *report)
                           state->name, letters, letters == 1 ? "" : "s");
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
+            status_word_classify(report, "inbox_dead_letters", state->name,
+                                 letters, NULL);
         }
     }
     buffer_free(&sentence);

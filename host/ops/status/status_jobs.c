@@ -19,6 +19,9 @@ static void add_problem(struct status_report *report, const char *listener,
                   advice);
     status_word_keep(&report->arena, &report->problems, &report->nproblems,
                      &sentence);
+    status_word_classify(
+        report, strcmp(status, "failed") == 0 ? "jobs_failed" : "jobs_blocked",
+        listener, count, NULL);
     buffer_free(&sentence);
 }
 
@@ -48,6 +51,8 @@ void status_jobs_add(struct application *app, const struct script *script,
                           count->listener);
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
+            status_word_classify(report, "jobs_paused", count->listener, 0,
+                                 NULL);
             buffer_free(&sentence);
         }
         add_problem(report, count->listener, count->failed, "failed",

@@ -229,6 +229,8 @@ static void write_consumer(struct buffer *out,
         json_member_int64(out, &inner, consumer->undelivered[i].status,
                           consumer->undelivered[i].count);
     buffer_append_char(out, '}');
+    json_member_int64(out, &first, "failed_messages",
+                      status_failed_messages(consumer));
     write_oldest(out, &first, report, consumer);
     json_member_time_or_null(out, &first, "next_retry_at",
                              next_retry(report, consumer));
@@ -376,6 +378,28 @@ static void write_saga(struct buffer *out, const struct status_saga *saga)
     buffer_append_char(out, '}');
 }
 
+/* Writes one finding for each problem, in the same order. */
+static void write_findings(struct buffer *out,
+                           const struct status_report *report)
+{
+    static const struct status_finding other = {.kind = "other"};
+    size_t next = 0;
+
+    for (size_t i = 0; i < report->nproblems; i++) {
+        const struct status_finding *finding = &other;
+        bool first = true;
+
+        if (next < report->nfindings && report->findings[next].problem == i)
+            finding = &report->findings[next++];
+        buffer_append_string(out, i > 0 ? ",{" : "{");
+        json_member_string(out, &first, "kind", finding->kind);
+        json_member_string(out, &first, "subject", finding->subject);
+        json_member_int64(out, &first, "count", finding->count);
+        json_member_string(out, &first, "error", finding->error);
+        buffer_append_char(out, '}');
+    }
+}
+
 void status_json_write(const struct status_report *report, bool alone,
                        struct buffer *out)
 {
@@ -427,6 +451,8 @@ void status_json_write(const struct status_report *report, bool alone,
     }
     buffer_append_string(out, "],\"problems\":[");
     write_sentences(out, report->problems, report->nproblems);
+    buffer_append_string(out, "],\"findings\":[");
+    write_findings(out, report);
     buffer_append_string(out, "],\"notes\":[");
     write_sentences(out, report->notes, report->nnotes);
     buffer_append_string(out, "]}\n");

@@ -52,11 +52,14 @@ static void judge_own(const struct application *app,
         const struct outbox_pending *entry = &report->pending[i];
 
         staged += entry->count;
-        if (relays && entry->parked > 0)
+        if (relays && entry->parked > 0) {
             say(report, true,
                 "publisher '%s' has %" PRId64 " parked message%s; see "
                 "`moontide outbox --status parked`, then retry or delete",
                 entry->route, entry->parked, entry->parked == 1 ? "" : "s");
+            status_word_classify(report, "parked", entry->route, entry->parked,
+                                 NULL);
+        }
         if (relays && script != NULL &&
             publishers_find(script_publishers(script), text_of(entry->route)) ==
                 NULL)
@@ -135,18 +138,21 @@ static void add_foreign(struct application *app,
     if (found.oldest_at != 0 &&
         (entry->oldest_at == 0 || found.oldest_at < entry->oldest_at))
         entry->oldest_at = found.oldest_at;
-    if (found.parked > 0 && declared->table == NULL)
+    if (found.parked > 0 && declared->table == NULL) {
         say(report, true,
             "outbox '%s' has %" PRId64
             " parked document%s; read last_error in MongoDB, then set status "
             "to pending or delete",
             declared->lease, found.parked, found.parked == 1 ? "" : "s");
-    else if (found.parked > 0)
+    } else if (found.parked > 0) {
         say(report, true,
             "outbox '%s' has %" PRId64 " parked message%s; see `moontide "
             "outbox --from %s --status parked`, then retry or delete",
             declared->lease, found.parked, found.parked == 1 ? "" : "s",
             declared->name);
+        status_word_classify(report, "foreign_parked", declared->name,
+                             found.parked, NULL);
+    }
 }
 
 static void add_state(const struct publisher_state *state,
@@ -171,6 +177,11 @@ static void add_state(const struct publisher_state *state,
     else if (state->outage != NULL)
         say(report, true, "publisher '%s' is unavailable: %s", state->name,
             state->outage);
+    if (state->paused ? gone : state->outage != NULL)
+        status_word_classify(report,
+                             state->paused ? "publisher_paused"
+                                           : "publisher_unavailable",
+                             state->name, entry->count, entry->error);
 }
 
 void status_outbox_add(struct application *app, const struct script *script,

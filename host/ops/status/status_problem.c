@@ -463,6 +463,40 @@ static void consumer_problem(const struct status_request *request,
     }
 }
 
+static void classify(struct status_report *report,
+                     const struct status_consumer *consumer, enum grade grade)
+{
+    const struct status_failure *last = &consumer->failure;
+    const char *reason = last->position > 0 ? last->reason : NULL;
+    const struct status_finding by_grade[GRADES] = {
+        [GRADE_TABLE] = {.kind = "table"},
+        [GRADE_HALTED] = {.kind = "halted",
+                          .error = is_halted_with(consumer, HALT_APPLY_ERROR)
+                                       ? reason
+                                       : NULL},
+        [GRADE_BLOCKED] = {.kind = "blocked",
+                           .count = consumer->blocking,
+                           .error = consumer->blocked_reason},
+        [GRADE_DEAD] = {.kind = "dead_letters",
+                        .count = count_dead(consumer),
+                        .error = reason},
+        [GRADE_WILL_HALT] = {.kind = "changed"},
+        [GRADE_REBUILDING] = {.kind = "rebuilding"},
+        [GRADE_WAITING] = {.kind = "retrying", .error = reason},
+        [GRADE_PAUSED] = {.kind = "paused"},
+        [GRADE_STALLED] = {.kind = "stalled",
+                           .count = consumer->lag,
+                           .error = stall_cause(report, consumer)},
+        [GRADE_RISING] = {.kind = "lagging", .count = consumer->lag},
+        [GRADE_UNDECLARED] = {.kind = "undeclared"},
+    };
+    const struct status_finding *found = &by_grade[grade];
+
+    if (found->kind != NULL)
+        status_word_classify(report, found->kind, consumer->name, found->count,
+                             found->error);
+}
+
 void status_problem_find(const struct status_request *request,
                          struct status_report *report)
 {
@@ -472,6 +506,7 @@ void status_problem_find(const struct status_request *request,
         buffer_printf(&sentence, "the scripts cannot be loaded: %s",
                       request->script_error);
         add_problem(report, &sentence);
+        status_word_classify(report, "scripts_invalid", NULL, 0, NULL);
     }
     status_scripts_problems(report);
     for (size_t i = 0; i < report->ntopics; i++) {
@@ -485,12 +520,15 @@ void status_problem_find(const struct status_request *request,
                       "older copy; restore a newer one",
                       topic->name, topic->end, topic->mark);
         add_problem(report, &sentence);
+        status_word_classify(report, "topic_restored", topic->name, 0, NULL);
     }
     for (size_t i = 0; i < report->ntopics; i++) {
         if (report->topics[i].blocked == NULL)
             continue;
         buffer_append_string(&sentence, report->topics[i].blocked);
         add_problem(report, &sentence);
+        status_word_classify(report, "topic_held", report->topics[i].name, 0,
+                             NULL);
     }
     if (report->wal_growth != NULL) {
         buffer_append_string(&sentence, report->wal_growth);
@@ -505,6 +543,7 @@ void status_problem_find(const struct status_request *request,
             consumer_problem(request, report, consumer, (enum grade)grade,
                              &sentence);
             add_problem(report, &sentence);
+            classify(report, consumer, (enum grade)grade);
         }
     }
     status_inbox_problems(report);

@@ -104,6 +104,8 @@ void status_saga_problems(struct status_report *report)
             saga->count == 1 ? " has" : "s have", saga->state, saga->example);
         status_word_keep(&report->arena, &report->problems, &report->nproblems,
                          &sentence);
+        status_word_classify(report, stuck ? "sagas_stuck" : "sagas_overdue",
+                             saga->type, saga->count, NULL);
     }
     buffer_free(&sentence);
 }

@@ -85,6 +85,8 @@ void status_scripts_problems(struct status_report *report)
                       host->error);
         status_word_keep(&report->arena, &report->problems, &report->nproblems,
                          &sentence);
+        status_word_classify(report, "reload_refused", host->host, 0,
+                             host->error);
     }
     buffer_free(&sentence);
 }

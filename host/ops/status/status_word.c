@@ -34,3 +34,12 @@ void status_word_keep(struct arena *arena, const char ***list, size_t *count,
     (*list)[(*count)++] = arena_string(arena, buffer_text(sentence));
     buffer_clear(sentence);
 }
+
+void status_word_classify(struct status_report *report, const char *kind,
+                          const char *subject, int64_t count, const char *error)
+{
+    report->findings = arena_grow(&report->arena, report->findings,
+                                  report->nfindings, sizeof(*report->findings));
+    report->findings[report->nfindings++] = (struct status_finding){
+        report->nproblems - 1, kind, subject, count, error};
+}

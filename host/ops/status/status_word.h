@@ -21,4 +21,10 @@ bool status_word_is_in(const struct status_consumer *consumer,
 void status_word_keep(struct arena *arena, const char ***list, size_t *count,
                       struct buffer *sentence);
 
+/** Classifies the problem that was added last. The texts must live as long as
+ * the report. A problem without this call has the kind "other". */
+void status_word_classify(struct status_report *report, const char *kind,
+                          const char *subject, int64_t count,
+                          const char *error);
+
 #endif
