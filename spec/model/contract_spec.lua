@@ -1,6 +1,7 @@
 -- The fields of event types: limits, undeclared members, and changes while data exists.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
 
 local PRELUDE = 'local moontide = require "moontide"\nlocal t = moontide.types\n'
 local WARNING = "changed incompatibly without a new revision"
@@ -57,6 +58,23 @@ dialect.each(function(database)
     assert.not_matches(WARNING, start(changed .. ", revision = 1, upcast = { [0] = function() end }"))
   end)
 
+  it("warns of incompatible fields on reload" .. (database.name == "sqlite" and "" or " #slow"), function()
+    app:write("moontide.conf.lua", "return { reload = { watch = false }, workers = 1 }")
+    declare(app, 'moontide.event_type "E" { fields = { n = t.integer() } }')
+    local host = app:start "run"
+    local function await(text)
+      process.wait_until(function() return host:err():find(text) end, 30, function() return host:err() end)
+    end
+    await "running 0 consumers"
+    declare(app, 'moontide.event_type "E" { fields = { n = t.double() } }')
+    app:ok "reload"
+    await "reloaded the scripts"
+    assert.not_matches(WARNING, host:err())
+    declare(app, 'moontide.event_type "E" { fields = { n = t.text() } }')
+    app:ok "reload"
+    await(WARNING .. ".*payload.n changed from double to text")
+  end)
+
   it("asks for a migration when a typed field changes from integer to decimal", function()
     local function amount(field)
       declare(app, 'moontide.event_type "Due" { store = "typed", recorded = true, fields = { amount = ' .. field
@@ -98,6 +116,25 @@ describe("a projection", function()
     app:append { { type = "Added" }, { type = "Removed" } }
     app:ok("run", "--until-idle")
     assert.equal('{"items":[],"nested":{"inner":[[]],"never":{}}}', app.db:value "SELECT state FROM p")
+  end)
+
+  it("stores an emptied list as an array in a large state too", function()
+    declare(app, [[moontide.projection "p" { on = {
+      Added = function(s)
+        s.rows = {}
+        for i = 1, 2000 do s.rows[i] = { items = {}, never = {}, names = { a = 1 } } end
+      end,
+      Filled = function(s) for _, row in ipairs(s.rows) do table.insert(row.items, "tea") end end,
+      Removed = function(s) for _, row in ipairs(s.rows) do row.items[1], row.names.a = nil, nil end end } }]])
+    local expected = '{"rows":[' .. ('{"items":[],"names":{},"never":{}}'):rep(2000, ",") .. "]}"
+    for _, type in ipairs { "Added", "Filled", "Removed" } do
+      app:append { { type = type, aggregate_id = "A" } }
+      app:ok("run", "--until-idle")
+    end
+    assert.is_true(expected == app.db:value "SELECT state FROM p")
+    app:ok("rebuild", "p")
+    app:ok("run", "--until-idle")
+    assert.is_true(expected == app.db:value "SELECT state FROM p")
   end)
 
   it("may query columns and aliases that have its name, but not its table", function()

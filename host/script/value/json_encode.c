@@ -288,14 +288,16 @@ encode_object(struct encoder *e, int index, struct json_place *place)
     return status;
 }
 
-/* An untagged table is taken for an array if its first key is a number. */
+/* An untagged table is taken for an array if its first key is a number. An
+ * emptied list in a state is an array too, as it would be if the state had been
+ * stored while the list had items. */
 static bool looks_like_array(struct encoder *e, int index)
 {
     bool number;
 
     lua_pushnil(e->L);
     if (lua_next(e->L, index) == 0)
-        return false;
+        return e->tree && json_tags_was_list(e->L, index);
     number = lua_type(e->L, -2) == LUA_TNUMBER;
     lua_pop(e->L, 2);
     return number;

@@ -1,5 +1,7 @@
 #include "script/value/json_tags.h"
 
+#include "script/vm/lua_call.h"
+
 #include <pthread.h>
 
 /* C stack space reserved for the innermost value, an error message and a signal
@@ -125,6 +127,20 @@ void json_tags_mark_lists(lua_State *L, int index)
         }
     }
     lua_settop(L, top);
+}
+
+static int next_after_first(lua_State *L)
+{
+    lua_pushinteger(L, 1);
+    (void)lua_next(L, 1);
+    return 0;
+}
+
+/* Lua lets a traversal continue from a key that was set to nil, but raises an
+ * error for a key that the table never had. */
+bool json_tags_was_list(lua_State *L, int index)
+{
+    return lua_call_succeeds(L, next_after_first, index);
 }
 
 bool json_tags_stack_is_full(lua_State *L)

@@ -28,9 +28,13 @@ bool json_tags_is_list(lua_State *L, int index);
  * Tags the non-empty lists in the table at `index`, as storing and loading it
  * would. A list that a later event empties then stays an array, regardless of
  * batch boundaries. Only the 1,000 values nearest to the root are visited, so
- * that the cost per event does not grow with the state.
+ * that the cost per event does not grow with the state. The encoder of states
+ * recognizes the other lists with json_tags_was_list.
  */
 void json_tags_mark_lists(lua_State *L, int index);
+/** Whether the empty table at the positive `index` was a list that a handler
+ * has emptied. Needs three free stack slots, and can raise a memory error. */
+bool json_tags_was_list(lua_State *L, int index);
 /** Push the metatable of arrays or of objects. */
 void json_tags_push_array(lua_State *L);
 void json_tags_push_object(lua_State *L);

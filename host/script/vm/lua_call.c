@@ -411,6 +411,20 @@ enum lua_outcome lua_call_run(struct script_state *state, lua_CFunction fn,
     return lua_call_protected(state->L, 1, 0, failure);
 }
 
+bool lua_call_succeeds(lua_State *L, lua_CFunction fn, int index)
+{
+    int code;
+
+    lua_pushcfunction(L, fn);
+    lua_pushvalue(L, index);
+    code = lua_pcall(L, 1, 0, 0);
+    if (code == LUA_ERRMEM)
+        (void)lua_error(L);
+    if (code != 0)
+        lua_pop(L, 1);
+    return code == 0;
+}
+
 enum status lua_call_foreign(lua_State *L, lua_CFunction fn, void *arg,
                              struct diag *diag)
 {

@@ -57,6 +57,11 @@ enum lua_outcome lua_call_run(struct script_state *state, lua_CFunction fn,
                               void *arg,
                               struct lua_failure *failure) MUST_CHECK;
 
+/** Calls `fn` with the value at the positive `index`, and returns false if it
+ * raises an error. `fn` must run no script code. A memory error is raised
+ * again. */
+bool lua_call_succeeds(lua_State *L, lua_CFunction fn, int index);
+
 /** Like lua_call_run, for a foreign state (the testing kit) and without limits.
  * An error's text goes to `diag`. */
 enum status lua_call_foreign(lua_State *L, lua_CFunction fn, void *arg,
