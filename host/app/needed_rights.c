@@ -62,17 +62,14 @@ static bool is_unused(enum table_id id, unsigned rights)
                            NEEDED[id].effects) != 0;
 }
 
-static enum status check_keys(struct application *app,
-                              const struct declaration *list, size_t count,
-                              struct diag *diag)
+uint64_t needed_rights_keys(const struct declaration *list, size_t count)
 {
     uint64_t tables = TABLES_CORE & ~KEYS_OF_APPENDS;
 
     for (enum table_id id = 0; id < TABLE_FIRST_OPTIONAL; id++)
         if (is_unused(id, rights_of(id, list, count)))
             tables &= ~TABLE_BIT(id);
-    return keys_require(app->db, &app->settings->names, tables, &app->log,
-                        diag);
+    return tables;
 }
 
 enum status needed_rights_host(struct application *app,
@@ -96,8 +93,11 @@ enum status needed_rights_host(struct application *app,
     }
     status = rights_check(app->db, wanted, count, diag);
     mem_free(wanted);
-    return status == STATUS_OK ? check_keys(app, list, ndeclarations, diag)
-                               : status;
+    return status == STATUS_OK
+               ? keys_require(app->db, &app->settings->names,
+                              needed_rights_keys(list, ndeclarations),
+                              &app->log, diag)
+               : status;
 }
 
 enum status needed_rights_read_models(struct application *app,

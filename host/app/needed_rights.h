@@ -21,4 +21,8 @@ enum status needed_rights_read_models(struct application *app,
                                       const struct script *script,
                                       struct diag *diag) MUST_CHECK;
 
+/** The TABLE_BITs of the core tables whose unique keys a host with these
+ * declarations cannot start without. */
+uint64_t needed_rights_keys(const struct declaration *list, size_t count);
+
 #endif

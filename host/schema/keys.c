@@ -44,6 +44,8 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_EVENT_CONTRACTS] = {"event_type"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},
+    [TABLE_INBOX_SOURCES] = {"inbox_name"},
+    [TABLE_INBOX_MARKS] = {"inbox_name, partition_no"},
 };
 
 struct unique_key {

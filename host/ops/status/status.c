@@ -6,6 +6,7 @@
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_inbox.h"
 #include "ops/status/status_jobs.h"
+#include "ops/status/status_keys.h"
 #include "ops/status/status_off.h"
 #include "ops/status/status_outbox.h"
 #include "ops/status/status_owner.h"
@@ -176,8 +177,11 @@ enum status status_read(struct application *app,
 
         status_outbox_add(app, script, report);
         status_jobs_add(app, script, report);
+        status = status_keys_add(app, request, report, diag);
     }
-    return STATUS_OK;
+    if (status != STATUS_OK)
+        status_report_free(report);
+    return status;
 }
 
 int64_t status_failed_messages(const struct status_consumer *consumer)

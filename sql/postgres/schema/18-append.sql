@@ -19,7 +19,8 @@
 --
 -- SQLSTATE 40001: another writer was faster, run the transaction again; MT001:
 -- the stream is not where it was expected; MT002: the id stands for another
--- event; MT003: the database is an older copy; 22023: a value breaks its rule.
+-- event; MT003: the database is an older copy; MT004: the table lacks a unique
+-- key; 22023: a value breaks its rule.
 --
 -- After a change, raise the version here and in schema_routine_state.sql.
 CREATE OR REPLACE FUNCTION moontide_append(
@@ -44,7 +45,7 @@ SET search_path FROM CURRENT
 SET standard_conforming_strings = on
 AS $append$
 #variable_conflict use_column
--- moontide routine version 3
+-- moontide routine version 4
 DECLARE
     of_type     CONSTANT text := $2;
     of_id       CONSTANT text := $3;
@@ -65,6 +66,7 @@ DECLARE
     judged      boolean := false;
     octet       integer;
     random      bytea;
+    missing_key text;
 BEGIN
     IF of_type IS NULL OR length(of_type) NOT BETWEEN 1 AND 255 THEN
         RAISE EXCEPTION 'aggregate_type must have 1 to 255 characters'
@@ -109,6 +111,26 @@ BEGIN
     END LOOP;
     SELECT partition % m.partitions INTO STRICT partition
       FROM ${partition_metadata_table} AS m WHERE m.id = 1;
+
+    -- Only the unique keys detect concurrent writers. A key on some of the
+    -- columns is stricter, and the keys behind a view cannot be checked.
+    SELECT array_to_string(k.names, ', ') INTO missing_key
+      FROM (VALUES ('{aggregate_type,aggregate_id,sequence_no}'::name[]),
+                   ('{id}')) AS k (names)
+      JOIN pg_catalog.pg_class AS c
+        ON c.oid = '${event_store_table}'::regclass AND c.relkind IN ('r', 'p')
+     WHERE NOT EXISTS (
+           SELECT FROM pg_catalog.pg_index AS x
+            WHERE x.indrelid = c.oid AND x.indisunique AND x.indisvalid
+              AND x.indpred IS NULL
+              AND x.indkey[0:x.indnkeyatts - 1] <@ ARRAY(
+                      SELECT a.attnum FROM pg_catalog.pg_attribute AS a
+                       WHERE a.attrelid = c.oid AND a.attname = ANY (k.names)));
+    IF missing_key IS NOT NULL THEN
+        RAISE EXCEPTION 'table ${event_store_table} has no unique key on (%); '
+            'add the key as `moontide schema print` shows it', missing_key
+            USING ERRCODE = 'MT004';
+    END IF;
 
     -- The transaction has its id before it draws a position: the high-water
     -- mark waits for ids.
