@@ -1,5 +1,13 @@
 -- What an order allows: placed once, then completed or cancelled, not both.
 local moontide = require "moontide"
+local t = moontide.types
+
+-- Stored events never change, so overlong text is refused before it is stored.
+local PLACE = {
+  customer = t.text { max = 255, optional = true },
+  item = t.text { max = 255, optional = true },
+  total = t.double { optional = true },
+}
 
 local function is_cents(value)
   return type(value) == "number" and value > 0 and value % 1 == 0
@@ -18,7 +26,7 @@ return moontide.aggregate "shop.order" {
   initial = function(id) return { id = id, state = "new" } end,
 
   commands = {
-    place = function(order, args)
+    place = { args = PLACE, run = function(order, args)
       if order.state ~= "new" then return moontide.reject("the order is " .. order.state) end
       if type(args.customer) ~= "string" then return moontide.reject("an order needs a customer") end
       if type(args.item) ~= "string" then return moontide.reject("an order needs an item") end
@@ -26,7 +34,7 @@ return moontide.aggregate "shop.order" {
       return { moontide.event("order.Placed", {
         order_id = order.id, customer = args.customer, item = args.item, total = args.total,
       }) }
-    end,
+    end },
 
     complete = ends("completed", "order.Completed"),
     cancel = ends("cancelled", "order.Cancelled"),

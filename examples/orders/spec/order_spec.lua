@@ -16,6 +16,14 @@ describe("an order", function()
       :rejects "the total must be a positive number of cents"
   end)
 
+  it("refuses overlong text", function()
+    local placed, problem = pcall(function()
+      testing.given(order, {}, "O-1"):when("place", { customer = ("x"):rep(256), item = "tea", total = 450 }):emits {}
+    end)
+    assert.is_false(placed)
+    assert.matches("at most 255 characters", tostring(problem))
+  end)
+
   it("is completed or cancelled, and repeating that changes nothing", function()
     testing.given(order, { placed }, "O-1"):when("complete", {})
       :emits(moontide.event("order.Completed", { order_id = "O-1" }))
