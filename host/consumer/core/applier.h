@@ -48,7 +48,8 @@ struct applier_stale {
     size_t limit;  /* rows per call */
     /* If `held_by` is NULL, all stale read models are selected. If it is a
      * consumer id, only the keys with undelivered messages of that consumer in
-     * `source` are selected. A NULL `source` means any topic. */
+     * `source` are selected, and the keys whose rows are already gone. A NULL
+     * `source` means any topic. */
     const char *held_by;
     const char *source;
 };

@@ -106,6 +106,43 @@ enum status projection_delete_keys(const struct projection_delete *d,
     return status;
 }
 
+static enum status row_exists(void *arg, size_t index, struct db_rows *row,
+                              struct diag *diag)
+{
+    (void)row;
+    (void)diag;
+    ((bool *)arg)[index] = true;
+    return STATUS_OK;
+}
+
+/* After lost history, stale read models are kept. This reduces `keys` to the
+ * exceptions: keys with undelivered messages, and keys whose rows were dropped
+ * with the table. Both lists of keys have the same order. */
+static enum status spare_rows(const struct projection_delete *d, struct db *db,
+                              const struct applier_stale *stale,
+                              struct text after, struct text *keys,
+                              size_t *count, struct diag *diag)
+{
+    struct text *held = arena_alloc(d->arena, stale->limit * sizeof(*held));
+    bool *exists = arena_alloc_zero(d->arena, *count * sizeof(*exists));
+    size_t nheld = 0, next = 0, kept = 0;
+    enum status status = read_model_table_stale(d->table, db, stale, after,
+                                                held, &nheld, d->arena, diag);
+
+    if (status == STATUS_OK)
+        status = db_lookup(db, &d->table->lookup, keys, *count, row_exists,
+                           exists, diag);
+    for (size_t i = 0; i < *count; i++) {
+        bool is_held = next < nheld && text_equal(held[next], keys[i]);
+
+        next += is_held;
+        if (is_held || !exists[i])
+            keys[kept++] = keys[i];
+    }
+    *count = kept;
+    return status;
+}
+
 enum status projection_delete_stale(const struct projection_delete *d,
                                     struct db *db,
                                     const struct applier_stale *stale,
@@ -113,15 +150,23 @@ enum status projection_delete_stale(const struct projection_delete *d,
                                     struct diag *diag)
 {
     struct text *keys = arena_alloc(d->arena, stale->limit * sizeof(*keys));
+    const struct applier_stale all = {.epoch = stale->epoch,
+                                      .limit = stale->limit};
+    struct text last;
     size_t count;
     enum status status = read_model_table_stale(
-        d->table, db, stale, buffer_text(after), keys, &count, d->arena, diag);
+        d->table, db, &all, buffer_text(after), keys, &count, d->arena, diag);
 
     *more = status == STATUS_OK && count > 0;
     if (!*more)
         return status;
-    status = projection_delete_keys(d, db, keys, count, diag);
+    last = keys[count - 1];
+    if (stale->held_by != NULL)
+        status = spare_rows(d, db, stale, buffer_text(after), keys, &count,
+                            diag);
+    if (status == STATUS_OK && count > 0)
+        status = projection_delete_keys(d, db, keys, count, diag);
     buffer_clear(after);
-    buffer_append_text(after, keys[count - 1]);
+    buffer_append_text(after, last);
     return status;
 }
