@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
+#include "consumer/store/code_mark.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
@@ -252,6 +253,9 @@ static enum status key_within(struct consumer *c, struct text key,
         s->row = c->row;
         status = prepare_source(s, key, diag);
     }
+    if (status == STATUS_OK)
+        status = code_mark_keep(env->db, env->catalog, &c->row,
+                                c->declaration.fingerprint, diag);
     if (status == STATUS_OK)
         status = c->applier.ops->remove(c->applier.self, env->db, key, diag);
     if (status == STATUS_OK)

@@ -52,34 +52,70 @@ enum status code_mark_clear(struct db *db, const struct catalog *catalog,
     return store(db, catalog, row, &text, diag);
 }
 
+static enum status set(struct db *db, const struct catalog *catalog,
+                       struct consumer_row *row, int64_t sum, struct diag *diag)
+{
+    const char *stored = row->fingerprint;
+    struct buffer text = BUFFER_EMPTY;
+
+    if (strchr(stored, ';') != NULL)
+        buffer_append(&text, stored, (size_t)(strrchr(stored, ',') - stored));
+    else
+        buffer_printf(&text, "%s" NO_HALF, stored);
+    buffer_printf(&text, ",+%lld", (long long)sum);
+    return store(db, catalog, row, &text, diag);
+}
+
+static bool is_other_code(enum fingerprint_verdict verdict)
+{
+    return verdict == FINGERPRINT_OLDER_CODE ||
+           verdict == FINGERPRINT_REBUILD_DUE;
+}
+
+/* The sum 0 never matches the checkpoints of a projection that has data. */
+enum status code_mark_keep(struct db *db, const struct catalog *catalog,
+                           struct consumer_row *row,
+                           const struct fingerprint *declared,
+                           struct diag *diag)
+{
+    if (!is_other_code(
+            fingerprint_compare(registry_fingerprint(row), declared).verdict))
+        return STATUS_OK;
+    return set(db, catalog, row, 0, diag);
+}
+
+static struct text without_positions(struct text stored)
+{
+    if (code_mark_is_set(stored))
+        while (stored.data[stored.len - 1] != '+')
+            stored.len--;
+    return stored;
+}
+
+bool code_mark_is_same(struct text a, struct text b)
+{
+    return text_equal(without_positions(a), without_positions(b));
+}
+
 enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
                              struct consumer_row *row,
                              const struct fingerprint *declared,
                              struct diag *diag)
 {
     const struct db_value id = db_string(row->id);
-    const char *stored = row->fingerprint, *last = strrchr(stored, ',');
+    const char *last = strrchr(row->fingerprint, ',');
     enum fingerprint_verdict verdict =
         fingerprint_compare(registry_fingerprint(row), declared).verdict;
     bool marked = code_mark_is_set(registry_fingerprint(row)), found;
-    bool other = verdict == FINGERPRINT_OLDER_CODE ||
-                 verdict == FINGERPRINT_REBUILD_DUE;
-    struct buffer text = BUFFER_EMPTY;
     int64_t sum = 0;
     enum status status;
 
-    if (marked ? verdict != FINGERPRINT_EQUAL : !other)
+    if (marked ? verdict != FINGERPRINT_EQUAL : !is_other_code(verdict))
         return STATUS_OK;
     status = db_query_int64(db, catalog_sql(catalog, SQL_CHECKPOINT_SUM), &id,
                             1, &sum, &found, diag);
     if (status != STATUS_OK || (marked && strtoll(last + 1, NULL, 10) != sum))
         return status;
-    if (marked)
-        return code_mark_clear(db, catalog, row, diag);
-    if (strchr(stored, ';') != NULL)
-        buffer_append(&text, stored, (size_t)(last - stored));
-    else
-        buffer_printf(&text, "%s" NO_HALF, stored);
-    buffer_printf(&text, ",+%lld", (long long)sum);
-    return store(db, catalog, row, &text, diag);
+    return marked ? code_mark_clear(db, catalog, row, diag)
+                  : set(db, catalog, row, sum, diag);
 }

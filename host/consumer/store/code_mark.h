@@ -23,6 +23,16 @@ enum status code_mark_deploy(struct db *db, const struct catalog *catalog,
                              const struct fingerprint *declared,
                              struct diag *diag) MUST_CHECK;
 
+/** Sets a mark that only a rebuild removes, if `declared` has other code than
+ * the stored fingerprint. For changes that move no checkpoint. */
+enum status code_mark_keep(struct db *db, const struct catalog *catalog,
+                           struct consumer_row *row,
+                           const struct fingerprint *declared,
+                           struct diag *diag) MUST_CHECK;
+
+/** Whether two stored fingerprints differ at most in their marks' POSITIONS. */
+bool code_mark_is_same(struct text a, struct text b);
+
 /** Removes the mark, for a rebuild. */
 enum status code_mark_clear(struct db *db, const struct catalog *catalog,
                             struct consumer_row *row,
