@@ -1,6 +1,8 @@
 #include "app/old_rows.h"
 
 #include "app/projection_rename.h"
+#include "consumer/store/checkpoint.h"
+#include "consumer/store/former.h"
 #include "consumer/store/shadow.h"
 #include "db/shape.h"
 #include "script/call/sql_text.h"
@@ -109,30 +111,6 @@ static enum status search_keyed(struct search *s, struct diag *diag)
                         &keys, 1, take_owner, s, diag);
 }
 
-/* Subscribes the projection in the rebuilding state. The first host that sees
- * this state resets the projection. */
-static enum status subscribe_rebuilding(struct application *app,
-                                        const struct declaration *d,
-                                        struct diag *diag)
-{
-    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
-    int64_t now = clock_now(&app->clock);
-    struct consumer_row row;
-    enum status status = db_begin(app->db, diag);
-
-    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
-        status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
-                                    app->settings->partitions, &app->ids, now,
-                                    &row, diag);
-    if (status == STATUS_OK && d->nsources > 0 && !row.has_fingerprint)
-        status = registry_set_state(app->db, app->catalog, &row,
-                                    CONSUMER_REBUILDING, HALT_NONE, now, diag);
-    if (status == STATUS_OK)
-        status = db_commit(app->db, NULL, diag);
-    db_rollback(app->db);
-    return status;
-}
-
 /* --- SQL projections ------------------------------------------------------ */
 
 static enum status count_row(void *arg, struct db_rows *row, struct diag *diag)
@@ -221,38 +199,149 @@ static enum status search_sql(struct search *s, struct diag *diag)
                         NULL, 0, take_consumer, s, diag);
 }
 
+enum status old_rows_table(struct application *app, const struct script *script,
+                           const struct declaration *d, struct arena *arena,
+                           const char **table, struct diag *diag)
+{
+    struct search s = {.app = app, .script = script, .declaration = d};
+    enum status status = d->tables_file != NULL ? find_filled_table(&s, diag)
+                                                : STATUS_OK;
+
+    *table = s.table != NULL && !s.shared
+                 ? arena_string(arena, text_of(s.table))
+                 : NULL;
+    arena_free(&s.arena);
+    return status;
+}
+
+/* --- after an unsubscribe ------------------------------------------------- */
+
+/* Sets *lost if the projection was unsubscribed, and would read one of its
+ * sources from the start again. A changed declaration halts it instead. */
+static enum status find_lost_checkpoints(struct search *s,
+                                         const struct consumer_row *row,
+                                         bool *lost, struct diag *diag)
+{
+    struct application *app = s->app;
+    const struct declaration *d = s->declaration;
+    const char *successor;
+    struct checkpoints stored;
+    struct checkpoint_lock lock;
+    enum status status = former_read(app->db, app->catalog, d->name, &s->arena,
+                                     &successor, diag);
+
+    if (status != STATUS_OK || successor == NULL ||
+        strcmp(successor, d->name) != 0)
+        return status;
+    *lost = !row->exists;
+    if (*lost || fingerprint_compare(registry_fingerprint(row), &d->fingerprint)
+                         .verdict == FINGERPRINT_CHANGED)
+        return STATUS_OK;
+    checkpoints_init(&stored, app->settings->partitions);
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+        status = checkpoint_read(app->db, app->catalog, row->id, d->sources[i],
+                                 &stored, &lock, diag);
+    checkpoints_free(&stored);
+    *lost = status == STATUS_REFUSED;
+    return *lost ? STATUS_OK : status;
+}
+
+/* Subscribes to all sources at once. With `rebuild`, the first host that sees
+ * the state resets the projection. `before` is the row that led to this call;
+ * if its epoch has changed, another host has done the reset. */
+static enum status subscribe(struct application *app,
+                             const struct declaration *d,
+                             const struct consumer_row *before, bool rebuild,
+                             struct diag *diag)
+{
+    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    int64_t now = clock_now(&app->clock);
+    struct consumer_row row;
+    enum status status = db_begin(app->db, diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < d->nsources; i++)
+        status = registry_subscribe(app->db, app->catalog, &name, d->sources[i],
+                                    app->settings->partitions, &app->ids, now,
+                                    &row, diag);
+    if (status == STATUS_OK && rebuild && d->nsources > 0 &&
+        (before->exists ? row.epoch == before->epoch : !row.has_fingerprint))
+        status = registry_set_state(app->db, app->catalog, &row,
+                                    CONSUMER_REBUILDING, HALT_NONE, now, diag);
+    if (status == STATUS_OK)
+        status = db_commit(app->db, NULL, diag);
+    db_rollback(app->db);
+    return status;
+}
+
+/* Lets a SQL projection run again after an unsubscribe. Rows in its tables need
+ * a `reset`. Without a tables file, the host cannot look for rows. */
+static enum status return_sql(struct search *s, const struct consumer_row *row,
+                              struct diag *diag)
+{
+    const struct declaration *d = s->declaration;
+    const bool empty = d->tables_file != NULL && s->table == NULL;
+
+    if (!d->resettable && s->table != NULL && !s->shared)
+        return diag_set(diag, STATUS_CONFIG,
+                        "sql_projection '%s' was unsubscribed, but table %s "
+                        "still holds rows, and their events would count twice; "
+                        "empty its tables, or add a reset function",
+                        d->name, s->table);
+    if (!d->resettable && !empty)
+        log_write(&s->app->log, LOG_WARN,
+                  &(struct log_about){.consumer = d->name},
+                  "was unsubscribed and has no reset, so it applies all events "
+                  "again to the rows that remain");
+    return subscribe(s->app, d, row, d->resettable && !empty, diag);
+}
+
+/* --- the check ------------------------------------------------------------ */
+
+static enum status refuse_owner(const struct search *s, struct diag *diag)
+{
+    return diag_set(
+        diag, STATUS_CONFIG,
+        "projection '%s' is new, but %s%s holds rows that seem to come from "
+        "projection '%s', and their events would count twice; set "
+        "renamed_from = \"%s\" to continue its work, or %s",
+        s->declaration->name, s->table != NULL ? "table " : "the database",
+        s->table != NULL ? s->table : "", s->owner, s->owner,
+        s->declaration->kind == DECLARATION_PROJECTION
+            ? "empty the table"
+            : "unsubscribe it and delete its rows");
+}
+
 enum status old_rows_check(struct application *app, const struct script *script,
                            const struct declaration *d, bool *renamed,
                            struct diag *diag)
 {
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct search s = {.app = app, .script = script, .declaration = d};
-    struct consumer_row row;
+    struct consumer_row row = {.exists = false};
     const char *former = NULL;
-    bool keyed = d->kind == DECLARATION_PROJECTION;
+    bool keyed = d->kind == DECLARATION_PROJECTION, lost = false;
     enum status status = db_begin_read(app->db, diag);
 
     if (status == STATUS_OK)
         status = projection_rename_pending(app, d, &former, diag);
     if (status == STATUS_OK)
         status = registry_read(app->db, app->catalog, &name, &row, diag);
-    if (status == STATUS_OK && !row.exists && former == NULL)
+    if (status == STATUS_OK && former == NULL)
+        status = find_lost_checkpoints(&s, &row, &lost, diag);
+    if (status == STATUS_OK && former == NULL && (lost || !row.exists))
         status = keyed ? search_keyed(&s, diag) : search_sql(&s, diag);
     db_rollback(app->db);
     *renamed = former != NULL;
+    if (status == STATUS_OK && former == NULL && !row.exists)
+        status = projection_rename_check_former(app, script, d, diag);
+    if (status == STATUS_REFUSED)
+        status = diag->status = STATUS_CONFIG;
     if (status == STATUS_OK && s.own)
-        status = subscribe_rebuilding(app, d, diag);
-    else if (status == STATUS_OK && s.owner != NULL)
-        status = diag_set(diag, STATUS_CONFIG,
-                          "projection '%s' is new, but %s%s holds rows that "
-                          "seem to come from "
-                          "projection '%s', and their events would count "
-                          "twice; set renamed_from = "
-                          "\"%s\" to continue its work, or %s",
-                          d->name, s.table != NULL ? "table " : "the database",
-                          s.table != NULL ? s.table : "", s.owner, s.owner,
-                          keyed ? "empty the table"
-                                : "unsubscribe it and delete its rows");
+        status = subscribe(app, d, &row, true, diag);
+    else if (status == STATUS_OK && s.owner != NULL && !row.exists)
+        status = refuse_owner(&s, diag);
+    else if (status == STATUS_OK && lost && !keyed)
+        status = return_sql(&s, &row, diag);
     arena_free(&s.arena);
     return status;
 }

@@ -6,6 +6,7 @@
 #include "consumer/store/code_mark.h"
 
 static enum status check_on_change(struct application *app,
+                                   const struct script *script,
                                    const struct declaration *d,
                                    struct diag *diag)
 {
@@ -20,7 +21,7 @@ static enum status check_on_change(struct application *app,
         return status;
     status = side_by_side_read_defers(app, d, &defers, diag);
     if (status == STATUS_OK && !defers)
-        status = rebuild_run_check(app, d, diag);
+        status = rebuild_run_check(app, script, d, diag);
     if (status == STATUS_REFUSED)
         diag_wrap(diag, "%s:%d: on_change", d->file, d->line);
     return status;
@@ -63,7 +64,7 @@ enum status projection_deploy(struct application *app,
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++)
         if (list[i].rebuild_on_change)
-            status = check_on_change(app, &list[i], diag);
+            status = check_on_change(app, script, &list[i], diag);
     if (status == STATUS_OK)
         status = projection_rename(app, script, diag);
     if (status == STATUS_OK)

@@ -2,6 +2,7 @@
 
 #include "app/shadow_step.h"
 #include "consumer/store/checkpoint.h"
+#include "consumer/store/former.h"
 #include "schema/generated_ddl.h"
 #include "schema/query_table.h"
 #include "schema/table_swap.h"
@@ -37,6 +38,66 @@ enum status projection_rename_pending(struct application *app,
         status = registry_read(app->db, app->catalog, &name, &row, diag);
         *former = row.exists ? name.name : NULL;
     }
+    return status;
+}
+
+/* Whether the scripts declare the name, or list it in a renamed_from. */
+static bool is_known(const struct script *script, const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        if (strcmp(d->name, name) == 0)
+            return true;
+        for (size_t i = 0; i < d->nrenamed_from; i++)
+            if (strcmp(d->renamed_from[i].data, name) == 0)
+                return true;
+    }
+    return false;
+}
+
+/* Follows the renames of *name to the registered projection, or sets *name to
+ * NULL. A rename removes the record of its new name, so there is no cycle. */
+static enum status follow(struct application *app, struct arena *arena,
+                          const char **name, struct diag *diag)
+{
+    for (;;) {
+        const struct consumer_name at = {CONSUMER_TYPE_PROJECTION, *name};
+        struct consumer_row row;
+        enum status status = registry_read(app->db, app->catalog, &at, &row,
+                                           diag);
+
+        if (status != STATUS_OK || row.exists)
+            return status;
+        status = former_read(app->db, app->catalog, at.name, arena, name, diag);
+        if (status != STATUS_OK || *name == NULL ||
+            strcmp(*name, at.name) == 0) {
+            *name = NULL;
+            return status;
+        }
+    }
+}
+
+enum status projection_rename_check_former(struct application *app,
+                                           const struct script *script,
+                                           const struct declaration *d,
+                                           struct diag *diag)
+{
+    struct arena arena = ARENA_EMPTY;
+    const char *current = d->name;
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = follow(app, &arena, &current, diag);
+    db_rollback(app->db);
+    if (status == STATUS_OK && current != NULL && !is_known(script, current))
+        status = diag_set(diag, STATUS_REFUSED,
+                          "projection '%s' was renamed to '%s'; use the newer "
+                          "scripts, or set renamed_from = \"%s\" to go back to "
+                          "this name",
+                          d->name, current, current);
+    arena_free(&arena);
     return status;
 }
 
@@ -274,6 +335,10 @@ static enum status move(struct application *app, const struct rename *r,
 
     uuid_format(&uuid, id);
     status = run_steps(app, steps, sizeof(steps) / sizeof(*steps), diag);
+    if (status == STATUS_OK)
+        status = former_write(app->db, app->catalog, to, NULL, diag);
+    if (status == STATUS_OK)
+        status = former_write(app->db, app->catalog, from, to, diag);
     if (status != STATUS_OK || (db_abilities(app->db) & DB_CAN_SEQUENCE) != 0)
         return status;
     return run_steps(app, counter, 2, diag);

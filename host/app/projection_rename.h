@@ -15,6 +15,12 @@ enum status projection_rename_pending(struct application *app,
                                       const char **former,
                                       struct diag *diag) MUST_CHECK;
 
+/** REFUSED if the declaration has the former name of a renamed projection, and
+ * `script` predates the rename. Call it outside of a transaction. */
+enum status projection_rename_check_former(
+    struct application *app, const struct script *script,
+    const struct declaration *declaration, struct diag *diag) MUST_CHECK;
+
 /** The fingerprint of a declaration with the names that its sources have until
  * the pending renames are applied. Needs a transaction. */
 enum status projection_rename_fingerprint(struct application *app,

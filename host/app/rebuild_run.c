@@ -1,6 +1,8 @@
 #include "app/rebuild_run.h"
 
 #include "app/declared_table.h"
+#include "app/projection_rename.h"
+#include "app/rebuild_trial.h"
 #include "app/side_by_side.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
@@ -108,12 +110,19 @@ static enum status check_start(struct application *app,
 }
 
 enum status rebuild_run_check(struct application *app,
+                              const struct script *script,
                               const struct declaration *declaration,
                               struct diag *diag)
 {
     bool unfit;
+    enum status status = check_start(app, declaration, false, true, &unfit,
+                                     diag);
 
-    return check_start(app, declaration, false, true, &unfit, diag);
+    if (status == STATUS_OK && declaration->kind == DECLARATION_SQL_PROJECTION)
+        status = rebuild_trial(app, script, declaration, diag);
+    if (status == STATUS_FAILED)
+        status = diag->status = STATUS_REFUSED;
+    return status;
 }
 
 struct table_task {
@@ -169,6 +178,9 @@ static enum status start(struct application *app,
 
     if (status == STATUS_OK)
         status = run_tables_file(app, declared, diag);
+    if (status == STATUS_OK && !terms.force &&
+        d->kind == DECLARATION_SQL_PROJECTION)
+        status = rebuild_trial(app, app->script, d, diag);
     if (status != STATUS_OK)
         return status;
     terms.change_table = unfit ? change_table : NULL;
@@ -234,6 +246,9 @@ enum status rebuild_run(struct application *app,
 
     if (status == STATUS_OK)
         status = check(declaration, order, diag);
+    if (status == STATUS_OK)
+        status = projection_rename_check_former(app, app->script, declaration,
+                                                diag);
     if (status == STATUS_OK)
         status = side_by_side_run(app, declaration, order, report, diag);
     if (status != STATUS_OK || report->side_by_side)

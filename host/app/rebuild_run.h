@@ -36,9 +36,10 @@ enum status rebuild_run(struct application *app,
                         struct rebuild_report *report,
                         struct diag *diag) MUST_CHECK;
 
-/** REFUSED if an in-place rebuild without --force would be refused. Changes
- * nothing. */
+/** REFUSED if an in-place rebuild without --force would be refused or its
+ * `reset` would fail. `declaration` belongs to `script`. Changes nothing. */
 enum status rebuild_run_check(struct application *app,
+                              const struct script *script,
                               const struct declaration *declaration,
                               struct diag *diag) MUST_CHECK;
 

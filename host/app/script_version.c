@@ -13,6 +13,15 @@ static const char *clean_name(struct arena *arena, const char *name)
     return clean;
 }
 
+static void add_former(struct arena *arena,
+                       struct script_version_consumer *consumer,
+                       struct text name)
+{
+    consumer->former = arena_grow(arena, (void *)consumer->former,
+                                  consumer->nformer, sizeof(*consumer->former));
+    consumer->former[consumer->nformer++] = arena_string(arena, name);
+}
+
 void script_version_of(const struct script *script,
                        struct script_version *version)
 {
@@ -29,12 +38,16 @@ void script_version_of(const struct script *script,
     }
     version->consumers = arena_alloc(arena, (version->nconsumers + 1) *
                                                 sizeof(*version->consumers));
-    for (size_t i = 0; i < version->nconsumers; i++)
+    for (size_t i = 0; i < version->nconsumers; i++) {
         version->consumers[i] = (struct script_version_consumer){
             .kind = declaration_kind_word(declarations[i].kind),
             .name = arena_string(arena, text_of(declarations[i].name)),
             .fingerprint = declarations[i].fingerprint,
         };
+        for (size_t f = 0; f < declarations[i].nrenamed_from; f++)
+            add_former(arena, &version->consumers[i],
+                       declarations[i].renamed_from[f]);
+    }
 }
 
 void script_version_free(struct script_version *version)
@@ -90,6 +103,28 @@ static size_t add_files(const struct script_version *from,
     return count;
 }
 
+/* Returns the consumer that `name` became through renamed_from, or NULL. */
+static const struct script_version_consumer *
+successor(const struct script_version *from, const struct script_version *to,
+          const char *name)
+{
+    for (size_t i = 0; i < to->nconsumers; i++)
+        for (size_t f = 0; f < to->consumers[i].nformer; f++)
+            if (strcmp(to->consumers[i].former[f], name) == 0 &&
+                script_version_consumer(from, to->consumers[i].name) == NULL)
+                return &to->consumers[i];
+    return NULL;
+}
+
+static bool was_renamed(const struct script_version *from,
+                        const struct script_version_consumer *consumer)
+{
+    for (size_t f = 0; f < consumer->nformer; f++)
+        if (script_version_consumer(from, consumer->former[f]) != NULL)
+            return true;
+    return false;
+}
+
 static void add_consumers(const struct script_version *from,
                           const struct script_version *to, struct buffer *out)
 {
@@ -100,15 +135,24 @@ static void add_consumers(const struct script_version *from,
         const struct script_version_consumer *old = script_version_consumer(
             from, new->name);
 
-        if (old == NULL)
+        if (old == NULL && !was_renamed(from, new))
             add_change(out, &count, new->kind, new->name, "added");
-        else if (!fingerprint_equal(&old->fingerprint, &new->fingerprint))
+        else if (old != NULL &&
+                 !fingerprint_equal(&old->fingerprint, &new->fingerprint))
             add_change(out, &count, new->kind, new->name, "changed");
     }
-    for (size_t i = 0; i < from->nconsumers; i++)
-        if (script_version_consumer(to, from->consumers[i].name) == NULL)
-            add_change(out, &count, from->consumers[i].kind,
-                       from->consumers[i].name, "removed");
+    for (size_t i = 0; i < from->nconsumers; i++) {
+        const struct script_version_consumer *old = &from->consumers[i];
+        const struct script_version_consumer *new = successor(from, to,
+                                                              old->name);
+
+        if (script_version_consumer(to, old->name) != NULL)
+            continue;
+        add_change(out, &count, old->kind, old->name,
+                   new != NULL ? "renamed" : "removed");
+        if (new != NULL)
+            buffer_printf(out, " to '%s'", new->name);
+    }
 }
 
 void script_version_changes(const struct script_version *from,
@@ -138,7 +182,7 @@ static bool has_fingerprint(const struct script_version_consumer *consumer)
 }
 
 /* {"hash":"...","files":{"handlers/a.lua":"DIGEST"},"consumers":{"NAME":"KIND
- * SOURCES KEY SHAPE CODE","LISTENER":"KIND"}} */
+ * SOURCES KEY SHAPE CODE","LISTENER":"KIND"},"renamed":{"FORMER":"NAME"}} */
 void script_version_write(const struct script_version *version,
                           struct buffer *out)
 {
@@ -165,6 +209,12 @@ void script_version_write(const struct script_version *version,
             buffer_printf(&line, " %s", c->fingerprint.part[p]);
         json_member_text(out, &first, c->name, buffer_text(&line));
     }
+    buffer_append_string(out, "},\"renamed\":{");
+    first = true;
+    for (size_t i = 0; i < version->nconsumers; i++)
+        for (size_t f = 0; f < version->consumers[i].nformer; f++)
+            json_member_string(out, &first, version->consumers[i].former[f],
+                               version->consumers[i].name);
     buffer_append_string(out, "}}");
     buffer_free(&line);
 }
@@ -228,6 +278,23 @@ static bool take_consumer(struct script_version *version, struct text name,
     return word == NULL;
 }
 
+static bool take_former(struct script_version *version, struct text name,
+                        struct json_value value)
+{
+    struct buffer text = BUFFER_EMPTY;
+    const struct script_version_consumer *found;
+
+    if (value.kind != JSON_STRING)
+        return false;
+    json_decode_string(value, &text);
+    found = script_version_consumer(version, buffer_text(&text).data);
+    if (found != NULL)
+        add_former(&version->arena,
+                   &version->consumers[found - version->consumers], name);
+    buffer_free(&text);
+    return found != NULL;
+}
+
 static bool take_all(struct script_version *version, struct json_value object,
                      bool (*take)(struct script_version *version,
                                   struct text name, struct json_value value))
@@ -253,6 +320,8 @@ static bool take_member(struct script_version *version, struct text name,
         return take_all(version, value, take_file);
     if (text_equal(name, TEXT_LITERAL("consumers")))
         return take_all(version, value, take_consumer);
+    if (text_equal(name, TEXT_LITERAL("renamed")))
+        return take_all(version, value, take_former);
     return false;
 }
 

@@ -14,6 +14,8 @@
 struct script_version_consumer {
     const char *kind; /* for example "projection" */
     const char *name;
+    const char **former; /* the names in renamed_from */
+    size_t nformer;
     struct fingerprint fingerprint;
 };
 

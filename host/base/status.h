@@ -8,6 +8,7 @@
 #ifndef HOST_BASE_STATUS_H
 #define HOST_BASE_STATUS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define MUST_CHECK             __attribute__((warn_unused_result))
@@ -47,6 +48,9 @@ struct diag {
     /* UNIQUE: the constraint, index or columns. PERMANENT: the missing table,
      * if that is the cause. */
     char constraint[DIAG_NAME_SIZE];
+    /* PERMANENT: the statement fails with any parameters, for example because
+     * it names a missing column. */
+    bool malformed;
 };
 
 /** The word of a status, for logs and JSON. Never NULL. */

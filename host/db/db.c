@@ -161,6 +161,14 @@ const char *db_missing_table(const struct db *db)
     return db->missing;
 }
 
+bool db_take_malformed(struct db *db)
+{
+    bool malformed = db->malformed;
+
+    db->malformed = false;
+    return malformed;
+}
+
 int64_t db_failed_tag(const struct db *db)
 {
     return db->failed_tag;

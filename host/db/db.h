@@ -182,6 +182,8 @@ bool db_in_transaction(const struct db *db);
 /** The name of a table that the server reported as missing since the
  * transaction began, even if that failure was undone. "" if there is none. */
 const char *db_missing_table(const struct db *db);
+/** Whether a statement has failed with diag.malformed since the last call. */
+bool db_take_malformed(struct db *db);
 /** The tag of the queued statement that failed the transaction, whichever call
  * sent it. -1 if there is none or it is unknown. */
 int64_t db_failed_tag(const struct db *db);

@@ -46,6 +46,7 @@ enum status db_core_settle(struct db *db, enum status status, struct diag *diag)
         traits_expire(db);
     if (status == STATUS_PERMANENT && diag->constraint[0] != '\0')
         memcpy(db->missing, diag->constraint, sizeof(db->missing));
+    db->malformed |= status == STATUS_PERMANENT && diag->malformed;
     if (db->in_transaction && !db->doomed) {
         db->doomed = true;
         db->failure = *diag;

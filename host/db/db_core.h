@@ -40,6 +40,7 @@ struct db {
     int64_t ahead_us; /* database clock minus monotonic clock */
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */
+    bool malformed;               /* result of db_take_malformed */
     int64_t failed_tag;
 
     struct traits_entry *traits; /* db/traits.c */

@@ -159,6 +159,34 @@ dialect.each(function(database)
       assert.same({ 1, 1 }, { rig.host:read("models", "A").n, rig.host:read("models", "B").n })
     end)
 
+    it("gives tombstones after retention only for rows that were dropped" .. slow, function()
+      rig:script(old "topic = true,")
+      rig:reload()
+      rig:append("A", "spec.Put", { tenant = "x" })
+      rig:run()
+      execute [[DELETE FROM EVENT_STORE WHERE global_position <= 2;
+        UPDATE HIGH_WATER_MARK_STORE SET topic_start = 2 WHERE topic_name = 'event-store']]
+      local function tombstones() return column("read_model_key", "READ_MODEL_CAPTURE_RECORDS WHERE deleted") end
+      deploy(old "topic = true,", "--force")
+      assert.same({ "", "A B" }, { tombstones(), column "read_model_id" })
+      execute "CREATE UNIQUE INDEX one_each ON models (tenant)"
+      assert.equal("recreated", deploy(wider "topic = true,", "--force"))
+      assert.same({ "B", "A" }, { tombstones(), column "read_model_id" })
+    end)
+
+    it("notes other code that rebuilt one key, also after a revert" .. slow, function()
+      local function notes() return table.concat(rig.app:json("status").notes) end
+      rig.app:ok("rebuild", "models", "--key", "A")
+      assert.equal("", notes())
+      rig:script(models("n = t.integer()", "state.n = 7"))
+      rig.app:ok("rebuild", "models", "--key", "A")
+      rig:script(old())
+      rig.app:ok("run", "--until-idle")
+      assert.matches("derived by older code", notes())
+      deploy(old())
+      assert.same({ "", "1 1" }, { notes(), column "n" })
+    end)
+
     if database.name == "postgres" then
       it("keeps row-level security and grants, and refuses a new type under a policy", function()
         execute [[ALTER TABLE models ENABLE ROW LEVEL SECURITY; CREATE POLICY few ON models USING (n < 5);
@@ -243,6 +271,78 @@ dialect.each(function(database)
       rig:reload()
       rig:run()
       assert.same({ "1 1", "k k" }, { column "n", column "kind" })
+    end)
+
+    it("is refused if only a handler uses a missing column", function()
+      assert.matches("handler for spec.Put cannot run.*kind", refused(handlers "kind = 'k'"))
+      assert.matches("on_change.*kind", refused_reload(handlers("kind = 'k'", ON_CHANGE .. "revision = 2,")))
+    end)
+
+    it("tries the handler of a rare type, but accepts a message that fails on its data" .. slow, function()
+      local events = {}
+      for i = 1, 60 do events[i] = { "A", "spec.Put", {} } end
+      events[61] = { "A", "spec.Rare", {} }
+      rig:append_all(events)
+      rig:run()
+      local function rare(call)
+        return (handlers(nil, 'retry = { attempts = 1 }, on_error = "skip",')
+          :gsub("on = {", '%0 ["spec.Rare"] = function(_, ctx) ' .. call .. " end,"))
+      end
+      assert.matches("spec.Rare cannot run", refused(rare 'ctx:execute "UPDATE models SET absent = 1"'))
+      assert.matches("spec.Rare cannot run", refused(rare 'ctx:query "SELECT absent FROM models"'))
+      assert.matches("spec.Rare cannot run", refused(rare 'ctx:update "DELETE FROM absent"'))
+      deploy(rare [[ctx:try(function() ctx:query "SELECT absent FROM models" end)]])
+      deploy(rare [[ctx:execute "INSERT INTO models (id, n) VALUES ('A', 0)"]])
+      assert.equal("61 1", column("n", "models WHERE id = 'A'") .. " " .. column("n", "models WHERE id = 'B'"))
+    end)
+
+    it("is refused if every message fails, unless it is forced" .. slow, function()
+      assert.matches("every message that was tried fails", refused(handlers "kind = event.payload.no.such"))
+      rig.app:ok("rebuild", "models", "--force")
+      assert.equal("", column "n")
+    end)
+
+    it("refuses a reload whose reset fails" .. slow, function()
+      local script = handlers(nil, ON_CHANGE .. "revision = 2,"):gsub("FROM models", "FROM absent")
+      assert.matches("on_change: the reset of 'models' failed", refused_reload(script))
+    end)
+
+    it("warns if reset leaves rows" .. slow, function()
+      assert.not_matches("still has rows", rig.app:expect(0, "rebuild", "models").err)
+      rig:run()
+      rig:script((handlers():gsub("FROM models", "%0 WHERE id = 'A'")))
+      assert.matches("table models still has rows after reset", rig.app:expect(0, "rebuild", "models").err)
+    end)
+
+    it("happens when the projection returns after an unsubscribe", function()
+      for _ = 1, 2 do
+        rig.host:unsubscribe("models", { force = true })
+        rig:reopen()
+        rig:run()
+        assert.equal("1 1", column "n")
+      end
+      local epoch = rig:consumer("models").epoch
+      rig:reopen()
+      assert.equal(epoch, rig:consumer("models").epoch)
+      assert.equal("RUNNING", rig:state "models")
+    end)
+
+    it("happens when one of its sources returns after an unsubscribe" .. slow, function()
+      deploy(handlers(nil, 'source = { "event-store", "event-capture" },'))
+      rig.app:ok("unsubscribe", "models", "--source", "event-store", "--force")
+      rig:reopen()
+      rig:run()
+      assert.equal("1 1", column "n")
+    end)
+
+    it("needs reset or empty tables after an unsubscribe" .. slow, function()
+      rig.host:unsubscribe("models", { force = true })
+      rig:script((handlers():gsub("reset = [^\n]*", "")))
+      assert.matches("table models still holds rows", rig.app:fails(78, "run", "--until-idle"))
+      execute "DELETE FROM models"
+      rig.app:ok("run", "--until-idle")
+      rig.app:ok("run", "--until-idle")
+      assert.equal("1 1", column "n")
     end)
 
     it("is refused if a type or the primary key differs" .. slow, function()

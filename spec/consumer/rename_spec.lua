@@ -1,6 +1,7 @@
 -- A projection that gets a new name must not count its events twice.
 local dialect = require "spec.support.dialect"
 local kit = require "spec.support.kit"
+local process = require "spec.support.process"
 
 local function sums(name, options)
   return ([[moontide.projection "%s" { %s
@@ -76,6 +77,31 @@ dialect.each(function(database)
       rig:run()
       assert.same({ A = 501, B = 700 }, rig:totals "balances")
       assert.matches('set renamed_from = "balances"', refused("return " .. sums("sums", TABLE)), 1, true)
+    end)
+
+    it("refuses the former scripts, also after a second rename, and can go back" .. slow, function()
+      start("return " .. sums "sums")
+      deploy("return " .. sums("balances", RENAMED))
+      deploy("return " .. sums("third", 'renamed_from = "balances",'))
+      rig:script("return " .. sums "sums")
+      assert.matches("'sums' was renamed to 'third'", rig.app:fails(78, "run", "--until-idle"))
+      assert.matches("'sums' was renamed to 'third'", rig.app:fails(3, "rebuild", "sums"))
+      assert.is_false((pcall(rig.app.db.query, rig.app.db, "SELECT 1 FROM sums")))
+      deploy("return " .. sums("sums", 'renamed_from = "third",'))
+      assert.same({ A = 500, B = 700 }, rig:totals "sums")
+      deploy(("return { %s, %s }"):format(sums "sums", sums "balances"))
+      assert.same({ A = 500, B = 700 }, rig:totals "balances")
+    end)
+
+    it("is reported as renamed by a reload #slow", function()
+      start("return " .. sums "sums")
+      local host = rig.app:start "run"
+      local function await(text)
+        process.wait_until(function() return host:err():find(text) end, 30, function() return host:err() end)
+      end
+      await "running 1 consumer"
+      rig:script("return " .. sums("balances", RENAMED))
+      await "reloaded the scripts[^\n]*changed; projection 'sums' renamed to 'balances'\""
     end)
 
     it("is refused on the rows of an unsubscribed projection" .. slow, function()

@@ -3,6 +3,7 @@
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
 #include "consumer/store/dead_letter.h"
+#include "consumer/store/former.h"
 #include "consumer/store/owner.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -384,6 +385,24 @@ static enum status remove_all(struct operation *op, const char *source,
     return remove_consumer(op, diag);
 }
 
+/* Records that a projection's rows outlive its checkpoints. An application with
+ * only SQL projections may lack the privilege, which must not prevent the
+ * unsubscribe. */
+static enum status note_former(struct operation *op, struct diag *diag)
+{
+    struct db *db = op->env->db;
+    enum status status;
+
+    if (strcmp(op->type, CONSUMER_TYPE_PROJECTION) != 0)
+        return STATUS_OK;
+    status = db_savepoint(db, diag);
+    if (status == STATUS_OK)
+        status = former_write(db, op->env->catalog, op->name, op->name, diag);
+    if (status == STATUS_PERMANENT)
+        return db_rollback_to(db, diag);
+    return status == STATUS_OK ? db_release(db, diag) : status;
+}
+
 /* Reports a read model topic that is still enabled but has no reader left. */
 static enum status find_unread(struct operation *op, const char *source,
                                struct operate_result *result, struct diag *diag)
@@ -450,6 +469,8 @@ static enum status unsubscribe_it(struct operation *op, void *arg,
         result->reason_after = result->reason_before;
     }
     status = remove_all(op, how->source, result, diag);
+    if (status == STATUS_OK)
+        status = note_former(op, diag);
     if (status == STATUS_OK)
         status = find_unread(op, how->source, result, diag);
     return status;

@@ -260,29 +260,29 @@ static enum status drop_all(struct consumer *c, int64_t epoch,
     return status;
 }
 
-static enum status empty(struct consumer *c, struct diag *diag)
+enum status rebuild_empty(const struct applier *applier, struct db *db,
+                          const char *name, struct diag *diag)
 {
     struct failure failure;
     enum status status;
     int64_t tag = -1;
 
-    if (c->applier.ops->reset == NULL)
+    if (applier->ops->reset == NULL)
         return STATUS_OK;
-    status = c->applier.ops->reset(c->applier.self, c->env->db, &failure, diag);
+    status = applier->ops->reset(applier->self, db, &failure, diag);
     if (status == STATUS_FAILED)
         return diag_set(diag, STATUS_FAILED, "the reset of '%s' failed: %s",
-                        c->name.name, failure.reason);
+                        name, failure.reason);
     if (status == STATUS_OK)
-        status = db_flush(c->env->db, &tag, diag);
+        status = db_flush(db, &tag, diag);
     if (applier_is_fault(status)) {
-        const char *where = tag >= 0
-                                ? c->applier.ops->where(c->applier.self, tag)
-                                : "";
+        const char *where = tag >= 0 ? applier->ops->where(applier->self, tag)
+                                     : "";
 
         failure_set(&failure, false, "sql", "%s%s%s", where,
                     where[0] != '\0' ? ": " : "", diag->message);
         return diag_set(diag, STATUS_FAILED, "the reset of '%s' failed: %s",
-                        c->name.name, failure.reason);
+                        name, failure.reason);
     }
     return status;
 }
@@ -341,7 +341,7 @@ static enum status reset_all(struct consumer *c,
     if (status == STATUS_OK)
         status = code_mark_clear(env->db, env->catalog, &c->row, diag);
     if (status == STATUS_OK)
-        status = empty(c, diag);
+        status = rebuild_empty(&c->applier, env->db, c->name.name, diag);
     if (status == STATUS_OK)
         status = clear(c, SQL_SKIPPED_CLEAR, diag);
     if (status == STATUS_OK)

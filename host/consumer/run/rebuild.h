@@ -48,6 +48,11 @@ enum status rebuild_start(struct consumer *consumer,
                           struct rebuild_result *result,
                           struct diag *diag) MUST_CHECK;
 
+/** Runs the applier's `reset`, if it has one, in the caller's transaction.
+ * FAILED if the script's function or its SQL fails. */
+enum status rebuild_empty(const struct applier *applier, struct db *db,
+                          const char *name, struct diag *diag) MUST_CHECK;
+
 /** REFUSED if one of the sources has deleted messages. */
 enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
                                   const char *projection,

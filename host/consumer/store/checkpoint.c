@@ -91,7 +91,7 @@ static enum status read_all(struct db *db, const struct db_sql *sql,
     if (status == STATUS_OK && count != stored->partitions)
         return diag_set(diag, STATUS_REFUSED,
                         "%d of %d checkpoint rows of '%s' are missing: the "
-                        "consumer was unsubscribed while it ran",
+                        "consumer was renamed or unsubscribed while it ran",
                         stored->partitions - count, stored->partitions, source);
     return status;
 }

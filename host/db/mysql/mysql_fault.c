@@ -249,6 +249,10 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         break;
     }
     (void)diag_set(diag, STATUS_PERMANENT, "%s (%u)", copy, code);
+    if (diag != NULL)
+        diag->malformed = code == ER_PARSE_ERROR || code == ER_NO_SUCH_TABLE ||
+                          code == ER_BAD_FIELD_ERROR ||
+                          code == ER_WRONG_VALUE_COUNT_ON_ROW;
     if (code == ER_NO_SUCH_TABLE) /* "Table 'schema.name' doesn't exist" */
         diag_name_quoted(diag, copy, '\'');
     return STATUS_PERMANENT;

@@ -51,10 +51,11 @@ enum status postgres_bulk_columns(struct db_session *session,
 
     for (size_t i = 0; status == STATUS_OK && i < table->ncolumns; i++) {
         wants[i] = find_column(columns, count, table->columns[i].name);
-        if (wants[i] == NULL)
-            status = diag_set(diag, STATUS_PERMANENT,
-                              "table %s has no column %s", table->name,
-                              table->columns[i].name);
+        if (wants[i] != NULL)
+            continue;
+        status = diag_set(diag, STATUS_PERMANENT, "table %s has no column %s",
+                          table->name, table->columns[i].name);
+        diag->malformed = true;
     }
     return status;
 }

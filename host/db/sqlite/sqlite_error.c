@@ -69,6 +69,23 @@ static enum status unique(const char *message, struct diag *diag)
     return STATUS_UNIQUE;
 }
 
+/* SQLite has one code for all of these errors. */
+static bool is_malformed(const char *message)
+{
+    static const char *const signs[] = {"syntax error",
+                                        "no such table: ",
+                                        "no such column: ",
+                                        " has no column named ",
+                                        " values were supplied",
+                                        " values for ",
+                                        "ON CONFLICT clause does not match"};
+
+    for (size_t i = 0; i < sizeof(signs) / sizeof(*signs); i++)
+        if (strstr(message, signs[i]) != NULL)
+            return true;
+    return false;
+}
+
 /* Parses "no such table: name", where the name may have a schema. */
 static void name_missing(const char *message, struct diag *diag)
 {
@@ -137,8 +154,10 @@ enum status sqlite_error(struct db_session *session, int code,
         return diag_set(diag, STATUS_UNAVAILABLE, "%s: %s (%s)", session->path,
                         file_error(code), message);
     (void)diag_set(diag, STATUS_PERMANENT, "%s", message);
-    if (diag != NULL)
+    if (diag != NULL) {
         name_missing(message, diag);
+        diag->malformed = is_malformed(message);
+    }
     return STATUS_PERMANENT;
 }
 
