@@ -106,7 +106,50 @@ static void find_tables(const struct names *names, struct finding *finding)
     }
 }
 
-static enum status check_columns(const struct names *names,
+static void describe_types(struct db *db, const struct names *names,
+                           const struct finding *finding, enum column_fit fit,
+                           struct buffer *out)
+{
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+
+        if (name != NULL && (finding->wanted & TABLE_BIT(like)) != 0)
+            columns_describe(&finding->columns, db_dialect(db), name, like, fit,
+                             out);
+    }
+}
+
+/* Adds every other difference to the error about the column `first`, so that
+ * the user need not find them one start at a time. */
+static enum status add_differences(struct db *db, const struct names *names,
+                                   const struct finding *finding,
+                                   const char *table, const char *first,
+                                   struct diag *diag)
+{
+    struct buffer list = BUFFER_EMPTY;
+
+    describe_types(db, names, finding, COLUMN_WRONG, &list);
+    for (size_t i = 0; i < names_tables(names); i++) {
+        enum table_id like;
+        const char *name = names_table(names, i, &like);
+
+        if (name == NULL || (finding->wanted & TABLE_BIT(like)) == 0 ||
+            !has_table(finding, name))
+            continue;
+        for (const char *const *c = columns_wanted(like); *c != NULL; c++)
+            if (!columns_has(&finding->columns, name, *c) &&
+                (name != table || *c != first))
+                buffer_printf(&list, "%s%s.%s is missing",
+                              list.len > 0 ? "; " : "", name, *c);
+    }
+    if (list.len > 0)
+        diag_append(diag, ". Other differences: %s", list.data);
+    buffer_free(&list);
+    return STATUS_REFUSED;
+}
+
+static enum status check_columns(struct db *db, const struct names *names,
                                  const struct finding *finding,
                                  struct diag *diag)
 {
@@ -120,8 +163,10 @@ static enum status check_columns(const struct names *names,
             !has_table(finding, name))
             continue;
         lacking = columns_lacking(&finding->columns, name, like);
-        if (lacking != NULL)
-            return lacks_column(name, lacking, diag);
+        if (lacking != NULL) {
+            (void)lacks_column(name, lacking, diag);
+            return add_differences(db, names, finding, name, lacking, diag);
+        }
         lacking = columns_merging(&finding->columns, name, like, &collation);
         if (lacking != NULL)
             return diag_set(diag, STATUS_REFUSED,
@@ -132,20 +177,6 @@ static enum status check_columns(const struct names *names,
                             name, lacking, collation);
     }
     return STATUS_OK;
-}
-
-static void describe_types(struct db *db, const struct names *names,
-                           const struct finding *finding, enum column_fit fit,
-                           struct buffer *out)
-{
-    for (size_t i = 0; i < names_tables(names); i++) {
-        enum table_id like;
-        const char *name = names_table(names, i, &like);
-
-        if (name != NULL && (finding->wanted & TABLE_BIT(like)) != 0)
-            columns_describe(&finding->columns, db_dialect(db), name, like, fit,
-                             out);
-    }
 }
 
 static void warn_of_types(struct db *db, const struct schema_options *options,
@@ -201,7 +232,7 @@ static enum status inspect(struct db *db, const struct schema_options *options,
     /* The upgrade handles an older version's columns. */
     if (finding->version < SCHEMA_VERSION)
         return STATUS_OK;
-    status = check_columns(options->names, finding, diag);
+    status = check_columns(db, options->names, finding, diag);
     if (status == STATUS_OK)
         status = check_types(db, options->names, finding, diag);
     if (status != STATUS_OK || finding->missing > 0)

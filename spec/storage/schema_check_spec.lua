@@ -13,6 +13,7 @@ return moontide.saga "watch" { start = "now", id = function(event) return event.
   starts = { "thing.Happened" }, on = { ["thing.Happened"] = function() end } }]]
 
 local STREAM_KEY = ",%s*CONSTRAINT uq_EVENT_STORE_sequence%s+UNIQUE %b()"
+local ROUTINE = "SELECT moontide_append(NULL::event_store, 't', 'a', 'any', '{e}', ARRAY['1']::json[])"
 local CAPTURED = { stdin = '{"type":"thing.Happened","payload":{}}\n' }
 
 dialect.each(function(database)
@@ -42,14 +43,30 @@ dialect.each(function(database)
     local missing = "EVENT_STORE has no unique key on (aggregate_type, aggregate_id, sequence_no)"
     assert.matches(missing, app:expect(0, "run", "--until-idle").err, 1, true)
     assert.matches(missing, app:refuses({ {} }, 78), 1, true)
+    assert.matches(missing, app:moontide("status", "--json").out:match '"problems":.*', 1, true)
+    if database.name == "postgres" then
+      assert.matches(missing, select(2, pcall(app.db.execute, app.db, ROUTINE)), 1, true)
+    end
     assert.equal(0, app:count())
     app:ok("emit", CAPTURED)
 
     -- A key with a further column still admits two events with one sequence number.
     app.db:execute "CREATE UNIQUE INDEX wide ON EVENT_STORE (aggregate_type, aggregate_id, sequence_no, id)"
     app:refuses({ {} }, 78)
+    if database.name == "postgres" then assert.is_false((pcall(app.db.execute, app.db, ROUTINE))) end
     app.db:execute "CREATE UNIQUE INDEX strict_key ON EVENT_STORE (sequence_no, aggregate_id)"
     app:append { {} }
+    if database.name == "postgres" then app.db:execute(ROUTINE) end
+    assert.same({}, app:json("status").problems)
+  end)
+
+  it("notes a missing key of a table that the scripts do not use #slow", function()
+    app:ok("run", "--until-idle")
+    app.db:execute [[CREATE TABLE marks AS SELECT * FROM MOONTIDE_INBOX_MARKS; DROP TABLE MOONTIDE_INBOX_MARKS;
+      ALTER TABLE marks RENAME TO MOONTIDE_INBOX_MARKS; DROP TABLE MOONTIDE_INBOX_SOURCES]]
+    local report = app:json "status"
+    assert.same({ {}, 1 }, { report.problems, #report.notes })
+    assert.matches("MOONTIDE_INBOX_MARKS has no unique key on (inbox_name, partition_no)", report.notes[1], 1, true)
   end)
 
   it("refuses events if their ids are not unique #slow", function()
@@ -98,7 +115,72 @@ dialect.each(function(database)
   end)
 end)
 
+-- The tables of a system with the same layout, which stores ids as text and lacks Moontide's further columns.
+local function foreign_tables()
+  local name, id = "VARCHAR(255)", "CHAR(36)"
+  local consumer = ("consumer_id %s REFERENCES CONSUMERS (id), source_name %s, partition_no SMALLINT"):format(id, name)
+  local member = ("consumer_type VARCHAR(32), consumer_name %s, instance_id %s"):format(name, name)
+  local saga = ("id UUID PRIMARY KEY, saga_type %s, saga_id %s"):format(name, name)
+  local ddl = {}
+  for i, definition in ipairs {
+    "CONSUMERS (id @id PRIMARY KEY, consumer_type VARCHAR(32), consumer_name @name, state VARCHAR(16), \z
+      halt_reason VARCHAR(32), epoch BIGINT, declaration_fingerprint @name, state_since TIMESTAMP, \z
+      UNIQUE (consumer_type, consumer_name))",
+    "CONSUMER_CHECKPOINTS (@consumer, position BIGINT, incomplete_through BIGINT, replay_through BIGINT, \z
+      epoch BIGINT, PRIMARY KEY (consumer_id, source_name, partition_no))",
+    "CONSUMER_UNDELIVERED_MESSAGES (id @id PRIMARY KEY, @consumer, resolved_key @name, key_hash BIGINT, \z
+      message_position BIGINT, status VARCHAR(16), failure_count INT, next_retry_at TIMESTAMP, \z
+      failure_reason VARCHAR(1000), recorded_at TIMESTAMP, unresolved BOOLEAN, message_copy TEXT, \z
+      UNIQUE (consumer_id, source_name, message_position, partition_no, key_hash))",
+    "CONSUMER_SKIPPED_MESSAGES (id @id PRIMARY KEY, @consumer, message_position BIGINT, resolved_key @name, \z
+      every_key BOOLEAN)",
+    "EVENT_CAPTURE_RECORDS (id UUID PRIMARY KEY, global_position BIGINT UNIQUE, partition_key SMALLINT, \z
+      event_type @name, event_revision INT, payload JSON, metadata JSON, occurred_at TIMESTAMPTZ, message_key @name)",
+    "READ_MODEL_CAPTURE_RECORDS (id UUID PRIMARY KEY, topic @name, topic_position BIGINT, partition_key SMALLINT, \z
+      read_model_key @name, read_model_type @name, read_model_revision INT, payload TEXT, metadata TEXT, \z
+      cascade_depth INT, deleted BOOLEAN, occurred_at TIMESTAMPTZ, UNIQUE (topic, topic_position))",
+    "READ_MODEL_CAPTURE_POSITIONS (topic @name PRIMARY KEY, val BIGINT)",
+    "EVENT_STORE_GLOBAL_POSITION (id SMALLINT PRIMARY KEY, val BIGINT)",
+    "EVENT_CAPTURE_GLOBAL_POSITION (id SMALLINT PRIMARY KEY, val BIGINT)",
+    "READ_MODEL_EPOCHS (projection @name, read_model_key @name, epoch BIGINT, \z
+      PRIMARY KEY (projection, read_model_key))",
+    "TOPIC_COMPACTION (topic_name @name PRIMARY KEY, compacted_through BIGINT)",
+    "SAGA_INSTANCES (@saga, state_json TEXT, version BIGINT, completed_at TIMESTAMP, UNIQUE (saga_type, saga_id))",
+    "SAGA_DEADLINES (@saga, name @name, due_at TIMESTAMP, payload_json TEXT, metadata_json TEXT, \z
+      UNIQUE (saga_type, saga_id, name))",
+    "HIGH_WATER_MARK_STORE (topic_name @name PRIMARY KEY, high_water_mark BIGINT, pending_end BIGINT, \z
+      pending_horizon BIGINT, topic_start BIGINT DEFAULT 0, lease_owner @name, lease_expires_at TIMESTAMPTZ)",
+    "PARTITION_METADATA (id SMALLINT PRIMARY KEY, partitions INT)",
+    "PARTITION_INSTANCES (instance_id @name PRIMARY KEY, host_name @name, started_at TIMESTAMPTZ, \z
+      last_heartbeat TIMESTAMPTZ, expires_at TIMESTAMPTZ)",
+    "PARTITION_OWNERSHIP (@member, partition_no SMALLINT, generation BIGINT DEFAULT 0, \z
+      PRIMARY KEY (consumer_type, consumer_name, partition_no))",
+    "PARTITION_MEMBERS (@member, PRIMARY KEY (consumer_type, consumer_name, instance_id))",
+  } do
+    ddl[i] = "CREATE TABLE "
+      .. definition:gsub("@(%a+)", { name = name, id = id, consumer = consumer, member = member, saga = saga })
+  end
+  return table.concat(ddl, ";\n")
+end
+
 dialect.only("postgres", function(database)
+  it("says what differs in a whole schema of another system, and changes nothing", function()
+    local app = application.new { database = database, handlers = { ["things.lua"] = HANDLERS } }
+    finally(function() app:close() end)
+    app.db:execute(foreign_tables())
+    local function columns()
+      return app.db:value "SELECT count(*) FROM information_schema.columns WHERE table_schema = current_schema()"
+    end
+    local before = columns()
+    local err = app:fails(3, "run", "--until-idle")
+    for _, difference in ipairs { "SAGA_DEADLINES has no column instance_id",
+      "CONSUMERS.id is character(36) instead of UUID",
+      "CONSUMER_SKIPPED_MESSAGES.consumer_id is character(36) instead of UUID" } do
+      assert.matches(difference, err, 1, true)
+    end
+    assert.same({ before, 0 }, { columns(), app:count "CONSUMERS" })
+  end)
+
   it("says which ids are text instead of UUIDs", function()
     local app = application.new { database = database, handlers = { ["things.lua"] = HANDLERS } }
     finally(function() app:close() end)
