@@ -166,6 +166,8 @@ enum status status_read(struct application *app,
         return status;
     }
     status = status_tables_read(app, request, report, diag);
+    if (status == STATUS_OK && request->consumer == NULL)
+        status = status_keys_add(app, request, report, diag);
     if (status != STATUS_OK) {
         status_report_free(report);
         return status;
@@ -177,11 +179,8 @@ enum status status_read(struct application *app,
 
         status_outbox_add(app, script, report);
         status_jobs_add(app, script, report);
-        status = status_keys_add(app, request, report, diag);
     }
-    if (status != STATUS_OK)
-        status_report_free(report);
-    return status;
+    return STATUS_OK;
 }
 
 int64_t status_failed_messages(const struct status_consumer *consumer)
