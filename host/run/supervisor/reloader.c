@@ -2,15 +2,11 @@
 
 #include "app/undeclared.h"
 #include "config/config_change.h"
-#include "ipc/control.h"
-#include "run/supervisor/reload_folders.h"
-#include "run/supervisor/reload_request.h"
+#include "run/supervisor/reload_trigger.h"
 #include "run/supervisor/script_child.h"
-#include "run/supervisor/signals.h"
 #include "run/supervisor/supervisor_parts.h"
 
 #include "base/memory.h"
-#include "base/path.h"
 #include "telemetry/metrics.h"
 
 /* A switch is refused after this many workers have died attempting it. */
@@ -28,20 +24,13 @@ enum reloader_phase {
 
 struct reloader {
     struct supervisor *supervisor;
-    uv_poll_t hangup;
-    /* Keeps its symbolic links, which a deployment may switch. */
-    struct buffer app_dir;
-    struct reload_folders folders;
-    bool watch_failed; /* watching failed, and the failure was logged */
-    struct watch *watch;
-    struct control *control;
+    struct reload_trigger trigger;
     struct script_child child;
     struct script_store store;
     enum reloader_phase phase;
     bool stopped;
-    bool refused;                  /* the last saved version was refused */
-    struct reload_request request; /* request for the next round */
-    struct reload_request round;   /* request of the current round */
+    bool refused;                /* the last saved version was refused */
+    struct reload_request round; /* request of the current round */
     struct script_version live, next;
     struct script_place live_place, next_place;
     struct script_place old_place; /* kept while a worker may read it */
@@ -87,26 +76,6 @@ static void answer(struct reloader *reloader, struct reload_request *request,
                                    });
 }
 
-static void log_unwatched(const struct reloader *reloader,
-                          const struct diag *why)
-{
-    log_write(log_of(reloader), LOG_WARN, NULL,
-              "%s; run `moontide reload` to load saved scripts", why->message);
-}
-
-/* Watches the folders of the live version. */
-static void watch_live(struct reloader *reloader)
-{
-    struct diag diag;
-    bool failed = reloader->watch != NULL &&
-                  reload_folders_watch(&reloader->folders, reloader->watch,
-                                       &diag) != STATUS_OK;
-
-    if (failed && !reloader->watch_failed)
-        log_unwatched(reloader, &diag);
-    reloader->watch_failed = failed;
-}
-
 /* --- version records ------------------------------------------------------ */
 
 static void record(struct reloader *reloader, const char *changes,
@@ -148,7 +117,7 @@ static void end_round(struct reloader *reloader)
     reloader->round = (struct reload_request){.wanted = false};
     if (reloader->supervisor->started) /* startup is not a reload */
         notify_systemd_send(&reloader->supervisor->notify, "READY=1");
-    if (reloader->request.wanted && !reloader->stopped)
+    if (reloader->trigger.pending.wanted && !reloader->stopped)
         begin_round(reloader);
 }
 
@@ -309,7 +278,7 @@ static void go_live(struct reloader *reloader)
     reloader->first = NULL;
     reloader->phase = RELOADER_REST;
     http_process_switch(reloader->supervisor->http, &reloader->live_place);
-    watch_live(reloader);
+    reload_trigger_watch(&reloader->trigger);
     order_rest(reloader);
 }
 
@@ -406,7 +375,7 @@ static void start_first_worker(struct reloader *reloader)
     reloader->next = was;
     reloader->live_place = reloader->next_place;
     reloader->next_place = (struct script_place){.length = 0};
-    watch_live(reloader);
+    reload_trigger_watch(&reloader->trigger);
     end_round(reloader);
     worker_process_start(&reloader->supervisor->workers[0]);
 }
@@ -449,8 +418,7 @@ static void take_good(struct reloader *reloader, struct text bundle)
 static bool is_outdated(struct reloader *reloader)
 {
     return !is_first_check(reloader) && !reloader->round.reported &&
-           reloader->watch != NULL &&
-           (reloader->request.wanted || watch_is_settling(reloader->watch));
+           reload_trigger_is_busy(&reloader->trigger);
 }
 
 static void on_checked(void *arg, const struct diag *failure,
@@ -484,8 +452,8 @@ static void on_checked(void *arg, const struct diag *failure,
 
 static void begin_round(struct reloader *reloader)
 {
-    reloader->round = reloader->request;
-    reloader->request = (struct reload_request){.wanted = false};
+    reloader->round = reloader->trigger.pending;
+    reloader->trigger.pending = (struct reload_request){.wanted = false};
     reloader->phase = RELOADER_CHECKING;
     reloader->began = clock_monotonic();
     if (reloader->supervisor->started)
@@ -494,61 +462,17 @@ static void begin_round(struct reloader *reloader)
                             (long long)reloader->began);
     config_change_log(&reloader->config, log_of(reloader));
     /* watch first, so that a change during the check starts another round */
-    watch_live(reloader);
+    reload_trigger_watch(&reloader->trigger);
     script_child_start(&reloader->child);
 }
 
-static void request_reload(struct reloader *reloader)
+static void on_requested(void *arg)
 {
-    reloader->request.wanted = true;
+    struct reloader *reloader = arg;
+
     if (reloader->phase == RELOADER_IDLE && !reloader->stopped &&
         !is_first_check(reloader))
         begin_round(reloader);
-}
-
-/* --- reload requests ------------------------------------------------------ */
-
-static void on_hangup(uv_poll_t *handle, int status, int events)
-{
-    struct reloader *reloader = handle->data;
-
-    (void)status, (void)events;
-    if (!signals_take_hangup(reloader->supervisor->options->hangup_fd))
-        return;
-    reloader->request.reported = true;
-    request_reload(reloader);
-}
-
-static bool is_wanted(void *arg, const char *folder, const char *name)
-{
-    const struct reloader *reloader = arg;
-
-    return reload_folders_wanted(&reloader->folders, folder, name);
-}
-
-static void on_saved(void *arg)
-{
-    request_reload(arg);
-}
-
-static void on_folder_added(void *arg)
-{
-    watch_live(arg);
-}
-
-static void on_asked(void *arg, struct control_asker *asker, const char *line)
-{
-    struct reloader *reloader = arg;
-    bool accept = strcmp(line, "reload accept") == 0;
-
-    if (!accept && strcmp(line, "reload") != 0) {
-        control_answer(asker, TEXT_LITERAL("{\"status\":\"usage\"}"));
-        return;
-    }
-    reload_request_wait(&reloader->request, asker);
-    reloader->request.accept |= accept;
-    reloader->request.reported = true;
-    request_reload(reloader);
 }
 
 /* --- lifecycle ------------------------------------------------------------ */
@@ -558,44 +482,22 @@ enum status reloader_open(struct supervisor *supervisor,
 {
     struct reloader *reloader = mem_alloc(sizeof(*reloader));
     const struct settings *settings = supervisor->options->settings;
-    const struct watch_options watch = {
-        .loop = &supervisor->loop,
-        .wanted = is_wanted,
-        .changed = on_saved,
-        .folder_added = on_folder_added,
-        .arg = reloader,
-        .settle_ms = (uint64_t)settings->reload_settle_us / 1000,
-    };
-    struct diag own;
     enum status status;
 
     reloader->supervisor = supervisor;
     status = script_store_open(&reloader->store, diag);
-    if (status == STATUS_OK &&
-        uv_poll_init(&supervisor->loop, &reloader->hangup,
-                     supervisor->options->hangup_fd) != 0)
-        status = diag_set(diag, STATUS_FAILED, "cannot watch signals");
+    if (status == STATUS_OK)
+        status = reload_trigger_open(&reloader->trigger, supervisor,
+                                     &reloader->live, on_requested, reloader,
+                                     diag);
     if (status != STATUS_OK) {
         reloader_free(reloader);
         return status;
     }
-    path_join(supervisor->options->folder, settings->app_dir,
-              &reloader->app_dir);
-    reloader->folders = (struct reload_folders){
-        reloader->app_dir.data, settings->scripts, &reloader->live};
     reloader->config = (struct config_change){
         .settings = settings, .folder = supervisor->options->folder};
     script_child_init(&reloader->child, &supervisor->loop, supervisor->options,
                       supervisor->config.fd, on_checked, reloader);
-    reloader->hangup.data = reloader;
-    (void)uv_poll_start(&reloader->hangup, UV_READABLE, on_hangup);
-    /* the host can run without the file watch and the control socket */
-    if (settings->reload_watch &&
-        watch_open(&watch, &reloader->watch, &own) != STATUS_OK)
-        log_unwatched(reloader, &own);
-    if (control_open(&supervisor->loop, settings->app_dir, on_asked, reloader,
-                     &reloader->control, &own) != STATUS_OK)
-        log_write(&supervisor->log, LOG_WARN, NULL, "%s", own.message);
     *reloader_out = reloader;
     return STATUS_OK;
 }
@@ -615,7 +517,8 @@ void reloader_outage(struct reloader *reloader, const char *why)
              "the reload will continue when the database is available: %s",
              why);
     answer(reloader, &reloader->round, diag.status, false, "", diag.message);
-    answer(reloader, &reloader->request, diag.status, false, "", diag.message);
+    answer(reloader, &reloader->trigger.pending, diag.status, false, "",
+           diag.message);
 }
 
 void reloader_stop(struct reloader *reloader)
@@ -625,14 +528,10 @@ void reloader_stop(struct reloader *reloader)
     reloader->stopped = true;
     answer(reloader, &reloader->round, STATUS_STOPPED, false, "",
            "the host is stopping");
-    answer(reloader, &reloader->request, STATUS_STOPPED, false, "",
+    answer(reloader, &reloader->trigger.pending, STATUS_STOPPED, false, "",
            "the host is stopping");
     script_child_close(&reloader->child);
-    watch_close(reloader->watch);
-    control_close(reloader->control);
-    reloader->watch = NULL;
-    reloader->control = NULL;
-    uv_close((uv_handle_t *)&reloader->hangup, NULL);
+    reload_trigger_close(&reloader->trigger);
 }
 
 void reloader_free(struct reloader *reloader)
@@ -642,7 +541,7 @@ void reloader_free(struct reloader *reloader)
     script_version_free(&reloader->live);
     script_version_free(&reloader->next);
     script_store_close(&reloader->store);
-    buffer_free(&reloader->app_dir);
+    reload_trigger_free(&reloader->trigger);
     mem_free(reloader);
 }
 
