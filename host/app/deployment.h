@@ -11,37 +11,57 @@
 
 struct deployment {
     struct application *app;
-    const struct script *script;
+    struct script *script;
     /* Instances that switch to the same scripts. They are not fenced, so that
      * they can finish their batches and sends. */
     const struct text *instances;
     size_t ninstances;
+    bool accept; /* changes a key function even if that is unsafe */
 };
+
+/** Returns the refusal that deployment_claim would return now, so that it can
+ * come before other parts of the deployment change anything. */
+enum status deployment_check(const struct deployment *deployment,
+                             struct diag *diag) MUST_CHECK;
 
 /** Takes over all registered consumers of the scripts in one transaction, and
  * fences the hosts that ran another version. Writes nothing if the scripts
- * already own them. */
+ * already own them. REFUSED: see app/key_change.h. */
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 
-struct deployment_rivals {
-    size_t owned;   /* number of consumers that another version owns */
-    size_t running; /* number of those consumers that a live instance runs */
+enum deployment_verdict {
+    DEPLOYMENT_LEAVE, /* there is nothing to take back, or it is in use */
+    DEPLOYMENT_TAKE,
+    DEPLOYMENT_WAIT, /* the other hosts may be dead; ask again */
 };
 
-enum status deployment_rivals(const struct deployment *deployment,
-                              struct deployment_rivals *rivals,
-                              struct diag *diag) MUST_CHECK;
+/** The state of deployment_contest between its calls. Initially zero. */
+struct deployment_contest {
+    enum deployment_verdict verdict;
+    char note[DIAG_MESSAGE_SIZE]; /* the verdict for the operator, or empty */
+    int64_t since;                /* monotonic time of the first call */
+    int64_t heartbeat;            /* the other hosts' latest one at that time */
+};
+
+/** Decides whether running scripts should take back the consumers that a later
+ * deployment owns. Without `force`, they should only if the hosts of that
+ * deployment have left or send no heartbeats. */
+enum status deployment_contest(struct application *app, bool force,
+                               struct deployment_contest *contest,
+                               struct diag *diag) MUST_CHECK;
 
 /** What deployment_adopt has seen of one consumer. Initially zero. */
 struct deployment_absence {
     struct owner owner;
     int64_t since; /* monotonic time when no instance ran it first, or 0 */
+    bool logged;
 };
 
-/** Call it repeatedly for a consumer that another version owns. If that version
- * differs only in its code, and no instance has run the consumer for two
- * heartbeats, lets any code run it until the next deployment. */
+/** Call it repeatedly for a consumer that another version owns. It acts once no
+ * instance has run the consumer for two heartbeats. If the owner differs only
+ * in its code, any code may then run the consumer until the next deployment.
+ * Otherwise the consumer is recorded as abandoned (owner_await). */
 enum status deployment_adopt(struct application *app,
                              const struct declaration *declaration,
                              struct deployment_absence *absence,

@@ -9,6 +9,9 @@
 /* Number of script records kept per machine. */
 #define KEPT 50
 
+#define INTERVAL_MIN_US CLOCK_SECOND
+#define INTERVAL_MAX_US (30 * CLOCK_SECOND)
+
 void script_record_free(struct script_record *record)
 {
     buffer_free(&record->declared);
@@ -109,6 +112,15 @@ enum status script_record_write(struct application *app,
         status = db_commit(app->db, NULL, diag);
     db_rollback(app->db);
     return status;
+}
+
+int64_t script_record_interval(const struct application *app)
+{
+    int64_t interval = app->settings->lease_duration_us / 3;
+
+    if (interval < INTERVAL_MIN_US)
+        return INTERVAL_MIN_US;
+    return interval < INTERVAL_MAX_US ? interval : INTERVAL_MAX_US;
 }
 
 enum status script_record_seen(struct application *app, const struct uuid *host,

@@ -10,10 +10,8 @@
 #include "app/application.h"
 #include "base/digest.h"
 
-/* Interval at which a host confirms that it still runs its version. */
-#define SCRIPT_RECORD_SEEN_US (30 * CLOCK_SECOND)
-/* A host counts as gone this long after its last confirmation. */
-#define SCRIPT_RECORD_GONE_US (4 * SCRIPT_RECORD_SEEN_US)
+/* A host counts as gone after it has missed this many confirmations. */
+#define SCRIPT_RECORD_MISSED 4
 
 /* Column width in characters; longer text is truncated. */
 #define SCRIPT_RECORD_TEXT 4000
@@ -36,6 +34,10 @@ enum status script_record_write(struct application *app,
                                 const struct uuid *host,
                                 const struct script_record *record,
                                 struct diag *diag) MUST_CHECK;
+
+/** The interval at which a host calls script_record_seen. It follows
+ * lease.duration, so a killed host is gone soon after its leases. */
+int64_t script_record_interval(const struct application *app);
 
 /**
  * Confirms that the host still runs its version or, with `ended`, has stopped.

@@ -401,7 +401,12 @@ const struct cli_subcommand cli_subcommands[] = {
                 "subcommand asks every host of the application on this machine "
                 "and waits for the result. If the scripts are invalid (exit "
                 "status 78) or would halt a consumer (3), the previous version "
-                "keeps running. Exits with status 69 if no host is running.",
+                "keeps running. Exits with status 69 if no host is running. "
+                "A consumer stops if the hosts that were deployed last leave, "
+                "and the others have different event types, keys or tables "
+                "for it. To go back to their scripts, reload one of them, even "
+                "if its files are unchanged. While a newer host still runs, "
+                "that needs --accept.",
      .options = no_options,
      .ops = "scripts.reload",
      .run = cli_reload},

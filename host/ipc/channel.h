@@ -22,14 +22,16 @@ enum channel_side { CHANNEL_SUPERVISOR, CHANNEL_WORKER };
 enum channel_type {
     /* Sent by a worker. Each comment gives the meaning and, after the
      * semicolon, the contents of the message's number and text. */
-    CHANNEL_READY = 1,    /* running; consumer count, masked database URL */
-    CHANNEL_FAILED = 2,   /* exiting; enum status, reason */
-    CHANNEL_STOPPED = 3,  /* released everything and is exiting */
-    CHANNEL_SWITCHED = 4, /* switched scripts; the version */
-    CHANNEL_KEPT = 5,     /* kept the old scripts; enum status, reason */
-    CHANNEL_LOADED = 6,   /* a script check succeeded */
-    CHANNEL_ERROR = 7,    /* database unavailable; enum status, reason */
-    CHANNEL_WELL = 8,     /* database available again */
+    CHANNEL_READY = 1,   /* running; consumer count, masked database URL */
+    CHANNEL_FAILED = 2,  /* exiting; enum status, reason */
+    CHANNEL_STOPPED = 3, /* released everything and is exiting */
+    /* runs the ordered scripts; 1 if unchanged ones took consumers back, the
+     * version followed by a note for the operator */
+    CHANNEL_SWITCHED = 4,
+    CHANNEL_KEPT = 5,   /* kept the old scripts; enum status, reason */
+    CHANNEL_LOADED = 6, /* a script check succeeded */
+    CHANNEL_ERROR = 7,  /* database unavailable; enum status, reason */
+    CHANNEL_WELL = 8,   /* database available again */
     /* From the supervisor. */
     CHANNEL_STOP = 16, /* finish the current batch and exit */
     CHANNEL_WAKE = 17, /* poll now */

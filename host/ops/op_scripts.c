@@ -96,6 +96,10 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
         buffer_printf(&hearing->lines, "version %.8s is live: %s\n",
                       buffer_text(&said.version).data,
                       buffer_text(&said.changes).data);
+    else if (said.message.len > 0)
+        buffer_printf(&hearing->lines,
+                      "version %.8s is already running, but %s\n",
+                      buffer_text(&said.version).data, said.message.data);
     else
         buffer_printf(&hearing->lines,
                       "version %.8s is already running: nothing has changed\n",

@@ -1,6 +1,7 @@
 -- Rolling deployments: the most recently deployed scripts own a consumer, and other hosts release it.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local http = require "spec.support.http"
 local process = require "spec.support.process"
 
 local CONFIG = 'partitions = 4, reload = { watch = false }, poll = { max_interval = "20ms" }, '
@@ -173,15 +174,110 @@ dialect.each(function(database)
       start("old", listener "Paid", tostring(WORKERS))
       start("new", listener("Paid", "Refunded"))
       await_owners(1)
-      app:ok(on("old", "reload"))
+      assert.matches("already running, but other hosts run listener 'c'.*reload %-%-accept",
+        app:ok(on("old", "reload")))
       append("Refunded", "Paid")
       await_seen("Paid", 20)
       assert.equal(20, number "SELECT count(*) FROM seen WHERE what = 'Refunded'")
       stop "new"
-      app:ok(on("old", "reload"))
+      assert.matches("is live: took back listener 'c'", app:ok(on("old", "reload")))
       append "Paid"
       await_seen("Paid", 40)
       await_owners(WORKERS)
+      assert.matches("nothing has changed", app:ok(on("old", "reload")))
+    end)
+
+    it("goes back with a reload while a killed host still has its lease #slow", function()
+      start("old", listener "Paid")
+      start("new", listener("Paid", "Refunded"))
+      wait(function() return hosts.old:err():find "from a later deployment" end)
+      hosts.new:signal "KILL"
+      hosts.new:wait(30)
+      assert.matches("took back listener 'c'", app:ok(on("old", "reload")))
+      append "Paid"
+      await_seen("Paid", 20)
+    end)
+
+    it("reports a consumer whose newest host has left, until a reload takes it back #slow", function()
+      write("old", listener "Paid")
+      local api = http.serve(app, on "old")
+      hosts.old = api.host
+      start("new", listener("Paid", "Refunded"))
+      stop "new"
+      local REMEDY = "no running host has the scripts that were deployed last.*`moontide reload`"
+      wait(function() return hosts.old:err():find(REMEDY) end)
+      local ready = api:get "/readyz"
+      assert.equal(200, ready.code)
+      assert.matches(REMEDY, ready.json.warning)
+      app:ok(on("old", "reload"))
+      assert.not_matches("has stopped", app:ok(on("old", "status")))
+      assert.same({ status = "ok" }, api:get("/readyz").json)
+    end)
+
+    it("drops a killed host from status after about one lease #slow", function()
+      app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub('"20s"', '"3s"')))
+      local function listed()
+        return select(2, app:moontide(on("old", "status", "--json")).out:gsub('"changes":', ""))
+      end
+      start("old", listener "Paid")
+      start("new", listener "Paid")
+      wait(function() return listed() == 2 end)
+      hosts.new:signal "KILL"
+      wait(function() return listed() == 1 end)
+    end)
+
+    describe("with a new key function", function()
+      local function keyed(key)
+        return (listener "Paid":gsub("start =", "key = function(e) return " .. key .. " end, %0"))
+      end
+
+      -- Leaves partition 0 at the start, as a slow worker would. The key "a" is in it, and "b" is not.
+      local function lag_behind(key)
+        write("one", keyed(key))
+        append "Paid"
+        app:ok(on("one", "run", "--until-idle"))
+        app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+      end
+
+      -- A paused listener keeps its checkpoints while a host runs.
+      local function start_paused()
+        app:ok(on("one", "pause", "c"))
+        start "one"
+      end
+
+      it("refuses a start while the partitions are at different positions", function()
+        lag_behind '"b"'
+        write("two", keyed '"a"')
+        assert.matches("listener 'c' has a new key function.*between positions 0 and 20",
+          app:fails(3, on("two", "run", "--until-idle")))
+        app:ok(on("one", "run", "--until-idle"))
+        append "Paid"
+        app:ok(on("two", "run", "--until-idle"))
+        assert.equal(40, app:count "seen")
+      end)
+
+      it("repeats no message that a reload moves to a lagging partition #slow", function()
+        lag_behind '"b"'
+        start_paused()
+        write("one", keyed '"a"')
+        app:ok(on("one", "reload"))
+        app:ok(on("one", "resume", "c"))
+        append "Paid"
+        wait(function() return number "SELECT min(position) FROM CONSUMER_CHECKPOINTS" == 40 end)
+        assert.equal(40, app:count "seen")
+      end)
+
+      it("refuses a reload that would skip messages, but not one that keeps their keys #slow", function()
+        lag_behind '"a"'
+        start_paused()
+        write("one", keyed '"b"')
+        assert.matches("could be skipped or applied twice", app:fails(3, on("one", "reload")))
+        write("one", keyed '("A"):lower()')
+        app:ok(on("one", "reload"))
+        assert.equal(0, number "SELECT min(position) FROM CONSUMER_CHECKPOINTS")
+        write("one", keyed '"b"')
+        app:ok(on("one", "reload", "--accept"))
+      end)
     end)
 
     it("continues with the old code when the host with newer code has left #slow", function()

@@ -165,6 +165,9 @@ void fingerprint_version(const struct fingerprint *fingerprint,
     for (int p = 0; p < FINGERPRINT_CODE; p++)
         digest_text(&digest, text_of(fingerprint->part[p]));
     digest_end(&digest, out);
+    memcpy(
+        out, fingerprint->part[FINGERPRINT_KEY],
+        strnlen(fingerprint->part[FINGERPRINT_KEY], FINGERPRINT_VERSION_KEY));
     digest_begin(&digest);
     digest_text(&digest, text_of(fingerprint->part[FINGERPRINT_CODE]));
     digest_end(&digest, code);

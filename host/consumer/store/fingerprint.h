@@ -94,10 +94,12 @@ bool fingerprint_equal(const struct fingerprint *a,
 void fingerprint_describe(const struct fingerprint_change *change,
                           struct buffer *out);
 
+#define FINGERPRINT_VERSION_KEY    5
 #define FINGERPRINT_VERSION_PREFIX (DIGEST_LEN / 2)
 
 /** Digests all parts into the version that consumer/store/owner.h compares.
- * Versions that differ only in their code have the same prefix. */
+ * Versions that differ only in their code have the same prefix. Its first
+ * FINGERPRINT_VERSION_KEY characters depend only on the key. */
 void fingerprint_version(const struct fingerprint *fingerprint,
                          char out[DIGEST_LEN + 1]);
 

@@ -1,6 +1,10 @@
 #include "consumer/store/owner.h"
 
+#include "base/clock.h"
 #include "sql_statements.h"
+
+/* A stalled host repeats owner_await at least every 4 seconds. */
+#define AWAITED_US (15 * CLOCK_SECOND)
 
 static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)
 {
@@ -56,4 +60,26 @@ enum status owner_forget(struct db *db, const struct catalog *catalog,
 
     return db_queue(db, catalog_sql(catalog, SQL_OWNER_DELETE), &id, 1,
                     DB_ANY_ROWS, -1, diag);
+}
+
+enum status owner_await(struct db *db, const struct catalog *catalog,
+                        const char *consumer_id, struct diag *diag)
+{
+    const struct db_value id = db_string(consumer_id);
+
+    return db_queue(db, catalog_sql(catalog, SQL_OWNER_AWAITED), &id, 1,
+                    DB_ANY_ROWS, -1, diag);
+}
+
+enum status owner_each_abandoned(struct db *db, const struct catalog *catalog,
+                                 db_row_fn fn, void *arg, struct diag *diag)
+{
+    int64_t now = 0;
+    enum status status = db_now(db, &now, diag);
+    const struct db_value since = db_timestamp(now - AWAITED_US);
+
+    if (status != STATUS_OK)
+        return status;
+    return db_rows_each(db, catalog_sql(catalog, SQL_OWNER_ABANDONED), &since,
+                        1, fn, arg, diag);
 }

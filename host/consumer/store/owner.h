@@ -44,4 +44,21 @@ enum status owner_write(struct db *db, const struct catalog *catalog,
 enum status owner_forget(struct db *db, const struct catalog *catalog,
                          const char *consumer_id, struct diag *diag) MUST_CHECK;
 
+/** Queues the record that this host cannot run the consumer, although no other
+ * host does. The record expires unless it is repeated every few seconds. */
+enum status owner_await(struct db *db, const struct catalog *catalog,
+                        const char *consumer_id, struct diag *diag) MUST_CHECK;
+
+/** Why a consumer of owner_each_abandoned has stopped, and the remedy. */
+#define OWNER_ABANDONED                                                        \
+    "no running host has the scripts that were deployed last; deploy them "    \
+    "again, or run `moontide reload` on a running host to go back to its "     \
+    "scripts"
+
+/** Calls `fn` with the type and the name, as columns 0 and 1, of each consumer
+ * that has a current record of owner_await and that no host runs. */
+enum status owner_each_abandoned(struct db *db, const struct catalog *catalog,
+                                 db_row_fn fn, void *arg,
+                                 struct diag *diag) MUST_CHECK;
+
 #endif

@@ -10,7 +10,7 @@
 
 struct reading {
     struct status_report *report;
-    int64_t now;
+    int64_t gone_at; /* a host that was last seen then has stopped */
 };
 
 static struct status_script *host_of(struct status_report *report,
@@ -41,8 +41,7 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         host->since = db_get_timestamp(row, 4);
         host->changes = arena_string(arena, db_get_text(row, 6));
         host->runs = !db_is_null(row, 5) &&
-                     reading->now - db_get_timestamp(row, 5) <
-                         SCRIPT_RECORD_GONE_US;
+                     db_get_timestamp(row, 5) > reading->gone_at;
     } else if (!live && host->version == NULL && host->error == NULL) {
         host->refused_at = db_get_timestamp(row, 4);
         host->error = arena_string(arena, db_get_text(row, 7));
@@ -56,8 +55,9 @@ enum status status_scripts_read(struct application *app,
     struct reading reading = {.report = report};
     const struct db_value limit = db_integer(ROWS);
     size_t running = 0;
-    enum status status = db_now(app->db, &reading.now, diag);
+    enum status status = db_now(app->db, &reading.gone_at, diag);
 
+    reading.gone_at -= SCRIPT_RECORD_MISSED * script_record_interval(app);
     if (status == STATUS_OK)
         status = db_rows_each(
             app->db, catalog_sql(app->catalog, SQL_SCRIPT_VERSIONS_READ),

@@ -1,6 +1,5 @@
 #include "run/host/reload.h"
 
-#include "app/deployment.h"
 #include "app/projection_deploy.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
@@ -203,45 +202,38 @@ static void take_over(struct host *host, struct script *script, bool accept)
     host_shadow_open(host, old);
 }
 
-static enum status claim(struct host *host, const struct script *script,
-                         const struct reload_terms *terms, struct diag *diag)
+static enum status claim(struct host *host, const struct deployment *deployment,
+                         struct diag *diag)
 {
-    const struct deployment deployment = {host->app, script, terms->instances,
-                                          terms->ninstances};
     enum status status = host_wait_commit(host, NULL, diag);
 
-    return status == STATUS_OK ? deployment_claim(&deployment, diag) : status;
+    return status == STATUS_OK ? deployment_claim(deployment, diag) : status;
 }
 
-bool host_may_redeploy(struct host *host, const struct reload_terms *terms)
+void host_contest(struct host *host, bool accept,
+                  struct deployment_contest *contest)
 {
-    const struct deployment deployment = {.app = host->app,
-                                          .script = host->app->script};
-    struct deployment_rivals rivals;
     struct diag ignored; /* the next round meets the same error */
 
     if (host_wait_commit(host, NULL, &ignored) != STATUS_OK ||
-        deployment_rivals(&deployment, &rivals, &ignored) != STATUS_OK)
-        return false;
-    if (rivals.running == 0 || terms->accept)
-        return rivals.owned > 0;
-    log_write(&host->app->log, LOG_WARN, NULL,
-              "other hosts run scripts that were deployed later, and keep "
-              "their consumers; to go back to this host's scripts, run "
-              "`moontide reload --accept`");
-    return false;
+        deployment_contest(host->app, accept, contest, &ignored) != STATUS_OK)
+        *contest = (struct deployment_contest){.verdict = DEPLOYMENT_LEAVE};
 }
 
 enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms, struct diag *diag)
 {
     struct application *app = host->app;
+    const struct deployment deployment = {app, script, terms->instances,
+                                          terms->ninstances, terms->accept};
     enum status status = host_wait_commit(host, NULL, diag);
 
     if (status == STATUS_OK && !terms->checked && !terms->accept)
         status = reload_check(app, script, diag);
     if (status == STATUS_OK)
         status = host_save(host, diag);
+    if (status == STATUS_OK && !terms->checked)
+        status = deployment_check(&deployment, diag);
     if (status == STATUS_OK)
         status = application_tables(app, script, app->script, diag);
     if (status != STATUS_OK)
@@ -261,7 +253,7 @@ enum status host_switch(struct host *host, struct script *script,
         return status;
     host_tasks_close(host, 2 * CLOCK_SECOND, SENDER_BATCH_US);
     if (!terms->checked)
-        status = claim(host, script, terms, diag);
+        status = claim(host, &deployment, diag);
     if (status != STATUS_OK)
         return status; /* the next round opens the tasks again */
     /* Errors of the new scripts must not be suppressed as repeats. */

@@ -8,6 +8,7 @@
 #ifndef HOST_RUN_HOST_RELOAD_H
 #define HOST_RUN_HOST_RELOAD_H
 
+#include "app/deployment.h"
 #include "app/script_version.h"
 #include "run/host/host.h"
 
@@ -38,7 +39,7 @@ enum status host_reload(struct host *host, bool accept,
 struct reload_terms {
     bool accept;  /* see host_reload */
     bool checked; /* another worker has already deployed the scripts */
-    bool again;   /* the scripts are unchanged; see host_may_redeploy */
+    bool again;   /* the scripts are unchanged; see host_contest */
     const struct text *instances; /* all workers of this host */
     size_t ninstances;
 };
@@ -50,9 +51,9 @@ enum status host_switch(struct host *host, struct script *script,
                         const struct reload_terms *terms,
                         struct diag *diag) MUST_CHECK;
 
-/** Whether a reload of unchanged scripts should switch to them, because another
- * version owns some of their consumers. Without `accept`, that version must no
- * longer be running. False if the database cannot be read. */
-bool host_may_redeploy(struct host *host, const struct reload_terms *terms);
+/** Calls deployment_contest for a reload of unchanged scripts. The verdict is
+ * LEAVE if the database cannot be read. */
+void host_contest(struct host *host, bool accept,
+                  struct deployment_contest *contest);
 
 #endif

@@ -27,7 +27,7 @@ struct reload_answer {
     const char *version; /* the version that runs now */
     bool changed;
     const char *changes;
-    const char *message; /* reason for a refusal, or empty */
+    const char *message; /* reason for a refusal, a warning, or empty */
 };
 
 /** Adds a client that waits for the result. It always gets an answer. */

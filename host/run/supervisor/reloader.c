@@ -212,17 +212,24 @@ static const struct script_place *ordered_place(const struct reloader *reloader)
                : &reloader->live_place;
 }
 
-static void finish_unchanged(struct reloader *reloader)
+/* Ends a round that found the running scripts on disk. The worker's `note` says
+ * whether they `took` consumers back from a later deployment, or why not. */
+static void finish_unchanged(struct reloader *reloader, bool took,
+                             struct text note)
 {
     struct log_about about = about_save(reloader);
+    char said[DIAG_MESSAGE_SIZE];
 
+    text_clean(note, said, sizeof(said));
     if (reloader->round.reported)
-        log_write(log_of(reloader), LOG_INFO, &about,
-                  "the scripts are unchanged, version %.*s",
-                  SCRIPT_VERSION_SHOWN, reloader->live.hash);
-    if (reloader->refused)
-        record(reloader, "reverted to the running version", NULL);
-    answer(reloader, &reloader->round, STATUS_OK, false, "", "");
+        log_write(log_of(reloader), note.len > 0 && !took ? LOG_WARN : LOG_INFO,
+                  &about, "the scripts are unchanged, version %.*s%s%s",
+                  SCRIPT_VERSION_SHOWN, reloader->live.hash,
+                  note.len > 0 ? "; " : "", said);
+    if (took || reloader->refused)
+        record(reloader, took ? said : "reverted to the running version", NULL);
+    answer(reloader, &reloader->round, STATUS_OK, took, took ? said : "",
+           took ? "" : said);
     end_round(reloader);
 }
 
@@ -247,7 +254,7 @@ static void order_first(struct reloader *reloader)
         return;
     }
     if (is_unchanged(reloader))
-        finish_unchanged(reloader);
+        finish_unchanged(reloader, false, TEXT_LITERAL(""));
 }
 
 static void order_rest(struct reloader *reloader)
@@ -326,7 +333,8 @@ void reloader_worker_answer(struct reloader *reloader,
         take_kept(reloader, worker, message);
         return;
     }
-    if (!text_equal(message->text, text_of(place->hash))) {
+    if (message->text.len < DIGEST_LEN ||
+        memcmp(message->text.data, place->hash, DIGEST_LEN) != 0) {
         worker_process_kill(worker, "it loaded the wrong script version");
         return;
     }
@@ -334,7 +342,9 @@ void reloader_worker_answer(struct reloader *reloader,
     if (reloader->phase != RELOADER_FIRST || worker != reloader->first)
         finish_if_done(reloader);
     else if (is_unchanged(reloader))
-        finish_unchanged(reloader);
+        finish_unchanged(reloader, message->number != 0,
+                         (struct text){message->text.data + DIGEST_LEN,
+                                       message->text.len - DIGEST_LEN});
     else
         go_live(reloader);
 }
@@ -447,7 +457,7 @@ static void on_checked(void *arg, const struct diag *failure,
     else if (reloader->round.waiting != NULL) /* see reload_terms.again */
         begin_switch(reloader);
     else
-        finish_unchanged(reloader);
+        finish_unchanged(reloader, false, TEXT_LITERAL(""));
 }
 
 static void begin_round(struct reloader *reloader)

@@ -40,6 +40,7 @@ enum status worker_scripts_order(struct worker_scripts *scripts,
     }
     status = script_place_read(place, &scripts->place, diag);
     scripts->ordered = status == STATUS_OK;
+    scripts->contest = (struct deployment_contest){.since = 0};
     scripts->terms = (struct reload_terms){
         .accept = (message->number & CHANNEL_SWITCH_ACCEPT) != 0,
         .checked = (message->number & CHANNEL_SWITCH_FIRST) == 0,
@@ -75,11 +76,15 @@ static enum status answer(const struct worker_scripts *scripts,
                           enum status status, const struct diag *why,
                           struct diag *diag)
 {
+    char text[DIGEST_LEN + DIAG_MESSAGE_SIZE];
     struct channel_message message = {
         .type = CHANNEL_SWITCHED,
-        .text = text_of(scripts->place.hash),
+        .number = scripts->contest.verdict == DEPLOYMENT_TAKE,
     };
 
+    (void)snprintf(text, sizeof(text), "%s%s", scripts->place.hash,
+                   scripts->contest.note);
+    message.text = text_of(text);
     if (status != STATUS_OK)
         message = (struct channel_message){
             .type = CHANNEL_KEPT,
@@ -99,9 +104,14 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
 
     if (!scripts->ordered)
         return STATUS_OK;
-    if (scripts->terms.again && !host_may_redeploy(host, &scripts->terms)) {
-        scripts->ordered = false;
-        return answer(scripts, STATUS_OK, NULL, diag);
+    if (scripts->terms.again) {
+        host_contest(host, scripts->terms.accept, &scripts->contest);
+        if (scripts->contest.verdict == DEPLOYMENT_WAIT)
+            return STATUS_OK;
+        if (scripts->contest.verdict == DEPLOYMENT_LEAVE) {
+            scripts->ordered = false;
+            return answer(scripts, STATUS_OK, NULL, diag);
+        }
     }
     status = load(scripts, app, &script, &why);
     if (status == STATUS_OK) {
