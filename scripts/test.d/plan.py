@@ -14,8 +14,9 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
-               "shadow")
-QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite")
+               "shadow", "changes")
+QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite",
+                "changes sqlite")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")

@@ -1,0 +1,156 @@
+"""The processes and the database of the changes campaign."""
+
+import json
+import pathlib
+import signal
+import sqlite3
+import subprocess
+import threading
+from typing import Any
+
+from campaigns import Host, Process, end_well, kill
+from changes_judge import KEYS, Version, key_of, type_of
+from changes_kinds import Kind, Wrong
+from databases import DEADLINE, wait_until
+from processes import Tracked
+
+Release = dict[Kind, Version]
+
+SETTINGS = """return {{ workers = {workers}, partitions = 4, batch = 200, stop_timeout = "90s",
+  reload = {{ watch = false }}, poll = {{ max_interval = "30ms" }}, {more}
+  lease = {{ duration = "800ms", heartbeat = "200ms", rebalance = "100ms" }},
+  retry = {{ attempts = 1000, delay = "1ms", max_delay = "5ms" }} }}
+"""
+CHUNK, PAUSE = 5, 0.1  # events of one append, and seconds between appends
+COLUMNS = {
+    "sqlite": "SELECT m.name, c.name, c.type FROM sqlite_master AS m,"
+              " pragma_table_info(m.name) AS c WHERE m.type = 'table'",
+    "postgres": "SELECT table_name, column_name, data_type FROM information_schema.columns"
+                " WHERE table_schema = current_schema()",
+    "mysql": "SELECT table_name, column_name, column_type FROM information_schema.columns"
+             " WHERE table_schema = DATABASE()",
+}
+
+
+class Store:
+    """Queries that raise Wrong instead of retrying, because a table may be missing."""
+
+    def __init__(self, database: Any) -> None:
+        self.database = database
+        self.session: Any = None
+
+    def query(self, sql: str) -> list[tuple[Any, ...]]:
+        if self.database.name == "sqlite":
+            self.session = self.session or sqlite3.connect(
+                self.database.path, timeout=DEADLINE, isolation_level=None)
+            try:
+                return list(self.session.execute(sql))
+            except sqlite3.OperationalError as error:
+                raise Wrong(f"{sql}: {error}") from error
+        self.session = self.session or self.database.open()
+        rows = self.session.rows(sql)
+        if rows is None:
+            why, self.session = self.session.why(), None
+            raise Wrong(f"{sql}: {why.strip()}")
+        return list(rows)
+
+    def columns(self) -> list[tuple[Any, ...]]:
+        return self.query(COLUMNS[self.database.name])
+
+    def snapshot(self) -> set[tuple[Any, ...]]:
+        """Everything that a refusal must leave alone, except the rows, which the fold judges.
+        Only the first half of an owner counts, because a host may adopt other code at any time."""
+        return {*self.columns(),
+                *self.query("SELECT consumer_name, state, halt_reason, epoch,"
+                            " declaration_fingerprint FROM CONSUMERS"),
+                *self.query("SELECT id, substr(version, 1, 12) FROM SCRIPT_VERSIONS"
+                            " WHERE outcome = 'OWNER'"),
+                *self.query("SELECT * FROM MOONTIDE_REBUILDS")}
+
+    def close(self) -> None:
+        if self.session:
+            self.session.close()
+
+
+class Folder(Host):
+    """An application folder with the scripts of one release."""
+
+    def __init__(self, program: pathlib.Path, folder: pathlib.Path, database: Any,
+                 workers: int = 1, more: str = "") -> None:
+        super().__init__(program, folder, database)
+        (folder / "handlers").mkdir(parents=True)
+        (folder / "moontide.conf.lua").write_text(SETTINGS.format(workers=workers, more=more))
+        self.said = ""  # the output of the last command
+
+    def save(self, release: Release) -> None:
+        for kind, version in release.items():
+            for path, text in kind.files(version).items():
+                (self.folder / path).write_text(text)
+
+    def call(self, *words: str) -> int:
+        done = subprocess.run(self.command(*words), stdout=subprocess.PIPE, text=True,
+                              stderr=subprocess.STDOUT, timeout=DEADLINE, check=False)
+        self.said = done.stdout.strip()
+        return done.returncode
+
+
+class Member(Folder):
+    """A host that runs."""
+
+    process: Process
+    release: Release  # the scripts that it has loaded
+    loaded_at = 0  # size of its log when it loaded them
+
+    def log(self, since: int) -> str:
+        with open(self.process.path, "rb") as log:
+            log.seek(since)
+            return log.read().decode("utf-8", "replace")
+
+    def launch(self) -> int:
+        """Returns 0 once the host runs, or its exit status."""
+        self.process = self.start("run", quiet=False)
+        wait_until(lambda: " consumers on " in self.log(self.process.begin)
+                   or self.process.poll() is not None, f"{self.folder} has started")
+        self.said = self.log(self.process.begin)
+        return self.process.poll() or 0
+
+    def stop(self, killed: bool) -> None:
+        if not (kill(self.process) if killed else end_well(self.process) == 0):
+            raise Wrong(self.process.story(f"exit status {self.process.poll()}"))
+
+    def kill_workers(self) -> None:
+        """Waits until the host has noticed, because a death during its stop fails the stop."""
+        host = Tracked(self.process.pid)
+        workers = set(host.workers())
+        for pid in workers:
+            Tracked(pid).signal(signal.SIGKILL)
+        wait_until(lambda: workers.isdisjoint(host.children()), "the workers are gone")
+
+    def has_adopted(self, name: str) -> bool:
+        """Whether it has continued with its older code, because no host ran the newest."""
+        return f"this host's code\" consumer={name}\n" in self.log(self.loaded_at)
+
+
+class Writer(threading.Thread):
+    """Appends events numbered from 1 until it is stopped."""
+
+    def __init__(self, host: Host) -> None:
+        super().__init__(daemon=True)
+        self.host = host
+        self.begun = self.stored = 0  # no event above `begun` exists; all up to `stored` do
+        self.end = threading.Event()
+
+    def append(self, count: int) -> None:
+        self.begun += count
+        path = self.host.folder / "events.ndjson"
+        path.write_text("\n".join(
+            json.dumps({"id": n, "aggregate_type": "thing", "aggregate_id": key_of(n, "thing"),
+                        "type": type_of(n),
+                        "payload": {"n": n, **{by: key_of(n, by) for by in KEYS}}})
+            for n in range(self.stored + 1, self.begun + 1)))
+        self.host.append(path)
+        self.stored = self.begun
+
+    def run(self) -> None:
+        while not self.end.wait(PAUSE):
+            self.append(CHUNK)

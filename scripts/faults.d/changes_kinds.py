@@ -1,0 +1,260 @@
+"""The kinds of consumer in the changes campaign. To add one, derive a class from Kind and list
+an instance in `every_kind`. The campaign draws its steps from the class's attributes."""
+
+import collections
+import json
+from collections.abc import Callable
+from typing import Any
+
+from changes_judge import TYPES, Entry, Version, key_of
+
+Query = Callable[[str], list[tuple[Any, ...]]]
+Rows = dict[str, list[Entry]]
+
+SERIAL = {"sqlite": "INTEGER", "postgres": "BIGSERIAL", "mysql": "BIGINT NOT NULL AUTO_INCREMENT"}
+INDEXED = {
+    "sqlite": "SELECT tbl_name FROM sqlite_master WHERE name = '{}'",
+    "postgres": "SELECT tablename FROM pg_indexes WHERE indexname = '{}'",
+    "mysql": "SELECT table_name FROM information_schema.statistics"
+             " WHERE table_schema = DATABASE() AND index_name = '{}'",
+}
+PRELUDE = """local moontide = require "moontide"
+local t = moontide.types
+local VERSION = {number}
+local function key(event) return event.payload.{key} end
+local function record(state, event)
+  state.seen = (state.seen or "") .. event.payload.n .. ":" .. VERSION .. " "
+end
+"""
+
+
+class Wrong(Exception):
+    """The database does not hold what it should, or not yet."""
+
+
+def lua(value: object) -> str:
+    return json.dumps(value).replace("[", "{").replace("]", "}")
+
+
+def entries(state: str) -> list[Entry]:
+    return [Entry(*map(int, word.split(":"))) for word in json.loads(state)["seen"].split()]
+
+
+class Kind:
+    """A consumer: its script for any version, and how to read what it has applied."""
+
+    edits: tuple[str, ...] = ("code", "types")  # see Campaign.edited
+    rebuilds = False  # a projection: it has a fingerprint and can be rebuilt
+    keyed = False  # it can be rebuilt side by side, and by key
+    owned = True  # only the scripts that were deployed last may run it
+    source = "event-store"
+    types = TYPES[:2]  # of the first version
+
+    def __init__(self, name: str, dialect: str) -> None:
+        self.name, self.dialect = name, dialect
+
+    def declaration(self, version: Version) -> str:
+        """Lua source that follows PRELUDE."""
+        raise NotImplementedError
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        """Returns the entries of each table that must hold the fold. May raise Wrong."""
+        raise NotImplementedError
+
+    def files(self, version: Version) -> dict[str, str]:
+        prelude = PRELUDE.format(number=version.number, key=version.key)
+        return {f"handlers/{self.name}.lua": prelude + self.declaration(version)}
+
+    def table(self, _version: Version) -> str:
+        return self.name
+
+    def user_objects(self, _version: Version) -> list[str]:
+        """Statements that add the user's own objects after the first start."""
+        return []
+
+    def migration(self, _old: Version, _new: Version) -> list[str]:
+        """Statements that the user must run before the new version can be rebuilt."""
+        return []
+
+    def options(self, version: Version) -> str:
+        options: dict[str, object] = {"source": self.source}
+        if self.rebuilds:
+            options.update(revision=version.revision, on_change=version.on_change,
+                           renamed_from=version.renamed_from)
+        return ", ".join([*(f"{name} = {lua(value)}" for name, value in options.items() if value),
+                          "on = { %s }" % ", ".join(f"{name} = apply" for name in version.types)])
+
+
+class Keyed(Kind):
+    """A keyed projection with an index of the user's."""
+
+    edits = ("code", "types", "fields", "key", "revision", "name")
+    rebuilds = keyed = True
+
+    def projection(self, version: Version, more: str) -> str:
+        fields = "".join(f", {name} = t.{kind}()" for name, kind in version.fields)
+        values = "".join(f"  state.{name} = {'tostring' * (kind == 'text')}(event.payload.n)\n"
+                         for name, kind in version.fields)
+        return f"""local function apply(state, event)
+  record(state, event)
+  state.total = (state.total or 0) + event.payload.n * (VERSION + 1)
+{values}end
+local projection = moontide.projection "{version.name}" {{ key = key, {more}
+  fields = {{ total = t.integer {{ index = false }}{fields} }}, {self.options(version)} }}
+"""
+
+    def declaration(self, version: Version) -> str:
+        return self.projection(version, f'table = "{self.name}",') + "return projection\n"
+
+    def user_objects(self, version: Version) -> list[str]:
+        return [f"CREATE INDEX own_{self.name} ON {self.table(version)} (total)"]
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        table = self.table(version)
+        columns = "".join(f", {name}" for name, _ in version.fields)
+        rows = {}
+        for key, state, *values in query(
+                f"SELECT read_model_id, state, total{columns} FROM {table}"):
+            rows[key] = seen = entries(state)
+            wanted = [sum(n * (number + 1) for n, number in seen),
+                      *[seen[-1].n] * len(version.fields)]
+            if list(map(str, values)) != list(map(str, wanted)):
+                raise Wrong(f"{key} of {table} has the columns {values}, not {wanted}")
+        if (table,) not in query(INDEXED[self.dialect].format(f"own_{self.name}")):
+            raise Wrong(f"{table} has lost the user's index")
+        return {table: rows}
+
+
+class Mirrored(Keyed):
+    """The table follows the projection's name, and a reader of its topic is in the same file."""
+
+    def table(self, version: Version) -> str:
+        return version.name
+
+    def declaration(self, version: Version) -> str:
+        return self.projection(version, "") + f"""return {{ projection,
+  moontide.projection "mirror" {{ source = "read-model:{version.name}", on = {{
+    ["read-model.Changed"] = function(_, event) return event.payload end,
+    ["read-model.Deleted"] = function() return moontide.delete end }} }} }}
+"""
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        mirror = query("SELECT read_model_id, state FROM mirror")
+        return {**super().read(query, version),
+                "mirror": {key: entries(state) for key, state in mirror}}
+
+
+class Captured(Keyed):
+    """Reads the events that Relay captures, which retention deletes."""
+
+    edits = ("code", "types", "fields", "revision", "name")
+    source = "event-capture"
+
+
+class Listener(Kind):
+    """Inserts a row for each event."""
+
+    head = 'listener "{}" {{ start = "beginning",'
+    effect = ""
+
+    def files(self, version: Version) -> dict[str, str]:
+        columns = "".join(f", {name} BIGINT" for name, _ in version.fields)
+        return {**super().files(version), f"{self.name}.sql": (
+            f"CREATE TABLE IF NOT EXISTS {self.name} (id {SERIAL[self.dialect]} PRIMARY KEY,"
+            f" k VARCHAR(20) NOT NULL, n BIGINT NOT NULL, version BIGINT NOT NULL{columns});\n")}
+
+    def declaration(self, version: Version) -> str:
+        columns = ["n", *(name for name, _ in version.fields)]
+        return f"""local function apply(event, ctx)
+  ctx:execute("INSERT INTO {self.name} (k, version, {', '.join(columns)}) "
+    .. "VALUES (?, ?{', ?' * len(columns)})", key(event), VERSION
+    {', event.payload.n' * len(columns)})
+  {self.effect}
+end
+return moontide.{self.head.format(version.name, self.name)}
+  tables = "{self.name}.sql", {self.options(version)} }}
+"""
+
+    def options(self, version: Version) -> str:
+        return "key = key, " + super().options(version)
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        columns = "".join(f", {name}" for name, _ in version.fields)
+        rows = collections.defaultdict(list)
+        for key, n, number, *values in query(
+                f"SELECT k, n, version{columns} FROM {self.name} ORDER BY id"):
+            if any(value != n for value in values):
+                raise Wrong(f"event {n} of {self.name} has the columns {values}")
+            rows[key].append(Entry(n, number))
+        return {self.name: rows}
+
+
+class Rekeyed(Listener):
+    """Changes its key function. Only events with equal keys are ordered, so order is ignored."""
+
+    edits = ("code", "key")
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        rows = collections.defaultdict(list)
+        for n, number in query(f"SELECT n, version FROM {self.name} ORDER BY n"):
+            rows[key_of(n, version.key)].append(Entry(n, number))
+        return {self.name: rows}
+
+
+class Relay(Listener):
+    """Also captures every event, and emits it as a typed event."""
+
+    edits = ("code",)
+    types = TYPES
+    effect = """ctx:emit(event.type, event.payload, { key = event.key })
+  ctx:emit("Typed", event.payload, { key = event.key })"""
+
+    def files(self, version: Version) -> dict[str, str]:
+        return {**super().files(version), "handlers/typed.lua": """local m = require "moontide"
+return m.event_type "Typed" { store = "typed",
+  fields = { n = m.types.integer(), thing = m.types.text(), team = m.types.text() } }
+"""}
+
+
+class Deferred(Listener):
+    """Runs a job for each typed event of Relay. Any host may run a job."""
+
+    edits = ("code", "name")
+    owned = False
+    types = TYPES
+    head = 'listener "{}" {{ delivery = "deferred", ordered = true,'
+
+    def options(self, version: Version) -> str:
+        former = f"renamed_from = {lua(version.renamed_from)}, " * bool(version.renamed_from)
+        return former + "on = { Typed = apply }"
+
+
+class Sql(Listener):
+    """A SQL projection."""
+
+    edits = ("code", "types", "column", "key", "revision", "name")
+    rebuilds = True
+    head = 'sql_projection "{}" {{ reset = function(ctx) ctx:execute("DELETE FROM {}") end,'
+
+    def migration(self, old: Version, new: Version) -> list[str]:
+        return [f"ALTER TABLE {self.name} ADD COLUMN {name} BIGINT"
+                for name, _ in new.fields[len(old.fields):]]
+
+
+class Saga(Kind):
+    def declaration(self, version: Version) -> str:
+        return f"""local function apply(saga, event) record(saga.state, event) end
+return moontide.saga "{version.name}" {{ id = key, starts = {lua(version.types)},
+  {self.options(version)} }}
+"""
+
+    def read(self, query: Query, version: Version) -> dict[str, Rows]:
+        rows = query("SELECT saga_id, state_json FROM SAGA_INSTANCES"
+                     f" WHERE saga_type = '{version.name}'")
+        return {self.name: {key: entries(state) for key, state in rows}}
+
+
+def every_kind(dialect: str) -> list[Kind]:
+    return [Mirrored("sums", dialect), Captured("copies", dialect), Sql("journal", dialect),
+            Listener("notes", dialect), Rekeyed("alerts", dialect), Relay("relayed", dialect),
+            Deferred("mails", dialect), Saga("cases", dialect)]
