@@ -91,7 +91,7 @@ static int64_t host_silence(const struct settings *settings)
                                                  : handler;
 }
 
-static int64_t host_busy_timeout(const struct settings *settings)
+int64_t application_lock_timeout(const struct settings *settings)
 {
     int64_t share = settings->lease_duration_us / BUSY_LEASE_SHARE;
 
@@ -104,7 +104,8 @@ static enum status connect_to(const struct settings *settings, bool create,
 {
     struct db_options options = {
         .url = settings->database,
-        .busy_timeout = host ? host_busy_timeout(settings) : BUSY_TIMEOUT,
+        .busy_timeout = host ? application_lock_timeout(settings)
+                             : BUSY_TIMEOUT,
         .create = create,
         .read_only = read_only,
         .host_tables = names_guarded(&settings->names),

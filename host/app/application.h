@@ -103,4 +103,7 @@ enum status application_clock(struct application *app, int64_t *now_us,
                               struct diag *diag) MUST_CHECK;
 void application_close(struct application *app);
 
+/** How long a host's statement waits for a lock, in microseconds. */
+int64_t application_lock_timeout(const struct settings *settings);
+
 #endif

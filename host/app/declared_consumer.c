@@ -30,6 +30,7 @@ struct consumer_env declared_consumer_env(const struct application *app)
         .batch = (size_t)app->settings->batch,
         .time_limit = app->settings->limit_time_us,
         .batch_bytes = BATCH_BYTES,
+        .lock_timeout = application_lock_timeout(app->settings),
     };
 }
 

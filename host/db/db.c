@@ -156,6 +156,12 @@ enum status db_lock_wait(struct db *db, enum db_wait wait, struct diag *diag)
     return db_queue(db, &sql, NULL, 0, DB_ANY_ROWS, -1, diag);
 }
 
+bool db_is_lock_timeout(const struct diag *diag)
+{
+    return diag->status == STATUS_CONFLICT &&
+           strcmp(diag->constraint, DB_LOCK_TIMEOUT) == 0;
+}
+
 const char *db_missing_table(const struct db *db)
 {
     return db->missing;

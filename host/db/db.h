@@ -133,7 +133,16 @@ enum db_wait {
     DB_WAIT_BRIEF, /* a second at most */
     DB_WAIT_YIELD, /* gives up before the server would report a deadlock */
     DB_WAIT_LEAST, /* the shortest useful wait */
+    /* The shortest wait that outlasts a small transaction. It applies to the
+     * host's statements too. */
+    DB_WAIT_SHORT,
 };
+
+/** A driver puts this into diag.constraint when a lock wait timed out. */
+#define DB_LOCK_TIMEOUT "lock timeout"
+
+/** Whether a CONFLICT is a lock wait that timed out. */
+bool db_is_lock_timeout(const struct diag *diag);
 
 /** Sets the lock wait limit inside a transaction. A statement that exceeds it
  * returns CONFLICT. A driver may exempt the host's statements from YIELD and

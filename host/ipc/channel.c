@@ -1,6 +1,7 @@
 #include "ipc/channel.h"
 
 #include "base/digest.h"
+#include "topic/high_water_mark.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -29,7 +30,7 @@ static const struct channel_rule rules[] = {
      DIAG_MESSAGE_SIZE},
     {CHANNEL_WELL, CHANNEL_WORKER, 0, 0, 0},
     {CHANNEL_STOP, CHANNEL_SUPERVISOR, 0, 0, 0},
-    {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, 0, 0},
+    {CHANNEL_WAKE, CHANNEL_SUPERVISOR, 0, HIGH_WATER_MARK_ALL, 0},
     {CHANNEL_SWITCH, CHANNEL_SUPERVISOR, 0, CHANNEL_SWITCH_ALL,
      CHANNEL_TEXT_MAX},
 };

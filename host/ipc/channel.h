@@ -34,7 +34,7 @@ enum channel_type {
     CHANNEL_WELL = 8,   /* database available again */
     /* From the supervisor. */
     CHANNEL_STOP = 16, /* finish the current batch and exit */
-    CHANNEL_WAKE = 17, /* poll now */
+    CHANNEL_WAKE = 17, /* poll now; the set of marks that have moved */
     /*
      * Switch to a script version. The number holds enum channel_switch flags
      * (first worker to switch, accept changed declarations), and the text is

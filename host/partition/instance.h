@@ -34,4 +34,8 @@ enum status instance_end(struct db *db, const struct catalog *catalog,
                          const char *const *ids, size_t count,
                          struct diag *diag) MUST_CHECK;
 
+/** Whether the instance gives all projections the same partitions
+ * (partition/rendezvous.h). */
+bool instance_aligns(struct text id);
+
 #endif

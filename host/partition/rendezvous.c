@@ -3,6 +3,7 @@
 #include "base/buffer.h"
 #include "base/hash.h"
 #include "base/memory.h"
+#include "partition/instance.h"
 
 #include <stdlib.h>
 
@@ -30,12 +31,24 @@ static uint64_t score(const struct scores *scores, int member, int partition)
                   spread((uint64_t)(uint32_t)(partition + 1)));
 }
 
+/* Whether the consumer's name is left out of the scores. All members must
+ * agree, so one member of an older version turns this off. With few partitions,
+ * some members would get no work of any consumer. */
+static bool aligns(const struct rendezvous *r)
+{
+    for (int m = 0; m < r->nmembers; m++)
+        if (!instance_aligns(r->members[m]))
+            return false;
+    return !r->together && strcmp(r->type, "projection") == 0 &&
+           r->partitions >= 4 * r->nmembers;
+}
+
 static void scores_init(struct scores *scores, const struct rendezvous *r)
 {
     struct buffer name = BUFFER_EMPTY;
 
     buffer_printf(&name, "%zu %s %s", strlen(r->type), r->type, r->name);
-    scores->consumer = spread(hash_fnv1a64(buffer_text(&name)));
+    scores->consumer = aligns(r) ? 0 : spread(hash_fnv1a64(buffer_text(&name)));
     buffer_free(&name);
     scores->members = mem_grow(NULL, (size_t)r->nmembers,
                                sizeof(*scores->members));

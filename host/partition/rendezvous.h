@@ -6,6 +6,9 @@
  * the highest hash score. Shares differ by at most one partition, and a live
  * holder keeps its partitions up to its share. So only a new member's share, or
  * a departed member's partitions, ever move.
+ *
+ * Projections prefer the same member for a partition, so that one worker
+ * applies an event to all of them in one transaction.
  */
 #ifndef HOST_PARTITION_RENDEZVOUS_H
 #define HOST_PARTITION_RENDEZVOUS_H

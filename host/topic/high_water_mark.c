@@ -2,6 +2,7 @@
 
 #include "sql_statements.h"
 #include "topic/mark_horizon.h"
+#include "topic/message.h"
 #include "topic/read_model_topic.h"
 
 #include <assert.h>
@@ -46,6 +47,57 @@ const char *high_water_mark_of(const struct db *db, const char *topic)
     if (has_sequence(db) && read_model_topic_projection(topic) != NULL)
         return HIGH_WATER_MARK_READ_MODELS;
     return topic;
+}
+
+const char *high_water_mark_name(enum high_water_mark_kind kind)
+{
+    static const char *const names[] = {TOPIC_EVENT_STORE, TOPIC_EVENT_CAPTURE,
+                                        HIGH_WATER_MARK_READ_MODELS};
+
+    return names[kind];
+}
+
+enum high_water_mark_kind high_water_mark_kind_of(const char *topic)
+{
+    enum high_water_mark_kind kind = HIGH_WATER_MARK_EVENTS;
+
+    if (read_model_topic_projection(topic) != NULL)
+        return HIGH_WATER_MARK_MODELS;
+    while (kind < HIGH_WATER_MARK_KINDS &&
+           strcmp(topic, high_water_mark_name(kind)) != 0)
+        kind++;
+    return kind;
+}
+
+struct glance {
+    const int64_t *known;
+    unsigned *changed;
+};
+
+static enum status take_glance(void *arg, struct db_rows *row,
+                               struct diag *diag)
+{
+    const struct glance *glance = arg;
+
+    (void)diag;
+    for (enum high_water_mark_kind kind = 0; kind < HIGH_WATER_MARK_KINDS;
+         kind++)
+        if (text_equal(db_get_text(row, 0),
+                       text_of(high_water_mark_name(kind))) &&
+            db_get_int64(row, 1) == glance->known[kind] &&
+            db_get_int64(row, 2) == glance->known[kind])
+            *glance->changed &= ~(1U << kind);
+    return STATUS_OK;
+}
+
+enum status high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                                   const int64_t known[HIGH_WATER_MARK_KINDS],
+                                   unsigned *changed, struct diag *diag)
+{
+    if (!has_sequence(db))
+        return STATUS_OK;
+    return db_rows_each(db, catalog_sql(catalog, SQL_MARK_GLANCE), NULL, 0,
+                        take_glance, &(struct glance){known, changed}, diag);
 }
 
 static enum status read_as(struct db *db, const struct catalog *catalog,

@@ -25,6 +25,28 @@ struct high_water_mark {
  * of their marks moves. */
 #define HIGH_WATER_MARK_READ_MODELS "read-model-topics"
 
+/** The marks that a supervisor advances. Each is one bit of a set. */
+enum high_water_mark_kind {
+    HIGH_WATER_MARK_EVENTS,
+    HIGH_WATER_MARK_CAPTURED,
+    HIGH_WATER_MARK_MODELS,
+    HIGH_WATER_MARK_KINDS
+};
+#define HIGH_WATER_MARK_ALL ((1 << HIGH_WATER_MARK_KINDS) - 1)
+
+/** The name for the functions below. */
+const char *high_water_mark_name(enum high_water_mark_kind kind);
+/** HIGH_WATER_MARK_KINDS if no supervisor advances the topic's mark. */
+enum high_water_mark_kind high_water_mark_kind_of(const char *topic);
+
+/** Clears the bits in *changed of the marks that have reached their ends and
+ * still have the values in `known`. It costs at most one statement, and may
+ * clear none. */
+enum status high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                                   const int64_t known[HIGH_WATER_MARK_KINDS],
+                                   unsigned *changed,
+                                   struct diag *diag) MUST_CHECK;
+
 /** Returns the name under which a topic's mark is stored, which read model
  * topics may share. The functions below accept either name. */
 const char *high_water_mark_of(const struct db *db, const char *topic);

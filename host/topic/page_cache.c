@@ -122,8 +122,14 @@ bool page_cache_read(const struct page_cache *cache, const struct topic *topic,
     arena_reset(&page->arena);
     page->count = 0;
     page->through = range->after;
-    while (from != NULL && extend(page, from, filter, range, &bytes))
-        from = find(cache, topic, filter, page->through);
+    page->start = 0;
+    while (from != NULL) {
+        if (from->start > page->start)
+            page->start = from->start;
+        from = extend(page, from, filter, range, &bytes)
+                   ? find(cache, topic, filter, page->through)
+                   : NULL;
+    }
     /* Raise the estimate, so that the next query does not start with a small
      * page. */
     if (page->fits < page->count)
@@ -170,14 +176,13 @@ static struct event_filter copy_filter(struct arena *arena,
     return filter;
 }
 
-void page_cache_put(struct page_cache *cache, const struct topic *topic,
-                    const struct event_filter *filter, int64_t after,
-                    const struct event_page *page)
+static void put(struct page_cache *cache, const struct topic *topic,
+                const struct event_filter *filter, int64_t after,
+                const struct event_page *page)
 {
     struct cached_page *cached;
 
-    if (cache == NULL || !cache->enabled || topic->kind->deletes ||
-        topic->kind->shared || size_of(page) > BYTES_MAX)
+    if (size_of(page) > BYTES_MAX)
         return;
     while (cache->count == PAGE_CACHE_PAGES ||
            cache->bytes + size_of(page) > BYTES_MAX)
@@ -187,10 +192,35 @@ void page_cache_put(struct page_cache *cache, const struct topic *topic,
     cached->filter = copy_filter(&cached->page.arena, *filter);
     cached->after = after;
     cached->page.through = page->through;
+    cached->page.start = page->start;
     for (size_t i = 0; i < page->count; i++)
         event_page_add(&cached->page, &page->messages[i]);
     cache->pages[cache->count++] = cached;
     cache->bytes += size_of(&cached->page);
+}
+
+void page_cache_put(struct page_cache *cache, const struct topic *topic,
+                    const struct event_filter *filter, int64_t after,
+                    const struct event_page *page)
+{
+    if (cache != NULL && cache->enabled && !topic->kind->deletes &&
+        !topic->kind->shared)
+        put(cache, topic, filter, after, page);
+}
+
+enum status page_cache_load(struct page_cache *cache, struct topic *topic,
+                            struct db *db, const struct event_filter *filter,
+                            const struct event_range *range, bool *any,
+                            struct diag *diag)
+{
+    struct event_page page = {.fits = range->limit};
+    enum status status = event_page_read(topic, db, filter, range, &page, diag);
+
+    if (status == STATUS_OK)
+        put(cache, topic, filter, range->after, &page);
+    *any = page.count > 0;
+    event_page_free(&page);
+    return status;
 }
 
 void page_cache_clear(struct page_cache *cache)

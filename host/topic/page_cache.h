@@ -1,7 +1,8 @@
 /*
  * Page cache -- the latest pages that a worker read from the event store, for
- * its other consumers. Events below the mark do not change. Topics with
- * retention or compaction are not cached.
+ * its other consumers. Events below the mark do not change. Of a topic with
+ * retention or compaction, only the newest messages are cached, for the
+ * consumers that are about to read them.
  */
 #ifndef HOST_TOPIC_PAGE_CACHE_H
 #define HOST_TOPIC_PAGE_CACHE_H
@@ -23,6 +24,13 @@ struct page_cache {
 void page_cache_put(struct page_cache *cache, const struct topic *topic,
                     const struct event_filter *filter, int64_t after,
                     const struct event_page *page);
+
+/** Reads the newest messages of any topic into the cache, which must not be
+ * NULL. *any says whether there were some. Statuses as event_page_read. */
+enum status page_cache_load(struct page_cache *cache, struct topic *topic,
+                            struct db *db, const struct event_filter *filter,
+                            const struct event_range *range, bool *any,
+                            struct diag *diag) MUST_CHECK;
 
 /** Whether page_cache_read would succeed from the position `after`. */
 bool page_cache_has(const struct page_cache *cache, const struct topic *topic,

@@ -1,18 +1,19 @@
 #include "consumer/batch/transaction.h"
 
+#include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/batch/units.h"
 
 #include <assert.h>
 
-enum status transaction_begin(struct consumer *c, bool *run,
-                              struct checkpoint_lock *lock, struct diag *diag)
+static enum status begin(struct consumer *c, enum db_wait wait, bool *run,
+                         struct checkpoint_lock *lock, struct diag *diag)
 {
     const struct consumer_env *env = c->env;
     bool undone, own = pending_commit_is_of(c);
     struct checkpoints stored;
     enum status status;
-    int lost;
+    int lost = -1;
 
     *run = false;
     c->batch.ended = NULL;
@@ -25,9 +26,11 @@ enum status transaction_begin(struct consumer *c, bool *run,
     if (status != STATUS_OK)
         return status;
     checkpoints_init(&stored, c->checkpoints.stored.partitions);
-    status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
-                             &c->leases, env->instance, &stored, lock, &lost,
-                             diag);
+    status = db_lock_wait(env->db, wait, diag);
+    if (status == STATUS_OK)
+        status = checkpoint_take(env->db, env->catalog, c->row.id, c->source,
+                                 &c->leases, env->instance, &stored, lock,
+                                 &lost, diag);
     if (status == STATUS_OK && lost >= 0)
         status = diag_set(diag, STATUS_FENCED,
                           "partition %d was taken over by another instance",
@@ -50,6 +53,12 @@ enum status transaction_begin(struct consumer *c, bool *run,
     }
     *run = true;
     return STATUS_OK;
+}
+
+enum status transaction_begin(struct consumer *c, bool *run,
+                              struct checkpoint_lock *lock, struct diag *diag)
+{
+    return begin(c, DB_WAIT_USUAL, run, lock, diag);
 }
 
 enum status transaction_commit(struct consumer *c, bool per_unit,
@@ -99,6 +108,17 @@ static void refuse_after_conflicts(struct transaction *t, const char *why)
     t->pass.refused = &t->failure;
 }
 
+/* Whether the pass ended with a brief lock wait that is no conflict yet. */
+static bool is_blocked(struct consumer *c, struct transaction *t,
+                       enum status status, const struct diag *diag)
+{
+    if (!t->brief || status != STATUS_CONFLICT || !db_is_lock_timeout(diag) ||
+        blocked_note(c, consumer_time(c->env) - t->pass.began, diag))
+        return false;
+    t->outcome = TRANSACTION_BLOCKED;
+    return true;
+}
+
 /* Rolls back a pass that did not commit, and chooses the mode of the next one.
  * Returns OK if the batch can be repeated or split at once. */
 static enum status escalate(struct consumer *c, struct transaction *t,
@@ -113,6 +133,8 @@ static enum status escalate(struct consumer *c, struct transaction *t,
     /* A cached state may be outdated, so repeat the batch at once with the
      * stored states. */
     if (applier_drop_cache(&c->applier) && status == STATUS_CONFLICT)
+        return STATUS_OK;
+    if (is_blocked(c, t, status, diag))
         return STATUS_OK;
     if (may_pass(status) && pass->refused == NULL) {
         bool enough = one_more_conflict(t->conflicts, single);
@@ -188,9 +210,13 @@ enum status transaction_run(struct consumer *c, struct transaction *t,
         t->pass = (struct transaction_pass){.began = consumer_time(c->env),
                                             .per_unit = t->pass.per_unit,
                                             .refused = t->pass.refused};
-        status = transaction_begin(c, &run, &t->pass.lock, diag);
+        status = begin(c, t->brief ? DB_WAIT_SHORT : DB_WAIT_USUAL, &run,
+                       &t->pass.lock, diag);
         if (status == STATUS_OK && run)
             status = run_pass(c, t, diag);
+        else if (is_blocked(c, t, status, diag))
+            status = STATUS_OK;
+        (void)!db_lock_wait(c->env->db, DB_WAIT_USUAL, NULL);
     }
     return status;
 }

@@ -29,6 +29,7 @@ enum transaction_batch {
 enum transaction_outcome {
     TRANSACTION_NONE, /* an error, or the consumer does not run here */
     TRANSACTION_EMPTY,
+    TRANSACTION_BLOCKED, /* a brief lock wait timed out */
     TRANSACTION_COMMITTED,
     TRANSACTION_SPLIT, /* apply `count` messages one by one from now on */
 };
@@ -55,6 +56,7 @@ struct transaction {
                        struct transaction_pass *pass, struct diag *diag);
     void *arg;
     bool per_unit; /* start with one savepoint per unit */
+    bool brief;    /* wait only briefly for locks (consumer/batch/blocked.h) */
     /* The caller's count of consecutive conflicts and lost connections. It is
      * reset after a commit or an empty batch. */
     int *conflicts;

@@ -80,9 +80,13 @@ struct applier_ops {
      * Optional, before begin. Lets this batch use and extend a cache of earlier
      * writes; any other batch empties the cache. `used` counts the bytes of the
      * worker's caches, and `first` says that the batch starts the topic. An
-     * outdated entry fails the transaction.
+     * outdated entry fails the transaction. `aged` says that the cache has
+     * outlived an idle period, in which a person may have edited rows.
      */
-    void (*use_cache)(void *self, size_t *used, bool first);
+    void (*use_cache)(void *self, size_t *used, bool first, bool aged);
+    /** Optional. Whether no handler has waited for a statement of its own yet.
+     * Only then may the consumer share a transaction with others. */
+    bool (*shares)(void *self);
     /** Returns whether the latest batch relied on the cache. */
     bool (*drop_cache)(void *self);
     /** Loads the states of the units in bulk. The units are borrowed until end.

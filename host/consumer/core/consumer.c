@@ -19,6 +19,9 @@
  * model less often. */
 #define BACKLOG_TARGET_US (200 * CLOCK_SECOND / 1000)
 
+/* Target duration of a batch that delays consumers which have caught up. */
+#define HURRIED_TARGET_US (10 * CLOCK_SECOND / 1000)
+
 /* Size of the first page, before the cost of a message is known. */
 #define FIRST_LIMIT 500
 
@@ -101,6 +104,8 @@ void consumer_declare(struct consumer *c, const char *version,
 
 static int64_t target_us(const struct consumer *c, int64_t backlog)
 {
+    if (c->env->hurried && !c->applier.ops->has_effects)
+        return HURRIED_TARGET_US;
     if ((db_abilities(c->env->db) & DB_CAN_MANY_HOSTS) == 0)
         return TARGET_US;
     if (!c->applier.ops->has_effects && backlog > (int64_t)c->env->batch)
@@ -119,6 +124,16 @@ void consumer_adapt(struct consumer *c, size_t count, int64_t took_us,
     fits = batch_target_size(&c->batch.target, target, c->batch.limit, count,
                              took_us);
     c->batch.limit = fits < c->env->batch ? fits : c->env->batch;
+}
+
+bool consumer_follows(const struct consumer *c, int64_t position)
+{
+    if (!consumer_runs(c) || c->replay.through != CHECKPOINT_NONE)
+        return false;
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->checkpoints.reached.position[c->leases.mine[i]] < position)
+            return false;
+    return c->leases.count > 0;
 }
 
 bool consumer_is_behind(const struct consumer *c, int64_t mark)

@@ -5,6 +5,7 @@
 #ifndef HOST_CONSUMER_CORE_CONSUMER_H
 #define HOST_CONSUMER_CORE_CONSUMER_H
 
+#include "base/backoff.h"
 #include "base/log.h"
 #include "consumer/core/applier.h"
 #include "consumer/core/batch_target.h"
@@ -41,6 +42,9 @@ struct consumer_env {
     /* Total size of all appliers' caches; NULL disables caching. */
     size_t *cached_bytes;
     struct attempt_slot *slot; /* shows the supervisor each call; may be NULL */
+    bool live;                 /* the host runs until it is stopped */
+    bool hurried; /* consumers that have caught up are getting messages */
+    int64_t lock_timeout; /* the usual wait for a lock, in microseconds */
 };
 
 /** The schedule of retries. Written by retry_turn.c, retry.c and entries.c. */
@@ -188,6 +192,22 @@ struct consumer_batch {
     const struct failure *ended;
 };
 
+/** How a projection of a live host follows its topic. Written by shared.c,
+ * blocked.c and step.c. Times are clock_monotonic. */
+struct consumer_live {
+    bool cache_aged;    /* the applier's cache has outlived an idle period */
+    bool unsettled;     /* a shared transaction left some checkpoints behind */
+    int64_t applied_at; /* time of the last page */
+    /* After a shared transaction that failed or was slow, the projection has
+     * transactions of its own for a while. */
+    int64_t alone_until;
+    struct backoff alone;
+    bool wary; /* it may be blocked, so its next page waits briefly for locks */
+    int64_t blocked_at;  /* start of the current wait for a lock, or 0 */
+    int64_t rests_until; /* no page is read before this time */
+    bool block_logged;
+};
+
 /** Crash recovery. Written by consumer/recovery. */
 struct consumer_recovery {
     struct recovery_partition *at; /* by partition */
@@ -232,6 +252,7 @@ struct consumer {
     struct event_page page; /* the messages that were read last */
     struct arena arena;     /* reset for each batch */
     struct consumer_batch batch;
+    struct consumer_live live;
     struct consumer_recovery recovery;
     struct consumer_retries retries;
     struct consumer_fire fire;
@@ -268,6 +289,10 @@ void consumer_declare(struct consumer *consumer, const char *version,
  * number of positions left to read. */
 void consumer_adapt(struct consumer *consumer, size_t count, int64_t took_us,
                     int64_t backlog);
+
+/** Whether the consumer runs, is not replaying, and has reached `position` in
+ * all partitions of this process. */
+bool consumer_follows(const struct consumer *consumer, int64_t position);
 
 /** Whether the consumer is running and has messages to read up to `mark`. */
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);

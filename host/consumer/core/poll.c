@@ -57,6 +57,11 @@ static struct event_filter filter_of(const struct consumer *consumer,
     return filter;
 }
 
+struct event_filter poll_filter(const struct consumer *consumer)
+{
+    return filter_of(consumer, consumer->leases.mine, consumer->leases.count);
+}
+
 /* Whether the page covers all leased partitions. Only such a page is
  * prefetched, because only the list of all leased partitions outlives the
  * arena. */
@@ -68,10 +73,8 @@ static bool is_of_all(const struct consumer *consumer, const struct poll *poll)
 void poll_announce(struct consumer *consumer, const struct poll *poll,
                    int64_t through)
 {
-    const struct leases *leases = &consumer->leases;
     struct event_range range = range_of(consumer, through, poll->mark);
-    struct event_filter filter = filter_of(consumer, leases->mine,
-                                           leases->count);
+    struct event_filter filter = poll_filter(consumer);
 
     if (is_of_all(consumer, poll) && consumer->batch.one_by_one == 0 &&
         !page_cache_has(consumer->env->pages, consumer->topic, &filter,
@@ -82,9 +85,7 @@ void poll_announce(struct consumer *consumer, const struct poll *poll,
 
 void poll_fetch(struct consumer *consumer, const struct poll *poll)
 {
-    const struct leases *leases = &consumer->leases;
-    struct event_filter filter = filter_of(consumer, leases->mine,
-                                           leases->count);
+    struct event_filter filter = poll_filter(consumer);
 
     if (!is_of_all(consumer, poll))
         return;

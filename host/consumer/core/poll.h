@@ -18,6 +18,9 @@ struct poll {
 
 bool poll_has(const struct poll *poll, int partition);
 
+/** The filter of a page for all leased partitions. */
+struct event_filter poll_filter(const struct consumer *consumer);
+
 /** Reads the next page into consumer->page, and fills *poll. *found is false
  * when all partitions have reached `mark`. A found page is empty if its range
  * holds no relevant message. */

@@ -22,6 +22,13 @@ void checkpoint_cache_begin_page(struct consumer *c)
     copy_positions(&c->checkpoints.before, &c->checkpoints.stored);
 }
 
+void checkpoint_cache_pass(struct consumer *c, int64_t position)
+{
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->checkpoints.reached.position[c->leases.mine[i]] < position)
+            c->checkpoints.reached.position[c->leases.mine[i]] = position;
+}
+
 void checkpoint_cache_forget_last_batch(struct consumer *c)
 {
     copy_positions(&c->checkpoints.stored, &c->checkpoints.before);

@@ -21,6 +21,9 @@ enum status checkpoint_cache_read_holds(struct consumer *consumer,
 /** Remembers the checkpoints before a page is applied. */
 void checkpoint_cache_begin_page(struct consumer *consumer);
 
+/** Advances all partitions of this process to `position`, in memory only. */
+void checkpoint_cache_pass(struct consumer *consumer, int64_t position);
+
 /** For the testing kit: restores the cache to before the latest batch, as if
  * the reply to its commit had been lost. */
 void checkpoint_cache_forget_last_batch(struct consumer *consumer);

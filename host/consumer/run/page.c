@@ -1,5 +1,7 @@
 #include "consumer/run/page.h"
 
+#include "base/memory.h"
+#include "consumer/batch/blocked.h"
 #include "consumer/batch/entries.h"
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/page_units.h"
@@ -92,8 +94,38 @@ static void offer_cache(struct consumer *c, const struct poll *poll,
         c->env->cached_bytes != NULL && c->batch.nunits > 0 &&
         !pass->per_unit && pass->refused == NULL)
         ops->use_cache(c->applier.self, c->env->cached_bytes,
-                       poll->after <= 0 &&
-                           poll->npartitions == c->leases.count);
+                       poll->after <= 0 && poll->npartitions == c->leases.count,
+                       c->live.cache_aged);
+}
+
+static void begin_batch(struct consumer *c, const struct poll *poll,
+                        bool undelivered)
+{
+    c->batch.began = clock_monotonic();
+    units_set_slot(c, poll->after);
+    c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
+    c->batch.met_recorded = false;
+    undelivered_keys_clear(&c->batch.newly);
+    /* Another process may have deleted undelivered rows, but only this process
+     * adds them. */
+    c->retries.any = undelivered;
+    if (!undelivered)
+        undelivered_keys_clear(&c->held);
+}
+
+static enum status apply_units(struct consumer *c, const struct poll *poll,
+                               struct transaction_pass *pass, struct diag *diag)
+{
+    const struct units_run run = {
+        .per_unit = pass->per_unit,
+        .refused = pass->refused,
+        .held = &c->held,
+        .fails = page_unit_fails,
+        .waits = page_unit_waits,
+    };
+
+    offer_cache(c, poll, pass);
+    return units_apply(c, &run, &pass->repeat, diag);
 }
 
 /* Applies the page inside an open transaction, without committing. `locked` is
@@ -107,27 +139,11 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
                                             .undelivered = c->retries.any};
     const struct checkpoint_lock *lock = locked != NULL ? locked : &assumed;
     const struct consumer_env *env = c->env;
-    const struct units_run run = {
-        .per_unit = pass->per_unit,
-        .refused = pass->refused,
-        .held = &c->held,
-        .fails = page_unit_fails,
-        .waits = page_unit_waits,
-    };
     struct recorded recorded = {.count = 0};
     struct page_end end = {0};
     enum status status = STATUS_OK;
 
-    c->batch.began = clock_monotonic();
-    units_set_slot(c, poll->after);
-    c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
-    c->batch.met_recorded = false;
-    undelivered_keys_clear(&c->batch.newly);
-    /* Another process may have deleted undelivered rows, but only this process
-     * adds them. */
-    c->retries.any = lock->undelivered;
-    if (!lock->undelivered)
-        undelivered_keys_clear(&c->held);
+    begin_batch(c, poll, lock->undelivered);
     if (lock->skipped)
         status = skips_read(env->db, env->catalog, c->row.id, c->source,
                             poll->after, c->page.through, &c->batch.skips,
@@ -146,10 +162,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
         status = pending_commit_advance(c, *through, diag);
     end = (struct page_end){c->batch.nunits, c->batch.nentries,
                             c->batch.nskipping};
-    if (status == STATUS_OK) {
-        offer_cache(c, poll, pass);
-        status = units_apply(c, &run, &pass->repeat, diag);
-    }
+    if (status == STATUS_OK)
+        status = apply_units(c, poll, pass, diag);
     if (status != STATUS_OK || pass->repeat)
         return status;
     if (c->batch.nunits < end.units) {
@@ -189,9 +203,8 @@ static void keep_holds(struct consumer *c)
     }
 }
 
-/* Memory changes only after a known commit. */
-static void page_committed(struct consumer *c, const struct poll *poll,
-                           int64_t through)
+void page_committed(struct consumer *c, const struct poll *poll,
+                    int64_t through)
 {
     int64_t applied = 0;
 
@@ -209,6 +222,7 @@ static void page_committed(struct consumer *c, const struct poll *poll,
     keep_holds(c);
     entries_report(c);
     consumer_committed(c);
+    blocked_end(c);
     if (c->batch.met_recorded) { /* a stored row now blocks its key */
         c->held_known = false;
         retry_turn_now(c);
@@ -300,6 +314,7 @@ static enum status page_apply_locked(struct consumer *c,
     struct transaction t = {.run = run_locked,
                             .arg = &page,
                             .per_unit = per_unit,
+                            .brief = c->live.wary,
                             .conflicts = &c->batch.conflicts};
     enum status status;
 
@@ -358,4 +373,56 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     c->batch.may_pipeline = false;
     return page_apply_locked(c, poll, pass.repeat || status != STATUS_CONFLICT,
                              diag);
+}
+
+static enum status cannot_share(struct diag *diag)
+{
+    return diag_set(diag, STATUS_CONFLICT,
+                    "a page needs a transaction of its own");
+}
+
+enum status page_share_begin(struct consumer *c, const struct poll *poll,
+                             struct diag *diag)
+{
+    const struct checkpoint_lock assumed = {.epoch = c->row.epoch,
+                                            .undelivered = c->retries.any};
+    const struct recorded none = {.count = 0};
+    int64_t through;
+    enum status status;
+
+    c->batch.ended = NULL;
+    begin_batch(c, poll, assumed.undelivered);
+    status = page_units(c, poll, &assumed, &none, &through, diag);
+    return status == STATUS_OK && through < c->page.through ? cannot_share(diag)
+                                                            : status;
+}
+
+enum status page_share_apply(struct consumer *c, const struct poll *poll,
+                             struct diag *diag)
+{
+    struct transaction_pass pass = {.per_unit = false};
+    size_t units = c->batch.nunits;
+    enum status status;
+
+    units_set_slot(c, poll->after);
+    status = apply_units(c, poll, &pass, diag);
+    /* The states of all projections use the same slots of the script. */
+    c->applier.ops->end(c->applier.self);
+    if (status == STATUS_OK && (pass.repeat || c->batch.nunits < units))
+        return cannot_share(diag);
+    return status == STATUS_OK ? entries_record(c, false, diag) : status;
+}
+
+void page_trim(struct consumer *c)
+{
+    if (c->applier.ops->trim == NULL || c->env->pages == NULL ||
+        !c->env->pages->enabled)
+        return;
+    c->applier.ops->trim(c->applier.self);
+    event_page_trim(&c->page);
+    arena_free(&c->arena);
+    mem_free(c->batch.units);
+    c->batch.units = NULL;
+    c->batch.nunits = c->batch.units_capacity = c->batch.nentries =
+        c->batch.nskipping = 0;
 }

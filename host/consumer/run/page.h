@@ -15,4 +15,25 @@
 enum status page_apply(struct consumer *consumer, const struct poll *poll,
                        struct diag *diag) MUST_CHECK;
 
+/** Updates memory after the known commit of the page, which has advanced the
+ * partitions of `poll` to `through`. */
+void page_committed(struct consumer *consumer, const struct poll *poll,
+                    int64_t through);
+
+/** Frees the batch's memory. A worker's consumers take turns, so together they
+ * need the memory of only one batch. */
+void page_trim(struct consumer *consumer);
+
+/* The next two functions apply a page in a shared transaction
+ * (consumer/run/shared.h). CONFLICT: the page cannot be applied as a whole. */
+
+/** Finds the page's units, without using the database. */
+enum status page_share_begin(struct consumer *consumer, const struct poll *poll,
+                             struct diag *diag) MUST_CHECK;
+
+/** Runs the handlers, and queues their writes and the rows of failed messages.
+ */
+enum status page_share_apply(struct consumer *consumer, const struct poll *poll,
+                             struct diag *diag) MUST_CHECK;
+
 #endif

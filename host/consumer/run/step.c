@@ -1,6 +1,6 @@
 #include "consumer/run/step.h"
 
-#include "base/memory.h"
+#include "consumer/batch/blocked.h"
 #include "consumer/batch/pending_commit.h"
 #include "consumer/core/declared.h"
 #include "consumer/recovery/recovery.h"
@@ -11,25 +11,13 @@
 #include "consumer/run/rebuild_finish.h"
 #include "consumer/run/retry_turn.h"
 
+/* A live host keeps cached states for this long after a projection's last
+ * page. */
+#define KEEP_CACHE_US (60 * CLOCK_SECOND)
+
 enum status step_check(struct consumer *c, struct diag *diag)
 {
     return c->declaration.unchecked ? declared_check_again(c, diag) : STATUS_OK;
-}
-
-/* Frees the batch's memory. A worker's consumers take turns, so together they
- * need the memory of only one batch. */
-static void trim(struct consumer *c)
-{
-    if (c->applier.ops->trim == NULL || c->env->pages == NULL ||
-        !c->env->pages->enabled)
-        return;
-    c->applier.ops->trim(c->applier.self);
-    event_page_trim(&c->page);
-    arena_free(&c->arena);
-    mem_free(c->batch.units);
-    c->batch.units = NULL;
-    c->batch.nunits = c->batch.units_capacity = c->batch.nentries =
-        c->batch.nskipping = 0;
 }
 
 /* Checks the declaration and reads the blocked keys, if they may be outdated.
@@ -84,7 +72,10 @@ static enum status handle_gap(struct consumer *c, int64_t topic_start,
 static enum status handle_idle(struct consumer *c, int64_t topic_start,
                                bool *worked, struct diag *diag)
 {
-    applier_drop_cache(&c->applier);
+    c->live.cache_aged = c->env->live &&
+                         clock_monotonic() - c->live.applied_at < KEEP_CACHE_US;
+    if (!c->live.cache_aged)
+        applier_drop_cache(&c->applier);
     if (c->retries.doubtful)
         return retry_turn_take(c, worked, diag);
     if (checkpoint_cache_save_is_due(c, topic_start))
@@ -112,14 +103,22 @@ static enum status apply_page(struct consumer *c, const struct poll *poll,
     int64_t began = clock_monotonic();
     enum status status;
 
+    /* With a backlog, reading the states again costs less than comparing them.
+     */
+    if (c->live.cache_aged && c->page.through < poll->mark) {
+        applier_drop_cache(&c->applier);
+        c->live.cache_aged = false;
+    }
+    c->live.applied_at = began;
     checkpoint_cache_begin_page(c);
     status = page_apply(c, poll, diag);
     if (status == STATUS_OK && pending_commit_is_of(c))
         poll_fetch(c, poll); /* before other work uses the connection */
-    else if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering)
+    else if (status == STATUS_OK && c->batch.one_by_one == 0 && !recovering &&
+             c->live.blocked_at == 0)
         consumer_adapt(c, c->page.count, clock_monotonic() - began,
                        poll->mark - c->page.through);
-    trim(c);
+    page_trim(c);
     return status;
 }
 
@@ -179,7 +178,7 @@ static enum status step(struct consumer *c, const struct high_water_mark *mark,
         return finish_rebuild(c, worked, diag);
     if (gap_is_met(c, mark->start))
         return handle_gap(c, mark->start, worked, diag);
-    return next_page(c, mark, worked, diag);
+    return blocked_left(c) > 0 ? STATUS_OK : next_page(c, mark, worked, diag);
 }
 
 enum status step_consumer(struct consumer *c,

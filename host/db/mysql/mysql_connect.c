@@ -475,21 +475,32 @@ void mysql_connect_watch(struct db_session *session, bool limited)
     mysql_watch_arm(session->watch, &wait, now);
 }
 
+static bool limits_host(enum db_wait wait)
+{
+    return wait == DB_WAIT_BRIEF || wait == DB_WAIT_SHORT;
+}
+
 /* InnoDB reports a deadlock as soon as a wait begins, so DB_WAIT_YIELD must not
  * wait at all. Only MariaDB supports that; MySQL waits for at least a
  * second. */
 static enum status set_lock_wait(struct db_session *session, enum db_wait wait,
                                  struct diag *diag)
 {
-    int64_t seconds = wait == DB_WAIT_BRIEF || !session->server->has_timeouts;
-    char text[96];
+    int64_t usual = lock_seconds(session);
+    int64_t seconds = limits_host(wait) || !session->server->has_timeouts;
+    char text[128];
     enum status status;
 
-    if (wait == session->server_wait)
+    /* The reads between two short transactions take no locks, so changing the
+     * setting for them would waste two round trips. */
+    if (wait == session->server_wait ||
+        (session->server_wait == DB_WAIT_SHORT && !session->in_transaction))
         return STATUS_OK;
     (void)snprintf(text, sizeof(text),
-                   "SET SESSION innodb_lock_wait_timeout = %" PRId64,
-                   wait == DB_WAIT_USUAL ? lock_seconds(session) : seconds);
+                   "SET SESSION innodb_lock_wait_timeout = %" PRId64
+                   ", lock_wait_timeout = %" PRId64,
+                   wait == DB_WAIT_USUAL ? usual : seconds,
+                   wait == DB_WAIT_SHORT ? seconds : usual);
     status = mysql_statement_run(session, text, diag);
     if (status == STATUS_OK)
         session->server_wait = wait;
@@ -503,7 +514,7 @@ enum status mysql_connect_limit(struct db_session *session,
     char text[96];
     /* The host's statements keep the usual lock wait. Without any wait, they
      * would fail on the host's own frequently locked rows. */
-    bool usual = origin == DB_HOST && session->script_wait != DB_WAIT_BRIEF;
+    bool usual = origin == DB_HOST && !limits_host(session->script_wait);
     enum status status = set_lock_wait(
         session, usual ? DB_WAIT_USUAL : session->script_wait, diag);
 

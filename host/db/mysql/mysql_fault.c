@@ -215,7 +215,11 @@ enum status mysql_fault(struct db_session *session, unsigned code,
         return diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);
     case CLASS_LOCK_WAIT:
         roll_all_back(session);
-        return diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);
+        (void)diag_set(diag, STATUS_CONFLICT, "%s (%u)", copy, code);
+        if (code == ER_LOCK_WAIT_TIMEOUT && diag != NULL)
+            text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
+                       sizeof(diag->constraint));
+        return STATUS_CONFLICT;
     case CLASS_STALE:
         return diag_set(diag, STATUS_CONFLICT,
                         "a table was changed while its statement was in use: "

@@ -62,6 +62,8 @@ static const char *lock_wait(struct db_session *session, enum db_wait wait)
 {
     if (wait == DB_WAIT_LEAST)
         return "SELECT set_config('lock_timeout', '20', true)";
+    if (wait == DB_WAIT_SHORT)
+        return "SELECT set_config('lock_timeout', '50', true)";
     if (wait != DB_WAIT_USUAL)
         return "SELECT set_config('lock_timeout', '250', true)";
     (void)snprintf(session->usual_wait, sizeof(session->usual_wait),

@@ -197,7 +197,11 @@ static void append_where(const struct bulk *bulk)
             continue;
         buffer_printf(bulk->out, "%st.", between);
         append_column(bulk, i);
-        buffer_printf(bulk->out, " = v.c%zu", i + 1);
+        /* The type json has no equality. */
+        if (bulk->wants[i]->type == PG_JSON)
+            buffer_printf(bulk->out, "::text = v.c%zu::text", i + 1);
+        else
+            buffer_printf(bulk->out, " = v.c%zu", i + 1);
         between = " AND ";
     }
 }

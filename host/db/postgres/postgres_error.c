@@ -225,6 +225,9 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
         text_clean(text_of(field(result, PG_DIAG_CONSTRAINT_NAME)),
                    diag->constraint, sizeof(diag->constraint));
     }
+    if (strcmp(sqlstate, "55P03") == 0 && diag != NULL)
+        text_clean(TEXT_LITERAL(DB_LOCK_TIMEOUT), diag->constraint,
+                   sizeof(diag->constraint));
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
     /* a syntax error; an unknown table, column or conflict target */

@@ -291,6 +291,8 @@ static enum status slot_row(struct projection *p, size_t number,
                                    row->message_id, slot->key, row->state,
                                    false);
     row->fields = fields;
+    if (slot->predicted && p->slots.aged)
+        row->read_state = slot->json;
     if (slot->stored)
         row->changed = slot->unknown | read_model_table_changed(
                                            &p->table, slot->fields, fields);
@@ -504,12 +506,14 @@ static void projection_set_topic(void *self, bool on)
     p->topic.on = on;
 }
 
-static void projection_use_cache(void *self, size_t *used, bool first)
+static void projection_use_cache(void *self, size_t *used, bool first,
+                                 bool aged)
 {
     struct projection *p = self;
 
     p->cached = true;
     p->slots.cache.used = used;
+    p->slots.aged = aged;
     if (first) {
         state_cache_clear(&p->slots.cache);
         p->slots.cache.complete = true;
@@ -526,6 +530,13 @@ static bool projection_drop_cache(void *self)
     return relied;
 }
 
+static bool projection_shares(void *self)
+{
+    const struct projection *p = self;
+
+    return !handler_sql_ever_ran(p->sql);
+}
+
 static const char *projection_where(void *self, int64_t tag)
 {
     (void)self;
@@ -537,7 +548,7 @@ static void projection_end(void *self)
 {
     struct projection *p = self;
 
-    p->cached = false;
+    p->cached = p->slots.aged = false;
     p->units = NULL;
     p->nunits = 0;
     p->handler.ops->batch_end(p->handler.code);
@@ -556,6 +567,7 @@ static const struct applier_ops projection_ops = {
     .topic = projection_set_topic,
     .use_cache = projection_use_cache,
     .drop_cache = projection_drop_cache,
+    .shares = projection_shares,
     .begin = projection_begin,
     .apply = projection_apply,
     .finish = projection_finish,

@@ -141,6 +141,10 @@ enum status projection_slots_read(struct projection_slots *slots,
     size_t count = 0;
     enum status status;
 
+    status = slots->aged ? state_cache_warm(&slots->cache, table, db, diag)
+                         : STATUS_OK;
+    if (status != STATUS_OK)
+        return status;
     if (slots->count > slots->asked_capacity) {
         slots->asked_capacity = slots->count;
         slots->asked = mem_grow(slots->asked, slots->count,
@@ -156,6 +160,7 @@ enum status projection_slots_read(struct projection_slots *slots,
         keys[count++] = slot->key;
     }
     slots->any_predicted = count < slots->count;
+    slots->cache.misses += count;
     if (count == 0)
         return STATUS_OK;
     status = db_lookup(db, &table->lookup, keys, count, slot_stored, &reading,
@@ -173,7 +178,17 @@ static enum status take_id(void *arg, size_t index, struct db_rows *row,
     (void)diag;
     rows[index].found = true;
     rows[index].read_id = db_get_uuid(row, 0);
+    if (rows[index].read_state.data != NULL &&
+        !text_equal(rows[index].read_state, db_get_text(row, 1)))
+        rows[index].changed = UINT64_MAX;
     return STATUS_OK;
+}
+
+/* A delete compares only the row's message_id. */
+static bool is_checked_by_write(const struct projection_slots *slots,
+                                const struct projection_slot *slot)
+{
+    return projection_slot_is_written(slot) && (slot->present || !slots->aged);
 }
 
 enum status projection_slots_verify(struct projection_slots *slots,
@@ -189,7 +204,7 @@ enum status projection_slots_verify(struct projection_slots *slots,
     for (size_t i = 0; i < slots->count; i++) {
         const struct projection_slot *slot = &slots->slots[i];
 
-        if (!slot->predicted || !slot->used || projection_slot_is_written(slot))
+        if (!slot->predicted || !slot->used || is_checked_by_write(slots, slot))
             continue;
         slots->asked[count] = i;
         keys[count++] = slot->key;
@@ -197,11 +212,13 @@ enum status projection_slots_verify(struct projection_slots *slots,
     if (count == 0)
         return STATUS_OK;
     rows = arena_alloc_zero(arena, count * sizeof(*rows));
+    for (size_t i = 0; slots->aged && i < count; i++)
+        rows[i].read_state = slots->slots[slots->asked[i]].json;
     status = db_lookup(db, &table->lookup, keys, count, take_id, rows, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const struct projection_slot *slot = &slots->slots[slots->asked[i]];
 
-        if (rows[i].found != slot->stored ||
+        if (rows[i].found != slot->stored || rows[i].changed != 0 ||
             !uuid_equal(&rows[i].read_id, &slot->read_id))
             status = diag_set(diag, STATUS_CONFLICT,
                               "the row \"%.*s\" of table %s was changed by "

@@ -45,6 +45,9 @@ struct projection_slots {
     struct rebuilt_keys made; /* keys rebuilt by the current replay */
     struct state_cache cache;
     bool any_predicted;
+    /* A manual edit keeps a row's message_id, so predicted states are compared
+     * too. */
+    bool aged;
 
     /* private */
     struct map keys; /* key -> slot number */

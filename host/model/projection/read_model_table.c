@@ -1,5 +1,6 @@
 #include "model/projection/read_model_table.h"
 
+#include "db/shape.h"
 #include "sql_statements.h"
 
 enum { ID, MESSAGE, STATE, FIXED };
@@ -171,40 +172,102 @@ uint64_t read_model_table_changed(const struct read_model_table *table,
     return changed;
 }
 
+struct some_rows {
+    const struct read_model_table *table;
+    read_model_row_fn fn;
+    void *arg;
+    struct arena arena;
+};
+
+/* The columns are those of a lookup, followed by the key. */
+static enum status give_row(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct some_rows *some = arg;
+    size_t nfields = some->table->declaration->nfields;
+    struct db_value *fields;
+    uint64_t unknown;
+
+    (void)diag;
+    arena_reset(&some->arena);
+    fields = arena_alloc(&some->arena, nfields * sizeof(*fields) + 1);
+    read_model_table_take(some->table, row, &some->arena, fields, &unknown);
+    for (size_t i = 0; i < nfields; i++)
+        if ((unknown & READ_MODEL_FIELD_BIT(i)) != 0)
+            fields[i] = (struct db_value){.type = DB_DOUBLE}; /* never equal */
+    some->fn(some->arg, &(struct read_model_row){
+                            .key = db_get_text(row, FIXED - 1 + nfields),
+                            .message_id = db_get_uuid(row, 0),
+                            .state = db_get_text(row, 1),
+                            .fields = fields,
+                        });
+    return STATUS_OK;
+}
+
+enum status read_model_table_some(const struct read_model_table *table,
+                                  struct db *db, size_t limit,
+                                  read_model_row_fn fn, void *arg,
+                                  struct diag *diag)
+{
+    const struct db_table *lookup = &table->lookup;
+    struct some_rows some = {.table = table, .fn = fn, .arg = arg};
+    struct buffer text = BUFFER_EMPTY;
+    struct db_sql sql;
+    enum status status;
+
+    for (size_t i = 1; i <= lookup->ncolumns; i++) {
+        buffer_append_string(&text, i == 1 ? "SELECT " : ", ");
+        db_print_name(db, lookup->columns[i % lookup->ncolumns].name, &text);
+    }
+    buffer_append_string(&text, " FROM ");
+    db_print_name(db, lookup->name, &text);
+    buffer_printf(&text, " LIMIT %zu", limit);
+    sql = db_sql_make(buffer_text(&text), DB_HOST);
+    sql.large = true;
+    status = db_rows_each(db, &sql, NULL, 0, give_row, &some, diag);
+    arena_free(&some.arena);
+    buffer_free(&text);
+    return status;
+}
+
 /* --- inserts and updates --------------------------------------------- */
 
 /* The UPDATE statement for one set of changed fields. Its columns are key,
- * message_id, state, the changed fields and, last, the message_id that was
- * read. */
+ * message_id, state, the changed fields, the message_id that was read and, if
+ * `by_state` is set, the state that was read. */
 struct read_model_update {
     struct read_model_update *next;
     uint64_t changed;
+    bool by_state;
     struct db_table table;
 };
 
 static const struct db_table *update_of(struct read_model_table *table,
-                                        uint64_t changed)
+                                        uint64_t changed, bool by_state)
 {
     size_t nfields = table->declaration->nfields;
     struct read_model_update *update = table->updates;
     struct db_column *c;
     size_t n = FIXED;
 
-    while (update != NULL && update->changed != changed)
+    while (update != NULL &&
+           (update->changed != changed || update->by_state != by_state))
         update = update->next;
     if (update != NULL)
         return &update->table;
     update = arena_alloc_zero(&table->arena, sizeof(*update));
     update->changed = changed;
+    update->by_state = by_state;
     update->next = table->updates;
     table->updates = update;
     c = new_columns(table, &update->table, table->insert.name,
-                    FIXED + nfields + 1);
+                    FIXED + nfields + 2);
     memcpy(c, table->insert.columns, FIXED * sizeof(*c));
     for (size_t i = 0; i < nfields; i++)
         if ((changed & READ_MODEL_FIELD_BIT(i)) != 0)
             c[n++] = table->insert.columns[FIXED + i];
     c[n++] = (struct db_column){"message_id", DB_UUID, DB_GUARD};
+    if (by_state)
+        c[n++] = (struct db_column){"state", DB_TEXT, DB_GUARD};
     update->table.ncolumns = n;
     return &update->table;
 }
@@ -224,7 +287,16 @@ static void update_values(const struct read_model_row *row, size_t nfields,
     for (size_t i = 0; i < nfields; i++)
         if ((row->changed & READ_MODEL_FIELD_BIT(i)) != 0)
             *v++ = row->fields[i];
-    *v = db_uuid(row->read_id);
+    *v++ = db_uuid(row->read_id);
+    if (row->read_state.data != NULL)
+        *v = db_text_value(row->read_state);
+}
+
+static bool same_statement(const struct read_model_row *a,
+                           const struct read_model_row *b)
+{
+    return a->changed == b->changed &&
+           (a->read_state.data == NULL) == (b->read_state.data == NULL);
 }
 
 /* Groups the rows by their set of changed fields. Most batches have few such
@@ -245,11 +317,12 @@ static enum status write_updates(struct read_model_table *table, struct db *db,
 
         if (done[first])
             continue;
-        update = update_of(table, rows[first].changed);
+        update = update_of(table, rows[first].changed,
+                           rows[first].read_state.data != NULL);
         values = arena_alloc(arena, (count - first) * update->ncolumns *
                                         sizeof(*values));
         for (size_t i = first; i < count; i++) {
-            if (done[i] || rows[i].changed != rows[first].changed)
+            if (done[i] || !same_statement(&rows[i], &rows[first]))
                 continue;
             done[i] = true;
             update_values(&rows[i], nfields, values + n++ * update->ncolumns);

@@ -35,10 +35,11 @@ struct read_model_table {
 /** One read model to write. */
 struct read_model_row {
     struct text key;
-    struct uuid message_id;        /* the new message_id */
-    struct uuid read_id;           /* the message_id that was read */
-    uint64_t changed;              /* UPDATE: the fields to write */
-    struct text state;             /* JSON */
+    struct uuid message_id; /* the new message_id */
+    struct uuid read_id;    /* the message_id that was read */
+    struct text read_state; /* UPDATE: if set, the row must have this state */
+    uint64_t changed;       /* UPDATE: the fields to write */
+    struct text state;      /* JSON */
     const struct db_value *fields; /* one per declared field */
     int64_t epoch;                 /* for a newly created read model */
     bool rebuilt_keys;             /* UPDATE: replaces a stale row */
@@ -57,6 +58,16 @@ void read_model_table_init(struct read_model_table *table,
                            const struct names *names,
                            const struct catalog *catalog);
 void read_model_table_free(struct read_model_table *table);
+
+/** Receives a row's key, message_id, state and fields, valid during the call.
+ * The fields are only for read_model_table_changed. */
+typedef void (*read_model_row_fn)(void *arg, const struct read_model_row *row);
+
+/** Reads at most `limit` rows, in no particular order. Statuses as db_query. */
+enum status read_model_table_some(const struct read_model_table *table,
+                                  struct db *db, size_t limit,
+                                  read_model_row_fn fn, void *arg,
+                                  struct diag *diag) MUST_CHECK;
 
 /**
  * Copies the declared fields of a looked-up row (message_id, state, then the

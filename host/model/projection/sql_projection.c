@@ -155,6 +155,13 @@ static bool sql_projection_owns(void *self, const char *table)
     return false;
 }
 
+static bool sql_projection_shares(void *self)
+{
+    const struct sql_projection *p = self;
+
+    return !handler_sql_ever_ran(p->unit.sql);
+}
+
 static const char *sql_projection_where(void *self, int64_t tag)
 {
     struct sql_projection *p = self;
@@ -180,6 +187,7 @@ static void sql_projection_trim(void *self)
 static const struct applier_ops sql_projection_ops = {
     .owns = sql_projection_owns,
     .keys = sql_projection_keys,
+    .shares = sql_projection_shares,
     .begin = sql_projection_begin,
     .apply = sql_projection_apply,
     .finish = sql_projection_finish,

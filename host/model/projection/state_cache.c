@@ -9,6 +9,12 @@
  * then follows the active keys without tracking each use. */
 #define REFUSALS_PER_KEY 4
 
+/* Limits of state_cache_warm. Its query costs about as much as WARM_MISSES
+ * lookups in a small table. */
+#define WARM_MISSES 8
+#define WARM_ROWS   2048
+#define WARM_BYTES  ((size_t)1 << 20)
+
 /* The state and the text of the fields follow `fields`. */
 struct state_cache_entry {
     struct uuid message_id;
@@ -117,6 +123,36 @@ void state_cache_put(struct state_cache *cache,
         index = add_key(cache, row->key);
     cache->entries[index] = new_entry(row, nfields, size);
     set_bytes(cache, cache->bytes + cost);
+}
+
+struct warming {
+    struct state_cache *cache;
+    size_t nfields;
+};
+
+static void take_row(void *arg, const struct read_model_row *row)
+{
+    const struct warming *warming = arg;
+
+    /* The other half is left to rows that are known to be in use. */
+    if (*warming->cache->used < WORKER_BYTES / 2)
+        state_cache_put(warming->cache, row, warming->nfields);
+}
+
+enum status state_cache_warm(struct state_cache *cache,
+                             const struct read_model_table *table,
+                             struct db *db, struct diag *diag)
+{
+    struct warming warming = {cache, table->declaration->nfields};
+    size_t rows;
+
+    if (cache->warmed || cache->misses < WARM_MISSES || cache->bytes == 0 ||
+        *cache->used >= WORKER_BYTES / 2)
+        return STATUS_OK;
+    cache->warmed = true;
+    rows = WARM_BYTES * cache->keys.count / cache->bytes;
+    return read_model_table_some(table, db, rows < WARM_ROWS ? rows : WARM_ROWS,
+                                 take_row, &warming, diag);
 }
 
 void state_cache_clear(struct state_cache *cache)

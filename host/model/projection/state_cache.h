@@ -16,8 +16,10 @@ struct state_cache_entry;
 struct state_cache {
     size_t *used;  /* bytes in all caches of the worker; set before a put */
     bool complete; /* a key without an entry is expected to have no row */
+    size_t misses; /* keys that the caller had to look up */
 
     /* for state_cache.c */
+    bool warmed;
     struct map keys;
     struct arena arena; /* holds the keys */
     struct state_cache_entry **entries;
@@ -34,6 +36,12 @@ bool state_cache_get(const struct state_cache *cache, struct text key,
  * the read model was deleted. */
 void state_cache_put(struct state_cache *cache,
                      const struct read_model_row *row, size_t nfields);
+
+/** After several misses, loads a bounded number of rows once. A small table
+ * then needs no further lookups. Statuses as db_query. */
+enum status state_cache_warm(struct state_cache *cache,
+                             const struct read_model_table *table,
+                             struct db *db, struct diag *diag) MUST_CHECK;
 
 /** Releases all memory; the cache stays usable. */
 void state_cache_clear(struct state_cache *cache);

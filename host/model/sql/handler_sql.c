@@ -30,6 +30,7 @@ struct handler_sql {
     size_t count, capacity;
     size_t sent;                 /* entries handed to the connection */
     struct upsert_shape *shapes; /* of upserts since the last statement */
+    bool ever_ran; /* an earlier call ran a statement immediately */
     /* the current call */
     size_t call_first; /* index of its first entry */
     bool call_ran;     /* it ran a statement immediately */
@@ -62,6 +63,7 @@ void handler_sql_batch_begin(struct handler_sql *sql, bool may_write)
     arena_reset(&sql->arena);
     sql->may_write = may_write;
     sql->count = sql->sent = sql->call_first = 0;
+    sql->ever_ran |= sql->call_ran;
     sql->call_ran = sql->doomed = false;
     sql->tries = 0;
 }
@@ -98,12 +100,18 @@ void handler_sql_call_begin(struct handler_sql *sql)
 {
     assert(sql->tries == 0);
     sql->call_first = sql->count;
+    sql->ever_ran |= sql->call_ran;
     sql->call_ran = sql->call_wrote = false;
 }
 
 bool handler_sql_call_ran(const struct handler_sql *sql)
 {
     return sql->call_ran;
+}
+
+bool handler_sql_ever_ran(const struct handler_sql *sql)
+{
+    return sql->ever_ran || sql->call_ran;
 }
 
 bool handler_sql_call_wrote(const struct handler_sql *sql)

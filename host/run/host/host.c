@@ -245,6 +245,8 @@ enum status host_step(struct host *host, struct host_progress *progress,
         status = refresh(host, status, diag);
     if (status == STATUS_OK)
         status = host_fill_topics(host, &worked, diag);
+    if (status == STATUS_OK)
+        status = host_live_step(host, &worked, diag);
     status = step_consumers(host, status, &worked, diag);
     status = step_tasks(host, status, &worked, diag);
     count_progress(host, progress);

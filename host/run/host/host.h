@@ -60,6 +60,10 @@ enum status host_close(struct host *host, struct diag *diag);
  * end when it is readable. Returns -1 if there is currently none. */
 int host_wakeup_fd(const struct host *host);
 
+/** Passes on the supervisor's news. `marks` has a bit for each enum
+ * high_water_mark_kind. Without news, a worker reads a mark only rarely. */
+void host_marks_moved(struct host *host, unsigned marks);
+
 struct host_progress {
     int64_t applied; /* messages applied since the host was opened */
     int64_t failed;  /* failed messages and deadlines */

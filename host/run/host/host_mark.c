@@ -82,6 +82,30 @@ void host_log_blocked_now(struct host *host)
     }
 }
 
+void host_marks_moved(struct host *host, unsigned marks)
+{
+    for (size_t i = 0; i < host->ntopics; i++)
+        host->topics[i]->announced |= (marks & 1U << high_water_mark_kind_of(
+                                                   host->topics[i]->name)) != 0;
+}
+
+/* Whether the supervisor would have reported a move of the mark. Deadlines also
+ * depend on the topic's end, which it does not report. */
+static bool is_unchanged(const struct host *host,
+                         const struct host_topic *topic)
+{
+    if (!host->options.supervised || topic->announced ||
+        host->inbox.replies.read_at != 0 ||
+        high_water_mark_kind_of(topic->name) == HIGH_WATER_MARK_KINDS ||
+        clock_monotonic() - topic->marked_at >=
+            host->app->settings->poll_max_us)
+        return false;
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (fire_left(&host->consumers[i].declared.consumer) <= 0)
+            return false;
+    return true;
+}
+
 /*
  * Whether the poll of a mark can be postponed. While a consumer has a backlog
  * below the known mark, a newer mark is rarely worth a round trip. A mark that
@@ -108,6 +132,8 @@ static bool mark_can_wait(const struct host *host,
         some |= behind;
         each &= behind || c->row.state != CONSUMER_RUNNING;
     }
+    if (topic->announced && read && !each)
+        return false;
     if (!read && topic != host->topics[0])
         return topic->marked_at != 0 && fresh;
     return host->worked && some && (each ? fresh : age < MARK_PAUSE_US);
@@ -126,6 +152,11 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
             host->marks_wait |= host->worked;
             continue;
         }
+        if (is_unchanged(host, topic)) {
+            host->marked_at = clock_monotonic();
+            continue;
+        }
+        topic->announced = false;
         status = host_wait_commit(host, NULL, diag);
         if (status != STATUS_OK)
             return status;

@@ -13,6 +13,7 @@
 #include "run/host/host_inbox.h"
 #include "run/host/host_jobs.h"
 #include "run/host/host_lease.h"
+#include "run/host/host_live.h"
 #include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
 #include "run/host/host_tasks.h"
@@ -31,6 +32,8 @@ struct host_topic {
     struct mark_watch watch; /* watch.topic points to `name` */
     char *name;
     int64_t marked_at; /* monotonic time of the last poll */
+    int64_t served;    /* the mark of the previous round (host_live.c) */
+    bool announced;    /* the supervisor has seen it move since the last poll */
 };
 
 /* A declared consumer, for one source, and its state in this host. */
@@ -77,6 +80,7 @@ struct host {
     size_t cached_bytes; /* size of the projections' cached states */
     struct pending_commit pending_commit;
     struct host_lease lease;
+    struct host_live live;
     struct host_inbox inbox;
     struct host_jobs *jobs;
     struct host_shadow *shadow;

@@ -151,6 +151,15 @@ bool host_shadow_allows(const struct host_consumer *hosted)
            (is_shadow(hosted) || !w->waits);
 }
 
+bool host_shadow_is_idle(const struct host_consumer *hosted)
+{
+    const struct shadow_watch *w = hosted->watch;
+
+    return w == NULL ||
+           (host_shadow_allows(hosted) &&
+            (w->stored.phase == SHADOW_NONE || w->stored.phase == SHADOW_KEPT));
+}
+
 bool host_shadow_may_explain(struct host_consumer *hosted)
 {
     struct shadow_watch *w = hosted->watch;

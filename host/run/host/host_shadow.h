@@ -41,4 +41,8 @@ enum status host_shadow_arrange(struct host *host,
 enum status host_shadow_step(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;
 
+/** Whether the consumer may run, and no side-by-side rebuild of it is under
+ * way. */
+bool host_shadow_is_idle(const struct host_consumer *hosted);
+
 #endif

@@ -1,5 +1,6 @@
 #include "base/arena.h"
 #include "base/hash.h"
+#include "consumer/batch/blocked.h"
 #include "consumer/run/fire.h"
 #include "consumer/run/retry_turn.h"
 #include "consumer/store/deadline.h"
@@ -38,6 +39,8 @@ int64_t host_next_due(struct host *host, int64_t us)
 
         if (retry_turn_is_awaited(c) && retry_due(c) < us)
             us = retry_due(c);
+        if (blocked_left(c) > 0 && blocked_left(c) < us)
+            us = blocked_left(c);
         if (fire_left(c) < us)
             us = fire_left(c) > 0 ? fire_left(c) : 0;
     }

@@ -13,7 +13,6 @@
 #include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
 #include "run/upkeep/wal_growth_watch.h"
-#include "topic/message.h"
 #include "topic/notify.h"
 
 #include <errno.h>
@@ -24,9 +23,6 @@
 
 #define RETRY_FIRST_US (CLOCK_SECOND / 20)
 #define RETRY_CAP_US   (5 * CLOCK_SECOND)
-
-/* Number of topics whose marks this thread advances. */
-#define MAINTENANCE_TOPICS 3
 
 struct dead_list {
     struct dead_worker *items;
@@ -52,7 +48,7 @@ struct maintenance {
     struct dead_list dead;
     struct script_queue scripts; /* has a mutex of its own */
     bool stop;
-    bool moved; /* a mark advanced; the loop is not yet notified */
+    unsigned moved; /* marks that advanced; the loop is not yet notified */
     bool ended;
 
     /* Used only by the thread. */
@@ -61,7 +57,7 @@ struct maintenance {
     bool connected;
     bool logged; /* the current outage has been logged */
     struct backoff backoff;
-    struct mark_watch watches[MAINTENANCE_TOPICS];
+    struct mark_watch watches[HIGH_WATER_MARK_KINDS];
     struct wal_growth_watch wal_growth;
     struct retainer retainer;
     struct saga_retainer sagas;
@@ -152,22 +148,24 @@ static void on_closed(uv_handle_t *handle)
 static void on_wake(uv_async_t *wake)
 {
     struct maintenance *maintenance = wake->data;
-    bool moved, ended;
+    unsigned moved;
+    bool ended;
 
     pthread_mutex_lock(&maintenance->mutex);
     moved = maintenance->moved;
     ended = maintenance->ended;
-    maintenance->moved = false;
+    maintenance->moved = 0;
     pthread_mutex_unlock(&maintenance->mutex);
-    if (moved)
-        maintenance->events.moved(maintenance->events.arg);
+    if (moved != 0)
+        maintenance->events.moved(maintenance->events.arg, moved);
     if (!ended)
         return;
     (void)uv_thread_join(&maintenance->thread);
     uv_close((uv_handle_t *)wake, on_closed);
 }
 
-static void log_loop(struct maintenance *maintenance, bool moved, bool ended)
+static void tell_loop(struct maintenance *maintenance, unsigned moved,
+                      bool ended)
 {
     pthread_mutex_lock(&maintenance->mutex);
     maintenance->moved |= moved;
@@ -182,7 +180,7 @@ static void log_loop(struct maintenance *maintenance, bool moved, bool ended)
  * restarted with the new file. */
 static void forget(struct maintenance *maintenance)
 {
-    for (size_t i = 0; i < MAINTENANCE_TOPICS; i++)
+    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++)
         maintenance->watches[i].mark = (struct high_water_mark){.mark = 0};
     compactor_free(&maintenance->compactor);
     maintenance->compactor = (struct compactor){.phase = COMPACTOR_RESTS};
@@ -265,18 +263,31 @@ static enum status beat(struct maintenance *maintenance, struct diag *diag)
 static enum status poll_marks(struct maintenance *maintenance,
                               struct diag *diag)
 {
+    int64_t known[HIGH_WATER_MARK_KINDS];
+    unsigned changed = HIGH_WATER_MARK_ALL;
     bool held = false;
-    enum status status = STATUS_OK;
+    enum status status;
 
-    for (size_t i = 0; i < MAINTENANCE_TOPICS && status == STATUS_OK; i++) {
+    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++) {
+        const struct high_water_mark *mark = &maintenance->watches[i].mark;
+
+        known[i] = mark->mark == mark->end ? mark->mark : -1;
+    }
+    status = high_water_mark_glance(
+        maintenance->app.db, maintenance->app.catalog, known, &changed, diag);
+
+    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS && status == STATUS_OK; i++) {
         struct mark_watch *watch = &maintenance->watches[i];
         int64_t before = watch->mark.mark;
 
+        if ((changed & 1U << i) == 0)
+            continue;
         status = mark_watch_poll(watch, &maintenance->app, diag);
         held |= watch->mark.mark < watch->mark.end;
         if (watch->mark.mark == before)
             continue;
-        log_loop(maintenance, true, false); /* wake waiting workers at once */
+        tell_loop(maintenance, 1U << i,
+                  false); /* wake waiting workers at once */
         pace_begin(&maintenance->pace);
     }
     if (status == STATUS_OK)
@@ -502,7 +513,7 @@ static void run(void *arg)
     wake_close(maintenance->hearing);
     compactor_free(&maintenance->compactor);
     application_close(&maintenance->app);
-    log_loop(maintenance, false, true);
+    tell_loop(maintenance, 0, true);
 }
 
 /* --- open and close ------------------------------------------------------ */
@@ -525,15 +536,14 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
     maintenance->quiet = quiet;
     maintenance->events = *events;
     maintenance->backoff = backoff_make(RETRY_FIRST_US, RETRY_CAP_US);
-    maintenance->watches[0].topic = TOPIC_EVENT_STORE;
-    maintenance->watches[1].topic = TOPIC_EVENT_CAPTURE;
-    maintenance->watches[2].topic = HIGH_WATER_MARK_READ_MODELS;
     instance_new_id(&(struct uuid_source){.left = 0}, maintenance->id);
-    for (size_t i = 0; i < MAINTENANCE_TOPICS; i++)
-        maintenance->watches[i].detector = (struct mark_detector){
-            .may_repair = settings->schema_create,
-            .owner = maintenance->id,
-            .lease_us = settings->lease_heartbeat_us,
+    for (enum high_water_mark_kind i = 0; i < HIGH_WATER_MARK_KINDS; i++)
+        maintenance->watches[i] = (struct mark_watch){
+            .topic = high_water_mark_name(i),
+            .mark.end = -1, /* not read yet */
+            .detector.may_repair = settings->schema_create,
+            .detector.owner = maintenance->id,
+            .detector.lease_us = settings->lease_heartbeat_us,
         };
     maintenance->pace = pace_make(settings->poll_min_us, settings->poll_max_us);
     pthread_mutex_init(&maintenance->mutex, NULL);

@@ -21,8 +21,9 @@ struct maintenance; /* run/supervisor/maintenance.c */
 
 /** Callbacks, which run on the loop's thread. */
 struct maintenance_events {
-    /** A mark has advanced, so there may be new messages. */
-    void (*moved)(void *arg);
+    /** Marks have advanced, so there may be new messages. `marks` has a bit for
+     * each enum high_water_mark_kind. */
+    void (*moved)(void *arg, unsigned marks);
     /**
      * The thread has ended and its handle is closed; maintenance_close is
      * allowed.

@@ -6,6 +6,7 @@
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "telemetry/metrics.h"
+#include "topic/high_water_mark.h"
 
 #include <signal.h>
 #include <unistd.h>
@@ -178,13 +179,14 @@ static void record_exit(struct supervisor *supervisor,
     maintenance_record_exit(supervisor->maintenance, &dead);
 }
 
-static void on_moved(void *arg)
+static void on_moved(void *arg, unsigned marks)
 {
     struct supervisor *supervisor = arg;
 
     for (int i = 0; i < supervisor->nworkers; i++) {
         if (supervisor->workers[i].phase == WORKER_RUNNING)
-            worker_process_send(&supervisor->workers[i], CHANNEL_WAKE);
+            worker_process_notify(&supervisor->workers[i], CHANNEL_WAKE, marks,
+                                  "");
     }
 }
 
@@ -214,7 +216,7 @@ void supervisor_worker_ready(struct supervisor *supervisor,
                   "worker %d is running again", worker->number);
     worker->ever_ready = true;
     /* the worker missed any wakeup sent before it was ready */
-    worker_process_send(worker, CHANNEL_WAKE);
+    worker_process_notify(worker, CHANNEL_WAKE, HIGH_WATER_MARK_ALL, "");
     reloader_worker_ready(supervisor->reloader, worker);
     if (supervisor->started || supervisor->stopping)
         return;

@@ -4,6 +4,7 @@
 #include "run/worker/worker.h"
 
 #include "base/memory.h"
+#include "partition/instance.h"
 
 #include <signal.h>
 #include <sys/socket.h>
@@ -301,9 +302,8 @@ static void on_ended(uv_process_t *process, int64_t code, int number)
 static void name_instance(struct worker_process *worker)
 {
     struct uuid_source fresh = {.last_ms = 0};
-    struct uuid id = uuid_v7(&fresh, clock_now(NULL));
 
-    uuid_format(&id, worker->instance);
+    instance_new_id(&fresh, worker->instance);
 }
 
 static int spawn(struct worker_process *worker)

@@ -135,6 +135,8 @@ static bool take_messages(struct worker_state *worker)
             worker_scripts_order(&worker->scripts, &message, &diag) !=
                 STATUS_OK)
             end_without_supervisor(worker, diag.message);
+        if (message.type == CHANNEL_WAKE && worker->host != NULL)
+            host_marks_moved(worker->host, (unsigned)message.number);
         woken |= message.type == CHANNEL_WAKE || message.type == CHANNEL_SWITCH;
     } while (found);
     return woken;

@@ -1,0 +1,47 @@
+#include "consumer/batch/blocked.h"
+
+/* A rest is this many times as long as the try before it, so that the other
+ * consumers have the worker for most of the time. */
+#define REST_FACTOR 4
+
+#define LOG_AFTER_US (2 * CLOCK_SECOND)
+
+bool blocked_note(struct consumer *c, int64_t took_us, const struct diag *why)
+{
+    struct consumer_live *live = &c->live;
+    int64_t now = clock_monotonic();
+    int64_t waited;
+
+    if (live->blocked_at == 0)
+        live->blocked_at = now - took_us;
+    waited = now - live->blocked_at;
+    live->rests_until = now +
+                        REST_FACTOR *
+                            (took_us < CLOCK_SECOND ? took_us : CLOCK_SECOND);
+    if (waited >= LOG_AFTER_US && !live->block_logged) {
+        live->block_logged = true;
+        log_write(
+            c->env->log, LOG_WARN,
+            &(struct log_about){.consumer = c->name.name, .topic = c->source},
+            "waits for a lock that another program holds: %s", why->message);
+    }
+    if (waited < c->env->lock_timeout)
+        return false;
+    live->blocked_at = now;
+    return true;
+}
+
+void blocked_end(struct consumer *c)
+{
+    c->live.wary = c->live.block_logged = false;
+    c->live.blocked_at = c->live.rests_until = 0;
+}
+
+int64_t blocked_left(const struct consumer *c)
+{
+    int64_t left = c->live.rests_until != 0
+                       ? c->live.rests_until - clock_monotonic()
+                       : 0;
+
+    return left > 0 ? left : 0;
+}

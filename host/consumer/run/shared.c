@@ -1,0 +1,291 @@
+#include "consumer/run/shared.h"
+
+#include "base/memory.h"
+#include "consumer/batch/transaction.h"
+#include "consumer/run/checkpoint_cache.h"
+#include "consumer/run/gap.h"
+#include "consumer/run/page.h"
+#include "consumer/run/retry_turn.h"
+#include "consumer/store/checkpoint_moves.h"
+
+/* A member whose handlers take longer than this delays the others too much. */
+#define SLOW_US (CLOCK_SECOND / 20)
+
+/* Limits of the time for which a member stays alone. */
+#define ALONE_FIRST_US (CLOCK_SECOND / 20)
+#define ALONE_CAP_US   (10 * CLOCK_SECOND)
+
+struct shared_member {
+    struct consumer *consumer;
+    struct poll poll;  /* all partitions of this process */
+    struct poll moved; /* the partitions whose checkpoints are written */
+    bool applies;      /* false: it only writes checkpoints */
+    bool slow;
+};
+
+/* --- choosing the members ------------------------------------------------- */
+
+static bool recovers(const struct consumer *c)
+{
+    for (size_t i = 0; i < c->leases.count; i++)
+        if (c->recovery.at[c->leases.mine[i]].through != CHECKPOINT_NONE)
+            return true;
+    return c->recovery.counted.position != 0;
+}
+
+/* Whether memory is believed to be right, and no failure is being isolated. */
+static bool is_plain(const struct consumer *c)
+{
+    return c->held_known && !c->leases.changed && !c->declaration.unchecked &&
+           !c->batch.per_unit && c->batch.one_by_one == 0 &&
+           c->batch.conflicts == 0 && !c->live.wary && !recovers(c);
+}
+
+static bool may_share(const struct shared *shared, const struct consumer *c)
+{
+    const struct applier_ops *ops = c->applier.ops;
+
+    return ops->shares != NULL && ops->shares(c->applier.self) &&
+           c->sources.count == 1 && is_plain(c) && !retry_turn_comes(c) &&
+           !gap_is_met(c, shared->mark->start) &&
+           clock_monotonic() >= c->live.alone_until;
+}
+
+bool shared_wants_save(const struct shared *shared, const struct consumer *c)
+{
+    return ((shared->quiet && c->live.unsettled) ||
+            checkpoint_cache_save_is_due(c, shared->mark->start)) &&
+           may_share(shared, c);
+}
+
+static bool has_message_in(const struct event_page *page, int64_t partition)
+{
+    for (size_t i = 0; i < page->count; i++)
+        if (page->messages[i].partition == partition)
+            return true;
+    return false;
+}
+
+/* A key function can send a message to any partition, so a reader that waits
+ * for a position needs all checkpoints to move. */
+static void choose_moves(const struct shared *shared, struct shared_member *m)
+{
+    struct consumer *c = m->consumer;
+    bool all = !shared->busy || !m->applies || c->options.own_key ||
+               shared_wants_save(shared, c);
+
+    m->moved = (struct poll){
+        .partitions = arena_alloc(&c->arena, c->leases.count * sizeof(int64_t)),
+    };
+    for (size_t i = 0; i < c->leases.count; i++) {
+        int64_t p = c->leases.mine[i];
+
+        if (c->checkpoints.stored.position[p] < shared->mark->mark &&
+            (all || has_message_in(&c->page, p)))
+            m->moved.partitions[m->moved.npartitions++] = p;
+    }
+}
+
+/* Reads the consumer's page. Returns false unless that page takes all its
+ * partitions to the mark. */
+static bool reaches_mark(const struct shared *shared, struct shared_member *m)
+{
+    struct consumer *c = m->consumer;
+    int64_t mark = shared->mark->mark;
+    struct diag unseen;
+    bool found;
+
+    if (poll_page(c, mark, &m->poll, &found, &unseen) != STATUS_OK)
+        return false;
+    if (!found) {
+        arena_reset(&c->arena);
+        return consumer_follows(c, mark);
+    }
+    m->applies = c->page.count > 0;
+    return m->poll.npartitions == c->leases.count && c->page.through == mark &&
+           !gap_is_met(c, c->page.start);
+}
+
+void shared_offer(struct shared *shared, struct consumer *c)
+{
+    struct shared_member member = {.consumer = c};
+
+    if (!may_share(shared, c) || !reaches_mark(shared, &member))
+        return;
+    /* A page alone shows whether the handlers run queries, and whether the
+     * consumer has skipped messages. */
+    if (member.applies && !c->batch.may_pipeline)
+        return;
+    if (!member.applies) {
+        checkpoint_cache_pass(c, shared->mark->mark);
+        if (!shared_wants_save(shared, c))
+            return;
+    }
+    choose_moves(shared, &member);
+    if (member.moved.npartitions == 0) {
+        c->live.unsettled = false;
+        return;
+    }
+    shared->members = mem_grow(shared->members, shared->count + 1,
+                               sizeof(member));
+    shared->members[shared->count++] = member;
+}
+
+/* --- the transaction ------------------------------------------------------ */
+
+static enum status move_checkpoints(const struct shared *shared,
+                                    struct diag *diag)
+{
+    const struct consumer *first = shared->members[0].consumer;
+    const struct consumer_env *env = first->env;
+    struct checkpoint_move *moves;
+    size_t count = 0;
+    enum status status;
+
+    for (size_t i = 0; i < shared->count; i++)
+        count += shared->members[i].moved.npartitions;
+    moves = mem_grow(NULL, count, sizeof(*moves));
+    count = 0;
+    for (size_t i = 0; i < shared->count; i++) {
+        const struct shared_member *m = &shared->members[i];
+        const struct consumer *c = m->consumer;
+
+        for (size_t n = 0; n < m->moved.npartitions; n++) {
+            int p = (int)m->moved.partitions[n];
+
+            moves[count++] = (struct checkpoint_move){
+                .consumer_id = c->row.id,
+                .partition = p,
+                .from = c->checkpoints.stored.position[p],
+                .generation = c->leases.generation[p],
+                .epoch = c->row.epoch,
+                .undelivered = c->retries.any,
+                .topic_on = c->topic_on,
+            };
+        }
+    }
+    status = checkpoint_moves_queue(env->db, env->catalog, first->source,
+                                    env->instance, moves, count,
+                                    shared->mark->mark, diag);
+    mem_free(moves);
+    return status;
+}
+
+static enum status apply_member(struct shared_member *m, int64_t locked_at,
+                                struct diag *diag)
+{
+    struct consumer *c = m->consumer;
+    int64_t began = clock_monotonic();
+    enum status status;
+
+    /* All members together have the time of one batch. */
+    c->batch.began = locked_at;
+    status = page_share_apply(c, &m->poll, diag);
+    m->slow = clock_monotonic() - began > SLOW_US;
+    return status;
+}
+
+static enum status transact(struct shared *shared, struct diag *diag)
+{
+    struct consumer *first = shared->members[0].consumer;
+    struct db *db = first->env->db;
+    enum status status = STATUS_OK;
+    int64_t locked_at;
+
+    for (size_t i = 0; status == STATUS_OK && i < shared->count; i++) {
+        struct shared_member *m = &shared->members[i];
+
+        checkpoint_cache_begin_page(m->consumer);
+        if (m->applies)
+            status = page_share_begin(m->consumer, &m->poll, diag);
+    }
+    if (status == STATUS_OK)
+        status = db_begin(db, diag);
+    if (status == STATUS_OK)
+        status = db_lock_wait(db, DB_WAIT_SHORT, diag);
+    if (status == STATUS_OK)
+        status = move_checkpoints(shared, diag);
+    locked_at = clock_monotonic();
+    for (size_t i = 0; status == STATUS_OK && i < shared->count; i++)
+        if (shared->members[i].applies)
+            status = apply_member(&shared->members[i], locked_at, diag);
+    if (status == STATUS_OK)
+        status = transaction_commit(first, false, diag);
+    db_rollback(db);
+    (void)!db_lock_wait(db, DB_WAIT_USUAL, NULL);
+    return status;
+}
+
+static void stay_alone(struct consumer *c)
+{
+    if (c->live.alone.cap_us == 0)
+        c->live.alone = backoff_make(ALONE_FIRST_US, ALONE_CAP_US);
+    c->live.alone_until = clock_monotonic() + backoff_next(&c->live.alone);
+}
+
+static void member_committed(const struct shared_member *m, int64_t mark)
+{
+    struct consumer *c = m->consumer;
+    int64_t saved_at = c->checkpoints.saved_at;
+
+    if (m->applies) {
+        page_committed(c, &m->moved, mark);
+        c->batch.may_pipeline = c->batch.nskipping == 0;
+        c->live.applied_at = clock_monotonic();
+    }
+    for (size_t i = 0; i < m->moved.npartitions; i++)
+        c->checkpoints.stored.position[m->moved.partitions[i]] = mark;
+    checkpoint_cache_pass(c, mark);
+    c->live.unsettled = m->applies && m->moved.npartitions < c->leases.count;
+    c->checkpoints.saved_at = c->live.unsettled ? saved_at
+                                                : consumer_time(c->env);
+    if (m->slow)
+        stay_alone(c);
+    else
+        backoff_reset(&c->live.alone);
+}
+
+static void member_failed(const struct shared_member *m, enum status status)
+{
+    struct consumer *c = m->consumer;
+
+    stay_alone(c);
+    if (!m->applies)
+        return;
+    c->row.state = CONSUMER_RUNNING; /* its batch may have queued a halt */
+    c->row.halt_reason = HALT_NONE;
+    applier_drop_cache(&c->applier);
+    c->batch.may_pipeline = false;
+    c->live.wary = status == STATUS_CONFLICT;
+}
+
+enum status shared_run(struct shared *shared, bool *applied, struct diag *diag)
+{
+    struct diag why = {.status = STATUS_OK};
+    enum status status = shared->count > 0 ? transact(shared, &why) : STATUS_OK;
+
+    if (status == STATUS_OK && shared->count > 1)
+        log_write(shared->members[0].consumer->env->log, LOG_DEBUG, NULL,
+                  "%zu projections reached position %lld in one transaction",
+                  shared->count, (long long)shared->mark->mark);
+    if (status != STATUS_OK)
+        log_write(shared->members[0].consumer->env->log, LOG_DEBUG, NULL,
+                  "a transaction of %zu projections is repeated for each: %s",
+                  shared->count, why.message);
+    for (size_t i = 0; i < shared->count; i++) {
+        const struct shared_member *m = &shared->members[i];
+
+        if (status == STATUS_OK)
+            member_committed(m, shared->mark->mark);
+        else
+            member_failed(m, status);
+        *applied |= m->applies && status == STATUS_OK;
+        page_trim(m->consumer);
+    }
+    mem_free(shared->members);
+    shared->members = NULL;
+    shared->count = 0;
+    if (status != STATUS_LOST && status != STATUS_UNAVAILABLE)
+        return STATUS_OK;
+    return diag_set(diag, status, "%s", why.message);
+}

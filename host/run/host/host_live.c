@@ -1,0 +1,148 @@
+#include "run/host/host_live.h"
+
+#include "consumer/core/poll.h"
+#include "consumer/run/shared.h"
+#include "run/host/host_parts.h"
+#include "topic/filter_union.h"
+
+/* A mark that has moved further than this leaves a backlog, which pipelined
+ * pages apply faster. */
+#define TAIL_POSITIONS 1000
+#define TAIL_BYTES     ((size_t)1 << 20)
+
+/* Messages count as a steady stream while their gaps are shorter than this. */
+#define BUSY_US (CLOCK_SECOND / 2)
+
+/* Other projections keep their batches short for this long after a message. */
+#define HURRY_US (2 * CLOCK_SECOND)
+
+/* The consumers of one topic: `first` and those after it with the same topic.
+ */
+struct readers {
+    struct host *host;
+    struct host_consumer *first;
+    int64_t after; /* the mark of the previous round */
+    struct shared shared;
+};
+
+static const struct consumer *consumer_of(const struct host_consumer *hosted)
+{
+    return &hosted->declared.consumer;
+}
+
+/* The next reader after `hosted`, or the first, that has applied everything up
+ * to the previous round's mark. NULL at the end. */
+static struct host_consumer *next_follower(const struct readers *readers,
+                                           struct host_consumer *hosted)
+{
+    const struct host *host = readers->host;
+
+    for (hosted = hosted != NULL ? hosted + 1 : readers->first;
+         hosted < host->consumers + host->nconsumers; hosted++)
+        if (consumer_of(hosted)->topic == consumer_of(readers->first)->topic &&
+            hosted->started && !hosted->stalled && !hosted->reload &&
+            consumer_follows(consumer_of(hosted), readers->after))
+            return hosted;
+    return NULL;
+}
+
+static bool has_work(const struct readers *readers)
+{
+    for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
+         f = next_follower(readers, f))
+        if (readers->shared.mark->mark > readers->after ||
+            shared_wants_save(&readers->shared, consumer_of(f)))
+            return true;
+    return false;
+}
+
+/* If the read fails, each consumer reads for itself and reports the error. */
+static enum status read_tail(const struct readers *readers, bool *any,
+                             struct diag *diag)
+{
+    struct host *host = readers->host;
+    const struct event_range range = {
+        .after = readers->after,
+        .upto = readers->shared.mark->mark,
+        .limit = TAIL_POSITIONS,
+        .byte_limit = TAIL_BYTES,
+    };
+    struct filter_union sum = {.count = 0};
+    struct event_filter filter;
+    enum status status = STATUS_OK;
+
+    for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
+         f = next_follower(readers, f)) {
+        filter = poll_filter(consumer_of(f));
+        filter_union_add(&sum, &filter);
+    }
+    filter = filter_union_get(&sum);
+    if (sum.count > 0 && range.upto > range.after)
+        status = page_cache_load(&host->pages,
+                                 consumer_of(readers->first)->topic,
+                                 host->app->db, &filter, &range, any, diag);
+    filter_union_free(&sum);
+    return status == STATUS_LOST || status == STATUS_UNAVAILABLE ? status
+                                                                 : STATUS_OK;
+}
+
+static enum status serve(struct readers *readers, bool *worked,
+                         struct diag *diag)
+{
+    struct host *host = readers->host;
+    bool any = false;
+    enum status status;
+
+    if (readers->shared.mark->mark - readers->after > TAIL_POSITIONS ||
+        !has_work(readers))
+        return STATUS_OK;
+    status = host_wait_commit(host, worked, diag);
+    if (status == STATUS_OK)
+        status = read_tail(readers, &any, diag);
+    if (status != STATUS_OK)
+        return status;
+    if (any)
+        host->live.followed_at = clock_monotonic();
+    for (struct host_consumer *f = next_follower(readers, NULL); f != NULL;
+         f = next_follower(readers, f))
+        if (!f->unswitched && host_shadow_is_idle(f))
+            shared_offer(&readers->shared, &f->declared.consumer);
+    return shared_run(&readers->shared, worked, diag);
+}
+
+static bool is_first_reader(const struct host *host, size_t index)
+{
+    for (size_t i = 0; i < index; i++)
+        if (consumer_of(&host->consumers[i])->topic ==
+            consumer_of(&host->consumers[index])->topic)
+            return false;
+    return true;
+}
+
+enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
+{
+    int64_t silence = clock_monotonic() - host->live.followed_at;
+    enum status status = STATUS_OK;
+
+    if (!host->env.live)
+        return STATUS_OK;
+    host->env.hurried = silence < HURRY_US;
+    for (size_t i = 0; status == STATUS_OK && i < host->nconsumers; i++) {
+        struct host_topic *topic = host->consumers[i].topic;
+        struct readers readers = {
+            .host = host,
+            .first = &host->consumers[i],
+            .after = topic->served,
+            .shared = {.mark = &topic->watch.mark,
+                       .busy = silence < BUSY_US,
+                       .quiet = silence >= BUSY_US &&
+                                topic->watch.mark.mark == topic->served},
+        };
+
+        if (is_first_reader(host, i))
+            status = serve(&readers, worked, diag);
+    }
+    for (size_t i = 0; i < host->ntopics; i++)
+        host->topics[i]->served = host->topics[i]->watch.mark.mark;
+    return status;
+}

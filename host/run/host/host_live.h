@@ -1,0 +1,27 @@
+/*
+ * Host live -- serves the consumers that have caught up, before any consumer
+ * takes its own step. It reads the new messages of a topic once for all of
+ * them, and runs their projections in a shared transaction
+ * (consumer/run/shared.h).
+ */
+#ifndef HOST_RUN_HOST_HOST_LIVE_H
+#define HOST_RUN_HOST_HOST_LIVE_H
+
+#include "base/status.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct host;
+
+/** Zero-initialize. Times are monotonic. */
+struct host_live {
+    int64_t followed_at; /* a consumer that had caught up got a message */
+};
+
+/** Does nothing unless the host runs until it is stopped. Returns only errors
+ * of the connection; the consumers' own steps meet any other error again. */
+enum status host_live_step(struct host *host, bool *worked,
+                           struct diag *diag) MUST_CHECK;
+
+#endif

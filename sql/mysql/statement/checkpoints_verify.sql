@@ -1,0 +1,38 @@
+-- Returns one row for each move that was valid; checkpoints_move has locked the
+-- checkpoints. The conditions are those of checkpoint_pass: the consumer runs
+-- in this epoch with this topic setting, the lease has this generation, the
+-- presence of undelivered messages in the instance's partitions is as expected,
+-- none lies in the range, and nothing is skipped. It locks the leases.
+-- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
+-- ?3 new position  ?4 instance
+SELECT STRAIGHT_JOIN 1
+  FROM @moves(?1) AS m
+  JOIN ${consumers_table} AS c FORCE INDEX (PRIMARY) ON c.id = m.id
+  JOIN ${partition_ownership_table} AS o FORCE INDEX (PRIMARY)
+    ON o.consumer_type = c.consumer_type AND o.consumer_name = c.consumer_name
+   AND o.partition_no = m.part
+  JOIN ${consumer_checkpoints_table} AS k FORCE INDEX (PRIMARY)
+    ON k.consumer_id = c.id AND k.source_name = ?2 AND k.partition_no = m.part
+  LEFT JOIN ${read_model_topics_table} AS t
+    ON t.topic = c.consumer_name AND c.consumer_type = 'projection'
+   AND t.switched_off_at IS NULL
+ WHERE c.state IS NULL AND coalesce(c.epoch, 0) = m.epoch
+   AND o.instance_id = ?4 AND o.generation = m.generation
+   AND (t.topic IS NOT NULL) = (m.topic = 1)
+   AND EXISTS (SELECT 1
+                 FROM ${consumer_undelivered_messages_table} AS u
+                 JOIN ${partition_ownership_table} AS own
+                   ON own.partition_no = u.partition_no
+                WHERE u.consumer_id = c.id AND u.source_name = ?2
+                  AND own.consumer_type = c.consumer_type
+                  AND own.consumer_name = c.consumer_name
+                  AND own.instance_id = ?4) = (m.undelivered = 1)
+   AND (m.undelivered = 0 OR NOT EXISTS (
+           SELECT 1 FROM ${consumer_undelivered_messages_table} AS u
+            WHERE u.consumer_id = c.id AND u.source_name = ?2
+              AND u.partition_no = m.part
+              AND u.message_position > m.former
+              AND u.message_position <= ?3))
+   AND NOT EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table} AS s
+                    WHERE s.consumer_id = c.id AND s.source_name = ?2)
+  @for_share_of(c, o, k, t)
