@@ -69,35 +69,32 @@ enum high_water_mark_kind high_water_mark_kind_of(const char *topic)
     return kind;
 }
 
-struct glance {
-    const int64_t *known;
-    unsigned *changed;
-};
-
 static enum status take_glance(void *arg, struct db_rows *row,
                                struct diag *diag)
 {
-    const struct glance *glance = arg;
+    struct high_water_mark *seen = arg;
 
     (void)diag;
     for (enum high_water_mark_kind kind = 0; kind < HIGH_WATER_MARK_KINDS;
          kind++)
         if (text_equal(db_get_text(row, 0),
-                       text_of(high_water_mark_name(kind))) &&
-            db_get_int64(row, 1) == glance->known[kind] &&
-            db_get_int64(row, 2) == glance->known[kind])
-            *glance->changed &= ~(1U << kind);
+                       text_of(high_water_mark_name(kind))))
+            seen[kind] = (struct high_water_mark){.mark = db_get_int64(row, 1),
+                                                  .end = db_get_int64(row, 2)};
     return STATUS_OK;
 }
 
-enum status high_water_mark_glance(struct db *db, const struct catalog *catalog,
-                                   const int64_t known[HIGH_WATER_MARK_KINDS],
-                                   unsigned *changed, struct diag *diag)
+enum status
+high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                       struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
+                       struct diag *diag)
 {
+    for (size_t kind = 0; kind < HIGH_WATER_MARK_KINDS; kind++)
+        seen[kind] = (struct high_water_mark){.end = -1};
     if (!has_sequence(db))
         return STATUS_OK;
     return db_rows_each(db, catalog_sql(catalog, SQL_MARK_GLANCE), NULL, 0,
-                        take_glance, &(struct glance){known, changed}, diag);
+                        take_glance, seen, diag);
 }
 
 static enum status read_as(struct db *db, const struct catalog *catalog,

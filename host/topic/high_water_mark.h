@@ -39,13 +39,12 @@ const char *high_water_mark_name(enum high_water_mark_kind kind);
 /** HIGH_WATER_MARK_KINDS if no supervisor advances the topic's mark. */
 enum high_water_mark_kind high_water_mark_kind_of(const char *topic);
 
-/** Clears the bits in *changed of the marks that have reached their ends and
- * still have the values in `known`. It costs at most one statement, and may
- * clear none. */
-enum status high_water_mark_glance(struct db *db, const struct catalog *catalog,
-                                   const int64_t known[HIGH_WATER_MARK_KINDS],
-                                   unsigned *changed,
-                                   struct diag *diag) MUST_CHECK;
+/** Reads the mark and end of all kinds in one cheap statement, where the
+ * database has one. An entry that was not read has a negative end. */
+enum status
+high_water_mark_glance(struct db *db, const struct catalog *catalog,
+                       struct high_water_mark seen[HIGH_WATER_MARK_KINDS],
+                       struct diag *diag) MUST_CHECK;
 
 /** Returns the name under which a topic's mark is stored, which read model
  * topics may share. The functions below accept either name. */
@@ -61,6 +60,10 @@ struct mark_detector {
     bool left;        /* result: another owner holds the lease */
     bool repaired;    /* result: it reset a sequence to CACHE 1 */
     int64_t asked_at; /* monotonic: last check of the locks */
+    /* Optional input of one cycle: the result of high_water_mark_glance. */
+    struct high_water_mark seen;
+    int64_t
+        free_at; /* monotonic: nothing held the mark back; 0: something did */
     /** Time of the last reset to CACHE 1 for which all older sessions are known
      * to have ended. */
     char outlived[MARK_MOMENT_SIZE];

@@ -10,6 +10,8 @@
 #define ADVANCE_ROUNDS 10
 /* Minimum interval between checks of the locks. */
 #define ASK_PAUSE (CLOCK_SECOND / 4)
+/* How long a poll that found no obstacle replaces the next first poll. */
+#define FREE_US CLOCK_SECOND
 /* Maximum number of lock holders named in a message. */
 #define NAMED_MAX 3
 /* Two names of 63 bytes, quoted, with a dot between them. */
@@ -365,6 +367,31 @@ static enum status round_once(struct db *db, const struct catalog *catalog,
     return pend(db, catalog, topic, detector, watch, diag);
 }
 
+/* Moves the mark straight to the end that the caller has seen, if nothing was
+ * in the way a moment ago. The statement itself checks the mark, the lease and
+ * the sequence. Sets *target if it has tried. */
+static enum status hurry(struct db *db, const struct catalog *catalog,
+                         const char *topic, struct mark_detector *detector,
+                         int64_t *target, struct diag *diag)
+{
+    const struct watch seen = {.mark = detector->seen};
+    bool was_free = detector->free_at != 0 &&
+                    clock_monotonic() - detector->free_at < FREE_US;
+
+    detector->seen.end = detector->free_at = 0;
+    if (!was_free || seen.mark.end <= seen.mark.mark)
+        return STATUS_OK;
+    *target = seen.mark.end;
+    return pend(db, catalog, topic, detector, &seen, diag);
+}
+
+static bool is_free(const struct mark_detector *detector,
+                    const struct watch *watch)
+{
+    return watch->cache == 1 && !watch->left && !is_waiting(watch) &&
+           strcmp(watch->repaired, detector->outlived) == 0;
+}
+
 enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
                                  const char *topic,
                                  struct mark_detector *detector,
@@ -372,12 +399,15 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
                                  struct diag *diag)
 {
     struct watch watch = {.cache = 1};
-    int64_t target;
+    int64_t target = INT64_MAX;
     bool again = true;
-    enum status status = read_horizon(db, catalog, topic, detector->owner,
-                                      &watch, diag);
+    enum status status = hurry(db, catalog, topic, detector, &target, diag);
 
-    target = watch.mark.end;
+    if (status == STATUS_OK)
+        status = read_horizon(db, catalog, topic, detector->owner, &watch,
+                              diag);
+    if (watch.mark.end < target)
+        target = watch.mark.end;
     for (int i = 0; status == STATUS_OK && i < ADVANCE_ROUNDS; i++) {
         status = high_water_mark_check(topic, &watch.mark, diag);
         if (status != STATUS_OK)
@@ -397,6 +427,8 @@ enum status mark_horizon_advance(struct db *db, const struct catalog *catalog,
     }
     if (status != STATUS_OK)
         return status;
+    if (is_free(detector, &watch))
+        detector->free_at = clock_monotonic();
     *mark = watch.mark;
     return STATUS_OK;
 }

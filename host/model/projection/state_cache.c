@@ -9,9 +9,9 @@
  * then follows the active keys without tracking each use. */
 #define REFUSALS_PER_KEY 4
 
-/* Limits of state_cache_warm. Its query costs about as much as WARM_MISSES
- * lookups in a small table. */
-#define WARM_MISSES 8
+/* Limits of state_cache_warm. A projection that gets a rare message does not
+ * need it. */
+#define WARM_MISSES 3
 #define WARM_ROWS   2048
 #define WARM_BYTES  ((size_t)1 << 20)
 

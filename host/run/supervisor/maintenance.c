@@ -7,8 +7,7 @@
 #include "partition/instance.h"
 #include "run/supervisor/script_queue.h"
 #include "run/upkeep/compactor.h"
-#include "run/upkeep/mark_watch.h"
-#include "run/upkeep/pace.h"
+#include "run/upkeep/mark_keeper.h"
 #include "run/upkeep/retainer.h"
 #include "run/upkeep/saga_retainer.h"
 #include "run/upkeep/wake.h"
@@ -57,13 +56,11 @@ struct maintenance {
     bool connected;
     bool logged; /* the current outage has been logged */
     struct backoff backoff;
-    struct mark_watch watches[HIGH_WATER_MARK_KINDS];
+    struct mark_keeper marks;
     struct wal_growth_watch wal_growth;
     struct retainer retainer;
     struct saga_retainer sagas;
     struct compactor compactor;
-    struct pace pace;   /* interval between polls of the marks */
-    int64_t mark_at;    /* monotonic time of the next poll */
     int64_t beat_at;    /* monotonic time of the next heartbeat */
     int64_t blocked_at; /* monotonic end of the backoff; 0: none */
 };
@@ -128,6 +125,11 @@ void maintenance_record(struct maintenance *maintenance,
     ask(maintenance);
 }
 
+void maintenance_set_consumers(struct maintenance *maintenance, size_t count)
+{
+    mark_keeper_set_consumers(&maintenance->marks, count);
+}
+
 void maintenance_stop(struct maintenance *maintenance)
 {
     pthread_mutex_lock(&maintenance->mutex);
@@ -180,8 +182,7 @@ static void tell_loop(struct maintenance *maintenance, unsigned moved,
  * restarted with the new file. */
 static void forget(struct maintenance *maintenance)
 {
-    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++)
-        maintenance->watches[i].mark = (struct high_water_mark){.mark = 0};
+    mark_keeper_forget(&maintenance->marks);
     compactor_free(&maintenance->compactor);
     maintenance->compactor = (struct compactor){.phase = COMPACTOR_RESTS};
     maintenance->retainer = (struct retainer){.polled = false};
@@ -260,40 +261,9 @@ static enum status beat(struct maintenance *maintenance, struct diag *diag)
     return STATUS_OK;
 }
 
-static enum status poll_marks(struct maintenance *maintenance,
-                              struct diag *diag)
+static void on_moved(void *maintenance, unsigned marks)
 {
-    int64_t known[HIGH_WATER_MARK_KINDS];
-    unsigned changed = HIGH_WATER_MARK_ALL;
-    bool held = false;
-    enum status status;
-
-    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++) {
-        const struct high_water_mark *mark = &maintenance->watches[i].mark;
-
-        known[i] = mark->mark == mark->end ? mark->mark : -1;
-    }
-    status = high_water_mark_glance(
-        maintenance->app.db, maintenance->app.catalog, known, &changed, diag);
-
-    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS && status == STATUS_OK; i++) {
-        struct mark_watch *watch = &maintenance->watches[i];
-        int64_t before = watch->mark.mark;
-
-        if ((changed & 1U << i) == 0)
-            continue;
-        status = mark_watch_poll(watch, &maintenance->app, diag);
-        held |= watch->mark.mark < watch->mark.end;
-        if (watch->mark.mark == before)
-            continue;
-        tell_loop(maintenance, 1U << i,
-                  false); /* wake waiting workers at once */
-        pace_begin(&maintenance->pace);
-    }
-    if (status == STATUS_OK)
-        maintenance->mark_at = clock_monotonic() +
-                               pace_next(&maintenance->pace, held);
-    return status;
+    tell_loop(maintenance, marks, false);
 }
 
 /* Runs before the dead worker's leases are released, so that no other worker
@@ -379,8 +349,9 @@ static enum status work(struct maintenance *maintenance, struct diag *diag)
     if (status == STATUS_OK)
         status = script_queue_step(&maintenance->scripts, &maintenance->app,
                                    diag);
-    if (status == STATUS_OK && now >= maintenance->mark_at)
-        status = poll_marks(maintenance, diag);
+    if (status == STATUS_OK && now >= mark_keeper_due(&maintenance->marks))
+        status = mark_keeper_poll(&maintenance->marks, &maintenance->app,
+                                  on_moved, maintenance, diag);
     if (status == STATUS_OK)
         wal_growth_watch_poll(&maintenance->wal_growth, &maintenance->app);
     if (status == STATUS_OK &&
@@ -424,9 +395,8 @@ static void note_success(struct maintenance *maintenance)
 /* Monotonic time at which periodic work is next due. */
 static int64_t next_due(struct maintenance *maintenance)
 {
-    int64_t due = maintenance->beat_at < maintenance->mark_at
-                      ? maintenance->beat_at
-                      : maintenance->mark_at;
+    int64_t marks = mark_keeper_due(&maintenance->marks);
+    int64_t due = maintenance->beat_at < marks ? maintenance->beat_at : marks;
     int64_t compaction;
 
     if (maintenance->blocked_at != 0)
@@ -440,8 +410,6 @@ static int64_t next_due(struct maintenance *maintenance)
     return compaction < due ? compaction : due;
 }
 
-/* A notified event may become visible only a moment later, so a notification
- * resets the poll interval. */
 static void wait_until(struct maintenance *maintenance, int64_t until)
 {
     struct pollfd asked = {.fd = maintenance->asked, .events = POLLIN};
@@ -450,10 +418,8 @@ static void wait_until(struct maintenance *maintenance, int64_t until)
 
     if (maintenance->hearing == NULL)
         (void)poll(&asked, 1, left > 0 ? (int)(left / 1000) + 1 : 0);
-    else if (wake_wait(maintenance->hearing, maintenance->asked, left)) {
-        pace_begin(&maintenance->pace);
-        maintenance->mark_at = 0;
-    }
+    else if (wake_wait(maintenance->hearing, maintenance->asked, left))
+        mark_keeper_notified(&maintenance->marks);
     (void)!read(maintenance->asked, &times, sizeof(times));
 }
 
@@ -537,15 +503,7 @@ enum status maintenance_open(uv_loop_t *loop, const struct settings *settings,
     maintenance->events = *events;
     maintenance->backoff = backoff_make(RETRY_FIRST_US, RETRY_CAP_US);
     instance_new_id(&(struct uuid_source){.left = 0}, maintenance->id);
-    for (enum high_water_mark_kind i = 0; i < HIGH_WATER_MARK_KINDS; i++)
-        maintenance->watches[i] = (struct mark_watch){
-            .topic = high_water_mark_name(i),
-            .mark.end = -1, /* not read yet */
-            .detector.may_repair = settings->schema_create,
-            .detector.owner = maintenance->id,
-            .detector.lease_us = settings->lease_heartbeat_us,
-        };
-    maintenance->pace = pace_make(settings->poll_min_us, settings->poll_max_us);
+    mark_keeper_init(&maintenance->marks, settings, maintenance->id);
     pthread_mutex_init(&maintenance->mutex, NULL);
     script_queue_open(&maintenance->scripts);
     maintenance->asked = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);

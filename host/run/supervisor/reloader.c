@@ -94,6 +94,8 @@ static void record(struct reloader *reloader, const char *changes,
         undeclared_add(&record.declared, reloader->live.consumers[i].name);
     buffer_append_string(&record.changes, changes);
     buffer_append_string(&record.error, error != NULL ? error : "");
+    maintenance_set_consumers(supervisor->maintenance,
+                              reloader->live.nconsumers);
     maintenance_record(supervisor->maintenance, &record);
 }
 

@@ -1,0 +1,98 @@
+#include "run/upkeep/mark_keeper.h"
+
+/* The least time between two moves, per consumer and in all. A message that
+ * follows a pause is never delayed. */
+#define GATHER_EACH_US 160
+#define GATHER_MAX_US  (8 * CLOCK_SECOND / 1000)
+
+void mark_keeper_init(struct mark_keeper *keeper,
+                      const struct settings *settings, const char *owner)
+{
+    *keeper = (struct mark_keeper){
+        .pace = pace_make(settings->poll_min_us, settings->poll_max_us)};
+    for (enum high_water_mark_kind i = 0; i < HIGH_WATER_MARK_KINDS; i++)
+        keeper->watches[i] = (struct mark_watch){
+            .topic = high_water_mark_name(i),
+            .detector.may_repair = settings->schema_create,
+            .detector.owner = owner,
+            .detector.lease_us = settings->lease_heartbeat_us,
+        };
+    mark_keeper_forget(keeper);
+}
+
+void mark_keeper_forget(struct mark_keeper *keeper)
+{
+    for (size_t i = 0; i < HIGH_WATER_MARK_KINDS; i++)
+        keeper->watches[i].mark = (struct high_water_mark){.end = -1};
+}
+
+void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count)
+{
+    int64_t us = (int64_t)count * GATHER_EACH_US;
+
+    keeper->gather_us = us < GATHER_MAX_US ? us : GATHER_MAX_US;
+}
+
+/* A notified event may become visible only a moment later, so a notification
+ * also resets the poll interval. */
+void mark_keeper_notified(struct mark_keeper *keeper)
+{
+    pace_begin(&keeper->pace);
+    keeper->due_at = 0;
+    keeper->notified = true;
+}
+
+int64_t mark_keeper_due(const struct mark_keeper *keeper)
+{
+    int64_t earliest = keeper->moved_at + keeper->gather_us;
+
+    return keeper->due_at > earliest ? keeper->due_at : earliest;
+}
+
+static bool is_unchanged(const struct high_water_mark *known,
+                         const struct high_water_mark *seen)
+{
+    return seen->end == seen->mark && known->mark == seen->mark &&
+           known->end == seen->end;
+}
+
+static void schedule(struct mark_keeper *keeper, bool moved, bool held)
+{
+    if (moved)
+        pace_begin(&keeper->pace);
+    /* The writers notify, so the first two polls would rarely find anything. */
+    for (int i = 0; moved && !held && keeper->notified && i < 2; i++)
+        (void)pace_next(&keeper->pace, false);
+    keeper->notified = false;
+    keeper->due_at = clock_monotonic() + pace_next(&keeper->pace, held);
+}
+
+enum status mark_keeper_poll(struct mark_keeper *keeper,
+                             struct application *app,
+                             void (*moved)(void *arg, unsigned marks),
+                             void *arg, struct diag *diag)
+{
+    struct high_water_mark seen[HIGH_WATER_MARK_KINDS];
+    int64_t began = clock_monotonic();
+    bool held = false;
+    enum status status = high_water_mark_glance(app->db, app->catalog, seen,
+                                                diag);
+
+    for (size_t i = 0; status == STATUS_OK && i < HIGH_WATER_MARK_KINDS; i++) {
+        struct mark_watch *watch = &keeper->watches[i];
+        int64_t before = watch->mark.mark;
+
+        if (is_unchanged(&watch->mark, &seen[i]))
+            continue;
+        watch->detector.seen = seen[i];
+        status = mark_watch_poll(watch, app, diag);
+        held |= watch->mark.mark < watch->mark.end;
+        if (watch->mark.mark == before)
+            continue;
+        moved(arg, 1U << i);
+        keeper->moved_at = began;
+    }
+    if (status == STATUS_OK)
+        schedule(keeper, keeper->moved_at == began, held);
+    return status;
+}

@@ -1,0 +1,45 @@
+/*
+ * Mark keeper -- advances all high-water marks for a supervisor, and decides
+ * when to poll them.
+ */
+#ifndef HOST_RUN_UPKEEP_MARK_KEEPER_H
+#define HOST_RUN_UPKEEP_MARK_KEEPER_H
+
+#include "run/upkeep/mark_watch.h"
+#include "run/upkeep/pace.h"
+
+/** Only mark_keeper.c uses the fields. Times are monotonic. */
+struct mark_keeper {
+    struct mark_watch watches[HIGH_WATER_MARK_KINDS];
+    struct pace pace;
+    int64_t due_at;   /* time of the next poll */
+    int64_t moved_at; /* start of the last poll that saw a mark move */
+    bool notified;
+    _Atomic int64_t gather_us;
+};
+
+/** `owner` is the id for the marks' leases, and is borrowed. */
+void mark_keeper_init(struct mark_keeper *keeper,
+                      const struct settings *settings, const char *owner);
+
+/** Forgets the marks of a database that was replaced. */
+void mark_keeper_forget(struct mark_keeper *keeper);
+
+/** Each move makes the workers run a round, which costs more with more
+ * consumers. Moves are spaced out accordingly. Safe on any thread. */
+void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count);
+
+/** Call it when the database has announced new messages. */
+void mark_keeper_notified(struct mark_keeper *keeper);
+
+/** The monotonic time of the next poll. */
+int64_t mark_keeper_due(const struct mark_keeper *keeper);
+
+/** Advances the marks. Calls `moved` as soon as one has moved, with the bit of
+ * its enum high_water_mark_kind. */
+enum status mark_keeper_poll(struct mark_keeper *keeper,
+                             struct application *app,
+                             void (*moved)(void *arg, unsigned marks),
+                             void *arg, struct diag *diag) MUST_CHECK;
+
+#endif
