@@ -11,13 +11,17 @@ static enum status check_on_change(struct application *app,
                                    struct diag *diag)
 {
     struct fingerprint_change change;
-    bool runs, defers;
+    bool runs, defers, due;
     enum status status = declared_table_read_change(app, d, &change, &runs,
                                                     diag);
 
-    if (status != STATUS_OK || !runs ||
-        (change.verdict != FINGERPRINT_CHANGED &&
-         change.verdict != FINGERPRINT_REBUILD_DUE))
+    if (status != STATUS_OK)
+        return status;
+    due = runs && (change.verdict == FINGERPRINT_CHANGED ||
+                   change.verdict == FINGERPRINT_REBUILD_DUE);
+    if (!due && d->nrenamed_from > 0)
+        status = projection_rename_rebuild_due(app, script, d, &due, diag);
+    if (status != STATUS_OK || !due)
         return status;
     status = side_by_side_read_defers(app, d, &defers, diag);
     if (status == STATUS_OK && !defers)

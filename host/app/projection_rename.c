@@ -183,6 +183,22 @@ static enum status plan(struct application *app, const struct script *script,
     return STATUS_OK;
 }
 
+enum status projection_rename_rebuild_due(struct application *app,
+                                          const struct script *script,
+                                          const struct declaration *d,
+                                          bool *due, struct diag *diag)
+{
+    struct rename r = {.declaration = d};
+    enum status status = db_begin_read(app->db, diag);
+
+    if (status == STATUS_OK)
+        status = plan(app, script, &r, diag);
+    db_rollback(app->db);
+    *due = status == STATUS_OK && r.former != NULL &&
+           compare(&r).verdict == FINGERPRINT_REBUILD_DUE;
+    return status;
+}
+
 static enum status check_table(struct application *app, struct rename *r,
                                struct diag *diag)
 {

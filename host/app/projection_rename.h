@@ -29,6 +29,14 @@ enum status projection_rename_fingerprint(struct application *app,
                                           struct fingerprint *fingerprint,
                                           struct diag *diag) MUST_CHECK;
 
+/** Sets *due if the declaration has a pending rename and a raised revision.
+ * Call it outside of a transaction. */
+enum status projection_rename_rebuild_due(struct application *app,
+                                          const struct script *script,
+                                          const struct declaration *declaration,
+                                          bool *due,
+                                          struct diag *diag) MUST_CHECK;
+
 /** Applies all pending renames, or none if one is REFUSED. */
 enum status projection_rename(struct application *app,
                               const struct script *script,

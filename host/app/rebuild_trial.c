@@ -1,6 +1,7 @@
 #include "app/rebuild_trial.h"
 
 #include "app/old_rows.h"
+#include "app/projection_rename.h"
 #include "base/hash.h"
 #include "consumer/run/rebuild.h"
 #include "consumer/store/checkpoint.h"
@@ -184,11 +185,14 @@ static enum status run(struct sample_run *r, const struct script *script,
 {
     struct application *app = r->app;
     const struct declaration *d = r->declaration;
-    const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
+    struct consumer_name name = {CONSUMER_TYPE_PROJECTION, d->name};
     struct consumer_row row = {.exists = false};
-    const char *filled = NULL, *kept = NULL;
+    const char *former = NULL, *filled = NULL, *kept = NULL;
     enum status status = db_begin(app->db, diag);
 
+    if (status == STATUS_OK)
+        status = projection_rename_pending(app, d, &former, diag);
+    name.name = former != NULL ? former : d->name;
     if (status == STATUS_OK)
         status = registry_read(app->db, app->catalog, &name, &row, diag);
     if (status == STATUS_OK && row.exists)

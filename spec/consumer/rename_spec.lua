@@ -140,6 +140,22 @@ dialect.each(function(database)
       assert.same({ A = 500, B = 700, C = 1 }, rig:totals "balances")
     end)
 
+    it("is checked before the rebuild that on_change adds to the rename" .. slow, function()
+      local rebuilt = RENAMED .. 'on_change = "rebuild", revision = 2,'
+      local function reset(sql) return rebuilt .. ("reset = function(ctx) ctx:execute %q end,"):format(sql) end
+      start(sql_sums "sums",
+        { ["t.sql"] = "CREATE TABLE IF NOT EXISTS totals (id VARCHAR(9) PRIMARY KEY, total BIGINT)" })
+      assert.matches("the reset of 'balances' failed", refused(sql_sums("balances", reset "DELETE FROM absent")))
+      deploy(sql_sums("balances", reset "DELETE FROM totals"))
+      assert.equal(1, rig:consumer("balances").epoch)
+      assert.equal(500, rig:value "SELECT total AS value FROM totals WHERE id = 'A'")
+      rig:close()
+
+      start("return " .. sums "sums")
+      deploy("return " .. sums("balances", rebuilt))
+      assert.same({ 1, { A = 500, B = 700 } }, { rig:consumer("balances").epoch, rig:totals "balances" })
+    end)
+
     it("keeps a name that the scripts still declare" .. slow, function()
       start("return " .. sums "sums")
       assert.matches('"sums" already belongs',
