@@ -67,6 +67,8 @@ DECLARE
     octet       integer;
     random      bytea;
     missing_key text;
+    checked     CONSTANT text := 'moontide.keys_checked_'
+                                 || '${event_store_table}'::regclass::oid;
 BEGIN
     IF of_type IS NULL OR length(of_type) NOT BETWEEN 1 AND 255 THEN
         RAISE EXCEPTION 'aggregate_type must have 1 to 255 characters'
@@ -113,23 +115,29 @@ BEGIN
       FROM ${partition_metadata_table} AS m WHERE m.id = 1;
 
     -- Only the unique keys detect concurrent writers. A key on some of the
-    -- columns is stricter, and the keys behind a view cannot be checked.
-    SELECT array_to_string(k.names, ', ') INTO missing_key
-      FROM (VALUES ('{aggregate_type,aggregate_id,sequence_no}'::name[]),
-                   ('{id}')) AS k (names)
-      JOIN pg_catalog.pg_class AS c
-        ON c.oid = '${event_store_table}'::regclass AND c.relkind IN ('r', 'p')
-     WHERE NOT EXISTS (
-           SELECT FROM pg_catalog.pg_index AS x
-            WHERE x.indrelid = c.oid AND x.indisunique AND x.indisvalid
-              AND x.indpred IS NULL
-              AND x.indkey[0:x.indnkeyatts - 1] <@ ARRAY(
-                      SELECT a.attnum FROM pg_catalog.pg_attribute AS a
-                       WHERE a.attrelid = c.oid AND a.attname = ANY (k.names)));
-    IF missing_key IS NOT NULL THEN
-        RAISE EXCEPTION 'table ${event_store_table} has no unique key on (%); '
-            'add the key as `moontide schema print` shows it', missing_key
-            USING ERRCODE = 'MT004';
+    -- columns is stricter, and the keys behind a view cannot be checked. The
+    -- query is slow, so a session remembers its success.
+    IF current_setting(checked, true) IS DISTINCT FROM 'on' THEN
+        SELECT array_to_string(k.names, ', ') INTO missing_key
+          FROM (VALUES ('{aggregate_type,aggregate_id,sequence_no}'::name[]),
+                       ('{id}')) AS k (names)
+          JOIN pg_catalog.pg_class AS c
+            ON c.oid = '${event_store_table}'::regclass
+           AND c.relkind IN ('r', 'p')
+         WHERE NOT EXISTS (
+               SELECT FROM pg_catalog.pg_index AS x
+                WHERE x.indrelid = c.oid AND x.indisunique AND x.indisvalid
+                  AND x.indpred IS NULL
+                  AND x.indkey[0:x.indnkeyatts - 1] <@ ARRAY(
+                          SELECT a.attnum FROM pg_catalog.pg_attribute AS a
+                           WHERE a.attrelid = c.oid
+                             AND a.attname = ANY (k.names)));
+        IF missing_key IS NOT NULL THEN
+            RAISE EXCEPTION 'table ${event_store_table} has no unique key on '
+                '(%); add the key as `moontide schema print` shows it',
+                missing_key USING ERRCODE = 'MT004';
+        END IF;
+        PERFORM set_config(checked, 'on', false);
     END IF;
 
     -- The transaction has its id before it draws a position: the high-water
