@@ -17,10 +17,10 @@ describe("an order", function()
   end)
 
   it("refuses overlong text", function()
-    local placed, problem = pcall(function()
+    local accepted, problem = pcall(function()
       testing.given(order, {}, "O-1"):when("place", { customer = ("x"):rep(256), item = "tea", total = 450 }):emits {}
     end)
-    assert.is_false(placed)
+    assert.is_false(accepted)
     assert.matches("at most 255 characters", tostring(problem))
   end)
 
