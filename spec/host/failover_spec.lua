@@ -13,7 +13,7 @@ local EVENT = { aggregate_type = "spec.thing", aggregate_id = "A", type = "thing
 
 local function write_handler(app, sql)
   app:write("handlers/sql.lua", ([[return require("moontide").sql_projection "sql" { on = {
-    ["thing.Happened"] = function(event, ctx) ctx:query(%q) end } }]]):format(sql))
+    ["thing.Happened"] = function(event, ctx) ctx:query(%q) ctx:query "SELECT 1 AS n" end } }]]):format(sql))
 end
 
 dialect.servers(function(database)
@@ -85,8 +85,18 @@ dialect.servers(function(database)
   local function hang_in_handler(seconds, limit, wait)
     write_handler(app, (postgres and "SELECT 1 FROM pg_sleep(%s)" or "SELECT sleep(%s) AS s"):format(seconds))
     app:configure(CONFIG .. ("limits = { time = %q }"):format(limit))
-    app:append { {} }
     local host = app:start "run"
+    local function applied(position)
+      await(host, function()
+        return tonumber(app.db:value [[SELECT max(position) FROM CONSUMER_CHECKPOINTS k
+          JOIN CONSUMERS c ON c.id = k.consumer_id WHERE consumer_name = 'sql']]) == position
+      end)
+    end
+    -- A projection's first failed query is repeated for free, which would hide an attempt.
+    outage.logged(host, "running")
+    app:append { {} }
+    applied(1)
+    app:append { {} }
     await(host, function()
       return tonumber(app.db:value(postgres and "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
         or "SELECT count(*) FROM information_schema.processlist WHERE state = 'User sleep'")) > 0
@@ -94,10 +104,7 @@ dialect.servers(function(database)
     thaw = outage.freeze(server)
     wait(host)
     thaw()
-    await(host, function()
-      return tonumber(app.db:value [[SELECT max(position) FROM CONSUMER_CHECKPOINTS k
-        JOIN CONSUMERS c ON c.id = k.consumer_id WHERE consumer_name = 'sql']]) == 1
-    end)
+    applied(2)
     assert.equal(0, app:count "CONSUMER_UNDELIVERED_MESSAGES")
   end
 
