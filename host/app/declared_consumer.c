@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "base/memory.h"
 #include "consumer/core/sources.h"
+#include "consumer/store/delivery_name.h"
 #include "model/effect/listener.h"
 #include "model/projection/projection.h"
 #include "model/projection/sql_projection.h"
@@ -57,7 +58,9 @@ static struct applier make_applier(struct declared_consumer *declared,
 {
     const struct declaration *declaration = declared->declaration;
     const struct settings *settings = app->settings;
+    struct effects_options effects = declared_consumer_effects(app);
 
+    effects.delivery_name = &declared->delivery_name;
     switch (declaration->kind) {
     case DECLARATION_PROJECTION:
         declared->projection = projection_new(&(struct projection_options){
@@ -81,7 +84,7 @@ static struct applier make_applier(struct declared_consumer *declared,
             .declaration = declaration,
             .handler = handler,
             .db = app->db,
-            .effects = declared_consumer_effects(app),
+            .effects = effects,
             .time_limit = settings->limit_time_us,
         });
         declared->caller = caller_new(declared->listener, declaration);
@@ -98,7 +101,7 @@ static struct applier make_applier(struct declared_consumer *declared,
             .ids = &app->ids,
             .clock = &app->clock,
             .db = app->db,
-            .effects = declared_consumer_effects(app),
+            .effects = effects,
             .time_limit = settings->limit_time_us,
             .log = &app->log,
         });
@@ -145,8 +148,20 @@ void declared_consumer_init(struct declared_consumer *declared,
                 declaration->nsources);
 }
 
+enum status declared_consumer_load_name(struct declared_consumer *declared,
+                                        struct diag *diag)
+{
+    const struct consumer *c = &declared->consumer;
+
+    if (declared->listener == NULL && declared->saga == NULL)
+        return STATUS_OK;
+    return delivery_name_load(c->env->db, c->env->catalog, &c->name, c->row.id,
+                              &declared->delivery_name, diag);
+}
+
 void declared_consumer_free(struct declared_consumer *declared)
 {
+    buffer_free(&declared->delivery_name);
     consumer_free(&declared->consumer);
     projection_free(declared->projection);
     caller_free(declared->caller);

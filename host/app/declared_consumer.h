@@ -26,6 +26,7 @@ struct declared_consumer {
     struct caller *caller; /* set only for a listener */
     struct saga *saga;
     struct route *route;
+    struct buffer delivery_name; /* see consumer/store/delivery_name.h */
     struct consumer consumer;
 };
 
@@ -41,6 +42,9 @@ void declared_consumer_init(struct declared_consumer *declared,
                             struct application *app,
                             const struct consumer_env *env,
                             const struct declaration *declaration);
+/** Loads the delivery name of a listener or saga that has just started. */
+enum status declared_consumer_load_name(struct declared_consumer *declared,
+                                        struct diag *diag) MUST_CHECK;
 void declared_consumer_free(struct declared_consumer *declared);
 
 /**

@@ -60,6 +60,32 @@ dialect.each(function(database)
     end)
   end
 
+  it("keeps the keys of a renamed topic listener, and gives its former name other keys", function()
+    local function listener(name)
+      return ([[listen(%q, { type = "Log", source = "event-capture", start = "beginning" }, function(_, ctx)
+        ctx:http { url = "https://mail.test/%s", json = {} }
+      end)]]):format(name, name)
+    end
+    start(listener "old")
+    rig.host:mock_http("https://", { status = 503, times = 1 })
+    rig.say("a", "Log")
+    rig:run()
+    rig:query "UPDATE CONSUMERS SET consumer_name = 'new'"
+    rig.declare('typed "Said", ' .. listener "new")
+    rig:run()
+    rig.host:advance_to_retry()
+    rig:run()
+    rig.declare('typed "Said", ' .. listener "new" .. "," .. listener "old")
+    rig:run()
+    local urls, keys = {}, {}
+    for i, request in ipairs(rig.host:requests()) do
+      urls[i], keys[i] = request.url:match "%a+$", request.headers["idempotency-key"]
+    end
+    assert.same({ "old", "new", "old" }, urls)
+    assert.equal(keys[1], keys[2])
+    assert.not_equal(keys[1], keys[3])
+  end)
+
   it("encodes path segments and scalars, and passes the trace on", function()
     start [[listen("a", {}, function(_, ctx, n)
       ctx:http { url = "https://mail.test/v1/?a=b#top", path = { n, 9007199254740993LL }, headers = { n = 2 },

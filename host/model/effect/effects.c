@@ -60,6 +60,14 @@ int64_t effects_now(const struct effects *effects)
     return clock_now(effects->options.clock);
 }
 
+const char *effects_delivery_name(const struct effects *effects,
+                                  const char *declared)
+{
+    const struct buffer *name = effects->options.delivery_name;
+
+    return name != NULL && name->len > 0 ? name->data : declared;
+}
+
 struct effects_scope *effects_scope(struct effects *effects)
 {
     return &effects->scope;

@@ -19,6 +19,8 @@
 struct effects; /* model/effect/effects.c */
 
 struct effects_options {
+    /* see consumer/store/delivery_name.h; NULL or empty: the declared name */
+    const struct buffer *delivery_name;
     struct capture *capture;
     struct uuid_source *ids;
     const struct clock *clock;
@@ -43,6 +45,9 @@ struct effects_scope {
 
 struct effects_scope *effects_scope(struct effects *effects);
 struct http_client *effects_http(const struct effects *effects);
+/** The name in delivery ids, for a handler that was declared as `declared`. */
+const char *effects_delivery_name(const struct effects *effects,
+                                  const char *declared);
 
 /** Copies an event whose type has store = "typed". INVALID if the event does
  * not match its declaration. */

@@ -154,6 +154,8 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
     status = host_shadow_may_switch(hosted)
                  ? start_open(&declared->consumer, diag)
                  : start_consumer(&declared->consumer, diag);
+    if (status == STATUS_OK)
+        status = declared_consumer_load_name(declared, diag);
     if (status == STATUS_OK && declared->saga != NULL)
         status = move_saga(host->app, &declared->consumer, diag);
     if (status == STATUS_OK)

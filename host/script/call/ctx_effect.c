@@ -483,6 +483,7 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
     const struct declaration *d = call->declaration;
     struct buffer *name = &code->scratch;
     const struct uuid *given;
+    const char *consumer;
     char text[UUID_TEXT_LEN + 1];
     struct uuid id;
 
@@ -490,10 +491,13 @@ void ctx_effect_push_delivery_id(struct handler_code *code, lua_State *L)
         lua_pushnil(L);
         return;
     }
+    consumer = effects_scope(call->effects)->depth > 0
+                   ? d->name
+                   : effects_delivery_name(call->effects, d->name);
     uuid_format(&call->message->id, text);
     buffer_clear(name);
     buffer_printf(name, "%s %zu %s %d %s ", declaration_consumer_type(d),
-                  strlen(d->name), d->name, code->part, text);
+                  strlen(consumer), consumer, code->part, text);
     if (d->own_key)
         buffer_append_text(name, call->key);
     given = effects_scope(call->effects)->delivery_id;
