@@ -60,12 +60,13 @@ bool outage_line(struct outage *outage, int workers, int64_t now,
 
 const char *outage_lasting(const struct outage *outage, int64_t now)
 {
-    const struct outage_kind *kinds[] = {&outage->kinds[0], &outage->kinds[3]};
+    const struct outage_kind *lost = &outage->kinds[0];
+    const struct outage_kind *kind = lost->workers > 0 ? lost
+                                                       : &outage->kinds[3];
 
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++)
-        if (kinds[i]->workers > 0 && now - kinds[i]->since >= OUTAGE_LASTING_US)
-            return kinds[i]->why;
-    return NULL;
+    if (kind->workers == 0 || now - kind->since < OUTAGE_LASTING_US)
+        return NULL;
+    return kind->why;
 }
 
 void outage_over(struct outage *outage, int workers,

@@ -15,10 +15,10 @@ static void the_old_address_is_the_one_that_0_2_0_binds(void **state)
     struct sockaddr_un address;
 
     (void)state;
-    control_name_old("/tmp/bank", 0, &name);
+    control_name_old("/srv/bank", 0, &name);
     (void)control_name_address(name.data, 0, &address);
     assert_string_equal(address.sun_path + 1,
-                        "moontide/zrDzmU9GeJlIYAhZMOqKXLFs/0");
+                        "moontide/DVTJK1kfIWy6eS6YMFQsV4iD/0");
     buffer_free(&name);
 }
 
