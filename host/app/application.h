@@ -45,6 +45,7 @@ struct application {
     struct http_client *http;  /* for ctx:http */
     char typed_version[DIGEST_LEN + 1]; /* see typed_events_prepare */
     struct typed_names typed_names;
+    bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
     bool stages_only;      /* the testing kit relays messages only on request */

@@ -1,5 +1,6 @@
 #include "app/optional_tables.h"
 
+#include "base/backoff.h"
 #include "schema/keys.h"
 #include "schema/rights.h"
 #include "schema/schema.h"
@@ -34,4 +35,25 @@ enum status optional_tables_require(struct application *app, uint64_t tables,
     if (status != STATUS_OK)
         return status;
     return rights_check(app->db, wanted, count, diag);
+}
+
+enum status optional_tables_try(struct application *app, uint64_t tables,
+                                bool *usable, struct diag *diag)
+{
+    enum status status = optional_tables_require(app, tables, diag);
+
+    *usable = status == STATUS_OK;
+    return backoff_helps(status) ? status : STATUS_OK;
+}
+
+bool optional_tables_can_read(struct application *app, enum table_id id)
+{
+    const struct names *names = &app->settings->names;
+    const struct rights_wanted wanted = {names->table[id], RIGHT_SELECT};
+    struct diag ignored;
+    bool exists = false;
+
+    return schema_has_table(app->db, names, id, &exists, &ignored) ==
+               STATUS_OK &&
+           exists && rights_check(app->db, &wanted, 1, &ignored) == STATUS_OK;
 }

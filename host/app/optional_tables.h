@@ -15,4 +15,12 @@
 enum status optional_tables_require(struct application *app, uint64_t tables,
                                     struct diag *diag) MUST_CHECK;
 
+/** Like optional_tables_require, for tables that the application can do
+ * without. Sets *usable, and fails only if the database is unavailable. */
+enum status optional_tables_try(struct application *app, uint64_t tables,
+                                bool *usable, struct diag *diag) MUST_CHECK;
+
+/** Whether the table exists and may be read. It changes nothing. */
+bool optional_tables_can_read(struct application *app, enum table_id id);
+
 #endif

@@ -11,6 +11,8 @@
 #define TABLES                                                                 \
     (TABLE_BIT(TABLE_JOBS) | TABLE_BIT(TABLE_JOB_LISTENERS) |                  \
      TABLE_BIT(TABLE_TYPED_TYPES))
+#define DETAIL_TABLES                                                          \
+    (TABLE_BIT(TABLE_JOB_DETAILS) | TABLE_BIT(TABLE_JOB_UNIQUES))
 
 struct typed_env typed_events_env(struct application *app,
                                   const struct script *script,
@@ -24,6 +26,7 @@ struct typed_env typed_events_env(struct application *app,
         .ids = &app->ids,
         .clock = &app->clock,
         .notify = app->settings->notify,
+        .has_details = &app->has_job_details,
         .arena = arena,
     };
 }
@@ -220,6 +223,24 @@ static enum status register_listeners(struct application *app,
     return status;
 }
 
+/* Jobs run without their details, unless a listener has on_failed. */
+static enum status prepare_details(struct application *app,
+                                   const struct event_types *types,
+                                   struct diag *diag)
+{
+    for (size_t i = 0; i < types->nlisteners; i++) {
+        const struct declaration *d = &types->listeners[i];
+
+        if (!d->delivery.on_failed)
+            continue;
+        if (optional_tables_require(app, DETAIL_TABLES, diag) != STATUS_OK)
+            return diag_wrap(diag, "%s:%d: on_failed", d->file, d->line);
+        app->has_job_details = true;
+        return STATUS_OK;
+    }
+    return optional_tables_try(app, DETAIL_TABLES, &app->has_job_details, diag);
+}
+
 enum status typed_events_prepare(struct application *app,
                                  const struct script *script, struct diag *diag)
 {
@@ -233,6 +254,8 @@ enum status typed_events_prepare(struct application *app,
     status = each_stored(&review, check_names, diag);
     if (status == STATUS_OK && review.types > 0)
         status = optional_tables_require(app, TABLES, diag);
+    if (status == STATUS_OK && review.types > 0)
+        status = prepare_details(app, types, diag);
     if (status == STATUS_OK)
         status = each_stored(&review, accept_type, diag);
     if (status == STATUS_OK && review.types > 0)

@@ -48,6 +48,7 @@ struct run {
     struct input *reader;
     struct append_batch batch;
     struct totals totals;
+    struct append_job delay; /* --after or --at */
 };
 
 static void count_results(struct run *run)
@@ -114,8 +115,18 @@ static enum status say_what_was_kept(const struct run *run, struct diag *diag)
 static enum status write_batch(struct run *run, struct diag *diag)
 {
     size_t bad = 0;
-    enum status status = append_batch_write(&run->batch, run->app, &bad, diag);
+    enum status status;
 
+    for (size_t i = 0; i < run->batch.count; i++) {
+        struct append_job *job = &run->batch.events[i].job;
+
+        if (job->after_us > 0 || job->has_at)
+            continue;
+        job->after_us = run->delay.after_us;
+        job->at = run->delay.at;
+        job->has_at = run->delay.has_at;
+    }
+    status = append_batch_write(&run->batch, run->app, &bad, diag);
     if (status == STATUS_OK)
         count_results(run);
     else if (bad < run->batch.count)
@@ -241,6 +252,19 @@ static enum status take_options(const struct cli *cli,
     return cli_integer(cli, "skip", 0, 0, INT64_MAX, &options->skip, diag);
 }
 
+static enum status take_delay(const struct cli *cli, struct append_job *delay,
+                              struct diag *diag)
+{
+    const char *after = cli_value(cli, "after"), *at = cli_value(cli, "at");
+
+    if ((after != NULL &&
+         append_job_after(delay, text_of(after), diag) != STATUS_OK) ||
+        (at != NULL && append_job_at(delay, text_of(at), diag) != STATUS_OK) ||
+        append_job_check(delay, diag) != STATUS_OK)
+        return diag->status = STATUS_USAGE;
+    return STATUS_OK;
+}
+
 static enum status open_map(const struct run *run, struct input_options *input,
                             struct diag *diag)
 {
@@ -277,6 +301,8 @@ static enum status run_subcommand(struct cli *cli, enum input_kind kind,
     enum status status;
 
     status = take_options(cli, &options, diag);
+    if (status == STATUS_OK && kind == INPUT_EMIT)
+        status = take_delay(cli, &run.delay, diag);
     if (status == STATUS_OK)
         status = cli_settings(cli, &settings, diag);
     if (status != STATUS_OK)

@@ -1,5 +1,6 @@
 #include "cli/jobs.h"
 
+#include "base/json.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "model/typed/typed_history.h"
@@ -18,12 +19,22 @@ static void age_cell(struct output_table *table, int64_t time, int64_t now)
     buffer_free(&age);
 }
 
+static void due_cell(struct output_table *table, int64_t left)
+{
+    struct buffer text = BUFFER_EMPTY;
+
+    buffer_append_string(&text, "due in ");
+    output_duration(&text, left);
+    output_cell(table, buffer_text(&text));
+    buffer_free(&text);
+}
+
 void jobs_print_counts(FILE *out, bool color, const struct job_counts *counts,
                        int64_t now)
 {
     static const char *const headings[] = {"jobs of", ">pending", ">running",
-                                           ">failed", ">blocked", ">oldest",
-                                           NULL};
+                                           ">failed", ">blocked", ">scheduled",
+                                           ">oldest", NULL};
     struct output_table table;
 
     output_table_begin(&table, headings, color);
@@ -35,6 +46,7 @@ void jobs_print_counts(FILE *out, bool color, const struct job_counts *counts,
         output_cell_int64(&table, count->running);
         output_cell_int64(&table, count->failed);
         output_cell_int64(&table, count->blocked);
+        output_cell_int64(&table, count->scheduled);
         age_cell(&table, count->oldest_at, now);
     }
     output_table_end(&table, out);
@@ -70,7 +82,10 @@ static void print_list(struct cli *cli, const struct op_job_list *list,
         output_cell_string(&table, job->key != NULL ? job->key : "");
         output_cell_string(&table, job_view_status(list->types, job));
         output_cell_int64(&table, job->attempts);
-        age_cell(&table, job->created_at, now);
+        if (job->created_at > now && job->status == JOB_SCHEDULED)
+            due_cell(&table, job->created_at - now);
+        else
+            age_cell(&table, job->created_at, now);
         buffer_append(&shown, error.data, text_utf8_prefix(error, ERROR_WIDTH));
         buffer_append_string(&shown, shown.len < error.len ? "..." : "");
         output_cell(&table, buffer_text(&shown));
@@ -93,6 +108,36 @@ static void print_time(FILE *out, const char *name, int64_t time)
         output_field_time(out, FIELD_WIDTH, name, time);
 }
 
+/* Prints each line of job->errors as "attempt, time, error". */
+static void print_errors(FILE *out, const char *lines)
+{
+    struct buffer shown = BUFFER_EMPTY, scratch = BUFFER_EMPTY;
+    const char *end;
+
+    for (; lines != NULL && (end = strchr(lines, '\n')) != NULL;
+         lines = end + 1) {
+        const struct text line = {lines, (size_t)(end - lines)};
+        struct json_members members;
+        struct json_value value;
+        struct text key;
+
+        if (json_check(line, NULL, NULL) != STATUS_OK || *lines != '{')
+            continue;
+        members = json_members_of(json_first(line));
+        buffer_clear(&shown);
+        while (json_members_next(&members, &scratch, &key, &value)) {
+            buffer_append_string(&shown, shown.len > 0 ? "  " : "attempt ");
+            if (value.kind == JSON_STRING)
+                json_decode_string(value, &shown);
+            else
+                buffer_append_text(&shown, value.raw);
+        }
+        output_field(out, FIELD_WIDTH, "error", buffer_text(&shown));
+    }
+    buffer_free(&shown);
+    buffer_free(&scratch);
+}
+
 static void print_job(FILE *out, const struct op_job_list *list)
 {
     static const char *const due[] = {[JOB_DELAYED] = "next attempt",
@@ -107,10 +152,17 @@ static void print_job(FILE *out, const struct op_job_list *list)
     print_field(out, "waits for",
                 job->status == JOB_HELD ? "an earlier job with the same key"
                                         : NULL);
+    print_field(out, "waits for",
+                job->status == JOB_FAILING ? "on_failed" : NULL);
+    snprintf(text, sizeof(text), "%d", job->priority);
+    print_field(out, "priority", job->priority != 0 ? text : NULL);
+    print_field(out, "unique", job->unique);
     snprintf(text, sizeof(text), "%d", job->attempts);
     print_field(out, "attempts", text);
     print_field(out, "last error", job->error);
-    print_time(out, "created at", job->created_at);
+    print_errors(out, job->errors);
+    print_time(out, job->status == JOB_SCHEDULED ? "due at" : "created at",
+               job->created_at);
     print_time(out, "retried at", job->retried_at);
     print_time(out, "last attempt", job->attempted_at);
     print_time(out, due[job->status], job->due_at);

@@ -61,6 +61,8 @@ static void print_whole(struct cli *cli, const struct outbox_row *row)
     print_field(cli, "metadata", row->metadata);
     print_time(cli, "occurred at", row->occurred_at);
     print_time(cli, "staged at", row->created_at);
+    if (strcmp(row->status, "scheduled") == 0)
+        print_time(cli, "due at", row->available_at);
     print_time(cli, "published at", row->published_at);
     print_field(cli, "last error", row->last_error);
     print_field(cli, "payload", row->payload);

@@ -232,8 +232,9 @@ static void print_deadlines(FILE *out, bool color,
 static void print_pending(FILE *out, bool color,
                           const struct status_report *report)
 {
-    static const char *const headings[] = {"publisher", ">staged", ">sending",
-                                           ">parked",   ">oldest", NULL};
+    static const char *const headings[] = {
+        "publisher",  ">staged", ">sending", ">parked",
+        ">scheduled", ">oldest", NULL};
     struct output_table table;
 
     if (report->npending == 0)
@@ -250,6 +251,7 @@ static void print_pending(FILE *out, bool color,
         output_cell_int64(&table, pending->count);
         output_cell_int64(&table, pending->processing);
         output_cell_int64(&table, pending->parked);
+        output_cell_int64(&table, pending->scheduled);
         output_cell(&table, buffer_text(&age));
         buffer_free(&age);
     }

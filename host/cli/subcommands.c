@@ -64,7 +64,15 @@ static const struct cli_option load_options[] = {
 
 static const char *const input_formats[] = {"json", "csv", NULL};
 
-static const struct cli_option append_options[] = {
+/* `append` has the options of `emit` after the first two. */
+#define APPEND_OPTIONS (emit_options + 2)
+static const struct cli_option emit_options[] = {
+    {.name = "after",
+     .argument = "DURATION",
+     .doc = "delay the jobs of events that have no after or at"},
+    {.name = "at",
+     .argument = "TIME",
+     .doc = "like --after, with an RFC 3339 time"},
     {.name = "format",
      .argument = "FORMAT",
      .doc = "json (default) or csv",
@@ -183,7 +191,7 @@ const struct cli_subcommand cli_subcommands[] = {
                 "optionally id, metadata, revision, occurred_at, expected. "
                 "Without FILE (or with -) it reads standard input. An invalid "
                 "line stops the append and rolls back its batch.",
-     .options = append_options,
+     .options = APPEND_OPTIONS,
      .max_args = 1,
      .flags = CLI_PATHS,
      .run = cli_append},
@@ -191,9 +199,10 @@ const struct cli_subcommand cli_subcommands[] = {
      .arguments = "[FILE]",
      .doc = "emit domain events into the capture topic",
      .details = "Fields: type, payload and optionally key, id, metadata, "
-                "revision, occurred_at. Like append, it reads JSON, "
+                "revision, occurred_at; for typed events also after, at, "
+                "unique, replace, priority. Like append, it reads JSON, "
                 "CloudEvents or CSV, from FILE or standard input.",
-     .options = append_options,
+     .options = emit_options,
      .max_args = 1,
      .flags = CLI_PATHS,
      .run = cli_emit},

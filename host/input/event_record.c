@@ -5,6 +5,7 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
 
 enum field {
     FIELD_AGGREGATE_TYPE,
@@ -17,18 +18,25 @@ enum field {
     FIELD_REVISION,
     FIELD_OCCURRED_AT,
     FIELD_EXPECTED,
+    FIELD_AFTER,
+    FIELD_AT,
+    FIELD_UNIQUE,
+    FIELD_REPLACE,
+    FIELD_PRIORITY,
     FIELD_COUNT
 };
 
 #define BIT(field)    (1U << (field))
 #define FIELDS_STREAM (BIT(FIELD_AGGREGATE_TYPE) | BIT(FIELD_AGGREGATE_ID))
 #define FIELDS_EVENT  (BIT(FIELD_TYPE) | BIT(FIELD_PAYLOAD))
+#define FIELDS_JOB    (BIT(FIELD_COUNT) - BIT(FIELD_AFTER))
 
 static const struct {
     unsigned required;
     unsigned unknown;
 } kind_fields[] = {
-    [INPUT_APPEND] = {FIELDS_STREAM | FIELDS_EVENT, BIT(FIELD_KEY)},
+    [INPUT_APPEND] = {FIELDS_STREAM | FIELDS_EVENT,
+                      BIT(FIELD_KEY) | FIELDS_JOB},
     [INPUT_EMIT] = {FIELDS_EVENT, FIELDS_STREAM | BIT(FIELD_EXPECTED)},
 };
 
@@ -43,6 +51,11 @@ static const char *const field_names[FIELD_COUNT + 1] = {
     [FIELD_REVISION] = "revision",
     [FIELD_OCCURRED_AT] = "occurred_at",
     [FIELD_EXPECTED] = "expected",
+    [FIELD_AFTER] = "after",
+    [FIELD_AT] = "at",
+    [FIELD_UNIQUE] = "unique",
+    [FIELD_REPLACE] = "replace",
+    [FIELD_PRIORITY] = "priority",
     [FIELD_COUNT] = NULL,
 };
 
@@ -229,6 +242,32 @@ static enum status read_expected(struct line_reader *r, struct json_value value)
     return STATUS_OK;
 }
 
+static enum status read_job_option(struct line_reader *r, enum field field,
+                                   struct json_value value)
+{
+    struct append_job *job = &r->event->job;
+    struct text text = TEXT_NONE;
+
+    if (field == FIELD_REPLACE) {
+        job->replace = value.kind == JSON_TRUE;
+        return job->replace || value.kind == JSON_FALSE
+                   ? STATUS_OK
+                   : wrong_kind(r, field, "true or false", value);
+    }
+    if (field == FIELD_PRIORITY)
+        return value.kind == JSON_NUMBER
+                   ? append_job_priority(job, strtod(value.raw.data, NULL),
+                                         r->diag)
+                   : wrong_kind(r, field, "a number", value);
+    if (field == FIELD_AFTER && value.kind == JSON_NUMBER)
+        return append_job_seconds(job, strtod(value.raw.data, NULL), r->diag);
+    if (read_string(r, field, value, &text) != STATUS_OK)
+        return STATUS_INVALID;
+    return field == FIELD_AFTER
+               ? append_job_after(job, text, r->diag)
+               : append_job_at(job, join_offset(r->arena, text), r->diag);
+}
+
 static enum status read_field(struct line_reader *r, enum field field,
                               struct json_value value)
 {
@@ -260,6 +299,13 @@ static enum status read_field(struct line_reader *r, enum field field,
         return read_time(r, value);
     case FIELD_EXPECTED:
         return read_expected(r, value);
+    case FIELD_UNIQUE:
+        return read_identifier(r, field, value, &r->event->job.unique);
+    case FIELD_AFTER:
+    case FIELD_AT:
+    case FIELD_REPLACE:
+    case FIELD_PRIORITY:
+        return read_job_option(r, field, value);
     case FIELD_COUNT:
         break;
     }
@@ -303,7 +349,7 @@ static enum status unknown_field(struct line_reader *r, struct text key)
                         "field \"%s\" belongs to an event of a stream, which "
                         "`moontide append` writes; an emitted event has a key",
                         shown);
-    if (nearest != NULL)
+    if (nearest != NULL && strcmp(nearest, shown) != 0)
         return diag_set(r->diag, STATUS_INVALID,
                         "unknown field \"%s\"; did you mean \"%s\"?", shown,
                         nearest);
@@ -357,10 +403,12 @@ enum status event_record_read(enum input_kind kind, struct text json,
         &reader, (struct json_value){JSON_OBJECT, arena_copy(arena, json)});
 }
 
-/* Spreadsheets write "Aggregate ID" for aggregate_id. */
+/* Spreadsheets write "Aggregate ID" for aggregate_id. The options of jobs are
+ * never columns, because their names are common in payloads. */
 static enum field find_column(enum input_kind kind, struct text name)
 {
     char plain[16];
+    enum field field;
 
     if (name.len > sizeof(plain))
         return FIELD_COUNT;
@@ -368,7 +416,8 @@ static enum field find_column(enum input_kind kind, struct text name)
         plain[i] = (char)(name.data[i] == ' '
                               ? '_'
                               : tolower((unsigned char)name.data[i]));
-    return find_field(kind, (struct text){plain, name.len});
+    field = find_field(kind, (struct text){plain, name.len});
+    return (BIT(field) & FIELDS_JOB) != 0 ? FIELD_COUNT : field;
 }
 
 /* Names that other programs give to the optional fields, as letters only. */

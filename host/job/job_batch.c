@@ -1,7 +1,8 @@
 #include "job/job_batch.h"
 
-#include "job/job_claim.h"
+#include "job/job_failing.h"
 #include "job/job_lock.h"
+#include "model/typed/job_detail.h"
 #include "telemetry/span.h"
 
 #include <stdlib.h>
@@ -36,8 +37,9 @@ struct pass {
  * as recorded in its last error. */
 static int confirmed_before(const struct job *job)
 {
-    const char *note = job->error != NULL ? strstr(job->error, CONFIRMED)
-                                          : NULL;
+    const char *note = job->error != NULL && job->gave_up == NULL
+                           ? strstr(job->error, CONFIRMED)
+                           : NULL;
 
     return note != NULL ? (int)strtol(note + strlen(CONFIRMED), NULL, 10) : 0;
 }
@@ -55,6 +57,7 @@ static void fail(const struct pass *p, struct task *task)
     *p->decided = true;
     task->state = TASK_FAILED;
     task->permanent = p->failure.permanent;
+    task->snooze_us = p->failure.snooze_us;
     task->job.error = arena_string(p->batch->env->arena, buffer_text(&error));
     buffer_free(&error);
 }
@@ -111,6 +114,8 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
         job_set(job, JOB_DONE, now);
         if (job_lock_waits(job) > 0)
             job->error = NULL;
+        if (job->gave_up != NULL)
+            job_failing_end(job, now);
     }
     if (status == STATUS_OK)
         status = db_begin(env->db, diag);
@@ -119,6 +124,21 @@ static enum status acknowledge(const struct pass *p, struct diag *diag)
     if (status == STATUS_OK)
         status = db_lock_wait(env->db, lock_wait(p), diag);
     return status == STATUS_OK ? db_flush(env->db, NULL, diag) : status;
+}
+
+/* on_failed has its own delivery id, so that its idempotency keys differ from
+ * those of the handler. */
+static struct effects_scope begin_run(const struct pass *p, struct task *task)
+{
+    const struct job *job = &task->job;
+    struct effects_scope scope;
+
+    if (job->gave_up == NULL)
+        return journal_begin(&task->journal, &job->id, p->count == 1);
+    task->hook_id = uuid_v5(&job->id, TEXT_LITERAL("on_failed"));
+    scope = journal_begin(&task->journal, &task->hook_id, p->count == 1);
+    scope.gave_up = job->gave_up;
+    return scope;
 }
 
 static enum status run_handler(struct pass *p, size_t i,
@@ -134,9 +154,7 @@ static enum status run_handler(struct pass *p, size_t i,
         span_continue(&span, batch->tracer, SPAN_CONSUMER,
                       traceparent_get(message->metadata)))
         message->span = span.traceparent;
-    listener_set_scope(
-        batch->listener,
-        journal_begin(&task->journal, &task->job.id, p->count == 1));
+    listener_set_scope(batch->listener, begin_run(p, task));
     status = p->applier.ops->apply(p->applier.self, batch->env->db, i, verdict,
                                    &p->failure, diag);
     message->span = NULL;
@@ -206,6 +224,9 @@ static enum status commit(struct pass *p, struct diag *diag)
         job_add(p->done[i] ? &done : &others, &p->tasks[i]->job, env->arena);
     if (done.count == 0)
         return STATUS_OK;
+    for (size_t i = 0; i < done.count; i++)
+        if (done.items[i].gave_up != NULL)
+            job_failing_end(&done.items[i], 0);
     status = p->applier.ops->finish(p->applier.self, env->db, &p->failure,
                                     diag);
     p->explained = status == STATUS_FAILED;
@@ -215,14 +236,16 @@ static enum status commit(struct pass *p, struct diag *diag)
     db_deadline(env->db, 0);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_UPDATE, &others, diag);
-    if (status == STATUS_OK && p->batch->declaration->delivery.ordered)
+    if (status == STATUS_OK)
+        status = job_detail_update(env, &done, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
         status = db_lock_wait(env->db, DB_WAIT_USUAL, diag);
-    if (status == STATUS_OK && p->batch->declaration->delivery.ordered)
-        status = job_claim_pass_keys(env, &done, diag);
+    if (status == STATUS_OK && job_limits_keys(p->batch->declaration))
+        status = job_store_pass_keys(env, &done, diag);
     if (status == STATUS_OK)
         status = db_commit(env->db, NULL, diag);
     for (size_t i = 0; status == STATUS_OK && i < p->count; i++) {
-        p->batch->completed += p->done[i];
+        p->batch->completed += p->done[i] && p->tasks[i]->job.gave_up == NULL;
         *p->decided = true;
         if (p->done[i])
             complete(p, p->tasks[i]);
@@ -300,13 +323,15 @@ static enum status run(struct pass *p, struct diag *diag)
     struct job_batch *batch = p->batch;
     struct task *first = p->tasks[0];
     int64_t began = clock_monotonic();
+    size_t size = (size_t)batch->declaration->delivery.batch;
     bool blamed;
     enum status status;
 
     if ((*p->decided && began >= p->until) ||
         (p->count == 1 && !may_run(p, first)))
         return STATUS_OK;
-    if (p->count > 1 && (batch->isolates || first->losses >= LOSSES_ALONE))
+    if (p->count > 1 && (batch->isolates || first->losses >= LOSSES_ALONE ||
+                         (size > 0 && p->count > size)))
         return run_halves(p, diag);
     status = transact(p, &blamed, diag);
     if (status != STATUS_OK && !blamed)
@@ -348,7 +373,13 @@ enum status job_batch_run(struct job_batch *batch, struct task *tasks,
     }
     status = job_store_events(batch->env, &ready, &events, diag);
     for (size_t i = 0; status == STATUS_OK && i < ready.count; i++) {
-        if (events[i].error != NULL) {
+        if (ready.items[i].gave_up != NULL &&
+            (events[i].error != NULL || events[i].type == NULL)) {
+            /* on_failed must also learn of a job whose event is unreadable. */
+            events[i].message.type = text_of(ready.items[i].type);
+            events[i].message.key = text_of(ready.items[i].key);
+            events[i].message.payload = TEXT_LITERAL("{}");
+        } else if (events[i].error != NULL) {
             failure_set(&p.failure, true, "decode", "%s", events[i].error);
             fail(&p, p.tasks[i]);
             continue;

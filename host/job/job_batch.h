@@ -10,6 +10,9 @@
  * A batch holds the locks of many jobs in no particular order, so it must not
  * wait for another transaction. It is halved instead, and the job that needs
  * the lock is postponed (job_lock.h).
+ *
+ * A job that has given up takes the same path, but runs on_failed and is
+ * acknowledged as failed (job_failing.h).
  */
 #ifndef HOST_JOB_JOB_BATCH_H
 #define HOST_JOB_JOB_BATCH_H
@@ -31,9 +34,12 @@ struct task {
     enum task_state state;
     bool permanent;
     bool started;
-    int losses;        /* how often the connection was lost */
+    int64_t
+        snooze_us; /* TASK_FAILED: retry after this time, without an attempt */
+    int losses;    /* how often the connection was lost */
     int64_t resume_at; /* monotonic */
     struct journal journal;
+    struct uuid hook_id; /* ctx.delivery_id in on_failed */
 };
 
 struct job_batch {

@@ -1,6 +1,8 @@
 #include "job/job_claim.h"
 
 #include "base/map.h"
+#include "job/job_failing.h"
+#include "model/typed/job_detail.h"
 #include "outcall/rate.h"
 #include "sql_statements.h"
 
@@ -8,6 +10,7 @@
  * memory. */
 #define BATCH_BYTES    (1 << 20)
 #define ORDERED_WINDOW 100
+#define FAILING_MAX    100
 
 #define LEASE_EXPIRED                                                          \
     "crash: the worker stopped responding during this attempt, and its lease " \
@@ -35,6 +38,49 @@ static enum status take_held(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+/* The number of jobs per key that run or are about to. */
+struct key_counts {
+    struct map counts;
+    struct arena *arena;
+};
+
+static int64_t count_key(struct key_counts *keys, struct text key)
+{
+    bool added;
+    int64_t count;
+
+    key = arena_copy(keys->arena, key);
+    count = map_put(&keys->counts, key, 0, &added) + 1;
+    map_set(&keys->counts, key, count);
+    return count;
+}
+
+static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
+{
+    (void)diag;
+    if (!db_is_null(row, 0))
+        count_key(arg, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+static enum status hold_excess(const struct typed_env *env,
+                               const struct declaration *listener,
+                               struct jobs *jobs, struct diag *diag)
+{
+    const struct db_value name = db_string(listener->name);
+    struct key_counts keys = {.arena = env->arena};
+    enum status status = db_rows_each(
+        env->db, catalog_sql(env->catalog, SQL_JOB_RUNNING_KEYS), &name, 1,
+        take_key, &keys, diag);
+
+    for (struct job *job = jobs->items; job < jobs->items + jobs->count; job++)
+        if (job->key != NULL && count_key(&keys, text_of(job->key)) >
+                                    listener->delivery.key_concurrency)
+            job_set(job, JOB_HELD, 0);
+    map_free(&keys.counts);
+    return status;
+}
+
 enum status job_claim_order(const struct typed_env *env,
                             const struct declaration *listener,
                             struct jobs *jobs, struct diag *diag)
@@ -46,8 +92,10 @@ enum status job_claim_order(const struct typed_env *env,
 
     for (size_t i = 0; i < jobs->count; i++)
         job_set(&jobs->items[i], JOB_PENDING, 0);
-    if (!listener->delivery.ordered || jobs->count == 0)
+    if (!job_limits_keys(listener) || jobs->count == 0)
         return STATUS_OK;
+    if (!listener->delivery.ordered)
+        return hold_excess(env, listener, jobs, diag);
     for (size_t i = 0; i < jobs->count; i++)
         map_put(&ordering.places, uuid_bytes(&jobs->items[i].id), (int64_t)i,
                 &added);
@@ -58,32 +106,33 @@ enum status job_claim_order(const struct typed_env *env,
     return status;
 }
 
-/* The lock keeps a claim from holding a successor back at the same moment. */
-enum status job_claim_pass_keys(const struct typed_env *env,
-                                const struct jobs *jobs, struct diag *diag)
+enum status job_claim_write(const struct typed_env *env,
+                            const struct declaration *listener,
+                            enum job_write how, const struct jobs *jobs,
+                            struct diag *diag)
 {
-    const char *locked = "";
-    enum status status = STATUS_OK;
-    int64_t unused;
+    struct jobs stopped = {.count = 0};
+    enum status status = job_store_write(env, how, jobs, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+    for (size_t i = 0; job_limits_keys(listener) && i < jobs->count; i++) {
         const struct job *job = &jobs->items[i];
 
-        if (job->key == NULL)
-            continue;
-        if (strcmp(locked, job->listener) != 0)
-            status = job_store_lock(env, job->listener, &unused, diag);
-        locked = job->listener;
-        if (status == STATUS_OK)
-            status = job_store_change(env, SQL_JOB_UNHOLD, job->listener,
-                                      job->key, diag);
+        /* With `ordered`, a stopped job keeps its key, but its on_failed may
+         * have held back an earlier job. */
+        if (job->status != JOB_PENDING && job->status != JOB_HELD &&
+            job->status != JOB_RUNNING &&
+            (!listener->delivery.ordered || job->gave_up != NULL))
+            job_add(&stopped, job, env->arena);
     }
-    return status;
+    if (status == STATUS_OK)
+        status = job_detail_update(env, jobs, diag);
+    return status == STATUS_OK ? job_store_pass_keys(env, &stopped, diag)
+                               : status;
 }
 
 static bool is_exclusive(const struct delivery_rule *rule)
 {
-    return rule->ordered || rule->concurrency > 0;
+    return rule->ordered || rule->concurrency > 0 || rule->key_concurrency > 0;
 }
 
 enum status job_claim_supersede(const struct typed_env *env,
@@ -126,7 +175,7 @@ static enum status apply_limits(const struct typed_env *env,
     enum status status = STATUS_OK;
     int64_t running = 0;
 
-    if (rule->ordered || rule->concurrency > 0 || rule->interval_us > 0)
+    if (is_exclusive(rule) || rule->interval_us > 0 || rule->throttles)
         status = job_store_lock(env, claim->listener->name, &claim->rate_at,
                                 diag);
     if (status == STATUS_OK)
@@ -135,6 +184,10 @@ static enum status apply_limits(const struct typed_env *env,
         claim->rate_at -= SUPERSEDED_US;
         claim->limit = 0;
         claim->superseded = true;
+        return status;
+    }
+    if (rule->throttles && claim->rate_at > *now + rule->interval_us) {
+        claim->limit = 0;
         return status;
     }
     if (status == STATUS_OK && rule->concurrency > 0) {
@@ -171,7 +224,8 @@ static void screen(const struct typed_env *env,
                     "the job is older than max_age; last error: %s",
                     job->error != NULL ? job->error : "none");
         job->error = arena_string(env->arena, text_of(failure.reason));
-        job_set(job, JOB_FAILED, now);
+        job->erred = true;
+        job_failing_begin(job, listener, now);
     }
 }
 
@@ -227,18 +281,86 @@ enum status job_claim(const struct typed_env *env, struct job_claim *claim,
     if (status == STATUS_OK && claim->limit > 0)
         status = job_store_take(env, d->name, JOB_PENDING, CLOCK_MAX,
                                 claim->limit +
-                                    (d->delivery.ordered ? ORDERED_WINDOW : 0),
+                                    (job_limits_keys(d) ? ORDERED_WINDOW : 0),
                                 &window, diag);
     if (status == STATUS_OK)
         status = job_claim_order(env, d, &window, diag);
     if (status == STATUS_OK) {
         choose(env, claim, &window, now);
-        status = job_store_write(env, JOB_UPDATE, &claim->changed, diag);
+        status = job_claim_write(env, d, JOB_UPDATE, &claim->changed, diag);
     }
     if (status == STATUS_OK && d->delivery.interval_us > 0 &&
         !claim->superseded)
         status = job_store_set_rate(env, d->name, claim->rate_at, diag);
     return job_store_end(env, status, diag);
+}
+
+/* Decides what becomes of a failing job. Returns false if it must wait for the
+ * next claim: after a crash, on_failed runs alone. */
+static bool choose_failing(const struct typed_env *env,
+                           const struct job_claim *claim, struct job *job,
+                           int64_t now)
+{
+    if (job->hook_tries > 0 && claim->changed.count > 0)
+        return false;
+    if (job->gave_up == NULL)
+        job->gave_up = job->error != NULL ? job->error : "";
+    if (!claim->listener->delivery.on_failed) {
+        job_failing_end(job, now);
+    } else if (job->hook_tries >= JOB_HOOK_TRIES) {
+        job_failing_abandon(job, now, env->arena);
+    } else {
+        job->hook_tries++;
+        job->token = uuid_v7(env->ids, now);
+        job_set(job, JOB_RUNNING, now + claim->lease_us);
+    }
+    return true;
+}
+
+enum status job_claim_failing(const struct typed_env *env,
+                              struct job_claim *claim, struct diag *diag)
+{
+    struct jobs window = {.count = 0};
+    int64_t now = 0, bytes = 0;
+    enum status status = job_store_now(env, &now, diag);
+
+    if (status == STATUS_OK)
+        status = db_begin(env->db, diag);
+    if (status == STATUS_OK)
+        status = job_store_take(env, claim->listener->name, JOB_FAILING, now,
+                                claim->limit < FAILING_MAX ? claim->limit
+                                                           : FAILING_MAX,
+                                &window, diag);
+    if (status == STATUS_OK)
+        status = job_detail_load(env, &window, diag);
+    for (size_t i = 0;
+         status == STATUS_OK && i < window.count && bytes < BATCH_BYTES; i++) {
+        struct job *job = &window.items[i];
+
+        if (!choose_failing(env, claim, job, now))
+            break;
+        job_add(&claim->changed, job, env->arena);
+        bytes += job->hook_tries > 1 ? BATCH_BYTES : job->size;
+    }
+    if (status == STATUS_OK)
+        status = job_claim_write(env, claim->listener, JOB_UPDATE,
+                                 &claim->changed, diag);
+    return job_store_end(env, status, diag);
+}
+
+static void requeue(const struct declaration *listener, struct job *job,
+                    int64_t now)
+{
+    if (job->status == JOB_RUNNING) {
+        job->error = LEASE_EXPIRED;
+        job->erred = job->gave_up == NULL;
+    }
+    if (job->status == JOB_RUNNING && job->gave_up != NULL)
+        job_set(job, JOB_FAILING, now);
+    else if (retry_policy_allows(&listener->policy.retry, job->attempts))
+        job_set(job, JOB_PENDING, 0);
+    else
+        job_failing_begin(job, listener, now);
 }
 
 enum status job_claim_requeue(const struct typed_env *env,
@@ -254,18 +376,11 @@ enum status job_claim_requeue(const struct typed_env *env,
     if (status == STATUS_OK)
         status = job_store_take(env, listener->name, from, until,
                                 TYPED_PAGE_MAX, changed, diag);
-    for (size_t i = 0; i < changed->count; i++) {
-        struct job *job = &changed->items[i];
-
-        if (from == JOB_RUNNING)
-            job->error = LEASE_EXPIRED;
-        job_set(job,
-                retry_policy_allows(&listener->policy.retry, job->attempts)
-                    ? JOB_PENDING
-                    : JOB_FAILED,
-                now);
-    }
     if (status == STATUS_OK)
-        status = job_store_write(env, JOB_UPDATE, changed, diag);
+        status = job_detail_load(env, changed, diag);
+    for (size_t i = 0; i < changed->count; i++)
+        requeue(listener, &changed->items[i], now);
+    if (status == STATUS_OK)
+        status = job_claim_write(env, listener, JOB_UPDATE, changed, diag);
     return job_store_end(env, status, diag);
 }

@@ -21,13 +21,19 @@ struct job_claim {
 enum status job_claim(const struct typed_env *env, struct job_claim *claim,
                       struct diag *diag) MUST_CHECK;
 
+/** Claims jobs that wait for the listener's on_failed function. */
+enum status job_claim_failing(const struct typed_env *env,
+                              struct job_claim *claim,
+                              struct diag *diag) MUST_CHECK;
+
 /** Stops claims under the listener's former names until `until`, if the
- * listener has `ordered` or `concurrency`. */
+ * listener limits its running jobs. */
 enum status job_claim_supersede(const struct typed_env *env,
                                 const struct declaration *listener,
                                 int64_t until, struct diag *diag) MUST_CHECK;
 
-/** Requeues a batch of the JOB_DELAYED or JOB_RUNNING jobs due by `until`. */
+/** Requeues a batch of the scheduled, delayed or running jobs that are due by
+ * `until`. */
 enum status job_claim_requeue(const struct typed_env *env,
                               const struct declaration *listener,
                               enum job_status from, int64_t until,
@@ -40,10 +46,11 @@ enum status job_claim_order(const struct typed_env *env,
                             const struct declaration *listener,
                             struct jobs *jobs, struct diag *diag) MUST_CHECK;
 
-/** Releases the successors of jobs that the open transaction completes or
- * deletes. */
-enum status job_claim_pass_keys(const struct typed_env *env,
-                                const struct jobs *jobs,
-                                struct diag *diag) MUST_CHECK;
+/** Queues the changed jobs with their details. A job that stopped running
+ * makes room for a held job if the listener's rules allow it. */
+enum status job_claim_write(const struct typed_env *env,
+                            const struct declaration *listener,
+                            enum job_write how, const struct jobs *jobs,
+                            struct diag *diag) MUST_CHECK;
 
 #endif

@@ -4,7 +4,9 @@
 #include "base/memory.h"
 #include "job/job_batch.h"
 #include "job/job_claim.h"
+#include "job/job_failing.h"
 #include "job/job_lock.h"
+#include "job/job_throttle.h"
 #include "sql_statements.h"
 
 /* Margin after a postponed job's due time, because the database's clock is only
@@ -36,6 +38,7 @@ struct job_lane {
     int64_t limit; /* maximum jobs in the next claim */
     int64_t rate_at;
     struct lease_grace grace;
+    struct job_throttle throttle;
     bool isolates;
     int64_t wary_until;
     /* Monotonic time when the last postponed job is due, or 0. */
@@ -47,11 +50,16 @@ static int64_t least(int64_t a, int64_t b)
     return a < b ? a : b;
 }
 
-static int64_t waiting_max(const struct job_lane *lane)
+static int64_t waiting_usual(const struct job_lane *lane)
 {
     int concurrency = lane->declaration->delivery.concurrency;
 
     return concurrency > 0 ? concurrency : WAITING_DEFAULT;
+}
+
+static int64_t waiting_max(const struct job_lane *lane)
+{
+    return waiting_usual(lane) - lane->throttle.withheld;
 }
 
 struct job_lane *job_lane_new(const struct job_lane_options *options)
@@ -107,23 +115,30 @@ static void report_lock(struct job_lane *lane, const struct job *job)
             typed_store_id(&lane->arena, &job->id).data, job->type, job->error);
 }
 
+/* Whether a job that waited for a retry has given up without a new error,
+ * because the listener now allows fewer attempts. */
+static bool gives_up(const struct job *job)
+{
+    return job->read_as == JOB_DELAYED && job->status != JOB_PENDING;
+}
+
 static void report(struct job_lane *lane, const struct jobs *changed,
                    struct job_progress *progress)
 {
     for (size_t i = 0; i < changed->count; i++) {
         const struct job *job = &changed->items[i];
-        bool last = job->status == JOB_FAILED;
+        bool last = job->status == JOB_FAILED || job->status == JOB_FAILING;
         char cause[FAILURE_CAUSE_SIZE];
         struct failure failure;
 
         progress->worked = true;
-        if (!last && job->status != JOB_DELAYED)
-            continue;
-        if (!last && job_lock_waits(job) > 0) {
+        if (!job->erred &&
+            (job->status == JOB_DELAYED || job->status == JOB_FAILING))
             report_lock(lane, job);
+        if (job->status == JOB_PENDING || (!job->erred && !gives_up(job)))
             continue;
-        }
-        progress->failed++;
+        /* A job that ran on_failed was counted when it gave up. */
+        progress->failed += job->status != JOB_FAILED || job->gave_up == NULL;
         failure_recorded(&failure,
                          text_of(job->error != NULL ? job->error : ""));
         failure_cause(&failure, cause);
@@ -145,7 +160,7 @@ static int64_t renewal_of(const struct job_lane *lane, const struct task *task)
     return task->job.due_at - lane->options.lease_us * 2 / 3;
 }
 
-static struct job next_row(const struct job_lane *lane, const struct task *task,
+static struct job next_row(struct job_lane *lane, const struct task *task,
                            int64_t now)
 {
     const struct retry_policy *retry = &lane->declaration->policy.retry;
@@ -153,9 +168,15 @@ static struct job next_row(const struct job_lane *lane, const struct task *task,
     uint64_t random;
 
     memcpy(&random, job.id.bytes + 8, sizeof(random));
-    if (task->state == TASK_FAILED &&
-        (task->permanent || !retry_policy_allows(retry, job.attempts))) {
-        job_set(&job, JOB_FAILED, now);
+    job.erred = task->state == TASK_FAILED && task->snooze_us == 0;
+    if (task->state == TASK_FAILED && job.gave_up != NULL) {
+        job_failing_abandon(&job, now, &lane->arena);
+    } else if (task->state == TASK_FAILED && task->snooze_us > 0) {
+        job.attempts--;
+        job_set(&job, JOB_DELAYED, now + task->snooze_us);
+    } else if (task->state == TASK_FAILED &&
+               (task->permanent || !retry_policy_allows(retry, job.attempts))) {
+        job_failing_begin(&job, lane->declaration, now);
     } else if (task->state == TASK_FAILED) {
         int64_t delay = retry_policy_delay(retry, job.attempts, random);
         int64_t asked = journal_retry_after(&task->journal, now);
@@ -163,6 +184,12 @@ static struct job next_row(const struct job_lane *lane, const struct task *task,
         job_set(&job, JOB_DELAYED, now + (asked > delay ? asked : delay));
     } else if (task->journal.count > 0) {
         job_set(&job, JOB_RUNNING, now + lane->options.lease_us);
+    } else if (job.gave_up != NULL) {
+        job.hook_tries--;
+        job_set(&job, JOB_FAILING,
+                task->state == TASK_LOCKED
+                    ? now + task->resume_at - clock_monotonic()
+                    : now);
     } else {
         job.attempted_at = --job.attempts > 0 ? job.attempted_at : 0;
         if (task->state == TASK_LOCKED)
@@ -185,6 +212,10 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
     enum status status = job_store_now(&lane->env, &now, diag);
 
     compact(lane);
+    for (size_t i = 0; lane->declaration->delivery.throttles && i < lane->count;
+         i++)
+        job_throttle_judge(&lane->throttle, &lane->tasks[i],
+                           waiting_usual(lane), now);
     for (size_t i = 0; i < lane->count; i++) {
         const struct job row = next_row(lane, &lane->tasks[i], now);
 
@@ -196,10 +227,15 @@ static enum status settle(struct job_lane *lane, struct job_progress *progress,
         return status;
     status = db_begin(lane->env.db, diag);
     if (status == STATUS_OK)
-        status = job_store_write(&lane->env, JOB_UPDATE_IF_OWNED, &rows, diag);
+        status = job_claim_write(&lane->env, lane->declaration,
+                                 JOB_UPDATE_IF_OWNED, &rows, diag);
+    if (status == STATUS_OK)
+        status = job_throttle_save(&lane->throttle, &lane->env,
+                                   lane->declaration->name, diag);
     status = job_store_end(&lane->env, status, diag);
     if (status != STATUS_OK)
         return status;
+    lane->throttle.unsaved = false;
     for (size_t i = 0; i < rows.count; i++) {
         lane->tasks[i].job = rows.items[i];
         if (lane->tasks[i].state == TASK_LOCKED &&
@@ -253,21 +289,25 @@ static bool drop_lost(struct job_lane *lane)
 
 /* --- a step --------------------------------------------------------------- */
 
-static enum status claim_jobs(struct job_lane *lane,
+static enum status claim_jobs(struct job_lane *lane, enum job_status from,
                               struct job_progress *progress, struct diag *diag)
 {
+    int batch = lane->declaration->delivery.batch;
     struct job_claim claim = {
         .listener = lane->declaration,
         .lease_us = lane->options.lease_us,
-        .limit = least(lane->limit, least(lane->options.batch, BATCH_MAX))};
+        .limit = least(lane->limit,
+                       batch > 0 ? batch
+                                 : least(lane->options.batch, BATCH_MAX))};
     enum status status;
 
-    if (lane->count > 0)
+    if (lane->count > 0 || lane->throttle.withheld > 0)
         claim.limit = least(claim.limit,
                             waiting_max(lane) - (int64_t)lane->count);
     if (claim.limit <= 0)
         return STATUS_OK;
-    status = job_claim(&lane->env, &claim, diag);
+    status = from == JOB_FAILING ? job_claim_failing(&lane->env, &claim, diag)
+                                 : job_claim(&lane->env, &claim, diag);
     /* The commit may have succeeded. The tokens show whether it did. */
     if (status != STATUS_OK && status != STATUS_LOST)
         return status;
@@ -277,7 +317,8 @@ static enum status claim_jobs(struct job_lane *lane,
         if (claim.changed.items[i].status == JOB_RUNNING)
             lane->tasks[lane->count++] = (struct task){
                 .job = claim.changed.items[i]};
-    lane->rate_at = claim.rate_at;
+    if (from == JOB_PENDING)
+        lane->rate_at = claim.rate_at;
     if (status == STATUS_OK)
         report(lane, &claim.changed, progress);
     return status;
@@ -309,12 +350,13 @@ static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
 static enum status take_due(struct job_lane *lane, const struct job_head *head,
                             struct job_progress *progress, struct diag *diag)
 {
-    static const enum job_status timed[] = {JOB_RUNNING, JOB_DELAYED};
+    static const enum job_status timed[] = {JOB_RUNNING, JOB_DELAYED,
+                                            JOB_SCHEDULED};
     bool pending = head->due_at[JOB_PENDING] != JOB_NEVER;
     int64_t now = 0;
     enum status status = job_store_now(&lane->env, &now, diag);
 
-    for (size_t i = 0; status == STATUS_OK && i < 2; i++) {
+    for (size_t i = 0; status == STATUS_OK && i < 3; i++) {
         struct jobs changed = {.count = 0};
         int64_t until = timed[i] == JOB_RUNNING ? expiry_horizon(lane, now)
                                                 : now;
@@ -326,9 +368,17 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
             report(lane, &changed, progress);
         pending |= changed.count > 0;
     }
+    if (status == STATUS_OK && head->due_at[JOB_FAILING] <= now) {
+        size_t before = lane->count;
+
+        /* The handlers wait for the next step, so that a crash in on_failed
+         * costs them no attempt. */
+        status = claim_jobs(lane, JOB_FAILING, progress, diag);
+        pending &= lane->count == before;
+    }
     if (status != STATUS_OK || !pending || head->paused || lane->rate_at > now)
         return status;
-    return claim_jobs(lane, progress, diag);
+    return claim_jobs(lane, JOB_PENDING, progress, diag);
 }
 
 static enum status run_claimed(struct job_lane *lane,
@@ -369,6 +419,7 @@ static enum status run_claimed(struct job_lane *lane,
         lane->limit = batch.room < waiting_max(lane)
                           ? waiting_max(lane)
                           : 2 * (int64_t)batch.started;
+    job_throttle_succeed(&lane->throttle, (int64_t)batch.completed);
     if (status == STATUS_OK)
         status = settle(lane, progress, diag);
     compact(lane);
@@ -427,9 +478,13 @@ bool job_lane_awaits_lock(const struct job_lane *lane)
 int64_t job_lane_due(const struct job_lane *lane, const struct job_head *head,
                      int64_t now)
 {
-    const int64_t times[] = {
-        head->due_at[JOB_DELAYED], head->due_at[JOB_RUNNING], lane->rate_at,
-        lane->count > 0 ? renewal_of(lane, lane->tasks) : 0};
+    const int64_t times[] = {head->due_at[JOB_SCHEDULED],
+                             head->due_at[JOB_FAILING],
+                             head->due_at[JOB_DELAYED],
+                             head->due_at[JOB_RUNNING],
+                             lane->rate_at,
+                             lane->count > 0 ? renewal_of(lane, lane->tasks)
+                                             : 0};
     int64_t due = JOB_NEVER;
 
     for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)

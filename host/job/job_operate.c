@@ -1,8 +1,9 @@
 #include "job/job_operate.h"
 
 #include "base/map.h"
-#include "job/job_claim.h"
 #include "job/job_upkeep.h"
+#include "model/typed/job_detail.h"
+#include "model/typed/job_unique.h"
 #include "sql_statements.h"
 #include "topic/notify.h"
 
@@ -32,6 +33,8 @@ static void restart(struct job *job, int64_t now)
 {
     job->attempts = 0;
     job->retried_at = now;
+    if (job->status == JOB_SCHEDULED && job->created_at > now)
+        job->created_at = now;
     job_set(job, JOB_PENDING, 0);
 }
 
@@ -42,10 +45,13 @@ static enum status retry_page(void *arg, const struct typed_env *env,
     struct jobs retried = {.count = 0};
     enum status status = begin(env, op, diag);
 
+    if (status == STATUS_OK)
+        status = job_detail_load(env, jobs, diag);
     for (size_t i = 0; i < jobs->count; i++) {
         enum job_status from = jobs->items[i].status;
 
         if (from == JOB_FAILED || from == JOB_DELAYED ||
+            from == JOB_SCHEDULED ||
             (from == JOB_DONE && op->filter.status != NULL))
             restart(job_add(&retried, &jobs->items[i], env->arena), op->now);
     }
@@ -67,9 +73,9 @@ static enum status delete_page(void *arg, const struct typed_env *env,
     enum status status = begin(env, arg, diag);
 
     if (status == STATUS_OK)
-        status = job_store_write(env, JOB_DELETE_IF_SAME, jobs, diag);
+        status = job_unique_delete(env, jobs, diag);
     if (status == STATUS_OK)
-        status = job_claim_pass_keys(env, jobs, diag);
+        status = job_store_pass_keys(env, jobs, diag);
     return end(env, arg, status, jobs->count, diag);
 }
 

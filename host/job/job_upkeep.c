@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "job/job_claim.h"
+#include "model/typed/job_unique.h"
 #include "sql_statements.h"
 
 const struct job_head *job_upkeep_head(const struct job_heads *heads,
@@ -43,6 +44,8 @@ static enum status review_held(const struct typed_env *env,
     struct jobs held = {.count = 0}, released = {.count = 0};
     enum status status;
 
+    if (cursor->due_at == 0)
+        cursor->due_at = JOB_EARLIEST;
     cursor->listener = listener->name;
     cursor->status = JOB_HELD;
     status = job_store_page(env, cursor, &held, diag);
@@ -97,7 +100,7 @@ enum status job_upkeep_expire_jobs(const struct typed_env *env,
         status = job_store_take(env, listener, JOB_DONE, until, TYPED_PAGE_MAX,
                                 &jobs, diag);
     if (status == STATUS_OK)
-        status = job_store_write(env, JOB_DELETE_IF_SAME, &jobs, diag);
+        status = job_unique_delete(env, &jobs, diag);
     *more |= jobs.count == TYPED_PAGE_MAX;
     return job_store_end(env, status, diag);
 }

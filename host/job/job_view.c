@@ -2,21 +2,16 @@
 
 #include "base/json_member.h"
 #include "job/job_upkeep.h"
+#include "model/typed/job_unique.h"
 #include "schema/schema.h"
 #include "sql_statements.h"
 
 const struct declaration *job_view_listener(const struct event_types *types,
                                             const char *name)
 {
-    for (size_t i = 0; types != NULL && i < types->nlisteners; i++) {
-        const struct declaration *d = &types->listeners[i];
-
-        if (d->delivery.mode == DELIVERY_DEFERRED && strcmp(d->name, name) == 0)
-            return d;
-        for (size_t n = 0; n < d->delivery.nformer; n++)
-            if (text_equal(d->delivery.former[n], text_of(name)))
-                return d;
-    }
+    for (size_t i = 0; types != NULL && i < types->nlisteners; i++)
+        if (job_belongs_to(name, &types->listeners[i]))
+            return &types->listeners[i];
     return NULL;
 }
 
@@ -26,7 +21,8 @@ static enum job_status shown(const struct event_types *types,
     if (stored < JOB_BLOCKED && types != NULL &&
         job_view_listener(types, listener) == NULL)
         return JOB_BLOCKED;
-    return stored < JOB_RUNNING ? JOB_PENDING : stored;
+    return stored < JOB_RUNNING && stored != JOB_SCHEDULED ? JOB_PENDING
+                                                           : stored;
 }
 
 const char *job_view_status(const struct event_types *types,
@@ -77,6 +73,10 @@ static enum status offer(const struct walk *w, struct jobs *jobs,
 
         if (in_range(w, job) && fits(f->type, job->type) &&
             fits(f->key, job->key) &&
+            (f->id == NULL ||
+             fits(f->id, typed_store_id(w->env.arena, &job->id).data)) &&
+            (f->unique == NULL || f->status != NULL ||
+             job->status != JOB_DONE) &&
             (f->skip_retried_at == 0 ||
              job->retried_at != f->skip_retried_at) &&
             (f->event == NULL ||
@@ -124,6 +124,12 @@ enum status job_view_each(const struct typed_env *env,
     struct job_heads heads;
     enum status status = job_view_heads(env, &heads, diag);
 
+    if (status == STATUS_OK && heads.count > 0 && filter->unique != NULL) {
+        struct jobs jobs = {.count = 0};
+
+        status = job_unique_find(env, text_of(filter->unique), &jobs, diag);
+        return status == STATUS_OK ? offer(&w, &jobs, diag) : status;
+    }
     if (status == STATUS_OK && heads.count > 0 && id.data != NULL) {
         const struct db_value ids = db_texts(&id, 1);
         struct jobs jobs = {.count = 0};
@@ -141,7 +147,8 @@ enum status job_view_each(const struct typed_env *env,
             status = walk_range(
                 &w,
                 (struct job){.listener = heads.items[i].listener,
-                             .status = (enum job_status)s},
+                             .status = (enum job_status)s,
+                             .due_at = JOB_EARLIEST},
                 diag);
     arena_free(&arena);
     return status;
@@ -159,8 +166,10 @@ enum status job_view_counts(const struct typed_env *env,
         const struct job_head *head = &heads.items[i];
         const struct declaration *d = job_view_listener(env->types,
                                                         head->listener);
-        int64_t sum[JOB_DONE] = {0}, oldest = head->due_at[JOB_PENDING];
+        int64_t sum[JOB_DONE] = {0}, oldest = 0;
 
+        if (head->due_at[JOB_PENDING] != JOB_NEVER)
+            status = job_store_oldest(env, head->listener, &oldest, diag);
         for (enum job_status s = 0; status == STATUS_OK && s < JOB_DONE; s++) {
             int64_t count = 0;
 
@@ -171,10 +180,9 @@ enum status job_view_counts(const struct typed_env *env,
         if (job_upkeep_has_jobs(head) ||
             (d != NULL && fits(d->name, head->listener)))
             counts->items[counts->count++] = (struct job_count){
-                head->listener,   sum[JOB_PENDING],
-                sum[JOB_RUNNING], sum[JOB_FAILED],
-                sum[JOB_BLOCKED], oldest != JOB_NEVER ? oldest : 0,
-                head->paused};
+                head->listener,   sum[JOB_PENDING], sum[JOB_SCHEDULED],
+                sum[JOB_RUNNING], sum[JOB_FAILED],  sum[JOB_BLOCKED],
+                oldest,           head->paused};
     }
     return status;
 }
@@ -188,6 +196,7 @@ void job_view_write_counts(const struct job_counts *counts, struct buffer *out)
         buffer_append_string(out, i > 0 ? ",{" : "{");
         json_member_string(out, &first, "listener", count->listener);
         json_member_int64(out, &first, "pending", count->pending);
+        json_member_int64(out, &first, "scheduled", count->scheduled);
         json_member_int64(out, &first, "running", count->running);
         json_member_int64(out, &first, "failed", count->failed);
         json_member_int64(out, &first, "blocked", count->blocked);

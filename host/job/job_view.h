@@ -1,7 +1,7 @@
 /*
- * Job view -- jobs as an operator sees them. Delayed and held jobs count as
- * pending. Jobs whose listener the scripts lack count as blocked; that is not
- * stored, because another host may have the listener.
+ * Job view -- jobs as an operator sees them. Delayed, held and failing jobs
+ * count as pending. Jobs whose listener the scripts lack count as blocked; that
+ * is not stored, because another host may have the listener.
  */
 #ifndef HOST_JOB_JOB_VIEW_H
 #define HOST_JOB_JOB_VIEW_H
@@ -10,7 +10,7 @@
 
 /** All fields are optional. */
 struct job_filter {
-    const char *id, *event, *listener, *type, *key;
+    const char *id, *event, *listener, *type, *key, *unique;
     /* NULL: any status, but done jobs only if `id` or `event` is set. */
     const char *status;
     size_t limit; /* maximum per listener and stored status */
@@ -20,7 +20,7 @@ struct job_filter {
 
 struct job_count {
     const char *listener;
-    int64_t pending, running, failed, blocked;
+    int64_t pending, scheduled, running, failed, blocked;
     int64_t oldest_at; /* creation of the oldest job that could run; 0: none */
     bool paused;
 };
@@ -34,7 +34,7 @@ struct job_counts {
 const struct declaration *job_view_listener(const struct event_types *types,
                                             const char *name);
 
-/** "pending", "running", "blocked", "failed" or "done". */
+/** "pending", "scheduled", "running", "blocked", "failed" or "done". */
 const char *job_view_status(const struct event_types *types,
                             const struct job *job);
 

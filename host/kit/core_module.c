@@ -1,4 +1,6 @@
 #include "kit/core_module.h"
+#include "input/event_record.h"
+#include "script/value/job_options.h"
 
 #include "base/encoding.h"
 #include "db/db.h"
@@ -113,8 +115,11 @@ void core_module_event(lua_State *L, struct append_event *event)
     take_revision(L, event);
     id = member_text(L, "id");
     event->has_id = id.data != NULL;
-    if (event->has_id && !uuid_parse(id, &event->id))
-        luaL_error(L, "event: id '%s' is not a UUID", id.data);
+    if (event->has_id && id.len == 0)
+        luaL_error(L, "event: id is empty");
+    if (event->has_id)
+        event->id = event_record_id(TEXT_NONE, id);
+    event->job = job_options_read(L, lua_gettop(L), "event");
     occurred_at = member_text(L, "occurred_at");
     event->has_occurred_at = occurred_at.data != NULL;
     if (event->has_occurred_at &&

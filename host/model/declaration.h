@@ -74,6 +74,11 @@ struct delivery_rule {
     enum delivery_mode mode;
     bool ordered;
     int concurrency;
+    int key_concurrency;
+    int batch;           /* the most jobs in one transaction */
+    int priority;        /* a worker serves a lower number first */
+    bool throttles;      /* status 429 snoozes the job and slows the listener */
+    bool on_failed;      /* has an on_failed function */
     int64_t interval_us; /* minimum time between two handler starts */
     int64_t max_age_us;
     const struct text *former; /* former names, from renamed_from */

@@ -11,6 +11,7 @@
 #include "base/json.h"
 #include "base/status.h"
 #include "base/uuid.h"
+#include "topic/append_job.h"
 #include "topic/message.h"
 
 /** Maximum characters in a route, type or ordering key. */
@@ -42,6 +43,7 @@ struct outgoing {
     struct text metadata;              /* a JSON object */
     struct text traceparent;
     int64_t occurred_at;
+    struct append_job delay; /* only `after_us` and `at` */
 };
 
 /** LIMIT: a field is empty or too long. */

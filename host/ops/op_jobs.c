@@ -1,18 +1,20 @@
 #include "ops/op_jobs.h"
 
+#include "app/optional_tables.h"
 #include "app/tries.h"
 #include "app/typed_events.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "job/job_operate.h"
+#include "model/typed/job_detail.h"
 #include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-static const char *const statuses[] = {"pending", "running", "done",
-                                       "failed",  "blocked", NULL};
+static const char *const statuses[] = {"pending", "running",   "done", "failed",
+                                       "blocked", "scheduled", NULL};
 
 /* clang-format off */
 #define EVENT_PARAMS                                                           \
@@ -27,6 +29,8 @@ static const char *const statuses[] = {"pending", "running", "done",
     EVENT_PARAMS,                                                              \
     {.name = "event", .type = OP_UUID, .argument = "ID",                       \
      .doc = "only the jobs of this event"},                                    \
+    {.name = "unique", .argument = "TEXT",                                     \
+     .doc = "only the latest jobs with this unique text"},                     \
     {.name = "status", .argument = "S", .choices = statuses,                   \
      .doc = "only this status"}
 /* clang-format on */
@@ -82,6 +86,19 @@ static struct typed_env env_of(struct op_call *call)
                             &call->arena);
 }
 
+/* The environment of an operation that reads or changes the details of jobs. */
+static struct typed_env detailed_env_of(struct op_call *call)
+{
+    struct typed_env env = env_of(call);
+    bool *has_details = arena_alloc(&call->arena, sizeof(*has_details));
+
+    *has_details = *env.has_details ||
+                   optional_tables_can_read(call->context.app,
+                                            TABLE_JOB_DETAILS);
+    env.has_details = has_details;
+    return env;
+}
+
 static struct job_filter filter_of(const struct op_call *call)
 {
     return (struct job_filter){
@@ -90,6 +107,7 @@ static struct job_filter filter_of(const struct op_call *call)
         .listener = op_text(call, "listener"),
         .type = op_text(call, "type"),
         .key = op_text(call, "key"),
+        .unique = op_text(call, "unique"),
         .status = op_text(call, "status"),
     };
 }
@@ -139,6 +157,18 @@ static int by_creation(const void *left, const void *right)
     return memcmp(&a->id, &b->id, sizeof(a->id));
 }
 
+static void write_errors(const char *lines, struct buffer *out)
+{
+    buffer_append_string(out, ",\"errors\":[");
+    for (const char *at = lines; at != NULL && *at != '\0'; at++) {
+        if (*at != '\n')
+            buffer_append_char(out, *at);
+        else if (at[1] != '\0')
+            buffer_append_char(out, ',');
+    }
+    buffer_append_char(out, ']');
+}
+
 static void write_job(const struct op_job_list *list, size_t i,
                       struct buffer *out)
 {
@@ -157,13 +187,17 @@ static void write_job(const struct op_job_list *list, size_t i,
     json_member_string(out, &first, "last_error", job->error);
     json_member_time(out, &first, "created_at", job->created_at);
     json_member_time_or_null(out, &first, "last_attempt_at", job->attempted_at);
-    json_member_time_or_null(out, &first, "next_attempt_at",
-                             job->status == JOB_DELAYED ? job->due_at : 0);
+    json_member_time_or_null(
+        out, &first, "next_attempt_at",
+        job->status == JOB_DELAYED || job->status == JOB_SCHEDULED ? job->due_at
+                                                                   : 0);
     json_member_time_or_null(out, &first, "completed_at",
                              job->status == JOB_DONE ? job->due_at : 0);
     json_member_time_or_null(out, &first, "failed_at",
                              job->status == JOB_FAILED ? job->due_at : 0);
     json_member_time_or_null(out, &first, "retried_at", job->retried_at);
+    json_member_int64(out, &first, "priority", job->priority);
+    json_member_string(out, &first, "unique", job->unique);
     if (list->events != NULL) {
         const struct message *event = &list->events[i].message;
 
@@ -172,6 +206,7 @@ static void write_job(const struct op_job_list *list, size_t i,
         json_member_document(out, &first, "metadata", event->metadata);
         json_member_raw(out, &first, "payload", event->payload);
         json_member_string(out, &first, "payload_error", list->events[i].error);
+        write_errors(job->errors, out);
     }
     buffer_append_char(out, '}');
 }
@@ -196,7 +231,7 @@ static enum status add_events(const struct typed_env *env,
 static enum status list_jobs(struct op_call *call, struct job_filter filter,
                              size_t limit, bool payloads, struct diag *diag)
 {
-    const struct typed_env env = env_of(call);
+    const struct typed_env env = detailed_env_of(call);
     struct op_job_list *list = op_data(call, sizeof(*list));
     struct listing listing = {&list->jobs, &call->arena};
     enum status status;
@@ -210,6 +245,10 @@ static enum status list_jobs(struct op_call *call, struct job_filter filter,
     list->more = list->jobs.count > limit;
     if (list->more)
         list->jobs.count = limit;
+    if (status == STATUS_OK)
+        status = job_detail_load(&env, &list->jobs, diag);
+    if (status == STATUS_OK && payloads)
+        status = job_detail_load_errors(&env, &list->jobs, diag);
     if (status == STATUS_OK && payloads)
         status = add_events(&env, list, diag);
     if (status != STATUS_OK)
@@ -287,11 +326,12 @@ static enum status check_selection(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "--all and a single job cannot be combined");
     if (op_flag(call, "all") || f.id != NULL || f.event != NULL ||
-        f.listener != NULL || f.type != NULL || f.key != NULL)
+        f.listener != NULL || f.type != NULL || f.key != NULL ||
+        f.unique != NULL)
         return STATUS_OK;
     return diag_set(diag, STATUS_USAGE,
                     "specify which jobs: an id, --listener, --type, --key, "
-                    "--event or --all");
+                    "--event, --unique or --all");
 }
 
 static enum status check_retry(struct op_call *call, struct diag *diag)
@@ -300,10 +340,10 @@ static enum status check_retry(struct op_call *call, struct diag *diag)
 
     if (status != NULL &&
         (strcmp(status, "running") == 0 || strcmp(status, "blocked") == 0))
-        return diag_set(
-            diag, STATUS_USAGE,
-            "%s jobs cannot be retried; use --status failed, pending or done",
-            status);
+        return diag_set(diag, STATUS_USAGE,
+                        "%s jobs cannot be retried; use --status failed, "
+                        "pending, scheduled or done",
+                        status);
     return check_selection(call, diag);
 }
 
@@ -333,7 +373,7 @@ static enum status change_jobs(struct op_call *call, struct change *c,
 {
     enum status status;
 
-    c->env = env_of(call);
+    c->env = detailed_env_of(call);
     c->op.stop = call->context.stop;
     if (c->op.filter.status == NULL && c->op.filter.id == NULL)
         c->op.filter.status = "failed";

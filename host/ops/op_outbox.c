@@ -1,14 +1,17 @@
 #include "ops/op_outbox.h"
 
 #include "app/optional_tables.h"
+#include "app/tries.h"
 #include "base/json_member.h"
+#include "outbox/outbox_delay.h"
 #include "outbox/outbox_retry.h"
 #include "outbox/publisher_state.h"
 
 #include <inttypes.h>
 
 static const char *const statuses[] = {"pending", "processing", "published",
-                                       "parked",  "cancelled",  NULL};
+                                       "parked",  "cancelled",  "scheduled",
+                                       NULL};
 
 /* clang-format off */
 #define FILTER_PARAMS                                                          \
@@ -97,6 +100,11 @@ static void write_row(struct buffer *out, const struct outbox_row *row)
     buffer_append_char(out, '}');
 }
 
+static bool has_delays(const struct op_call *call)
+{
+    return optional_tables_can_read(call->context.app, TABLE_OUTBOX_DELAYS);
+}
+
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
     const struct outbox_filter filter = filter_of(call);
@@ -105,6 +113,12 @@ static enum status list(struct op_call *call, bool whole, struct diag *diag)
                                      (size_t)op_integer(call, "limit"), whole,
                                      &call->arena, rows, diag);
 
+    if (status == STATUS_OK && !rows->more && filter.from == NULL &&
+        (filter.status == NULL || strcmp(filter.status, "scheduled") == 0) &&
+        has_delays(call))
+        status = outbox_list_delayed(call->env.db, call->env.catalog, &filter,
+                                     (size_t)op_integer(call, "limit"), whole,
+                                     &call->arena, rows, diag);
     if (status != STATUS_OK)
         return status;
     buffer_append_string(&call->json, "{\"messages\":[");
@@ -196,11 +210,25 @@ static enum status run_retry(struct op_call *call, struct diag *diag)
     return status;
 }
 
+static enum status delete_delayed(void *arg, struct diag *diag)
+{
+    struct op_call *call = arg;
+    const struct outbox_filter filter = filter_of(call);
+
+    return has_delays(call) ? outbox_delay_delete(&call->context.app->outbox,
+                                                  &filter, call->data, diag)
+                            : STATUS_OK;
+}
+
 static enum status run_delete(struct op_call *call, struct diag *diag)
 {
     const struct outbox_filter filter = filter_of(call);
     int64_t *changed = op_data(call, sizeof(*changed));
-    enum status status = outbox_delete(&call->env, &filter, changed, diag);
+    enum status status = has_status(call, "scheduled")
+                             ? tries_run(call->env.db, delete_delayed, call,
+                                         diag)
+                             : outbox_delete(&call->env, &filter, changed,
+                                             diag);
 
     buffer_printf(&call->json, "{\"changed\":%" PRId64 "}", *changed);
     return status;

@@ -1,6 +1,7 @@
 #include "outbox/outbox.h"
 
 #include "base/map.h"
+#include "outbox/outbox_delay.h"
 #include "outbox/outbox_stamp.h"
 #include "sql_statements.h"
 
@@ -47,11 +48,6 @@ static const struct db_column columns[COLUMNS] = {
     [COLUMN_HLC] = {"hlc", DB_INT64, DB_SET},
 };
 
-static struct db_value uuid_or_null(const struct uuid *id)
-{
-    return id != NULL ? db_uuid(*id) : db_null();
-}
-
 /* --- messages that are already staged ------------------------------------- */
 
 /* State of one call. Messages with the same route and id form a chain: the map
@@ -59,6 +55,7 @@ static struct db_value uuid_or_null(const struct uuid *id)
 struct staging {
     const struct outgoing *messages;
     size_t count;
+    bool delays;  /* some message is not due yet */
     bool *staged; /* per message: needs no insert */
     bool *known;  /* per resent message: its row exists */
     struct map named;
@@ -242,6 +239,10 @@ static enum status find_known(const struct outbox *outbox,
     status = db_rows_each(outbox->db,
                           catalog_sql(outbox->catalog, SQL_OUTBOX_KNOWN),
                           &param, 1, take_known, staging, diag);
+    if (status == STATUS_OK && staging->delays)
+        status = db_rows_each(
+            outbox->db, catalog_sql(outbox->catalog, SQL_OUTBOX_DELAY_KNOWN),
+            &param, 1, take_known, staging, diag);
     if (status == STATUS_OK)
         status = find_twins(staging, diag);
     return status == STATUS_OK ? find_missing(staging, diag) : status;
@@ -256,10 +257,10 @@ static void fill_row(const struct outbox *outbox, const struct outgoing *m,
     v[COLUMN_ROUTE] = db_text_value(m->route);
     v[COLUMN_EVENT_ID] = db_uuid(m->event_id);
     v[COLUMN_TYPE] = db_text_value(m->type);
-    v[COLUMN_TENANT] = uuid_or_null(m->tenant_id);
-    v[COLUMN_EXECUTION] = uuid_or_null(m->execution_id);
-    v[COLUMN_CORRELATION] = uuid_or_null(m->correlation_id);
-    v[COLUMN_CAUSATION] = uuid_or_null(m->causation_id);
+    v[COLUMN_TENANT] = outbox_uuid(m->tenant_id);
+    v[COLUMN_EXECUTION] = outbox_uuid(m->execution_id);
+    v[COLUMN_CORRELATION] = outbox_uuid(m->correlation_id);
+    v[COLUMN_CAUSATION] = outbox_uuid(m->causation_id);
     v[COLUMN_OCCURRED_AT] = db_timestamp(m->occurred_at);
     v[COLUMN_PAYLOAD] = db_text_value(m->payload);
     v[COLUMN_STATUS] = db_string("pending");
@@ -397,6 +398,9 @@ enum status outbox_stage(const struct outbox *outbox,
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         *bad = i;
         status = outgoing_check(&messages[i], diag);
+        staging.delays |= outbox_delay_applies(&messages[i], now_us);
+        if (status == STATUS_OK && staging.delays)
+            status = outbox_delay_require(outbox, diag);
     }
     if (status == STATUS_OK)
         status = find_known(outbox, &staging, arena, diag);
@@ -404,6 +408,9 @@ enum status outbox_stage(const struct outbox *outbox,
     buffer_free(&staging.scratch);
     if (status == STATUS_OK && outbox->hlc != NULL)
         status = outbox_stamp_begin(outbox, messages, count, now_us, diag);
+    if (status == STATUS_OK && staging.delays)
+        status = outbox_delay_insert(outbox, messages, count, staging.staged,
+                                     now_us, arena, diag);
     if (status == STATUS_OK)
         status = insert(outbox, &staging, now_us, arena, diag);
     if (status == STATUS_OK && outbox->hlc != NULL)

@@ -27,6 +27,7 @@ struct outbox {
      * stamps, resend counters or cancellations. */
     struct hlc *hlc;
     const struct log *log;
+    bool has_delays; /* the table of delayed messages can be used */
 };
 
 /**
@@ -48,6 +49,11 @@ struct outgoing_stage outbox_outgoing(struct outbox *outbox);
 static inline struct text outbox_text(struct db_rows *row, size_t column)
 {
     return db_is_null(row, column) ? TEXT_NONE : db_get_text(row, column);
+}
+
+static inline struct db_value outbox_uuid(const struct uuid *id)
+{
+    return id != NULL ? db_uuid(*id) : db_null();
 }
 
 /** A time as any program may have stored it, or 0. Text without a zone is UTC,

@@ -85,6 +85,23 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
                         take_row, &reading, diag);
 }
 
+enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
+                                const struct outbox_filter *filter,
+                                size_t limit, bool payloads,
+                                struct arena *arena, struct outbox_rows *rows,
+                                struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(filter->route), db_string(filter->status),
+        db_string(filter->type),  db_string(filter->id),
+        db_boolean(payloads),     db_integer((int64_t)limit + 1),
+    };
+
+    return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_DELAY_LIST), params,
+                        6, take_row, &(struct reading){arena, rows, limit},
+                        diag);
+}
+
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column)
 {
     return (struct outbox_pending){

@@ -53,11 +53,19 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
                         bool payloads, struct arena *arena,
                         struct outbox_rows *rows, struct diag *diag) MUST_CHECK;
 
+/** Appends delayed messages (outbox_delay.h) by due time, until `rows` has
+ * `limit` of them. Their status is "scheduled". */
+enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
+                                const struct outbox_filter *filter,
+                                size_t limit, bool payloads,
+                                struct arena *arena, struct outbox_rows *rows,
+                                struct diag *diag) MUST_CHECK;
+
 /** The unsent messages of one publisher. */
 struct outbox_pending {
     const char *route;
     int64_t count; /* pending */
-    int64_t processing, parked;
+    int64_t processing, parked, scheduled;
     /* When the oldest unsent message was staged; 0: unknown. */
     int64_t oldest_at;
     bool paused;

@@ -60,6 +60,17 @@ int64_t journal_retry_after(const struct journal *journal, int64_t now)
         journal->calls[journal->count - 1].transfer, now);
 }
 
+int journal_status(const struct journal *journal)
+{
+    const struct http_response *response =
+        journal->count > 0
+            ? http_transfer_response(
+                  journal->calls[journal->count - 1].transfer, false)
+            : NULL;
+
+    return response != NULL ? response->status : 0;
+}
+
 bool journal_unused(const struct journal *journal, bool *has_effect, char *out,
                     size_t size)
 {

@@ -44,6 +44,9 @@ int64_t journal_now(struct journal *journal, int64_t now);
 /** The Retry-After of the last call in microseconds, or 0. */
 int64_t journal_retry_after(const struct journal *journal, int64_t now);
 
+/** The HTTP status of the last call, or 0. */
+int journal_status(const struct journal *journal);
+
 /** Whether the last run stopped before a blocking call, and must run alone. */
 bool journal_needs_isolation(const struct journal *journal);
 

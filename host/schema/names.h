@@ -76,7 +76,10 @@
       "messaging")                                                             \
     X(INBOX_MARKS, "inbox_marks_table", "MOONTIDE_INBOX_MARKS", "messaging")   \
     X(EVENT_CONTRACTS, "event_contracts_table", "MOONTIDE_EVENT_CONTRACTS",    \
-      "messaging")
+      "messaging")                                                             \
+    X(JOB_DETAILS, "job_details_table", "MOONTIDE_JOB_DETAILS", "messaging")   \
+    X(JOB_UNIQUES, "job_uniques_table", "MOONTIDE_JOB_UNIQUES", "messaging")   \
+    X(OUTBOX_DELAYS, "outbox_delays_table", "MOONTIDE_OUTBOX_DELAYS", "outbox")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

@@ -7,6 +7,7 @@
 
 #include "base/uuid.h"
 #include "db/db.h"
+#include "topic/append_job.h"
 #include "topic/event_store.h"
 
 enum append_expect { APPEND_ANY, APPEND_NONE, APPEND_AT };
@@ -32,7 +33,8 @@ struct append_event {
     /** Checked against the stream just before this event, including earlier
      * events of the same call. APPEND_NONE requires an empty stream. */
     enum append_expect expect;
-    int64_t expected; /* APPEND_AT: the stream's last sequence number */
+    int64_t expected;      /* APPEND_AT: the stream's last sequence number */
+    struct append_job job; /* refused unless the event is typed */
 };
 
 struct append_result {

@@ -131,8 +131,14 @@ enum status append_check(const struct append_event *event,
 enum status capture_check(const struct append_event *event,
                           int64_t payload_limit, struct diag *diag)
 {
+    const char *option = append_job_option(&event->job);
     enum status status = STATUS_OK;
 
+    if (option != NULL)
+        return diag_set(diag, STATUS_INVALID,
+                        "%s applies only to typed events; declare the type "
+                        "with store = \"typed\", or omit the option",
+                        option);
     if (event->key.data != NULL)
         status = check_name("key", event->key, MESSAGE_KEY_MAX, diag);
     return status == STATUS_OK ? check_event(event, payload_limit, diag)

@@ -1,11 +1,12 @@
 --- Checks how a listener receives its events; declare.lua checks the keys of all consumers.
 local take = require "moontide.declare_take"
 
-local listener = {
-  KEYS = { "start", "tables", "delivery", "concurrency", "rate", "ordered", "max_age", "renamed_from" },
+local DEFERRED_ONLY = {
+  "ordered", "max_age", "renamed_from", "key_concurrency", "batch", "priority", "throttle", "on_failed",
 }
 
-local DEFERRED_ONLY = { "ordered", "max_age", "renamed_from" }
+local listener = { KEYS = { "start", "tables", "delivery", "concurrency", "rate", unpack(DEFERRED_ONLY) } }
+
 local ALLOWED = {
   sync = { "delivery", "on", "tables" },
   deferred = { "delivery", "on", "tables", "retry", "concurrency", "rate", unpack(DEFERRED_ONLY) },
@@ -25,6 +26,28 @@ local function take_rate(d, rate)
   return math.ceil(1000000 / per_second)
 end
 
+---@param d table
+---@param spec table
+local function take_controls(d, spec)
+  for _, key in ipairs { "ordered", "throttle" } do
+    if spec[key] ~= nil and type(spec[key]) ~= "boolean" then
+      take.fail(d, "%s is %s; it must be true or false", key, take.describe(spec[key]))
+    end
+    d[key] = spec[key]
+  end
+  for _, range in ipairs { { "key_concurrency", 1, 500 }, { "batch", 1, 1000 }, { "priority", -100, 100 } } do
+    local key = range[1]
+    if spec[key] ~= nil then d[key] = take.range(d, key, spec[key], range[2], range[3], true) end
+  end
+  if d.ordered and d.key_concurrency then
+    take.fail(d, "key_concurrency cannot be combined with ordered, which runs one job per key")
+  end
+  if spec.on_failed ~= nil and type(spec.on_failed) ~= "function" then
+    take.fail(d, "on_failed is %s; it must be a function(event, failure, ctx)", take.describe(spec.on_failed))
+  end
+  d.on_failed = spec.on_failed
+end
+
 ---@param d table the declaration to fill
 ---@param spec table
 function listener.build(d, spec)
@@ -40,10 +63,7 @@ function listener.build(d, spec)
       take.fail(d, '%s requires delivery = "deferred"', key)
     end
   end
-  if spec.ordered ~= nil and type(spec.ordered) ~= "boolean" then
-    take.fail(d, "ordered is %s; it must be true or false", take.describe(spec.ordered))
-  end
-  d.ordered = spec.ordered
+  take_controls(d, spec)
   d.source = d.delivery and "typed" or d.source
   if spec.concurrency ~= nil then d.concurrency = take.range(d, "concurrency", spec.concurrency, 1, 500, true) end
   if spec.rate ~= nil then d.interval = take_rate(d, spec.rate) end

@@ -48,6 +48,12 @@ moontide.permanent = native.permanent
     })
   end
 
+--- snooze(duration): ends the handler; its job runs again later without using an attempt.
+moontide.snooze = native.snooze
+  or function(duration)
+    error(("snoozed for %s"):format(tostring(duration)), 2)
+  end
+
 --- by(field): a key function that takes the key from the payload.
 function moontide.by(field)
   local file, line = native.where(2)

@@ -215,10 +215,12 @@ function Host:append(aggregate, id, events, options)
   return at_spec(self.core.append, self.core, list)
 end
 
-local EMIT_WORDS = { "key", "id", "metadata", "revision", "occurred_at" }
+local EMIT_WORDS = {
+  "key", "id", "metadata", "revision", "occurred_at", "after", "at", "unique", "replace", "priority",
+}
 
 --- emit(type, payload[, options]): an event that belongs to no aggregate, in a
--- transaction of its own; options: key, id, metadata, revision, occurred_at.
+-- transaction of its own; options: those of ctx:emit.
 -- Gives { id, position, repeated }.
 function Host:emit(event_type, payload, options)
   local event = { type = event_type, payload = payload }
@@ -243,7 +245,7 @@ end
 function Host:published(publisher, status)
   local args = { publisher = publisher, status = status, payloads = true, limit = stored.ALL }
   return stored.pick(stored.call(self, "outbox.list", args).messages, [[id=event_id publisher type payload ordering_key
-    tenant_id execution_id correlation_id causation_id metadata status occurred_at]])
+    tenant_id execution_id correlation_id causation_id metadata status occurred_at available_at]])
 end
 
 --- undelivered([consumer]): the messages that could not be applied: a list of
@@ -330,7 +332,7 @@ end
 function Host:jobs(filter)
   local found = at_spec(stored.call, self, "jobs.list", merge({ payloads = true, limit = stored.ALL }, filter or {}))
   return stored.pick(found and found.jobs or {}, [[id listener type event_id key status attempts last_error created_at
-    last_attempt_at next_attempt_at completed_at failed_at retried_at payload metadata]])
+    last_attempt_at next_attempt_at completed_at failed_at retried_at priority unique errors payload metadata]])
 end
 
 --- Answers the calls of ctx:http whose URL starts with `prefix`.

@@ -267,7 +267,7 @@ dialect.each(function(database)
       local long = ("é"):rep(256)
       rig:append_all {
         { "A", "spec.Put", { options = { key = long } } }, { "B", "spec.Put", { options = { keys = "a" } } },
-        { "C", "spec.Put", { options = { id = "x" } } }, { "D", "spec.Put", { options = { metadata = "m" } } },
+        { "C", "spec.Put", { options = { id = "" } } }, { "D", "spec.Put", { options = { metadata = "m" } } },
         { "E", "spec.Put", {} },
       }
       rig:run()
@@ -275,7 +275,7 @@ dialect.each(function(database)
       for _, row in ipairs(rig.host:undelivered "relay") do reasons[row.key] = row.reason end
       assert.matches("handlers/spec.lua:5: ctx:emit: key has 256 characters", reasons.A, 1, true)
       assert.matches('unknown option "keys"; did you mean "key"?', reasons.B, 1, true)
-      assert.matches("id is not a UUID", reasons.C, 1, true)
+      assert.matches("id is empty", reasons.C, 1, true)
       assert.matches("metadata must be a table", reasons.D, 1, true)
       assert.is_nil(reasons.E)
       assert.equal(1, #rig.host:emitted())

@@ -140,7 +140,7 @@ dialect.each(function(database)
 
     for name, case in pairs {
       ["an unknown publisher"] = { { to = "mial" }, 'no publisher is called "mial"; did you mean "mail"?' },
-      ["an id that is no UUID"] = { { options = { id = "1" } }, 'id is not a UUID: "1"' },
+      ["an empty id"] = { { options = { id = "" } }, "id is empty" },
       ["an unknown option"] = { { options = { ordering_kye = "K" } },
         'unknown option "ordering_kye"; did you mean "ordering_key"?' },
       ["a type that is too long"] = { { type = ("x"):rep(256) }, "the message type has 256 characters" },

@@ -72,6 +72,18 @@ dialect.each(function(database)
     assert.same({ 6, 6 }, { #sink:requests(), app:count "ledger" })
   end)
 
+  it("runs at most key_concurrency jobs of each key over all hosts", function()
+    app:configure(CONFIG .. LONG_LEASE)
+    declare 'listen("mail", { key_concurrency = 2 }, call)'
+    say "a1 a2 a3 a4 a5 b1 b2 b3 c1"
+    local hosts = { app:start("run", "--until-idle"), app:start("run", "--until-idle") }
+    sink:wait(5)
+    wait_for(4, "MOONTIDE_JOBS WHERE status = 'held'")
+    assert.equal(5, #sink:requests())
+    sink:answer {}
+    assert.same({ 0, 0, 9 }, { hosts[1]:wait(60).code, hosts[2]:wait(60).code, app:count "ledger" })
+  end)
+
   it("keeps the order of a key while a host still runs a listener's former name #slow", function()
     app:configure(CONFIG .. LONG_LEASE .. "reload = { watch = false },")
     declare 'listen("before", { ordered = true }, call)'
@@ -201,5 +213,18 @@ describe("http.ca", function()
     assert.same({}, failures "own.pem")
     assert.matches("certificate", failures "other.pem"[1].reason)
     assert.equal(2, #failures(nil))
+  end)
+
+  it("records a failure although on_failed kills its worker, and runs the other jobs' on_failed once #slow", function()
+    app:configure(CONFIG .. 'grants = { "os" },')
+    declare [[listen("a", { on_failed = function(event, _, ctx)
+      note("failed", event, ctx)
+      if event.key == "b" then os.exit(9) end
+    end }, function() error(moontide.permanent "no") end)]]
+    say "a b c"
+    app:start "run"
+    wait_for(3, "MOONTIDE_JOBS WHERE status = 'failed' AND attempts = 1")
+    assert.equal(2, app:count "ledger")
+    assert.matches("no; on_failed also failed: crash", app:json("jobs", "--key", "b").jobs[1].last_error)
   end)
 end)

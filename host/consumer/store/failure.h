@@ -10,6 +10,7 @@
 #include "base/text.h"
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #define FAILURE_REASON_CHARS 1000
 #define FAILURE_REASON_SIZE  (4 * FAILURE_REASON_CHARS + 1)
@@ -19,9 +20,10 @@
 /** Plain data. The reason has the form "class: message" and includes the script
  * and line. It is valid UTF-8 without NUL, and is cut between characters. */
 struct failure {
-    bool permanent;   /* moontide.permanent: no further attempts */
-    bool waits;       /* no attempt was made; retry without limit */
-    bool dead_letter; /* permanent, and a dead letter under any policy */
+    bool permanent;    /* moontide.permanent: no further attempts */
+    bool waits;        /* no attempt was made; retry without limit */
+    bool dead_letter;  /* permanent, and a dead letter under any policy */
+    int64_t snooze_us; /* moontide.snooze: the delay that it asked for */
     char reason[FAILURE_REASON_SIZE];
 };
 

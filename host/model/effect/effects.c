@@ -257,6 +257,28 @@ static enum status run_listeners(struct effects *effects,
     return status;
 }
 
+static void add_typed(struct effects *effects, const struct typed_event *event)
+{
+    if (effects->ntyped == effects->typed_capacity) {
+        effects->typed_capacity = 2 * effects->ntyped + 64;
+        effects->typed = mem_grow(effects->typed, effects->typed_capacity,
+                                  sizeof(*event));
+    }
+    effects->typed[effects->ntyped++] = *event;
+}
+
+enum status effects_cancel_jobs(struct effects *effects, struct text unique,
+                                struct diag *diag)
+{
+    struct typed_event entry;
+    enum status status = typed_emit_cancel(&effects->options.typed, unique,
+                                           &entry, diag);
+
+    if (status == STATUS_OK)
+        add_typed(effects, &entry);
+    return status;
+}
+
 enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             const struct typed_event *event,
                             struct failure *failure, struct diag *diag)
@@ -269,12 +291,7 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
 
     tally(effects, "event", event->message.type);
     if (typed_is_stored(env->types, event->type)) {
-        if (place == effects->typed_capacity) {
-            effects->typed_capacity = 2 * place + 64;
-            effects->typed = mem_grow(effects->typed, effects->typed_capacity,
-                                      sizeof(*event));
-        }
-        effects->typed[effects->ntyped++] = *event;
+        add_typed(effects, event);
         if (synchronous && event->own_id)
             status = typed_emit_compare(env, effects->typed, place, place + 1,
                                         &bad, diag);

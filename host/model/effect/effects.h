@@ -41,6 +41,7 @@ struct effects_scope {
     const struct uuid *delivery_id; /* NULL: derived from the message */
     int calls;                      /* number of ctx:http calls */
     int depth;                      /* nesting depth of synchronous listeners */
+    const char *gave_up; /* the job's final error, if on_failed is to run */
 };
 
 struct effects_scope *effects_scope(struct effects *effects);
@@ -70,6 +71,11 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             const struct typed_event *event,
                             struct failure *failure,
                             struct diag *diag) MUST_CHECK;
+
+/** Buffers the cancellation of the waiting jobs with a unique text. INVALID as
+ * for typed_emit_cancel. */
+enum status effects_cancel_jobs(struct effects *effects, struct text unique,
+                                struct diag *diag) MUST_CHECK;
 
 /**
  * Buffers a copy of an event for the current call. INVALID if a field is

@@ -3,8 +3,9 @@
 #include "consumer/store/deadline.h"
 #include "sql_statements.h"
 
-static const char *const STATUSES[] = {"pending", "delayed", "held", "running",
-                                       "blocked", "failed",  "done"};
+static const char *const STATUSES[] = {"pending",   "delayed", "held",
+                                       "scheduled", "failing", "running",
+                                       "blocked",   "failed",  "done"};
 
 const char *job_status_word(enum job_status status)
 {
@@ -25,6 +26,9 @@ void job_keep(struct job *job, struct arena *arena)
     job->type = arena_string(arena, text_of(job->type));
     job->key = arena_string(arena, text_of(job->key));
     job->error = arena_string(arena, text_of(job->error));
+    job->unique = arena_string(arena, text_of(job->unique));
+    job->gave_up = arena_string(arena, text_of(job->gave_up));
+    job->errors = arena_string(arena, text_of(job->errors));
 }
 
 struct job job_make(const struct typed_env *env, const char *listener,
@@ -43,13 +47,37 @@ struct job job_make(const struct typed_env *env, const char *listener,
     };
 }
 
+static bool is_queued(enum job_status status)
+{
+    return status == JOB_PENDING || status == JOB_HELD || status == JOB_BLOCKED;
+}
+
 void job_set(struct job *job, enum job_status status, int64_t time)
 {
-    bool queued = status == JOB_PENDING || status == JOB_HELD ||
-                  status == JOB_BLOCKED;
-
     job->status = status;
-    job->due_at = queued ? job->created_at : time;
+    job->due_at = is_queued(status)
+                      ? job->created_at + job->priority * JOB_PRIORITY_US
+                      : time;
+}
+
+bool job_is_waiting(const struct job *job)
+{
+    return is_queued(job->status) || job->status == JOB_DELAYED ||
+           job->status == JOB_SCHEDULED;
+}
+
+bool job_limits_keys(const struct declaration *listener)
+{
+    return listener->delivery.ordered || listener->delivery.key_concurrency > 0;
+}
+
+bool job_belongs_to(const char *name, const struct declaration *listener)
+{
+    for (size_t i = 0; i < listener->delivery.nformer; i++)
+        if (text_equal(listener->delivery.former[i], text_of(name)))
+            return true;
+    return listener->delivery.mode == DELIVERY_DEFERRED &&
+           strcmp(listener->name, name) == 0;
 }
 
 struct db_value job_ids(const struct jobs *jobs, struct arena *arena)
@@ -99,6 +127,8 @@ static enum status take_job(void *arg, struct db_rows *row, struct diag *diag)
                             "a job of '%s' has an unknown status",
                             job.listener);
     job.read_as = job.status;
+    if (is_queued(job.status))
+        job.priority = (int)((job.due_at - job.created_at) / JOB_PRIORITY_US);
     job_add(r->list, &job, r->arena);
     return STATUS_OK;
 }
@@ -125,15 +155,40 @@ enum status job_store_take(const struct typed_env *env, const char *listener,
     return job_store_read(env, SQL_JOB_TAKE, params, 4, jobs, diag);
 }
 
-enum status job_store_page(const struct typed_env *env, const struct job *after,
-                           struct jobs *jobs, struct diag *diag)
+static enum status read_after(const struct typed_env *env,
+                              const struct job *after, int64_t limit,
+                              struct jobs *jobs, struct diag *diag)
 {
     const struct db_value params[] = {
         db_string(after->listener), db_string(STATUSES[after->status]),
-        db_timestamp(after->due_at), db_uuid(after->id),
-        db_integer(TYPED_PAGE_MAX)};
+        db_timestamp(after->due_at), db_uuid(after->id), db_integer(limit)};
 
     return job_store_read(env, SQL_JOB_PAGE, params, 5, jobs, diag);
+}
+
+enum status job_store_page(const struct typed_env *env, const struct job *after,
+                           struct jobs *jobs, struct diag *diag)
+{
+    return read_after(env, after, TYPED_PAGE_MAX, jobs, diag);
+}
+
+/* Reads the first job of each priority that is in use. */
+enum status job_store_oldest(const struct typed_env *env, const char *listener,
+                             int64_t *oldest_at, struct diag *diag)
+{
+    struct job after = {.listener = listener, .due_at = JOB_EARLIEST};
+
+    *oldest_at = 0;
+    for (;;) {
+        struct jobs first = {.count = 0};
+        enum status status = read_after(env, &after, 1, &first, diag);
+
+        if (status != STATUS_OK || first.count == 0)
+            return status;
+        if (*oldest_at == 0 || first.items->created_at < *oldest_at)
+            *oldest_at = first.items->created_at;
+        after.due_at = first.items->due_at + JOB_PRIORITY_US / 2;
+    }
 }
 
 enum status job_store_count(const struct typed_env *env, const char *listener,
@@ -248,13 +303,14 @@ static void put_job(struct row *row, enum job_write how, const struct job *job)
     put(row, DB_SET, "status", DB_TEXT, db_string(STATUSES[job->status]));
     put_time(row, "due_at", job->due_at);
     put_time(row, "retried_at", job->retried_at);
+    if (how == JOB_INSERT || how == JOB_UPDATE_IF_SAME)
+        put_time(row, "created_at", job->created_at);
     if (how == JOB_INSERT) {
         put(row, DB_SET, "listener", DB_TEXT, db_string(job->listener));
         put(row, DB_SET, "event_type", DB_TEXT, db_string(job->type));
         put(row, DB_SET, "event_id", DB_UUID, db_uuid(job->event_id));
         put(row, DB_SET, "event_size", DB_INT64, db_integer(job->size));
         put(row, DB_SET, "ordering_key", DB_TEXT, db_string(job->key));
-        put_time(row, "created_at", job->created_at);
         return;
     }
     put(row, DB_SET, "attempts", DB_INT64, db_integer(job->attempts));
@@ -329,6 +385,29 @@ enum status job_store_set_paused(const struct typed_env *env,
     put(&row, DB_KEY, "listener", DB_TEXT, db_string(listener));
     put_time(&row, "paused_at", paused_at);
     return queue(env, DB_UPSERT, TABLE_JOB_LISTENERS, &row, 1, diag);
+}
+
+/* The lock keeps a claim from holding a successor back at the same moment. */
+enum status job_store_pass_keys(const struct typed_env *env,
+                                const struct jobs *jobs, struct diag *diag)
+{
+    const char *locked = "";
+    enum status status = STATUS_OK;
+    int64_t unused;
+
+    for (size_t i = 0; status == STATUS_OK && i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (job->key == NULL)
+            continue;
+        if (strcmp(locked, job->listener) != 0)
+            status = job_store_lock(env, job->listener, &unused, diag);
+        locked = job->listener;
+        if (status == STATUS_OK)
+            status = job_store_change(env, SQL_JOB_UNHOLD, job->listener,
+                                      job->key, diag);
+    }
+    return status;
 }
 
 enum status job_store_end(const struct typed_env *env, enum status status,

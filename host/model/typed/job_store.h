@@ -8,11 +8,13 @@
 
 #include "model/typed/typed_store.h"
 
-/** The schema script describes each status. */
+/** The manual (jobs.md) describes each status. */
 enum job_status {
     JOB_PENDING,
     JOB_DELAYED,
     JOB_HELD,
+    JOB_SCHEDULED, /* not due yet; created_at is its due time */
+    JOB_FAILING,   /* has given up, and waits for on_failed */
     JOB_RUNNING,
     JOB_BLOCKED,
     JOB_FAILED,
@@ -34,6 +36,14 @@ struct job {
     const char *error;
     int64_t attempted_at, retried_at;
     enum job_status read_as;
+    /* The following members are stored by job_detail.h. */
+    int priority; /* also known for a job that was read from the queue */
+    const char *unique;
+    const char *gave_up; /* the final error, until on_failed has run */
+    int hook_tries;      /* the starts of on_failed */
+    const char *errors;  /* one JSON object per line */
+    bool has_detail;     /* job_detail_load found a row */
+    bool erred;          /* `error` is new, and belongs in `errors` */
 };
 
 struct jobs {
@@ -42,6 +52,12 @@ struct jobs {
 };
 
 #define JOB_NEVER INT64_MAX
+
+/* The queue is ordered by due_at. A queued job's due_at is its creation time
+ * plus this much per level of priority, so one index serves all priorities. */
+#define JOB_PRIORITY_US (INT64_C(180) * 86400 * CLOCK_SECOND)
+/** A time before every due_at. */
+#define JOB_EARLIEST (-2 * JOB_PRIORITY_US * APPEND_PRIORITY_MAX)
 
 /** The earliest due_at of a listener's jobs in each status, or JOB_NEVER. */
 struct job_head {
@@ -77,6 +93,13 @@ struct job job_make(const struct typed_env *env, const char *listener,
 /** Sets status and due_at. `time` is used if the status has a time of its own.
  */
 void job_set(struct job *job, enum job_status status, int64_t time);
+/** Whether the job has yet to start an attempt, and no worker has claimed it.
+ */
+bool job_is_waiting(const struct job *job);
+/** Whether the listener holds jobs back because of their keys. */
+bool job_limits_keys(const struct declaration *listener);
+/** Whether the deferred listener has this name or former name. */
+bool job_belongs_to(const char *name, const struct declaration *listener);
 /** Returns the jobs' ids as a list parameter. */
 struct db_value job_ids(const struct jobs *jobs, struct arena *arena);
 
@@ -94,6 +117,9 @@ enum status job_store_take(const struct typed_env *env, const char *listener,
  * status. */
 enum status job_store_page(const struct typed_env *env, const struct job *after,
                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
+/** The creation time of the listener's oldest pending job, or 0. */
+enum status job_store_oldest(const struct typed_env *env, const char *listener,
+                             int64_t *oldest_at, struct diag *diag) MUST_CHECK;
 enum status job_store_count(const struct typed_env *env, const char *listener,
                             enum job_status status, int64_t *count,
                             struct diag *diag) MUST_CHECK;
@@ -123,6 +149,11 @@ enum status job_store_set_rate(const struct typed_env *env,
 enum status job_store_set_paused(const struct typed_env *env,
                                  const char *listener, int64_t paused_at,
                                  struct diag *diag) MUST_CHECK;
+
+/** Makes one held job pending for each of the jobs that has a key. */
+enum status job_store_pass_keys(const struct typed_env *env,
+                                const struct jobs *jobs,
+                                struct diag *diag) MUST_CHECK;
 
 /** Locks the listener's row. */
 enum status job_store_lock(const struct typed_env *env, const char *listener,

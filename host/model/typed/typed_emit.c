@@ -1,9 +1,30 @@
 #include "model/typed/typed_emit.h"
 
 #include "base/map.h"
-#include "model/typed/job_store.h"
+#include "model/typed/job_detail.h"
+#include "model/typed/job_unique.h"
 #include "topic/capture.h"
 #include "topic/notify.h"
+
+static enum status check_job(const struct typed_env *env,
+                             const struct event_type *type,
+                             const struct append_job *job, struct diag *diag)
+{
+    const char *option = append_job_option(job);
+    enum status status = append_job_check(job, diag);
+
+    if (status != STATUS_OK || option == NULL)
+        return status;
+    if (!typed_has_listener(env->types, type, DELIVERY_DEFERRED))
+        return diag_set(diag, STATUS_INVALID,
+                        "%s applies to jobs, and no deferred listener handles "
+                        "\"%s\"; add one, or omit the option",
+                        option, type->name);
+    if (job->unique.data == NULL && job->priority == 0)
+        return STATUS_OK;
+    return job_detail_require(env, job->priority != 0 ? "priority" : "unique",
+                              diag);
+}
 
 enum status typed_emit_make(const struct typed_env *env,
                             const struct event_type *type,
@@ -12,8 +33,12 @@ enum status typed_emit_make(const struct typed_env *env,
                             struct diag *diag)
 {
     int64_t now = clock_now(env->clock);
-    enum status status = capture_check(from, payload_limit, diag);
+    struct append_event plain = *from;
+    enum status status = check_job(env, type, &from->job, diag);
 
+    plain.job = (struct append_job){.priority = 0};
+    if (status == STATUS_OK)
+        status = capture_check(&plain, payload_limit, diag);
     if (status == STATUS_OK && from->revision != 0)
         status = diag_set(diag, STATUS_INVALID,
                           "a typed event has no revision; omit it");
@@ -23,7 +48,9 @@ enum status typed_emit_make(const struct typed_env *env,
         .type = type,
         .rows = typed_rows_new(type->layout, env->arena),
         .own_id = from->has_id && typed_is_stored(env->types, type),
-        .own_time = from->has_occurred_at};
+        .own_time = from->has_occurred_at,
+        .job = from->job};
+    event->job.unique = arena_copy(env->arena, from->job.unique);
     event->message = (struct message){
         .id = from->has_id ? from->id : uuid_v7(env->ids, now),
         .key = arena_copy(env->arena, from->key),
@@ -40,6 +67,19 @@ enum status typed_emit_make(const struct typed_env *env,
         return diag_append(diag, "; see event type \"%s\" (%s:%d)", type->name,
                            type->file, type->line);
     return STATUS_OK;
+}
+
+enum status typed_emit_cancel(const struct typed_env *env, struct text unique,
+                              struct typed_event *entry, struct diag *diag)
+{
+    enum status status;
+
+    *entry = (struct typed_event){.job.unique = arena_copy(env->arena, unique),
+                                  .cancels = true,
+                                  .repeated = true};
+    status = append_job_check(&entry->job, diag);
+    return status == STATUS_OK ? job_detail_require(env, "unique", diag)
+                               : status;
 }
 
 /* Metadata is not compared: a repeated request has a new trace and cause. */
@@ -107,7 +147,7 @@ enum status typed_emit_compare(const struct typed_env *env,
 
 static void add_jobs(const struct typed_env *env,
                      const struct typed_event *event, int64_t now,
-                     struct jobs *jobs)
+                     struct job_uniques *uniques, struct jobs *jobs)
 {
     const struct message *m = &event->message;
     const struct typed_entry entry = {
@@ -115,15 +155,45 @@ static void add_jobs(const struct typed_env *env,
 
     for (size_t i = 0; i < env->types->nlisteners; i++) {
         const struct declaration *d = &env->types->listeners[i];
+        struct job job;
 
-        if (d->delivery.mode == DELIVERY_DEFERRED &&
-            declaration_reads(d, m->type)) {
-            const struct job job = job_make(env, d->name, event->type, &entry,
-                                            now);
-
+        if (d->delivery.mode != DELIVERY_DEFERRED ||
+            !declaration_reads(d, m->type))
+            continue;
+        job = job_make(env, d->name, event->type, &entry, now);
+        job.created_at = append_job_due(&event->job, now);
+        job.priority = event->job.priority;
+        job.unique = event->job.unique.data;
+        job_set(&job, job.created_at > now ? JOB_SCHEDULED : JOB_PENDING,
+                job.created_at);
+        if (job.unique != NULL)
+            job_unique_add(env, uniques, d, &job, event->job.replace);
+        else
             job_add(jobs, &job, env->arena);
-        }
     }
+}
+
+/* Appends the jobs to insert, and deletes the replaced and cancelled ones. */
+static enum status plan_jobs(const struct typed_env *env,
+                             const struct typed_event *events, size_t count,
+                             int64_t now, struct jobs *jobs, struct diag *diag)
+{
+    struct job_uniques uniques = {.count = 0};
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        if (events[i].cancels || !events[i].repeated)
+            job_unique_want(env, &uniques, events[i].job.unique);
+    status = job_unique_open(env, &uniques, diag);
+    if (status != STATUS_OK)
+        return status;
+    for (size_t i = 0; i < count; i++) {
+        if (events[i].cancels)
+            job_unique_cancel(env, &uniques, events[i].job.unique);
+        else if (!events[i].repeated)
+            add_jobs(env, &events[i], now, &uniques, jobs);
+    }
+    return job_unique_close(env, &uniques, jobs, diag);
 }
 
 enum status typed_emit_write(const struct typed_env *env,
@@ -139,12 +209,13 @@ enum status typed_emit_write(const struct typed_env *env,
     if (status != STATUS_OK)
         return status;
     now = clock_shift(env->clock, now);
-    for (size_t i = 0; i < count; i++)
-        if (!events[i].repeated)
-            add_jobs(env, &events[i], now, &jobs);
-    status = typed_store_insert(env, events, count, now, diag);
+    status = plan_jobs(env, events, count, now, &jobs, diag);
+    if (status == STATUS_OK)
+        status = typed_store_insert(env, events, count, now, diag);
     if (status == STATUS_OK)
         status = job_store_write(env, JOB_INSERT, &jobs, diag);
+    if (status == STATUS_OK)
+        status = job_detail_insert(env, &jobs, diag);
     if (status == STATUS_OK && env->notify && jobs.count > 0)
         status = notify_send(env->db, env->catalog, diag);
     if (status == STATUS_OK)

@@ -333,10 +333,11 @@ enum status typed_store_insert(const struct typed_env *env,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < count; i++) {
-        struct typed_rows **all = &by_type[events[i].type->index];
+        struct typed_rows **all;
 
         if (events[i].repeated)
             continue;
+        all = &by_type[events[i].type->index];
         if (*all == NULL)
             *all = typed_rows_new(events[i].type->layout, env->arena);
         /* Distinct times keep the batch's order for a replay. */

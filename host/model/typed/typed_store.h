@@ -21,6 +21,8 @@ struct typed_env {
     struct uuid_source *ids;
     const struct clock *clock;
     bool notify;
+    /* Whether the tables of job_detail.h and job_unique.h can be used. */
+    const bool *has_details;
     struct arena *arena;
 };
 
@@ -31,6 +33,10 @@ struct typed_event {
     const char *error;     /* why typed_store_load could not read it */
     bool own_id, own_time; /* the emitter supplied the id or the time */
     bool repeated;         /* it is stored already, or earlier in its batch */
+    struct append_job job;
+    /* The entry is no event, and cancels the waiting jobs of job.unique. It
+     * counts as `repeated`, so that nothing is stored for it. */
+    bool cancels;
 };
 
 /** A stored event without its payload. */

@@ -288,6 +288,7 @@ static void write_pending(struct buffer *out,
     json_member_int64(out, &first, "pending", pending->count);
     json_member_int64(out, &first, "processing", pending->processing);
     json_member_int64(out, &first, "parked", pending->parked);
+    json_member_int64(out, &first, "scheduled", pending->scheduled);
     json_member_bool(out, &first, "paused", pending->paused);
     json_member_string(out, &first, "error", pending->error);
     json_member_time_or_null(out, &first, "oldest_at", pending->oldest_at);

@@ -117,6 +117,7 @@ static void write_publisher(struct exposition *e,
     exposition_labels(e, "publisher", p->route);
     gauge(e, "outbox_pending", p->count + p->processing,
           "Messages that wait or are being sent");
+    gauge(e, "outbox_scheduled", p->scheduled, "Messages that are not due yet");
     gauge(e, "outbox_parked", p->parked, "Messages that wait for an operator");
     fraction(e, "outbox_oldest_seconds", age(now, p->oldest_at),
              "Age of the oldest unsent message");
@@ -169,6 +170,7 @@ static void write_jobs(struct exposition *e, const struct job_count *count)
 {
     exposition_labels(e, "listener", count->listener);
     gauge(e, "jobs_pending", count->pending, "Jobs that wait to run");
+    gauge(e, "jobs_scheduled", count->scheduled, "Jobs that are not due yet");
     gauge(e, "jobs_running", count->running, "Jobs that are claimed");
     gauge(e, "jobs_failed", count->failed, "Jobs that wait for an operator");
     gauge(e, "jobs_blocked", count->blocked, "Jobs without a handler");

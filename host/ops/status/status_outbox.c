@@ -1,10 +1,12 @@
 #include "ops/status/status_outbox.h"
 
+#include "app/optional_tables.h"
 #include "app/publishing.h"
 #include "ops/status/status_word.h"
 #include "outbox/foreign_table.h"
 #include "outbox/publisher_state.h"
 #include "schema/schema.h"
+#include "sql_statements.h"
 
 #include <inttypes.h>
 
@@ -184,6 +186,30 @@ static void add_state(const struct publisher_state *state,
                              state->name, entry->count, entry->error);
 }
 
+static enum status take_delayed(void *arg, struct db_rows *row,
+                                struct diag *diag)
+{
+    struct status_report *report = arg;
+    const char *publisher = arena_string(&report->arena, db_get_text(row, 0));
+
+    (void)diag;
+    entry_of(report, publisher, true)->scheduled = db_get_int64(row, 1);
+    return STATUS_OK;
+}
+
+static void add_delayed(struct application *app, struct status_report *report)
+{
+    struct diag diag;
+
+    if ((app->outbox.has_delays ||
+         optional_tables_can_read(app, TABLE_OUTBOX_DELAYS)) &&
+        db_rows_each(app->db,
+                     catalog_sql(app->catalog, SQL_OUTBOX_DELAY_COUNTS), NULL,
+                     0, take_delayed, report, &diag) != STATUS_OK)
+        say(report, true, "the delayed messages cannot be read: %s",
+            diag.message);
+}
+
 void status_outbox_add(struct application *app, const struct script *script,
                        struct status_report *report)
 {
@@ -195,6 +221,8 @@ void status_outbox_add(struct application *app, const struct script *script,
     struct diag diag;
     enum status status = STATUS_OK;
 
+    if (publishers == NULL || publishers->count > 0)
+        add_delayed(app, report);
     judge_own(app, script, report);
     for (size_t i = 0; publishers != NULL && i < publishers->noutboxes; i++)
         if (!publishing_skips(app, &publishers->outboxes[i]))

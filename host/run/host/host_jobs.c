@@ -26,7 +26,7 @@ struct host_jobs {
     struct typed_env env;
     struct arena arena; /* memory for one step */
     struct job_heads heads;
-    struct deferred *listeners;
+    struct deferred *listeners; /* ordered by priority */
     size_t count;
     struct typed_page *expiry; /* per event type; NULL: none is stored */
     int64_t poll_at, upkeep_at, due_at; /* monotonic */
@@ -45,9 +45,15 @@ static void add_listener(struct host *host, const struct declaration *d)
         .tracer = app->telemetry.tracer,
         .slot = host->options.slot,
     };
+    struct deferred *listeners = host->jobs->listeners;
+    size_t at = host->jobs->count++;
 
-    host->jobs->listeners[host->jobs->count++] = (struct deferred){
-        .declaration = d, .lane = job_lane_new(&options)};
+    for (; at > 0 && listeners[at - 1].declaration->delivery.priority >
+                         d->delivery.priority;
+         at--)
+        listeners[at] = listeners[at - 1];
+    listeners[at] = (struct deferred){.declaration = d,
+                                      .lane = job_lane_new(&options)};
 }
 
 enum status host_jobs_open(struct host *host, struct diag *diag)
@@ -192,12 +198,35 @@ static enum status upkeep(struct host *host, int64_t now, bool *more,
     return job_store_heads(&jobs->env, &jobs->heads, diag);
 }
 
+/* Steps one listener. It claims no job if its priority is less urgent than
+ * *urgent, the priority of a listener that is working off its queue. */
+static enum status step_listener(struct host *host, const struct deferred *d,
+                                 struct job_head head, int *urgent,
+                                 struct job_progress *total, struct diag *diag)
+{
+    struct job_progress own = {.worked = false};
+    int priority = d->declaration->delivery.priority;
+    enum status status;
+
+    head.paused |= priority > *urgent;
+    status = job_lane_step(d->lane, &head, &own, diag);
+    metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
+                d->declaration->name, "", own.completed);
+    if (own.worked && !head.paused)
+        *urgent = priority;
+    total->completed += own.completed;
+    total->failed += own.failed;
+    total->worked |= own.worked;
+    return status;
+}
+
 static enum status step_listeners(struct host *host, int64_t now,
                                   struct job_progress *progress,
                                   struct diag *diag)
 {
     struct host_jobs *jobs = host->jobs;
     int64_t began = clock_monotonic();
+    int urgent = APPEND_PRIORITY_MAX;
     enum status result = STATUS_OK;
 
     for (size_t i = 0;
@@ -208,13 +237,11 @@ static enum status step_listeners(struct host *host, int64_t now,
                                                       d->declaration->name);
         enum status status;
         struct diag own;
-        int64_t due, before = progress->completed;
+        int64_t due;
 
         if (head == NULL || d->error.status != STATUS_OK)
             continue;
-        status = job_lane_step(d->lane, head, progress, &own);
-        metrics_add(host->app->telemetry.metrics, METRIC_EVENTS_HANDLED,
-                    d->declaration->name, "", progress->completed - before);
+        status = step_listener(host, d, *head, &urgent, progress, &own);
         due = job_lane_due(d->lane, head, now);
         if (due != JOB_NEVER && began + (due - now) < jobs->due_at)
             jobs->due_at = began + (due - now);
@@ -293,7 +320,7 @@ static const char *listener_with(const struct host_jobs *jobs,
                                                       d->declaration->name);
 
         if (head != NULL && head->due_at[status] != JOB_NEVER &&
-            (!head->paused || status == JOB_RUNNING) &&
+            (!head->paused || status == JOB_RUNNING || status == JOB_FAILING) &&
             d->error.status == STATUS_OK)
             return d->declaration->name;
     }
@@ -314,6 +341,7 @@ bool host_jobs_is_idle(const struct host *host)
             job_lane_awaits_lock(host->jobs->listeners[i].lane))
             return false;
     return listener_with(host->jobs, JOB_PENDING) == NULL &&
+           listener_with(host->jobs, JOB_FAILING) == NULL &&
            listener_with(host->jobs, JOB_RUNNING) == NULL;
 }
 

@@ -1,7 +1,12 @@
 #include "run/host/host_outbox.h"
 
+#include "consumer/store/deadline.h"
+#include "outbox/outbox_delay.h"
 #include "outbox/route.h"
 #include "run/host/host_parts.h"
+
+/* The shortest time between two polls for new delayed messages. */
+#define DELAYS_POLL_US (CLOCK_SECOND / 4)
 
 static struct host_consumer *consumer_of(const struct host *host,
                                          const struct publishing_lane *lane)
@@ -140,7 +145,42 @@ static void wake_relays(struct host *host, bool urgent)
 
 void host_outbox_wake(struct host *host)
 {
+    host->outbox.delays_poll_at = 0;
     wake_relays(host, true);
+}
+
+/* Stages a batch of the delayed messages that are due. */
+static enum status step_delays(struct host *host, bool *worked,
+                               struct diag *diag)
+{
+    struct application *app = host->app;
+    struct host_outbox *own = &host->outbox;
+    int64_t began = clock_monotonic(), now = 0, first = INT64_MAX;
+    enum status status;
+
+    if (!app->outbox.has_delays ||
+        (began < own->delays_poll_at &&
+         (own->delay_due_at == 0 || began < own->delay_due_at)))
+        return STATUS_OK;
+    own->delay_due_at = 0;
+    status = host_wait_commit(host, worked, diag);
+    if (status == STATUS_OK)
+        status = outbox_delay_first(&app->outbox, &first, diag);
+    if (status == STATUS_OK && first != INT64_MAX)
+        status = deadline_clock(app->db, &app->clock, &now, diag);
+    if (status == STATUS_OK && first <= now)
+        status = outbox_delay_release(&app->outbox, now, app->settings->notify,
+                                      diag);
+    if (backoff_helps(status))
+        return status;
+    own->delays_poll_at = began + DELAYS_POLL_US;
+    if (status != STATUS_OK)
+        log_write(&app->log, LOG_ERROR, NULL,
+                  "cannot stage delayed messages: %s", diag->message);
+    else if (first != INT64_MAX)
+        own->delay_due_at = began + (first > now ? first - now : 0);
+    *worked |= status == STATUS_OK && first <= now;
+    return STATUS_OK;
 }
 
 /* Returns a value that changes with new events, which usually make some worker
@@ -157,8 +197,8 @@ static uint64_t activity_of(const struct host *host)
 enum status host_outbox_step(struct host *host, bool *worked, struct diag *diag)
 {
     const struct publishing *publishing = &host->outbox.publishing;
+    enum status status = step_delays(host, worked, diag);
     uint64_t activity = activity_of(host);
-    enum status status = STATUS_OK;
 
     if (activity != host->outbox.activity)
         wake_relays(host, host->app->stand_in != NULL);
@@ -172,7 +212,11 @@ enum status host_outbox_step(struct host *host, bool *worked, struct diag *diag)
 int64_t host_outbox_due(const struct host *host, int64_t us)
 {
     const struct publishing *publishing = &host->outbox.publishing;
+    int64_t left = host->outbox.delay_due_at - clock_monotonic();
 
+    if (host->app->outbox.has_delays && host->outbox.delay_due_at != 0 &&
+        left < us)
+        us = left > 0 ? left : 0;
     for (size_t i = 0; i < publishing->count; i++) {
         const struct publishing_lane *lane = &publishing->lanes[i];
         int64_t delay = lane->relay != NULL ? relay_delay(lane->relay)

@@ -15,6 +15,9 @@ struct host_outbox {
     bool open;
     uint64_t activity; /* changes when messages may have been staged */
     int64_t sent;
+    /* Monotonic times of the next poll for delayed messages, and of the first
+     * of them (0: none). */
+    int64_t delays_poll_at, delay_due_at;
 };
 
 /** Opens the lanes of the current scripts unless they are open. */

@@ -33,10 +33,10 @@ static const char *const FIELDS[CTX_COUNT] = {
 
 /* All members of ctx, for spelling suggestions. */
 static const char *const KNOWN[] = {
-    "key",      "partition", "attempt", "replaying", "delivery_id",
-    "dialect",  "query",     "execute", "update",    "upsert",
-    "try",      "now",       "log",     "emit",      "read",
-    "dispatch", "publish",   "reply",   "http",      NULL,
+    "key",   "partition",   "attempt", "replaying", "delivery_id", "dialect",
+    "query", "execute",     "update",  "upsert",    "try",         "now",
+    "log",   "emit",        "read",    "dispatch",  "publish",     "reply",
+    "http",  "cancel_jobs", NULL,
 };
 
 /* Upvalues of ctx_index. */
@@ -272,19 +272,13 @@ static int log_error(lua_State *L)
 /* --- construction --------------------------------------------------------- */
 
 static const luaL_Reg METHODS[] = {
-    {"query", ctx_sql_query},
-    {"execute", ctx_sql_execute},
-    {"update", ctx_sql_update},
-    {"upsert", ctx_sql_upsert},
-    {"try", ctx_sql_try},
-    {"now", ctx_now},
-    {"emit", ctx_effect_emit},
-    {"read", ctx_effect_read},
-    {"dispatch", ctx_effect_dispatch},
-    {"publish", ctx_publish},
-    {"http", ctx_http},
-    {"reply", request_call_reply},
-    {NULL, NULL},
+    {"query", ctx_sql_query},      {"execute", ctx_sql_execute},
+    {"update", ctx_sql_update},    {"upsert", ctx_sql_upsert},
+    {"try", ctx_sql_try},          {"now", ctx_now},
+    {"emit", ctx_effect_emit},     {"cancel_jobs", ctx_effect_cancel_jobs},
+    {"read", ctx_effect_read},     {"dispatch", ctx_effect_dispatch},
+    {"publish", ctx_publish},      {"http", ctx_http},
+    {"reply", request_call_reply}, {NULL, NULL},
 };
 
 static const luaL_Reg LOG_FUNCTIONS[] = {

@@ -6,6 +6,7 @@
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
 #include "script/value/int64.h"
+#include "script/value/job_options.h"
 #include "script/value/json_codec.h"
 #include "script/value/json_tags.h"
 #include "script/value/value.h"
@@ -95,15 +96,6 @@ void ctx_effect_push_metadata(struct handler_code *code, lua_State *L,
     lua_newtable(L);
     push_metadata(code, L, lua_gettop(L), method);
     lua_remove(L, -2);
-}
-
-static void take_id(lua_State *L, struct append_event *event)
-{
-    struct text id = ctx_option_text(L, 4, "id");
-
-    event->has_id = id.data != NULL;
-    if (event->has_id && !uuid_parse(id, &event->id))
-        luaL_error(L, "ctx:emit: id is not a UUID: \"%s\"", id.data);
 }
 
 static void take_time(lua_State *L, struct append_event *event)
@@ -219,8 +211,9 @@ static int emit_typed(struct handler_code *code, lua_State *L,
 /* ctx:emit(type, payload[, options]) */
 int ctx_effect_emit(lua_State *L)
 {
-    static const char *const names[] = {"key",      "id",          "metadata",
-                                        "revision", "occurred_at", NULL};
+    static const char *const names[] = {
+        "key", "id",     "metadata", "revision", "occurred_at", "after",
+        "at",  "unique", "replace",  "priority", NULL};
     struct handler_code *code = ctx_check(L, "emit");
     struct effects *effects = ctx_option_effects(code, L, "emit");
     struct append_event event = {.expect = APPEND_ANY};
@@ -238,7 +231,8 @@ int ctx_effect_emit(lua_State *L)
     }
     event.type.data = lua_tolstring(L, 2, &event.type.len);
     event.key = ctx_option_text(L, 4, "key");
-    take_id(L, &event);
+    event.has_id = ctx_option_id(L, 4, "emit", &event.id);
+    event.job = job_options_read(L, 4, "ctx:emit");
     take_time(L, &event);
     take_revision(code, L, &event);
     event.payload = ctx_option_json(code, L, 3, "emit", "payload");
@@ -249,6 +243,23 @@ int ctx_effect_emit(lua_State *L)
         return emit_typed(code, L, &event);
     if (effects_emit(effects, &event, &diag) != STATUS_OK)
         return luaL_error(L, "ctx:emit: %s", diag.message);
+    return 0;
+}
+
+/* ctx:cancel_jobs(unique) */
+int ctx_effect_cancel_jobs(lua_State *L)
+{
+    struct handler_code *code = ctx_check(L, "cancel_jobs");
+    struct effects *effects = ctx_option_effects(code, L, "cancel_jobs");
+    struct text unique;
+    struct diag diag;
+
+    if (lua_type(L, 2) != LUA_TSTRING || lua_gettop(L) != 2)
+        return luaL_error(L,
+                          "ctx:cancel_jobs takes the unique text of an emit");
+    unique.data = lua_tolstring(L, 2, &unique.len);
+    if (effects_cancel_jobs(effects, unique, &diag) != STATUS_OK)
+        return luaL_error(L, "ctx:cancel_jobs: %s", diag.message);
     return 0;
 }
 

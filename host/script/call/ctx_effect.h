@@ -8,6 +8,7 @@
 #include "script/call/handler_code.h"
 
 int ctx_effect_emit(lua_State *L);
+int ctx_effect_cancel_jobs(lua_State *L);
 int ctx_effect_read(lua_State *L);
 int ctx_effect_dispatch(lua_State *L);
 

@@ -1,5 +1,6 @@
 #include "script/call/ctx_option.h"
 
+#include "input/event_record.h"
 #include "script/value/json_codec.h"
 #include "script/value/value.h"
 
@@ -25,6 +26,19 @@ struct text ctx_option_text(lua_State *L, int options, const char *name)
         luaL_error(L, "%s must be text, not a %s", name,
                    value_type_name(L, -1));
     return text;
+}
+
+bool ctx_option_id(lua_State *L, int options, const char *method,
+                   struct uuid *id)
+{
+    struct text text = ctx_option_text(L, options, "id");
+
+    if (text.data == NULL)
+        return false;
+    if (text.len == 0)
+        luaL_error(L, "ctx:%s: id is empty; omit it", method);
+    *id = event_record_id(TEXT_NONE, text);
+    return true;
 }
 
 bool ctx_option_uuid(lua_State *L, int options, const char *method,

@@ -24,6 +24,11 @@ void ctx_option_check(lua_State *L, int index, const char *method,
  * keeps the text alive. */
 struct text ctx_option_text(lua_State *L, int options, const char *name);
 
+/** Reads the option `id`, which is a UUID or any other text, as for `moontide
+ * emit`. Returns false if it is absent. */
+bool ctx_option_id(lua_State *L, int options, const char *method,
+                   struct uuid *id);
+
 /** Reads a UUID option. Returns false if it is absent. */
 bool ctx_option_uuid(lua_State *L, int options, const char *method,
                      const char *name, struct uuid *id);

@@ -4,6 +4,7 @@
 #include "model/publisher.h"
 #include "script/call/ctx_internal.h"
 #include "script/call/ctx_option.h"
+#include "script/value/job_options.h"
 #include "script/value/value.h"
 
 static struct text check_text(lua_State *L, int index, const char *what)
@@ -66,8 +67,9 @@ static struct text ordering_key(const struct handler_code *code,
 int ctx_publish(lua_State *L)
 {
     static const char *const names[] = {
-        "id",          "ordering_key", "tenant_id", "execution_id",
-        "traceparent", "headers",      NULL};
+        "id",           "ordering_key", "tenant_id",
+        "execution_id", "traceparent",  "headers",
+        "after",        "at",           NULL};
     struct handler_code *code = ctx_check(L, "publish");
     struct effects *effects = ctx_option_effects(code, L, "publish");
     struct outgoing message = {.route = TEXT_NONE};
@@ -87,7 +89,8 @@ int ctx_publish(lua_State *L)
         lua_newtable(L);
         lua_replace(L, 4);
     }
-    message.own_id = ctx_option_uuid(L, 5, "publish", "id", &message.event_id);
+    message.own_id = ctx_option_id(L, 5, "publish", &message.event_id);
+    message.delay = job_options_read(L, 5, "ctx:publish");
     if (ctx_option_uuid(L, 5, "publish", "tenant_id", &tenant))
         message.tenant_id = &tenant;
     if (ctx_option_uuid(L, 5, "publish", "execution_id", &execution))

@@ -207,11 +207,14 @@ static enum status handler_apply(void *self, const struct handler_call *call,
 {
     struct handler_code *code = self;
     struct handler_job job = {.call = call, .failure = failure};
+    bool gave_up = call->effects != NULL &&
+                   effects_scope(call->effects)->gave_up != NULL;
     enum status status;
 
-    if (handler_run_fails_as_asked(code, call, failure))
+    if (!gave_up && handler_run_fails_as_asked(code, call, failure))
         return STATUS_FAILED;
-    status = handler_run(code, ENTRY_APPLY, &job, diag);
+    status = handler_run(code, gave_up ? ENTRY_ON_FAILED : ENTRY_APPLY, &job,
+                         diag);
     if (status == STATUS_FAILED)
         ctx_http_explain(code, failure);
     if (code->call == NULL)
@@ -302,10 +305,9 @@ handler_state_encode(void *self, const struct handler_call *call, size_t slot,
 /* --- on_error ----------------------------------------------------------------
  */
 
-/* Pushes the description of the failure that on_error receives. */
-static void push_failure(lua_State *L, const struct handler_job *job)
+/* Pushes the description of the failure that on_error and on_failed receive. */
+static void push_failure(lua_State *L, const char *reason, int attempts)
 {
-    const char *reason = job->happened->reason;
     const char *colon = strchr(reason, ':');
 
     lua_createtable(L, 0, 4);
@@ -314,10 +316,23 @@ static void push_failure(lua_State *L, const struct handler_job *job)
     lua_pushlstring(L, reason,
                     colon != NULL ? (size_t)(colon - reason) : strlen(reason));
     lua_setfield(L, -2, "class");
-    lua_pushboolean(L, job->happened->permanent);
-    lua_setfield(L, -2, "permanent");
-    lua_pushinteger(L, job->failures);
+    lua_pushinteger(L, attempts);
     lua_setfield(L, -2, "attempts");
+}
+
+static int enter_on_failed(lua_State *L)
+{
+    struct handler_job *job = lua_touserdata(L, 1);
+
+    lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->on_failed);
+    lua_pushvalue(L, -1);
+    event_push(job->code, L);
+    push_failure(L, effects_scope(job->call->effects)->gave_up,
+                 job->call->attempt);
+    ctx_push(job->code, L);
+    lua_call(L, 3, LUA_MULTRET);
+    returned_by_ctx(L, job, 2, 3, RETURNS_NOTHING);
+    return job->failed ? 0 : ctx_http_finish(job->code, L);
 }
 
 static int enter_on_error(lua_State *L)
@@ -330,7 +345,9 @@ static int enter_on_error(lua_State *L)
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->on_error);
     lua_pushvalue(L, -1);
     event_push(job->code, L);
-    push_failure(L, job);
+    push_failure(L, job->happened->reason, job->failures);
+    lua_pushboolean(L, job->happened->permanent);
+    lua_setfield(L, -2, "permanent");
     lua_call(L, 2, LUA_MULTRET);
     one = returned_one(L, 3, shown, sizeof(shown));
     if (one && lua_type(L, -1) == LUA_TSTRING) {
@@ -441,6 +458,7 @@ static int prepare(lua_State *L)
         [ENTRY_COMMAND] = aggregate_call_enter_command,
         [ENTRY_ENCODE] = enter_encode,
         [ENTRY_ON_ERROR] = enter_on_error,
+        [ENTRY_ON_FAILED] = enter_on_failed,
         [ENTRY_RESET] = enter_reset,
         [ENTRY_SAGA_PARTS] = saga_call_enter_parts,
         [ENTRY_SAGA] = saga_call_enter,

@@ -42,7 +42,7 @@ struct handler_code {
     bool renew_failed;
 
     /* registry references, created once */
-    int entries[12]; /* C functions of handler_call.c */
+    int entries[13]; /* C functions of handler_call.c */
     int event_metatable;
     int *contexts; /* ctx of each declaration */
     int slots;     /* the batch's states, indexed by slot + 1 */

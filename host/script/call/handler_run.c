@@ -31,6 +31,24 @@ static bool has_where(const char *message)
     return digits > 0 && colon[1 + digits] == ':';
 }
 
+/* Only the handler of a job can snooze. Elsewhere it is an ordinary error. */
+static enum status report_snooze(const struct handler_call *call,
+                                 const struct lua_failure *from,
+                                 struct failure *failure)
+{
+    if (call->declaration->delivery.mode != DELIVERY_DEFERRED ||
+        effects_scope(call->effects)->gave_up != NULL) {
+        failure_set(failure, false, "error",
+                    "%s, but only the handler of a deferred listener can call "
+                    "moontide.snooze",
+                    from->message);
+        return STATUS_FAILED;
+    }
+    failure_set(failure, false, "snooze", "%s", from->message);
+    failure->snooze_us = from->snooze_us;
+    return STATUS_FAILED;
+}
+
 /* Converts a raised error to the models' struct failure. */
 static enum status report(const struct handler_code *code,
                           const struct lua_failure *from,
@@ -56,6 +74,8 @@ static enum status report(const struct handler_code *code,
                     where, *where != '\0' ? ": " : "", from->host.message);
         return STATUS_FAILED;
     }
+    if (from->outcome == LUA_CALL_ERROR && from->snooze_us > 0)
+        return report_snooze(code->call, from, failure);
     if (from->outcome == LUA_CALL_ERROR && code->decode_failed) {
         failure_set(failure, false, "decode", "%s", from->message);
         return STATUS_FAILED;
@@ -164,6 +184,8 @@ static int own_function(const struct declare_code *functions,
         return functions->reset;
     case ENTRY_ON_ERROR:
         return functions->on_error;
+    case ENTRY_ON_FAILED:
+        return functions->on_failed;
     default:
         return LUA_NOREF;
     }

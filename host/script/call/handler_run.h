@@ -21,10 +21,11 @@ enum handler_entry {
     ENTRY_RESET,
     ENTRY_SAGA_PARTS,
     ENTRY_SAGA,
+    ENTRY_ON_FAILED,
     ENTRY_COUNT
 };
 
-_Static_assert(ENTRY_COUNT == 12, "handler_code.entries has one for each");
+_Static_assert(ENTRY_COUNT == 13, "handler_code.entries has one for each");
 
 /** The arguments and results of one protected call. */
 struct handler_job {

@@ -277,6 +277,7 @@ static void take_common(struct declare_build *b, size_t index)
         .key = LUA_NOREF,
         .reset = LUA_NOREF,
         .on_error = LUA_NOREF,
+        .on_failed = LUA_NOREF,
         .on_end = LUA_NOREF,
         .map = LUA_NOREF,
     };
@@ -396,6 +397,12 @@ static void take_listener(const struct declare_build *b)
 
     rule->ordered = declare_boolean(b, b->at, "ordered");
     rule->concurrency = (int)declare_integer(b, b->at, "concurrency");
+    rule->key_concurrency = (int)declare_integer(b, b->at, "key_concurrency");
+    rule->batch = (int)declare_integer(b, b->at, "batch");
+    rule->priority = (int)declare_integer(b, b->at, "priority");
+    rule->throttles = declare_boolean(b, b->at, "throttle");
+    b->code->on_failed = declare_function(b, "on_failed");
+    rule->on_failed = b->code->on_failed != LUA_NOREF;
     rule->interval_us = declare_integer(b, b->at, "interval");
     rule->max_age_us = declare_integer(b, b->at, "max_age");
     rule->former = declare_texts(b, "former", &rule->nformer);

@@ -31,6 +31,7 @@ struct declare_code {
     int *deadlines; /* one per declaration.deadlines */
     int *messages;  /* two per step: command and compensation */
     int map;        /* a route's `map`; LUA_NOREF: none */
+    int on_failed;  /* LUA_NOREF: none */
     int on_end;     /* LUA_NOREF: none */
 };
 

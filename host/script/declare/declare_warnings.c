@@ -234,6 +234,8 @@ void declare_warnings_find(lua_State *L, struct declare_set *set)
         scan_function(L, scan, set->code[i].reset, &w);
         w.what = "the on_error function";
         scan_function(L, scan, set->code[i].on_error, &w);
+        w.what = "the on_failed function";
+        scan_function(L, scan, set->code[i].on_failed, &w);
         for (size_t t = 0; t < d->ntypes; t++) {
             snprintf(what, sizeof(what), "the handler for %.100s",
                      d->types[t].data);

@@ -280,6 +280,8 @@ void native_open(lua_State *L, bool sandboxed)
         /* defined in script/vm/lua_call.c, which recognizes these errors */
         lua_pushcfunction(L, lua_call_permanent);
         lua_setfield(L, -2, "permanent");
+        lua_pushcfunction(L, lua_call_snooze);
+        lua_setfield(L, -2, "snooze");
     }
     lua_pushlightuserdata(L, NULL);
     lua_setfield(L, -2, "null");

@@ -1,9 +1,12 @@
 #include "script/vm/lua_call.h"
 
+#include "base/clock.h"
+
 #include <stdio.h>
 #include <string.h>
 
 #define PERMANENT_TYPE "moontide.permanent"
+#define SNOOZE_MAX_US  (3650.0 * 86400 * CLOCK_SECOND)
 #define TRACE_FRAMES   20
 
 /* The arguments that lua_call_run passes to the runner. */
@@ -16,6 +19,7 @@ struct job {
 struct description {
     struct text text;
     bool permanent;
+    int64_t snooze_us;
 };
 
 void lua_call_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
@@ -124,6 +128,43 @@ int lua_call_permanent(lua_State *L)
     return 1;
 }
 
+/* A snooze is a permanent value with a duration. */
+static int raise_snooze(lua_State *L, const char *where, struct text message,
+                        int64_t us)
+{
+    push_permanent(L, where, message);
+    lua_pushnumber(L, (lua_Number)us);
+    lua_setfield(L, -2, "snooze");
+    return lua_error(L);
+}
+
+static int64_t snooze_or_zero(double us)
+{
+    return us >= 1 && us <= SNOOZE_MAX_US ? (int64_t)us : 0;
+}
+
+int lua_call_snooze(lua_State *L)
+{
+    char shown[CLOCK_DURATION_SIZE];
+    int64_t us = 0;
+
+    if (lua_type(L, 1) == LUA_TNUMBER)
+        us = snooze_or_zero(lua_tonumber(L, 1) * CLOCK_SECOND);
+    else if (lua_type(L, 1) != LUA_TSTRING ||
+             clock_parse_duration(text_of(lua_tostring(L, 1)), &us, NULL) !=
+                 STATUS_OK)
+        us = 0;
+    if (snooze_or_zero((double)us) == 0)
+        return luaL_error(L,
+                          "moontide.snooze takes a positive duration of up "
+                          "to 10 years, like \"30s\" or a number of seconds");
+    clock_format_duration(us, shown);
+    luaL_where(L, 1);
+    lua_pushfstring(L, "snoozed for %s", shown);
+    return raise_snooze(L, lua_tostring(L, -2), text_of(lua_tostring(L, -1)),
+                        us);
+}
+
 int lua_call_raise_host(lua_State *L, const struct diag *diag)
 {
     struct script_state *state = script_state_of(L);
@@ -140,6 +181,9 @@ int lua_call_raise_failure(lua_State *L, const struct lua_failure *failure)
 {
     if (failure->outcome == LUA_CALL_HOST)
         return lua_call_raise_host(L, &failure->host);
+    if (failure->snooze_us > 0)
+        return raise_snooze(L, "", text_of(failure->message),
+                            failure->snooze_us);
     if (failure->outcome == LUA_CALL_PERMANENT)
         push_permanent(L, "", text_of(failure->message));
     else
@@ -168,7 +212,10 @@ static int describe(lua_State *L)
     const char *text;
 
     if (is_permanent(L, 2)) {
-        description->permanent = true;
+        lua_pushliteral(L, "snooze");
+        lua_rawget(L, 2);
+        description->snooze_us = snooze_or_zero(lua_tonumber(L, -1));
+        description->permanent = description->snooze_us == 0;
         lua_pushliteral(L, "message");
         lua_rawget(L, 2);
     } else if (luaL_callmeta(L, 2, "__tostring") == 0) {
@@ -297,6 +344,7 @@ static void report_error(lua_State *L, struct lua_failure *failure)
         }
     }
     compose(state, failure, state->error_where, description.text);
+    failure->snooze_us = description.snooze_us;
     if (description.permanent)
         failure->outcome = LUA_CALL_PERMANENT;
     lua_settop(L, value - 1);
@@ -325,6 +373,7 @@ static void classify_error(lua_State *L, bool raised, bool memory,
 
     (void)snprintf(failure->trace, sizeof(failure->trace), "%s",
                    state->error_trace);
+    failure->snooze_us = 0;
     if (state->host_failed) {
         failure->outcome = LUA_CALL_HOST;
         failure->host = state->host_diag;

@@ -31,7 +31,8 @@ struct lua_failure {
      * FAILURE_REASON_CHARS characters. */
     char message[FAILURE_REASON_SIZE];
     char trace[STATE_TRACE_SIZE]; /* "\n"-separated frames, may be "" */
-    struct diag host;             /* HOST only */
+    int64_t snooze_us; /* ERROR: the delay of moontide.snooze, or 0 */
+    struct diag host;  /* HOST only */
 };
 
 /**
@@ -91,6 +92,9 @@ void lua_call_where(lua_State *L, char out[LIMITS_TEXT_SIZE]);
  * caller's location.
  */
 int lua_call_permanent(lua_State *L);
+
+/** moontide.snooze(duration): raises an error that carries the duration. */
+int lua_call_snooze(lua_State *L);
 
 /**
  * Compiles a text chunk ("@handlers/x.lua") in the sandbox and pushes its

@@ -90,16 +90,25 @@ function Ctx:now() end
 
 ---@class moontide.EmitOptions
 ---@field key? string the ordering key
----@field id? string a UUID
+---@field id? string a UUID, or any text that identifies the event
 ---@field metadata? table correlation_id and causation_id are added
 ---@field revision? integer
 ---@field occurred_at? string RFC 3339
+---@field after? number | string typed events: delays the jobs
+---@field at? string typed events: the due time of the jobs, RFC 3339
+---@field unique? string typed events: keeps a listener's waiting job with this text
+---@field replace? boolean with `unique`: replaces the waiting job instead
+---@field priority? integer typed events: -100 to 100; a lower number starts first
 
 --- Emits a captured event in the current transaction. Listeners and sagas only.
 ---@param type string
 ---@param payload? any
 ---@param options? moontide.EmitOptions
 function Ctx:emit(type, payload, options) end
+
+--- Deletes the waiting jobs with this unique text in the current transaction. Listeners and sagas only.
+---@param unique string
+function Ctx:cancel_jobs(unique) end
 
 --- Returns the state of a read model, or nil. Listeners and sagas only.
 ---@param projection string
@@ -120,7 +129,9 @@ function Ctx:dispatch(aggregate, id, command, args, options) end
 --- Repeating an id with the same content stages one message. Repeating it with different
 --- content is an error.
 ---@class moontide.PublishOptions
----@field id? string UUID
+---@field id? string a UUID, or any text that identifies the message
+---@field after? number | string delays the message
+---@field at? string the due time, RFC 3339
 ---@field headers? table<string, string>
 ---@field ordering_key? string orders messages; default: the event's aggregate id, or a deadline's saga id
 ---@field tenant_id? string UUID
@@ -191,6 +202,11 @@ function Ctx:reply(type, payload, options) end
 ---@field permanent boolean
 ---@field attempts integer
 
+---@class moontide.JobFailure
+---@field reason string class, message and script line
+---@field class string
+---@field attempts integer
+
 ---@alias moontide.OnErrorWord "halt" | "dead_letter_key" | "dead_letter" | "skip"
 ---@alias moontide.OnErrorFunction fun(event: moontide.Event, failure: moontide.Failure): moontide.OnErrorWord
 ---@alias moontide.OnError moontide.OnErrorWord | moontide.OnErrorFunction
@@ -248,6 +264,11 @@ function moontide.sql_projection(name) end
 ---@field concurrency? integer the most handlers that run or wait at once
 ---@field rate? number | string starts per second, or text like "600/m"
 ---@field ordered? boolean deferred: one job per key at a time, in order
+---@field key_concurrency? integer deferred: the most jobs of one key that run at once
+---@field batch? integer deferred: the most jobs in one transaction
+---@field priority? integer deferred: a worker serves the listeners with a lower number first
+---@field throttle? boolean deferred: status 429 snoozes the job and slows the listener down
+---@field on_failed? fun(event: moontide.Event, failure: moontide.JobFailure, ctx: moontide.Ctx) deferred
 ---@field max_age? number | string deferred: older jobs fail
 ---@field renamed_from? string | string[] deferred: former names whose jobs it takes over
 ---@field tables? string | table<string, string> an SQL file that creates its tables
@@ -594,6 +615,10 @@ function moontide.bytes(s) end
 ---@param message string
 ---@return table
 function moontide.permanent(message) end
+
+--- Ends the handler of a deferred listener. The job runs again later without using an attempt.
+---@param duration number | string
+function moontide.snooze(duration) end
 
 ---@class moontide.EventOptions
 ---@field id? string

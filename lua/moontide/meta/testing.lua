@@ -154,7 +154,7 @@ function Host:append(aggregate, id, events, options) end
 
 ---@param event_type string
 ---@param payload any
----@param options? { key?: string, id?: string, metadata?: table, revision?: integer, occurred_at?: string }
+---@param options? moontide.EmitOptions
 ---@return { id: string, position: integer, repeated: boolean }
 function Host:emit(event_type, payload, options) end
 
@@ -164,7 +164,7 @@ function Host:emitted(event_type) end
 
 --- The messages that are staged for publishers.
 ---@param publisher? string
----@param status? "pending" | "processing" | "published" | "parked"
+---@param status? "scheduled" | "pending" | "processing" | "published" | "parked"
 ---@return moontide.testing.Published[]
 function Host:published(publisher, status) end
 
@@ -198,7 +198,7 @@ function Host:sent(publisher) end
 function Host:fail_publisher(publisher, options) end
 
 --- The jobs with their payloads, by default the unfinished ones.
----@param filter? { id?: string, listener?: string, type?: string, key?: string, event?: string, status?: string }
+---@param filter? table<"id" | "listener" | "type" | "key" | "event" | "unique" | "status", string>
 ---@return table[]
 function Host:jobs(filter) end
 
@@ -479,7 +479,8 @@ function testing.walk_failures(declaration, options) end
 ---@field correlation_id? string
 ---@field causation_id? string
 ---@field metadata? table
----@field status "pending" | "processing" | "published" | "parked"
+---@field status "scheduled" | "pending" | "processing" | "published" | "parked"
+---@field available_at string the due time
 ---@field occurred_at string
 
 ---@class luassert

@@ -7,6 +7,10 @@ SELECT l.listener,
        (SELECT due_at FROM ${jobs_table} AS j
          WHERE j.listener = l.listener AND status = 'held' ORDER BY due_at LIMIT 1),
        (SELECT due_at FROM ${jobs_table} AS j
+         WHERE j.listener = l.listener AND status = 'scheduled' ORDER BY due_at LIMIT 1),
+       (SELECT due_at FROM ${jobs_table} AS j
+         WHERE j.listener = l.listener AND status = 'failing' ORDER BY due_at LIMIT 1),
+       (SELECT due_at FROM ${jobs_table} AS j
          WHERE j.listener = l.listener AND status = 'running' ORDER BY due_at LIMIT 1),
        (SELECT due_at FROM ${jobs_table} AS j
          WHERE j.listener = l.listener AND status = 'blocked' ORDER BY due_at LIMIT 1),

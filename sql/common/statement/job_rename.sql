@@ -4,4 +4,5 @@ UPDATE ${jobs_table}
    SET listener = ?1::text,
        status = CASE WHEN status IN ('held', 'blocked') THEN 'pending' ELSE status END
  WHERE listener = ?2::text
-   AND status IN ('pending', 'delayed', 'held', 'running', 'blocked', 'failed')
+   AND status IN ('pending', 'delayed', 'held', 'scheduled', 'failing', 'running',
+                  'blocked', 'failed')

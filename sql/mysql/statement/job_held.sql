@@ -5,7 +5,7 @@ SELECT j.id
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (v @uuid_column PATH '$')) AS these
        STRAIGHT_JOIN ${jobs_table} AS j ON j.id = these.v
  WHERE (SELECT 1
-          FROM JSON_TABLE('["running", "failed", "delayed", "blocked", "pending", "held"]',
+          FROM JSON_TABLE('["running", "failed", "failing", "delayed", "blocked", "pending", "held"]',
                           '$[*]' COLUMNS (v @text_column PATH '$')) AS s
                STRAIGHT_JOIN ${jobs_table} AS e FORCE INDEX (idx_${jobs_table}_key) ON e.status = s.v
          WHERE e.ordering_key = j.ordering_key AND e.listener = j.listener

@@ -1,0 +1,32 @@
+/*
+ * Job throttle -- slows a listener down after a service has answered 429. All
+ * hosts start no job until the delay has passed. The worker also halves the
+ * number of jobs that may wait for responses, and raises it again with each
+ * success.
+ */
+#ifndef HOST_JOB_JOB_THROTTLE_H
+#define HOST_JOB_JOB_THROTTLE_H
+
+#include "job/job_batch.h"
+
+/** The state of one lane. It starts as zero. */
+struct job_throttle {
+    int64_t withheld; /* subtracted from the number of waiting jobs */
+    int rounds;       /* pauses since the last success */
+    int64_t until;    /* database time; the end of the pause */
+    bool unsaved;     /* other workers do not know `until` yet */
+};
+
+/** Snoozes a task if it failed after status 429, and starts a pause. `limit` is
+ * the listener's usual number of waiting jobs. */
+void job_throttle_judge(struct job_throttle *throttle, struct task *task,
+                        int64_t limit, int64_t now);
+
+void job_throttle_succeed(struct job_throttle *throttle, int64_t completed);
+
+/** Queues the pause for the other workers, in the open transaction. */
+enum status job_throttle_save(const struct job_throttle *throttle,
+                              const struct typed_env *env, const char *listener,
+                              struct diag *diag) MUST_CHECK;
+
+#endif

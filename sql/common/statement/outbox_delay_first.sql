@@ -1,0 +1,1 @@
+SELECT due_at FROM ${outbox_delays_table} ORDER BY due_at LIMIT 1
