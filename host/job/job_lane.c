@@ -338,7 +338,7 @@ static int64_t expiry_horizon(struct job_lane *lane, int64_t now)
         grace->ends_at = monotonic + lease;
         grace->horizon = grace->polled_db_time;
     }
-    if (grace->polled_at == 0 && !lane->env.clock->stands)
+    if (grace->polled_at == 0 && !lane->options.in_kit)
         grace->starting_until = monotonic + lease;
     grace->polled_at = monotonic;
     grace->polled_db_time = now;

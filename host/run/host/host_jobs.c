@@ -41,6 +41,7 @@ static void add_listener(struct host *host, const struct declaration *d)
                      app->settings->limit_time_us},
         .lease_us = app->settings->lease_duration_us,
         .batch = app->settings->batch,
+        .in_kit = app->stand_in != NULL,
         .log = &app->log,
         .tracer = app->telemetry.tracer,
         .slot = host->options.slot,
