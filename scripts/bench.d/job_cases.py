@@ -1,18 +1,24 @@
-"""The job cases of scripts/bench: other queues, a long history, and a slow service."""
+"""The job cases of scripts/bench: other queues, many finished or scheduled jobs, a slow service."""
 
 import argparse
+import contextlib
 import http.server
 import json
 import os
 import pathlib
 import shutil
+import sqlite3
 import statistics
 import subprocess
 import threading
 import time
 from typing import Any
 
+import live
+
 KEYS, HISTORY, WAITING = 10_000, 1_000_000, 200
+LATER = 1_000_000
+IDLE_MARGIN = 0.002  # of a core; two clock ticks in ten seconds
 WORKERS = 2  # the other queues use eight connections or more
 MEMORY_GOAL = 96 * 2**20
 PACKAGES = ("pg-boss@12.40.0", "graphile-worker@0.18.0")
@@ -51,24 +57,33 @@ def prepare(bench: Any, db: Any, option: str = "", call: str = "") -> None:
 
 
 def verify(db: Any, database: str, count: int) -> None:
-    if int(db.rows(database, "SELECT sum(total) FROM totals")) != sum(range(count)):
+    total = db.rows(database, "SELECT sum(total) FROM totals")
+    if int(total[0][0] if db.name == "sqlite" else total) != sum(range(count)):
         raise SystemExit("bench: the jobs gave a wrong total")
 
 
-def run_host(bench: Any, db: Any, database: str, count: int) -> Any:
+def emit(bench: Any, db: Any, database: str, count: int, *options: str) -> None:
     path = bench.WORK / "app-jobs/events.ndjson"
     with open(path, "w", encoding="utf-8") as out:
         for n in range(count):
             payload = {"account": f"a{n % KEYS}", "amount": n}
             print(json.dumps({"type": "Added", "payload": payload}), file=out)
-    db.rows(database, "TRUNCATE totals")
-    bench.must(bench.host(db, "jobs", database, "emit", path))
+    bench.must(bench.host(db, "jobs", database, "emit", *options, path))
     db.analyze(database)
     db.settle(database)
+
+
+def run_host(bench: Any, db: Any, database: str, count: int) -> Any:
+    if db.name == "sqlite":
+        with contextlib.closing(sqlite3.connect(db.path(database), isolation_level=None)) as file:
+            file.execute("DELETE FROM totals")
+    else:
+        db.rows(database, "TRUNCATE totals")
+    emit(bench, db, database, count)
     bench.wait_until_quiet(bench.QUIET_LIMIT)
     command = bench.host(db, "jobs", database, "run", "--until-idle")
     began = time.perf_counter()
-    hosts = [subprocess.Popen(command) for _ in range(WORKERS)]
+    hosts = [subprocess.Popen(command) for _ in range(1 if db.name == "sqlite" else WORKERS)]
     ends = [os.wait4(host.pid, 0) for host in hosts]
     seconds = time.perf_counter() - began
     if any(status for _, status, _ in ends):
@@ -133,6 +148,36 @@ def history(bench: Any, options: argparse.Namespace, db: Any) -> list[Report]:
             lambda: run_host(bench, db, bench.fresh(db, "jobs", "bare"), options.events)):
         case.add(*pair)
     return [case.report(options.events), memory(case.name, case.host)]
+
+
+def idle_share(bench: Any, db: Any, database: str, seconds: int) -> float:
+    """The share of a core that an idle host uses, with its PostgreSQL sessions."""
+    with live.Running(bench, bench.host(db, "jobs", database, "run")) as host:
+        time.sleep(5)  # until the pauses between polls have grown
+        server = live.counters(db, database)
+        pids = {*host.pids(), *(server[1] if server else ())}
+        before = live.processor_seconds(pids)
+        time.sleep(seconds)
+        if host.process.poll() is not None:
+            raise SystemExit("bench: a host failed")
+        return float(live.processor_seconds(pids) - before) / seconds
+
+
+def later(bench: Any, options: argparse.Namespace, db: Any) -> list[Report]:
+    prepare(bench, db)
+    emit(bench, db, bench.fresh(db, "jobs", "host"), LATER, "--after", "30d", "--batch", "10000")
+    what = f"with {LATER:,} scheduled jobs against none"
+    seconds = 30 if options.rounds > 1 else 10
+    full, empty = (idle_share(bench, db, name, seconds) for name in ("host", "jobs"))
+    case = bench.Case("job-later", what, 0.8)
+    for pair in bench.interleave(
+            options.rounds, lambda: run_host(bench, db, "host", options.events),
+            lambda: run_host(bench, db, bench.fresh(db, "jobs", "bare"), options.events)):
+        case.add(*pair)
+    return [case.report(options.events), memory(case.name, case.host),
+            {"name": "job-later-idle", "what": f"an idle host {what}", "processor": full,
+             "text": f"{full:.2%} of a core against {empty:.2%}", "goal": empty + IDLE_MARGIN,
+             "reached": full <= empty + IDLE_MARGIN}]
 
 
 class SlowService(http.server.ThreadingHTTPServer):

@@ -1,5 +1,6 @@
 -- Jobs on running hosts, with a real HTTP service that can keep them waiting.
 local application = require "spec.support.application"
+local date = require "moontide.date"
 local dialect = require "spec.support.dialect"
 local http = require "spec.support.http"
 local jobs = require "spec.support.jobs"
@@ -179,6 +180,35 @@ dialect.each(function(database)
     assert.matches("exceeds http.max_response", app:json("jobs", "--listener", "large").jobs[1].last_error)
   end)
 
+  it("records a failure although on_failed kills its worker, and runs the other jobs' on_failed once #slow", function()
+    app:configure(CONFIG .. 'grants = { "os" },')
+    declare [[listen("a", { on_failed = function(event, _, ctx)
+      note("failed", event, ctx)
+      if event.key == "b" then os.exit(9) end
+    end }, function() error(moontide.permanent "no") end)]]
+    say "a b c"
+    app:start "run"
+    wait_for(3, "MOONTIDE_JOBS WHERE status = 'failed' AND attempts = 1")
+    assert.equal(2, app:count "ledger")
+    assert.matches("no; on_failed also failed: crash", app:json("jobs", "--key", "b").jobs[1].last_error)
+  end)
+
+  it("starts delayed jobs and messages on an idle host within a second of their due time #slow", function()
+    app:configure(CONFIG .. "outbox = { relay = true },")
+    declare [[moontide.publisher "p" { to = URL }, listen("a", {}, function(_, ctx)
+      ctx:publish("p", "T", {}, { after = "2s" })
+    end)]]
+    sink:answer {}
+    http.serve(app)
+    app:ok("emit", "--after", "2s", { stdin = '{"type":"Said","payload":{"n":"x"}}' })
+    wait_for(1, "OUTBOX WHERE status = 'published'")
+    local job, message = app:json("jobs", "--status", "done").jobs[1], app:json("outbox").messages[1]
+    for _, late in ipairs { date.seconds(job.created_at, job.last_attempt_at),
+      date.seconds(message.occurred_at, message.published_at) - 2 } do
+      assert.is_true(late >= 0 and late < 1, late)
+    end
+  end)
+
   it("fails only the job that kills its worker", function()
     app:configure(CONFIG .. 'grants = { "os" },')
     declare 'listen("a", { retry = { attempts = 2 } }, function(_, _, n) if n == "b" then os.exit(9) end end)'
@@ -213,18 +243,5 @@ describe("http.ca", function()
     assert.same({}, failures "own.pem")
     assert.matches("certificate", failures "other.pem"[1].reason)
     assert.equal(2, #failures(nil))
-  end)
-
-  it("records a failure although on_failed kills its worker, and runs the other jobs' on_failed once #slow", function()
-    app:configure(CONFIG .. 'grants = { "os" },')
-    declare [[listen("a", { on_failed = function(event, _, ctx)
-      note("failed", event, ctx)
-      if event.key == "b" then os.exit(9) end
-    end }, function() error(moontide.permanent "no") end)]]
-    say "a b c"
-    app:start "run"
-    wait_for(3, "MOONTIDE_JOBS WHERE status = 'failed' AND attempts = 1")
-    assert.equal(2, app:count "ledger")
-    assert.matches("no; on_failed also failed: crash", app:json("jobs", "--key", "b").jobs[1].last_error)
   end)
 end)

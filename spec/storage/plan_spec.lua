@@ -41,7 +41,8 @@ end
 
 -- The server makes custom plans a few times, and may then switch to a generic one.
 function READ.postgres(db, sql, values)
-  local explain = ("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) EXECUTE p(%s);"):format(table.concat(values, ", "))
+  local arguments = #values > 0 and "(" .. table.concat(values, ", ") .. ")" or ""
+  local explain = ("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) EXECUTE p%s;"):format(arguments)
   local said = db:value(("PREPARE p AS %s;\n%s"):format(sql, (explain .. "\nSELECT '---';\n"):rep(7)))
   local most = 0
   for plan in said:gmatch "(.-)%-%-%-" do most = math.max(most, rows_of_plan(plan)) end
@@ -148,7 +149,9 @@ dialect.each(function(database)
 
     local function read_by(name, values, ending)
       local text = statement_text(database.sql_dialect, name)
-      text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word) return word:upper() end)
+      text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word)
+        return ((word:find "^job" or word == "outbox_delays") and "MOONTIDE_" or "") .. word:upper()
+      end)
       return READ[database.name](app.db, (text:gsub("%?(%d)", function(n)
         return postgres and "$" .. n or values[tonumber(n)]
       end)), values)
@@ -190,6 +193,49 @@ dialect.each(function(database)
       }
     end
 
+    local function check(cases)
+      for _, when in ipairs { "as a host has left it", "analyzed" } do
+        if when == "analyzed" then analyze() end
+        for _, s in ipairs(cases) do
+          local read = read_by(s[1], s[2], s[4])
+          assert(read <= s[3], ("%s, %s, with %s: reads %d rows, %d at most are right"):format(s[1], when,
+            table.concat(s[2], " "), read, s[3]))
+        end
+      end
+    end
+
+    it("reads no job or message that is scheduled for later #slow", function()
+      app = application.new { database = database }
+      finally(function() app:close() end)
+      app:ok("run", "--until-idle")
+      app.db:execute "INSERT INTO MOONTIDE_JOB_LISTENERS (listener) VALUES ('a')"
+      fill("MOONTIDE_JOBS", "id, listener, event_type, event_id, event_size, ordering_key, created_at, status, due_at",
+        ROWS, function(i)
+          return ("%s, 'a', 'T', %s, 2, 'k', %s, '%s', %s"):format(uuid(i), uuid(i), time(i),
+            i <= 10 and "pending" or "scheduled", time(i))
+        end)
+      fill("MOONTIDE_OUTBOX_DELAYS", "id, outbox_route, event_id, event_type, occurred_at, payload, created_at, due_at",
+        ROWS, function(i)
+          return ("%s, 'p', %s, 'T', %s, '{}', %s, %s"):format(uuid(i), uuid(i), time(0), time(0), time(i))
+        end)
+      local ids = list(uuid(1):sub(2, -2), uuid(2):sub(2, -2))
+      check {
+        { "job_heads", {}, 50 },
+        { "job_take", { "'a'", "'pending'", time(2 * ROWS), "1000" }, 100 },
+        { "job_take", { "'a'", "'scheduled'", time(20), "1000" }, 100 },
+        { "job_take", { "'a'", "'scheduled'", time(2 * ROWS), "1000" }, 3000 },
+        { "job_count", { "'a'", "'running'" }, 50 },
+        { "job_running_keys", { "'a'" }, 50 },
+        { "job_held", { ids }, 100 },
+        { "job_lock", { ids }, 50 },
+        { "job_by_ids", { ids }, 50 },
+        { "outbox_delay_first", {}, 50 },
+        { "outbox_delay_due", { time(10), "200" }, 100 },
+        { "outbox_delay_due", { time(2 * ROWS), "200" }, 1000 },
+        { "outbox_delay_known", { ids }, 50 },
+      }
+    end)
+
     it("reads what it needs of large tables", function()
       app = application.new { database = database, config = 'compaction = { schedule = "none" }' }
       finally(function() app:close() end)
@@ -199,14 +245,7 @@ dialect.each(function(database)
       fill_deadlines()
       set_counters()
       app:ok("run", "--until-idle") -- analyzes the tables where needed
-      for _, when in ipairs { "as a host has left it", "analyzed" } do
-        if when == "analyzed" then analyze() end
-        for _, s in ipairs(statements()) do
-          local read = read_by(s[1], s[2], s[4])
-          assert(read <= s[3], ("%s, %s, with %s: reads %d rows, %d at most are right"):format(s[1], when,
-            table.concat(s[2], " "), read, s[3]))
-        end
-      end
+      check(statements())
     end)
   end)
 end)
