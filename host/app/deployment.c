@@ -192,13 +192,12 @@ static enum status add_rival(struct application *app,
     struct owner owner;
     enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
 
-    if (status != STATUS_OK || owner_allows(&owner, d->version))
-        return status;
-    if (d->kind == DECLARATION_PROJECTION)
+    if (status == STATUS_OK && d->kind == DECLARATION_PROJECTION)
         status = shadow_read(&shadow, diag);
-    if (status == STATUS_OK && side_by_side_is_previous(&shadow, d)) {
+    if (status == STATUS_OK && side_by_side_defers(&shadow, d) &&
+        side_by_side_is_previous(&shadow, d)) {
         rivals->switched = d;
-    } else if (status == STATUS_OK) {
+    } else if (status == STATUS_OK && !owner_allows(&owner, d->version)) {
         if (rivals->count++ == 0)
             rivals->first = d;
         status = add_runners(app, d, &rivals->runners, diag);
@@ -226,12 +225,14 @@ static void write_note(const struct rivals *rivals,
                            "--accept`");
     }
     if (rivals->switched != NULL)
-        buffer_printf(&note,
-                      "%sprojection '%s' has switched to the table of other "
-                      "scripts; deploy those, or run `moontide rebuild %s "
-                      "--rollback`",
-                      note.len > 0 ? "; " : "", rivals->switched->name,
-                      rivals->switched->name);
+        buffer_printf(
+            &note,
+            "%sprojection '%s' is not in effect, because its scripts "
+            "match the table from before its side-by-side rebuild; to "
+            "use them, run `moontide rebuild %s` with --rollback or "
+            "--side-by-side",
+            note.len > 0 ? "; " : "", rivals->switched->name,
+            rivals->switched->name);
     text_clean(buffer_text(&note), contest->note, sizeof(contest->note));
     buffer_free(&note);
 }

@@ -93,9 +93,11 @@ static enum status hear(void *arg, struct text line, struct diag *diag)
     if (status != STATUS_OK)
         diag_set(diag, status, "%s", buffer_text(&said.message).data);
     else if (said.changed)
-        buffer_printf(&hearing->lines, "version %.8s is live: %s\n",
+        buffer_printf(&hearing->lines, "version %.8s is live: %s%s%s\n",
                       buffer_text(&said.version).data,
-                      buffer_text(&said.changes).data);
+                      buffer_text(&said.changes).data,
+                      said.message.len > 0 ? "; but " : "",
+                      buffer_text(&said.message).data);
     else if (said.message.len > 0)
         buffer_printf(&hearing->lines,
                       "version %.8s is already running, but %s\n",

@@ -214,6 +214,19 @@ dialect.each(function(database)
       assert.same({ status = "ok" }, api:get("/readyz").json)
     end)
 
+    it("says that scripts of the table before a side-by-side rebuild are not in effect #slow", function()
+      local OPTIONS = 'on_change = "side-by-side", ' .. FIELDS
+      start("one", projection(OPTIONS, "Paid"))
+      append("Paid", "Refunded")
+      write("one", projection(OPTIONS, "Paid", "Refunded"))
+      assert.not_matches("; but ", app:ok(on("one", "reload")))
+      wait(function() return app.db:value "SELECT phase FROM MOONTIDE_REBUILDS" == "KEPT" end)
+      write("one", projection(OPTIONS, "Paid"))
+      local NOTE_TEXT = "but projection 'c' is not in effect.*%-%-rollback"
+      assert.matches("is live: .*" .. NOTE_TEXT, app:ok(on("one", "reload")))
+      assert.matches("already running, " .. NOTE_TEXT, app:ok(on("one", "reload")))
+    end)
+
     it("drops a killed host from status after about one lease #slow", function()
       app:write("moontide.conf.lua", (app:read "moontide.conf.lua":gsub('"20s"', '"3s"')))
       local function listed()

@@ -35,6 +35,7 @@ struct reloader {
     struct script_place live_place, next_place;
     struct script_place old_place; /* kept while a worker may read it */
     struct worker_process *first;  /* ordered to switch first, or NULL */
+    char note[DIAG_MESSAGE_SIZE];  /* from `first`, for the operator */
     int tries;
     int64_t began; /* monotonic start of the current round */
     struct config_change config;
@@ -177,7 +178,8 @@ static void finish_if_done(struct reloader *reloader)
     metrics_add(reloader->supervisor->metrics.at, METRIC_RELOADS, "applied", "",
                 1);
     record(reloader, changes.data, NULL);
-    answer(reloader, &reloader->round, STATUS_OK, true, changes.data, "");
+    answer(reloader, &reloader->round, STATUS_OK, true, changes.data,
+           reloader->note);
     buffer_free(&changes);
     end_round(reloader);
 }
@@ -214,24 +216,23 @@ static const struct script_place *ordered_place(const struct reloader *reloader)
                : &reloader->live_place;
 }
 
-/* Ends a round that found the running scripts on disk. The worker's `note` says
- * whether they `took` consumers back from a later deployment, or why not. */
-static void finish_unchanged(struct reloader *reloader, bool took,
-                             struct text note)
+/* Ends a round that found the running scripts on disk. The note says whether
+ * they `took` consumers back from a later deployment, or why not. */
+static void finish_unchanged(struct reloader *reloader, bool took)
 {
     struct log_about about = about_save(reloader);
-    char said[DIAG_MESSAGE_SIZE];
+    const char *note = reloader->note;
 
-    text_clean(note, said, sizeof(said));
     if (reloader->round.reported)
-        log_write(log_of(reloader), note.len > 0 && !took ? LOG_WARN : LOG_INFO,
-                  &about, "the scripts are unchanged, version %.*s%s%s",
+        log_write(log_of(reloader),
+                  *note != '\0' && !took ? LOG_WARN : LOG_INFO, &about,
+                  "the scripts are unchanged, version %.*s%s%s",
                   SCRIPT_VERSION_SHOWN, reloader->live.hash,
-                  note.len > 0 ? "; " : "", said);
+                  *note != '\0' ? "; " : "", note);
     if (took || reloader->refused)
-        record(reloader, took ? said : "reverted to the running version", NULL);
-    answer(reloader, &reloader->round, STATUS_OK, took, took ? said : "",
-           took ? "" : said);
+        record(reloader, took ? note : "reverted to the running version", NULL);
+    answer(reloader, &reloader->round, STATUS_OK, took, took ? note : "",
+           took ? "" : note);
     end_round(reloader);
 }
 
@@ -256,7 +257,7 @@ static void order_first(struct reloader *reloader)
         return;
     }
     if (is_unchanged(reloader))
-        finish_unchanged(reloader, false, TEXT_LITERAL(""));
+        finish_unchanged(reloader, false);
 }
 
 static void order_rest(struct reloader *reloader)
@@ -341,12 +342,15 @@ void reloader_worker_answer(struct reloader *reloader,
         return;
     }
     memcpy(worker->scripts, place->hash, sizeof(worker->scripts));
-    if (reloader->phase != RELOADER_FIRST || worker != reloader->first)
+    if (reloader->phase != RELOADER_FIRST || worker != reloader->first) {
         finish_if_done(reloader);
-    else if (is_unchanged(reloader))
-        finish_unchanged(reloader, message->number != 0,
-                         (struct text){message->text.data + DIGEST_LEN,
-                                       message->text.len - DIGEST_LEN});
+        return;
+    }
+    text_clean((struct text){message->text.data + DIGEST_LEN,
+                             message->text.len - DIGEST_LEN},
+               reloader->note, sizeof(reloader->note));
+    if (is_unchanged(reloader))
+        finish_unchanged(reloader, message->number != 0);
     else
         go_live(reloader);
 }
@@ -459,7 +463,7 @@ static void on_checked(void *arg, const struct diag *failure,
     else if (reloader->round.waiting != NULL) /* see reload_terms.again */
         begin_switch(reloader);
     else
-        finish_unchanged(reloader, false, TEXT_LITERAL(""));
+        finish_unchanged(reloader, false);
 }
 
 static void begin_round(struct reloader *reloader)
@@ -467,6 +471,7 @@ static void begin_round(struct reloader *reloader)
     reloader->round = reloader->trigger.pending;
     reloader->trigger.pending = (struct reload_request){.wanted = false};
     reloader->phase = RELOADER_CHECKING;
+    reloader->note[0] = '\0';
     reloader->began = clock_monotonic();
     if (reloader->supervisor->started)
         notify_systemd_send(&reloader->supervisor->notify,

@@ -79,7 +79,8 @@ static enum status answer(const struct worker_scripts *scripts,
     char text[DIGEST_LEN + DIAG_MESSAGE_SIZE];
     struct channel_message message = {
         .type = CHANNEL_SWITCHED,
-        .number = scripts->contest.verdict == DEPLOYMENT_TAKE,
+        .number = scripts->terms.again &&
+                  scripts->contest.verdict == DEPLOYMENT_TAKE,
     };
 
     (void)snprintf(text, sizeof(text), "%s%s", scripts->place.hash,
@@ -123,6 +124,9 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
         *diag = why;
         return status;
     }
+    /* New scripts own their consumers now, so this call only gets the note. */
+    if (status == STATUS_OK && !scripts->terms.again && !scripts->terms.checked)
+        host_contest(host, false, &scripts->contest);
     scripts->ordered = false;
     return answer(scripts, status, &why, diag);
 }
