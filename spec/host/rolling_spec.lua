@@ -206,6 +206,9 @@ dialect.each(function(database)
       stop "new"
       local REMEDY = "no running host has the scripts that were deployed last.*`moontide reload`"
       wait(function() return hosts.old:err():find(REMEDY) end)
+      for _, folder in ipairs { "old", "new" } do
+        assert.matches("listener 'c' has stopped: " .. REMEDY, app:moontide(on(folder, "status")).out)
+      end
       local ready = api:get "/readyz"
       assert.equal(200, ready.code)
       assert.matches(REMEDY, ready.json.warning)

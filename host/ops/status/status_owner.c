@@ -1,5 +1,6 @@
 #include "ops/status/status_owner.h"
 
+#include "consumer/store/owner.h"
 #include "ops/status/status_word.h"
 
 /* A host that is restarting gets this long to claim its partitions. */
@@ -61,11 +62,35 @@ static enum status take(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
+static enum status take_abandoned(void *arg, struct db_rows *row,
+                                  struct diag *diag)
+{
+    struct status_report *report = arg;
+    const struct status_consumer *consumer = consumer_of(
+        report, db_get_text(row, 0), db_get_text(row, 1));
+    struct buffer sentence = BUFFER_EMPTY;
+
+    (void)diag;
+    if (consumer == NULL)
+        return STATUS_OK;
+    buffer_printf(&sentence, "%s '%s' has stopped: " OWNER_ABANDONED,
+                  consumer->type, consumer->name);
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     &sentence);
+    status_word_classify(report, "stalled", consumer->name, 0, OWNER_ABANDONED);
+    buffer_free(&sentence);
+    return STATUS_OK;
+}
+
 enum status status_owners_read(struct status_reading *reading,
                                struct diag *diag)
 {
     const struct application *app = reading->app;
+    enum status status = owner_each_abandoned(
+        app->db, app->catalog, take_abandoned, reading->report, diag);
 
+    if (status != STATUS_OK)
+        return status;
     return db_rows_each(app->db, catalog_sql(app->catalog, SQL_STATUS_OWNERS),
                         NULL, 0, take, reading->report, diag);
 }
