@@ -23,7 +23,7 @@ HISTORY = 800  # events before the first step
 RETAINED = 300  # captured events; enough for every key to keep an event of every type
 PATIENCE = DEADLINE / 2  # seconds until the consumers must be right after a step
 REFUSED = (3, 78)  # exit statuses
-ROW_COLUMNS = 6  # at most so many fields are added to a table
+COLUMNS = 6  # the most columns that edits add to a SQL projection
 
 # The methods of Campaign that are steps, and how often each is in the deck.
 STEPS = {"edit_code": 2, "edit_listener": 2, "edit_listener_key": 2, "edit_unannounced": 1,
@@ -143,7 +143,7 @@ class Campaign:
         return self.attempt(" ".join(words), self.operator, lambda: self.operator.call(*words),
                             refuse)
 
-    def deploy(self, host: Member, release: Release, how: str | None = None,
+    def deploy(self, host: Member, release: Release, how: str = "",
                refuse: bool | None = False) -> bool:
         how = how or self.chance.choice(["reload", "reload", "restart", "kill"])
         restarts = how in ("restart", "kill")
@@ -177,7 +177,7 @@ class Campaign:
             host.loaded_at = host.process.path.stat().st_size
         self.release = host.release = release
 
-    def deploy_edit(self, kind: Kind, version: Version, how: str | None = None,
+    def deploy_edit(self, kind: Kind, version: Version, how: str = "",
                     refuse: bool | None = False) -> bool:
         """Deploys to one host. A later step upgrades the other."""
         return self.deploy(self.chance.choice(self.hosts), {**self.release, kind: version}, how,
@@ -245,7 +245,7 @@ class Campaign:
         if edit == "name":
             return {"name": f"{old.name.rstrip('0123456789')}{self.edits}"}
         if edit == "column":
-            return {"fields": (*old.fields, (f"f{len(fields)}", "integer"))[:ROW_COLUMNS]}
+            return {"fields": (*old.fields, (f"f{len(fields)}", "integer"))[:COLUMNS]}
         if edit == "fields":
             name = f"f{self.chance.randrange(3)}"
             fields[name] = self.chance.choice(["integer", "text", ""])
@@ -306,7 +306,7 @@ class Campaign:
             self.kill_workers()
         self.deploy_edit(kind, version)
         if self.chance.random() < 0.3:
-            self.command(kind, version, "--force", *self.chance.choice([[], ["--restart"]]))
+            self.command(kind, version, "--force", *["--restart"] * self.chance.randrange(2))
         self.disturb()
         return True
 
@@ -349,7 +349,7 @@ class Campaign:
     def rebuild(self) -> bool:
         kind = self.draw(lambda kind: kind.rebuilds)
         version = self.release[kind]
-        options = self.chance.choice([[], ["--wait"], ["--force"], ["--restart"]])
+        options = self.chance.choice(["", "--wait", "--force", "--restart"]).split()
         if self.command(kind, version, *options, interrupt=True,
                         refuse=bool(self.lost(kind)) and "--force" not in options):
             self.rebuilt(kind, version)

@@ -48,7 +48,7 @@ class Kind:
     keyed = False  # it can be rebuilt side by side, and by key
     owned = True  # only the scripts that were deployed last may run it
     source = "event-store"
-    types = TYPES[:2]  # of the first version
+    types: tuple[str, ...] = TYPES[:2]  # of the first version
 
     def __init__(self, name: str, dialect: str) -> None:
         self.name, self.dialect = name, dialect
@@ -88,7 +88,7 @@ class Kind:
 class Keyed(Kind):
     """A keyed projection with an index of the user's."""
 
-    edits = ("code", "types", "fields", "key", "revision", "name")
+    edits: tuple[str, ...] = ("code", "types", "fields", "key", "revision", "name")
     rebuilds = keyed = True
 
     def projection(self, version: Version, more: str) -> str:
