@@ -16,6 +16,7 @@
 #include "schema/statistics.h"
 
 #include "app/inboxes.h"
+#include "app/schedules.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 
@@ -248,6 +249,8 @@ enum status application_tables(struct application *app,
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = typed_events_prepare(app, script, diag);
+    if (status == STATUS_OK)
+        status = schedules_prepare(app, script, diag);
     if (status != STATUS_OK)
         return status;
     for (size_t i = 0; i < count; i++) {

@@ -1,6 +1,7 @@
 #include "app/deployment.h"
 
 #include "app/key_change.h"
+#include "app/schedules.h"
 #include "app/side_by_side.h"
 #include "consumer/store/checkpoint.h"
 #include "consumer/store/owner.h"
@@ -140,7 +141,10 @@ enum status deployment_claim(const struct deployment *deployment,
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    return schedules_deploy(deployment->app, deployment->script,
+                            deployment->accept, diag);
 }
 
 /* The live instances that run some consumers. */

@@ -26,7 +26,8 @@ enum status deployment_check(const struct deployment *deployment,
 
 /** Takes over all registered consumers of the scripts in one transaction, and
  * fences the hosts that ran another version. Writes nothing if the scripts
- * already own them. REFUSED: see app/key_change.h. */
+ * already own them. Then it stores the schedules (app/schedules.h). REFUSED:
+ * see app/key_change.h. */
 enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 

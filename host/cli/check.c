@@ -1,7 +1,9 @@
 #include "app/publishing.h"
+#include "app/schedules.h"
 #include "cli/check_saga.h"
 #include "cli/cli.h"
 #include "cli/output.h"
+#include "cli/schedules.h"
 
 #include "app/application.h"
 #include "app/inboxes.h"
@@ -305,6 +307,8 @@ static void write_json(const struct settings *settings,
     }
     buffer_append_string(out, "],\"inboxes\":[");
     write_inboxes(out, script_inboxes(script));
+    buffer_append_string(out, "],\"schedules\":[");
+    schedules_describe(script, true, out);
     buffer_append_string(out, "],\"warnings\":[");
     for (size_t i = 0; warnings != NULL && warnings[i] != NULL; i++) {
         if (i > 0)
@@ -536,7 +540,9 @@ static void print_text(const struct settings *settings,
         buffer_append_string(out, "  " PUBLISHING_OFF "\n");
     for (size_t i = 0; i < script_inboxes(script)->count; i++)
         print_inbox(out, &script_inboxes(script)->items[i]);
+    schedules_describe(script, false, out);
     if (script_inboxes(script)->count == 0 &&
+        script_schedules(script)->count == 0 &&
         count + naggregates + types->count + publishers->count == 0)
         buffer_append_string(out, "  none\n");
     if (warnings != NULL && warnings[0] != NULL)
@@ -559,6 +565,8 @@ enum status cli_check(struct cli *cli, struct diag *diag)
         status = inboxes_check(&app, app.script, diag);
     if (status == STATUS_OK)
         status = typed_events_check_names(&app, app.script, diag);
+    if (status == STATUS_OK)
+        status = schedules_check(&app, app.script, diag);
     if (status != STATUS_OK) {
         application_close(&app);
         return status;

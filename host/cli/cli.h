@@ -144,6 +144,8 @@ enum status cli_diff(struct cli *cli, struct diag *diag);
 enum status cli_resume(struct cli *cli, struct diag *diag);
 enum status cli_dead_letters(struct cli *cli, struct diag *diag);
 enum status cli_inbox(struct cli *cli, struct diag *diag);
+enum status cli_job_requests(struct cli *cli, struct diag *diag);
+enum status cli_schedules(struct cli *cli, struct diag *diag);
 enum status cli_jobs(struct cli *cli, struct diag *diag);
 enum status cli_outbox(struct cli *cli, struct diag *diag);
 enum status cli_topics(struct cli *cli, struct diag *diag);

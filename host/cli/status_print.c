@@ -3,6 +3,7 @@
 #include "app/script_version.h"
 #include "cli/jobs.h"
 #include "cli/output.h"
+#include "cli/schedules.h"
 #include "ops/status/status_inbox.h"
 
 #include <inttypes.h>
@@ -428,6 +429,7 @@ void status_print(const struct status_report *report, bool alone, bool color,
             fputc('\n', out);
             jobs_print_counts(out, color, &report->jobs, report->now_us);
         }
+        schedules_print_status(out, color, report->intake);
         print_compactions(out, color, report);
         print_scripts(out, report);
     }

@@ -145,6 +145,11 @@ static const char *const jobs_words[] = {
     "list",   "show",  "counts", "events", "retry",     "delete",
     "replay", "pause", "resume", "check",  "migration", NULL};
 
+static const char *const job_requests_words[] = {"list", "show", "retry",
+                                                 "delete", NULL};
+static const char *const schedules_words[] = {"list", "pause",  "resume",
+                                              "run",  "delete", NULL};
+
 static const char *const outbox_words[] = {"list",  "show",   "retry", "delete",
                                            "pause", "resume", NULL};
 
@@ -321,6 +326,33 @@ const struct cli_subcommand cli_subcommands[] = {
      .words = jobs_words,
      .ops = "jobs",
      .run = cli_jobs},
+    {.name = "job-requests",
+     .arguments = "[list|show|retry|delete] [ID]",
+     .doc = "manage the jobs that were requested in SQL",
+     .details =
+         "Lists the requests that have not become jobs, in order of arrival. A "
+         "failed or blocked request is a dead letter. `show` prints one with "
+         "its payload, and `retry` makes dead letters pending again. `retry` "
+         "and `delete` need ID, a filter or --all. `delete` includes pending "
+         "requests only with ID or --status pending.",
+     .options = no_options,
+     .max_args = 2,
+     .words = job_requests_words,
+     .ops = "job-requests",
+     .run = cli_job_requests},
+    {.name = "schedules",
+     .arguments = "[list|pause|resume|run|delete] [NAME]",
+     .doc = "list, pause or run schedules",
+     .details =
+         "Lists the schedules with their next due times in UTC. `pause` stops "
+         "one on all hosts. After `resume`, its `missed` key applies to the "
+         "times that have passed. `run` emits an extra event now. `delete` "
+         "removes a schedule that the scripts no longer declare.",
+     .options = no_options,
+     .max_args = 2,
+     .words = schedules_words,
+     .ops = "schedules",
+     .run = cli_schedules},
     {.name = "outbox",
      .arguments = "[list|show|retry|delete|pause|resume] [ID|PUBLISHER]",
      .doc = "manage outgoing messages and publishers",

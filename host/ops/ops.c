@@ -10,10 +10,12 @@
 #include "ops/op_event_search.h"
 #include "ops/op_events.h"
 #include "ops/op_inbox.h"
+#include "ops/op_job_requests.h"
 #include "ops/op_jobs.h"
 #include "ops/op_outbox.h"
 #include "ops/op_read_models.h"
 #include "ops/op_sagas.h"
+#include "ops/op_schedules.h"
 #include "ops/op_scripts.h"
 #include "ops/op_topics.h"
 
@@ -32,6 +34,8 @@ static const struct op *const subjects[] = {
     op_dead_letter_export,
     op_dead_letter_groups,
     op_jobs,
+    op_job_requests,
+    op_schedules,
     op_outbox,
     op_inbox,
     op_read_models,

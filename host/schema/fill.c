@@ -55,12 +55,33 @@ static enum status check_lengths(struct text filled, struct diag *diag)
     return STATUS_OK;
 }
 
-void fill_routine(const char *table, char out[FILL_ROUTINE_MAX + 1])
+void fill_names(const struct catalog_name *tables, struct fill_names *out)
 {
-    if (strcmp(table, "EVENT_STORE") == 0)
-        snprintf(out, FILL_ROUTINE_MAX + 1, "moontide_append");
-    else
-        snprintf(out, FILL_ROUTINE_MAX + 1, "append_%s", table);
+    static const struct {
+        const char *placeholder, *verb, *usual_table;
+        enum table_id table;
+    } routines[FILL_ROUTINES] = {
+        {"append_routine", "append", "EVENT_STORE", TABLE_EVENT_STORE},
+        {"emit_routine", "emit", "EVENT_CAPTURE_RECORDS", TABLE_CAPTURE},
+        {"enqueue_routine", "enqueue", "MOONTIDE_JOB_REQUESTS",
+         TABLE_JOB_REQUESTS},
+    };
+
+    memcpy(out->list, tables, TABLE_COUNT * sizeof(*tables));
+    for (size_t i = 0; i < FILL_ROUTINES; i++) {
+        const char *table = tables[routines[i].table].value;
+        char *name = out->routines[i];
+
+        if (strcmp(table, routines[i].usual_table) == 0)
+            snprintf(name, sizeof(out->routines[i]), "moontide_%s",
+                     routines[i].verb);
+        else
+            snprintf(name, sizeof(out->routines[i]), "%s_%s", routines[i].verb,
+                     table);
+        out->list[TABLE_COUNT + i] = (struct catalog_name){
+            routines[i].placeholder, name};
+    }
+    out->list[TABLE_COUNT + FILL_ROUTINES] = (struct catalog_name){NULL, NULL};
 }
 
 /* Returns the text before `mark`, or all of it, and advances past both. */
@@ -104,18 +125,14 @@ static enum status fill_once(struct text raw, const struct names *names,
                              const struct catalog_name *fill, const char *table,
                              fill_fn fn, void *arg, struct diag *diag)
 {
-    struct catalog_name all[TABLE_COUNT + 2];
-    char routine[FILL_ROUTINE_MAX + 1];
+    struct fill_names all;
     struct buffer repeated = BUFFER_EMPTY;
     struct buffer filled = BUFFER_EMPTY;
     enum status status;
 
-    fill_routine(fill[TABLE_EVENT_STORE].value, routine);
-    memcpy(all, fill, TABLE_COUNT * sizeof(*all));
-    all[TABLE_COUNT] = (struct catalog_name){FILL_ROUTINE, routine};
-    all[TABLE_COUNT + 1] = (struct catalog_name){NULL, NULL};
+    fill_names(fill, &all);
     repeat_for_others(raw, names, fill[TABLE_EVENT_STORE].value, &repeated);
-    status = catalog_fill(buffer_text(&repeated), all, &filled, diag);
+    status = catalog_fill(buffer_text(&repeated), all.list, &filled, diag);
     buffer_free(&repeated);
     if (status == STATUS_OK)
         status = check_lengths(buffer_text(&filled), diag);

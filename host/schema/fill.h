@@ -12,12 +12,17 @@
 #include "db/catalog.h"
 #include "schema/names.h"
 
-#define FILL_ROUTINE     "append_routine" /* the routine name's placeholder */
-#define FILL_ROUTINE_MAX (TABLE_NAME_MAX + 8)
+#define FILL_ROUTINES 3
 
-/** Writes the name of an event table's append routine, which other programs
- * call, for databases that have one routine per table. */
-void fill_routine(const char *table, char out[FILL_ROUTINE_MAX + 1]);
+/** The table placeholders, followed by those of the routines that other
+ * programs call, and a NULL. It must not be copied. */
+struct fill_names {
+    struct catalog_name list[TABLE_COUNT + FILL_ROUTINES + 1];
+    char routines[FILL_ROUTINES][TABLE_NAME_MAX + 16];
+};
+
+/** Copies `tables`, and derives each routine's name from its table's name. */
+void fill_names(const struct catalog_name *tables, struct fill_names *out);
 
 /** `table` is the type's own table that the text was filled for, or NULL for
  * the shared tables. */

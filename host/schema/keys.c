@@ -35,6 +35,7 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_OUTBOX_PUBLISHERS] = {"publisher_name"},
     [TABLE_OUTBOX_CLAIMS] = {"outbox_name, row_id"},
     [TABLE_HLC_CHECKPOINT] = {"node_key"},
+    [TABLE_SCHEDULES] = {"schedule_name"},
     [TABLE_INBOX] = {"id"},
     [TABLE_INBOX_STATE] = {"inbox_name"},
     [TABLE_INBOX_LETTERS] = {"id"},

@@ -79,7 +79,10 @@
       "messaging")                                                             \
     X(JOB_DETAILS, "job_details_table", "MOONTIDE_JOB_DETAILS", "messaging")   \
     X(JOB_UNIQUES, "job_uniques_table", "MOONTIDE_JOB_UNIQUES", "messaging")   \
-    X(OUTBOX_DELAYS, "outbox_delays_table", "MOONTIDE_OUTBOX_DELAYS", "outbox")
+    X(OUTBOX_DELAYS, "outbox_delays_table", "MOONTIDE_OUTBOX_DELAYS",          \
+      "outbox")                                                                \
+    X(SCHEDULES, "schedules_table", "MOONTIDE_SCHEDULES", "messaging")         \
+    X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

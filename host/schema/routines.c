@@ -3,7 +3,18 @@
 #include "schema/fill.h"
 #include "sql_statements.h"
 
-#define SCRIPT "append"
+struct routine {
+    const char *script;
+    enum sql_statement state;
+};
+
+static const struct routine ROUTINES[] = {
+    {"append", SQL_SCHEMA_ROUTINE_STATE},
+    {"emit", SQL_SCHEMA_EMIT_STATE},
+    {"enqueue", SQL_SCHEMA_ENQUEUE_STATE},
+};
+
+#define ROUTINE_COUNT (sizeof(ROUTINES) / sizeof(ROUTINES[0]))
 
 struct survey {
     struct db *db;
@@ -28,9 +39,10 @@ static enum status survey_one(void *arg, struct text filled, const char *table,
 }
 
 static enum status survey_all(struct db *db, const struct names *names,
+                              const struct routine *routine,
                               struct survey *survey, struct diag *diag)
 {
-    struct text query = catalog_raw(db_dialect(db), SQL_SCHEMA_ROUTINE_STATE);
+    struct text query = catalog_raw(db_dialect(db), routine->state);
 
     *survey = (struct survey){.db = db};
     if (query.len == 0) /* the dialect has no routines */
@@ -46,7 +58,7 @@ static enum status install_one(void *arg, struct text filled, const char *table,
 }
 
 static enum status install(struct db *db, const struct names *names,
-                           struct diag *diag)
+                           const struct routine *routine, struct diag *diag)
 {
     size_t count = 0;
     const struct catalog_script *scripts = catalog_scripts(db_dialect(db),
@@ -54,31 +66,68 @@ static enum status install(struct db *db, const struct names *names,
     enum status status = db_begin_schema(db, diag);
 
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
-        if (strcmp(scripts[i].name, SCRIPT) == 0)
+        if (strcmp(scripts[i].name, routine->script) == 0)
             status = fill_each(scripts[i].text, names, install_one, db, diag);
     }
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
     if (status != STATUS_OK)
-        (void)diag_wrap(diag, "cannot install the SQL append routines");
+        (void)diag_wrap(diag, "cannot install the SQL %s routines",
+                        routine->script);
     return status;
+}
+
+static enum status upgrade(struct db *db, const struct names *names,
+                           const struct routine *routine, struct buffer *report,
+                           struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, names, routine, &survey, diag);
+
+    if (status != STATUS_OK || survey.missing + survey.outdated == 0)
+        return status;
+    status = install(db, names, routine, diag);
+    if (status == STATUS_OK)
+        buffer_printf(report,
+                      "installed the %s routines (%zu missing, %zu "
+                      "outdated)\n",
+                      routine->script, survey.missing, survey.outdated);
+    return status;
+}
+
+static enum status prepare(struct db *db, const struct routine *routine,
+                           const struct schema_options *options,
+                           struct log *log, struct diag *diag)
+{
+    struct survey survey;
+    enum status status = survey_all(db, options->names, routine, &survey, diag);
+
+    if (status == STATUS_OK && options->create &&
+        survey.missing + survey.outdated > 0) {
+        status = install(db, options->names, routine, diag);
+        if (status == STATUS_OK)
+            return status;
+    }
+    /* A routine that looks missing may only be hidden from this user. */
+    if (survey.outdated > 0)
+        log_write(log, LOG_WARN, NULL,
+                  "the SQL %s routine is outdated; run `moontide schema "
+                  "upgrade` as its owner, or apply the script \"%s\" from "
+                  "`moontide schema print`",
+                  routine->script, routine->script);
+    /* A long call of the old routine may block its replacement. */
+    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
+                                                                   : status;
 }
 
 enum status routines_upgrade(struct db *db, const struct names *names,
                              struct buffer *report, struct diag *diag)
 {
-    struct survey survey;
-    enum status status = survey_all(db, names, &survey, diag);
+    enum status status = STATUS_OK;
 
-    if (status != STATUS_OK || survey.missing + survey.outdated == 0)
-        return status;
-    status = install(db, names, diag);
-    if (status == STATUS_OK)
-        buffer_printf(report,
-                      "installed the append routines (%zu missing, %zu "
-                      "outdated)\n",
-                      survey.missing, survey.outdated);
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
+        status = upgrade(db, names, &ROUTINES[i], report, diag);
     return status;
 }
 
@@ -86,22 +135,9 @@ enum status routines_prepare(struct db *db,
                              const struct schema_options *options,
                              struct log *log, struct diag *diag)
 {
-    struct survey survey;
-    enum status status = survey_all(db, options->names, &survey, diag);
+    enum status status = STATUS_OK;
 
-    if (status == STATUS_OK && options->create &&
-        survey.missing + survey.outdated > 0) {
-        status = install(db, options->names, diag);
-        if (status == STATUS_OK)
-            return status;
-    }
-    /* A routine that looks missing may only be hidden from this user. */
-    if (survey.outdated > 0)
-        log_write(log, LOG_WARN, NULL,
-                  "the SQL append routine is outdated; run `moontide schema "
-                  "upgrade` as its owner, or apply the script \"" SCRIPT
-                  "\" from `moontide schema print`");
-    /* A long call of the old routine may block its replacement. */
-    return status == STATUS_PERMANENT || status == STATUS_CONFLICT ? STATUS_OK
-                                                                   : status;
+    for (size_t i = 0; status == STATUS_OK && i < ROUTINE_COUNT; i++)
+        status = prepare(db, &ROUTINES[i], options, log, diag);
+    return status;
 }

@@ -1,5 +1,5 @@
 /*
- * Routines -- keeps the SQL append routines up to date. Only other programs
+ * Routines -- keeps the SQL routines up to date. Only other programs
  * call them, so they have their own version and the host runs without them.
  * A routine from a newer release is never replaced.
  */

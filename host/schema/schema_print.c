@@ -100,23 +100,18 @@ enum status schema_print(const char *dialect, const struct names *names,
 
 void schema_names(const struct names *names, bool json, struct buffer *out)
 {
-    char routine[FILL_ROUTINE_MAX + 1];
+    struct fill_names all;
     bool first = true;
 
-    fill_routine(names->fill[TABLE_EVENT_STORE].value, routine);
+    fill_names(names->fill, &all);
     if (json)
         buffer_append_char(out, '{');
-    for (int id = 0; id <= TABLE_COUNT; id++) {
-        struct catalog_name name = id < TABLE_COUNT
-                                       ? names->fill[id]
-                                       : (struct catalog_name){FILL_ROUTINE,
-                                                               routine};
-
-        if (json) {
-            json_member_string(out, &first, name.placeholder, name.value);
-        } else {
-            buffer_printf(out, "%s=%s\n", name.placeholder, name.value);
-        }
+    for (const struct catalog_name *name = all.list; name->placeholder != NULL;
+         name++) {
+        if (json)
+            json_member_string(out, &first, name->placeholder, name->value);
+        else
+            buffer_printf(out, "%s=%s\n", name->placeholder, name->value);
     }
     if (json)
         buffer_append_string(out, "}\n");

@@ -8,6 +8,7 @@
 #include "script/call/inbox_call.h"
 #include "script/call/publish_call.h"
 #include "script/declare/declare.h"
+#include "script/declare/declare_schedule.h"
 #include "script/declare/declare_warnings.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/source_bundle.h"
@@ -427,13 +428,13 @@ const char *const *script_warnings(const struct script *script)
 
 /* Returns the declaration set whose references are valid in script->state.
  * After a memory error, it replaces that state first. */
-static const struct declare_set *current_set(struct script *script)
+static const struct declare_set *current_set(const struct script *script)
 {
     handler_call_recover(script->code);
     return script->renewed != NULL ? &script->renewed->set : &script->set;
 }
 
-enum status script_check_events(struct script *script,
+enum status script_check_events(const struct script *script,
                                 struct append_event *events, size_t count,
                                 size_t *bad, struct diag *diag)
 {
@@ -500,6 +501,24 @@ enum status script_inbox_check(struct script *script,
 
     return status == STATUS_OK ? inbox_call_check(script->code, event, diag)
                                : status;
+}
+
+const struct schedule_declarations *
+script_schedules(const struct script *script)
+{
+    return &script->set.schedules;
+}
+
+enum status script_schedule_next(const struct script *script,
+                                 const struct schedule_declaration *schedule,
+                                 int64_t after, int64_t *next,
+                                 struct diag *diag)
+{
+    const struct schedule_declaration *current =
+        &current_set(script)
+             ->schedules.items[schedule - script->set.schedules.items];
+
+    return declare_schedule_next(script->state, current, after, next, diag);
 }
 
 struct handler script_handler(struct script *script)

@@ -15,6 +15,7 @@
 #include "model/handler.h"
 #include "model/inbox_declaration.h"
 #include "model/publisher.h"
+#include "model/schedule_declaration.h"
 #include "script/vm/script_inputs.h"
 #include "script/vm/source_set.h"
 #include "topic/append.h"
@@ -81,7 +82,7 @@ const char *const *script_warnings(const struct script *script);
  * appended; see script/call/event_check.h. On INVALID, *bad is the index of the
  * event.
  */
-enum status script_check_events(struct script *script,
+enum status script_check_events(const struct script *script,
                                 struct append_event *events, size_t count,
                                 size_t *bad, struct diag *diag) MUST_CHECK;
 
@@ -113,6 +114,16 @@ enum status script_inbox_map(struct script *script, const char *inbox,
 enum status script_inbox_check(struct script *script,
                                struct append_event *event,
                                struct diag *diag) MUST_CHECK;
+
+const struct schedule_declarations *
+script_schedules(const struct script *script);
+
+/** Computes the schedule's first due time after `after`, or CLOCK_MAX if there
+ * is none. FAILED if the Lua state has reached a limit. */
+enum status script_schedule_next(const struct script *script,
+                                 const struct schedule_declaration *schedule,
+                                 int64_t after, int64_t *next,
+                                 struct diag *diag) MUST_CHECK;
 
 /** User code for the models. */
 struct handler script_handler(struct script *script);

@@ -317,6 +317,7 @@ local KINDS = {
   saga = { build = build_consumer, names = "projection" },
   route = { build = build_consumer, names = "projection" },
   inbox = { build = require "moontide.declare_inbox", names = "inbox" },
+  schedule = { build = require "moontide.declare_schedule", names = "schedule" },
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
   outbox = { build = require "moontide.declare_outbox", names = "outbox" },
@@ -479,6 +480,8 @@ function declare.finish()
   local lists = { aggregate = aggregates, event_type = event_types, publisher = publishers, inbox = {} }
   publishers.outboxes = {}
   lists.outbox = publishers.outboxes
+  event_types.schedules = {}
+  lists.schedule = event_types.schedules
   local typed_listeners = {}
   for _, d in ipairs(ordered) do
     local list = d.delivery and typed_listeners or lists[d.kind] or consumers

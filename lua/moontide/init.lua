@@ -19,6 +19,10 @@ local moontide = {
   decimal = require "moontide.decimal",
   config = native.config or {},
   json = { decode = native.json_decode, encode = native.json_encode },
+  base64 = strict({ decode = native.base64_decode, encode = native.base64_encode }, "moontide.base64"),
+  hmac = native.hmac,
+  sha256 = native.sha256,
+  uuid = native.uuid,
   null = native.null,
   delete = native.delete,
   array = native.array,
@@ -30,7 +34,7 @@ local moontide = {
 }
 
 for _, kind in ipairs {
-  "projection", "sql_projection", "listener", "saga", "event_type", "aggregate",
+  "projection", "sql_projection", "listener", "saga", "schedule", "event_type", "aggregate",
   "publisher", "route", "inbox", "outbox",
 } do
   moontide[kind] = declare.kind(kind)

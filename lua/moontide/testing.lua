@@ -276,6 +276,16 @@ local function failure_of(host)
       return ("%s could not handle %s: %s"):format(job.listener, job.type, job.last_error)
     end
   end
+  for _, schedule in ipairs(host:schedules()) do
+    if schedule.last_error and not schedule.last_error:find(INJECTED, 1, true) then
+      return ("the schedule %s could not emit %s: %s"):format(schedule.name, schedule.emit, schedule.last_error)
+    end
+  end
+  for _, request in ipairs(host:job_requests()) do
+    if request.last_error and not request.last_error:find(INJECTED, 1, true) then
+      return ("the job request for %s is a dead letter: %s"):format(request.type, request.last_error)
+    end
+  end
   for _, row in ipairs(stored.call(host, "deadlines.list", { limit = stored.ALL }).deadlines) do
     if row.attempts > 0 and row.failure_reason ~= moontide.null then
       return ("%s could not fire the deadline '%s' of '%s': %s"):format(row.saga_type, row.name, row.saga_id,
@@ -333,6 +343,22 @@ function Host:jobs(filter)
   local found = at_spec(stored.call, self, "jobs.list", merge({ payloads = true, limit = stored.ALL }, filter or {}))
   return stored.pick(found and found.jobs or {}, [[id listener type event_id key status attempts last_error created_at
     last_attempt_at next_attempt_at completed_at failed_at retried_at priority unique errors payload metadata]])
+end
+
+--- The schedules, each with its next `count` due times.
+---@param filter? { name?: string, count?: integer }
+---@return table[]
+function Host:schedules(filter)
+  return stored.pick(at_spec(stored.call, self, "schedules.list", filter or {}).schedules,
+    "name state timing emit next_at next last_at paused_at last_error")
+end
+
+--- The requests from SQL that have not become jobs.
+---@param filter? table
+---@return table[]
+function Host:job_requests(filter)
+  local found = at_spec(stored.call, self, "job-requests.list", merge({ limit = stored.ALL }, filter or {}))
+  return stored.pick(found and found.requests or {}, "id type status requested_at last_error")
 end
 
 --- Answers the calls of ctx:http whose URL starts with `prefix`.

@@ -56,7 +56,9 @@ enum status typed_emit_make(const struct typed_env *env,
         .key = arena_copy(env->arena, from->key),
         .type = text_of(type->name),
         .metadata = arena_copy(env->arena, from->metadata),
-        .occurred_at = from->has_occurred_at ? from->occurred_at : now,
+        .occurred_at = from->has_occurred_at || from->occurred_at != 0
+                           ? from->occurred_at
+                           : now,
         .occurred_nanos = from->occurred_nanos,
         .sequence = MESSAGE_NO_SEQUENCE,
     };

@@ -5,6 +5,7 @@
 #include "ops/status/status_consumer.h"
 #include "ops/status/status_deadlines.h"
 #include "ops/status/status_inbox.h"
+#include "ops/status/status_intake.h"
 #include "ops/status/status_jobs.h"
 #include "ops/status/status_keys.h"
 #include "ops/status/status_off.h"
@@ -179,6 +180,7 @@ enum status status_read(struct application *app,
 
         status_outbox_add(app, script, report);
         status_jobs_add(app, script, report);
+        status_intake_add(app, script, report);
     }
     return STATUS_OK;
 }

@@ -208,7 +208,8 @@ struct status_report {
     struct inbox_state *inboxes; /* inbox/inbox_state.h */
     size_t ninboxes;
     struct job_counts jobs;
-    const char **problems; /* sentences, the worst first */
+    struct status_intake *intake; /* NULL in the report of one consumer */
+    const char **problems;        /* sentences, the worst first */
     size_t nproblems;
     struct status_finding *findings; /* not every problem has one */
     size_t nfindings;

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "ops/status/status_inbox.h"
+#include "ops/status/status_intake.h"
 
 #include <inttypes.h>
 
@@ -438,7 +439,9 @@ void status_json_write(const struct status_report *report, bool alone,
     status_inbox_write(report, out);
     buffer_append_string(out, "],\"jobs\":[");
     job_view_write_counts(&report->jobs, out);
-    buffer_append_string(out, "],\"sagas\":[");
+    buffer_append_char(out, ']');
+    status_intake_write(report, out);
+    buffer_append_string(out, ",\"sagas\":[");
     for (size_t i = 0; i < report->nsagas; i++) {
         if (i > 0)
             buffer_append_char(out, ',');

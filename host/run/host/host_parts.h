@@ -82,6 +82,7 @@ struct host {
     struct host_lease lease;
     struct host_live live;
     struct host_inbox inbox;
+    struct host_intake *intake;
     struct host_jobs *jobs;
     struct host_shadow *shadow;
     struct host_outbox outbox;

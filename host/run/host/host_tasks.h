@@ -1,7 +1,7 @@
 /*
  * Host tasks -- the work of a round other than consumers: the outbox,
- * side-by-side rebuilds, inboxes and jobs. Each function calls the tasks in a
- * specific order, which must be preserved.
+ * side-by-side rebuilds, inboxes, the intake and jobs. Each function calls the
+ * tasks in a specific order, which must be preserved.
  */
 #ifndef HOST_RUN_HOST_HOST_TASKS_H
 #define HOST_RUN_HOST_HOST_TASKS_H

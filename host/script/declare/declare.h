@@ -15,6 +15,7 @@
 #include "model/event_types.h"
 #include "model/inbox_declaration.h"
 #include "model/publisher.h"
+#include "model/schedule_declaration.h"
 #include "script/vm/state.h"
 
 /** The user's functions of one declaration, as registry references. */
@@ -52,6 +53,7 @@ struct declare_set {
     size_t total;
     struct event_types event_types;
     struct publishers publishers;
+    struct schedule_declarations schedules;
     struct inbox_declarations inboxes;
     int **steps; /* per event type: upcast functions, oldest revision first */
     const char **warnings; /* NULL-terminated */

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
+#include "script/value/native_hash.h"
 #include "script/vm/lua_call.h"
 
 #include <lauxlib.h>
@@ -255,6 +256,7 @@ static const luaL_Reg FUNCTIONS[] = {
 void native_open(lua_State *L, bool sandboxed)
 {
     json_codec_register(L);
+    native_hash_open(L);
     make_metatable(L, &DELETE_KEY, "moontide.delete");
     make_metatable(L, &ADD_KEY, "moontide.add");
     make_metatable(L, &BYTES_KEY, "moontide.bytes");

@@ -470,6 +470,20 @@ function moontide.publisher(name) end
 ---@return fun(spec: moontide.InboxSpec): moontide.Declaration
 function moontide.inbox(name) end
 
+---@class moontide.ScheduleSpec
+---@field cron? string five fields, such as "0 3 * * *", or a word such as "@daily"
+---@field zone? string the time zone of `cron`; default "UTC"
+---@field every? string|integer instead of `cron`: an interval in whole seconds, such as "5m"
+---@field emit string the event type
+---@field payload? table
+---@field key? string default: the schedule's name
+---@field missed? "once"|"all"|"skip" the events for due times that passed while no host fired them
+
+--- Emits one event for each due time, over all hosts.
+---@param name string
+---@return fun(spec: moontide.ScheduleSpec): moontide.Declaration
+function moontide.schedule(name) end
+
 ---@class moontide.RouteSpec
 ---@field to string a publisher
 ---@field start "now" | "beginning"
@@ -646,6 +660,39 @@ function moontide.json.decode(text) end
 ---@param value any
 ---@return string
 function moontide.json.encode(value) end
+
+--- The UUID (version 5) of a name.
+---@param name string
+---@param namespace? string a UUID, "dns", "url", "oid" or "x500"
+---@return string
+function moontide.uuid(name, namespace) end
+
+---@alias moontide.HashFormat "hex"|"base64"|"base64url"|"raw"
+
+--- The SHA-256 hash, by default in hex.
+---@param text string
+---@param format? moontide.HashFormat
+---@return string
+function moontide.sha256(text, format) end
+
+--- The HMAC-SHA-256, by default in hex.
+---@param key string
+---@param text string
+---@param format? moontide.HashFormat
+---@return string
+function moontide.hmac(key, text, format) end
+
+---@class moontide.base64
+moontide.base64 = {}
+--- Encodes with padding. The alphabet "url" has no padding.
+---@param bytes string
+---@param alphabet? "standard"|"url"
+---@return string
+function moontide.base64.encode(bytes, alphabet) end
+--- Decodes either alphabet. Other text raises an error.
+---@param text string
+---@return string
+function moontide.base64.decode(text) end
 
 --- Dates (YYYY-MM-DD) and RFC 3339 times as text. The default zone is UTC.
 ---@class moontide.date

@@ -202,6 +202,16 @@ function Host:fail_publisher(publisher, options) end
 ---@return table[]
 function Host:jobs(filter) end
 
+--- The schedules, each with its next `count` due times in `next`.
+---@param filter? { name?: string, count?: integer }
+---@return table[]
+function Host:schedules(filter) end
+
+--- The requests from SQL that have not become jobs.
+---@param filter? { id?: string, type?: string, status?: "pending"|"blocked"|"failed" }
+---@return table[]
+function Host:job_requests(filter) end
+
 ---@alias moontide.testing.Request { method: string, url: string, headers: table, body: string, json: any }
 
 ---@class moontide.testing.Mock

@@ -1,0 +1,55 @@
+/*
+ * Schedules -- deploys and fires the declared schedules. One transaction locks
+ * a schedule's row, emits the due events and advances the row, so each due time
+ * has one event over all hosts and crashes.
+ */
+#ifndef HOST_APP_SCHEDULES_H
+#define HOST_APP_SCHEDULES_H
+
+#include "app/application.h"
+#include "job/schedule_store.h"
+
+/** NULL if the scripts, which may be NULL, do not declare the schedule. */
+const struct schedule_declaration *schedules_find(const struct script *script,
+                                                  const char *name);
+
+/** CONFIG if a schedule's payload does not fit its event type. Needs no
+ * database. */
+enum status schedules_check(struct application *app,
+                            const struct script *script,
+                            struct diag *diag) MUST_CHECK;
+/** Like schedules_check, and also requires the table if there are schedules. */
+enum status schedules_prepare(struct application *app,
+                              const struct script *script,
+                              struct diag *diag) MUST_CHECK;
+
+/** Stores the schedules of `script`, which replaces app->script in a reload.
+ * With `accept`, an earlier version also applies at once. No transaction may be
+ * open. */
+enum status schedules_deploy(struct application *app,
+                             const struct script *script, bool accept,
+                             struct diag *diag) MUST_CHECK;
+
+/** Stores one schedule of app->script, as the start of a host would. */
+enum status schedules_register(struct application *app,
+                               const struct schedule_declaration *schedule,
+                               struct diag *diag) MUST_CHECK;
+
+/** Whether schedules_step has work for the row at the time `now`. */
+bool schedules_is_due(const struct application *app,
+                      const struct schedule_declaration *schedule,
+                      const struct schedule_row *row, int64_t now);
+
+/** Runs one transaction, unless another host is working on the schedule. Sets
+ * *worked if it has advanced the schedule. A lasting error is also stored in
+ * the row, and leaves the due time unfired. */
+enum status schedules_step(struct application *app,
+                           const struct schedule_declaration *schedule,
+                           bool *worked, struct diag *diag) MUST_CHECK;
+
+/** Emits an extra event now, without changing the due times. */
+enum status schedules_run_now(struct application *app,
+                              const struct schedule_declaration *schedule,
+                              struct uuid *id, struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,193 @@
+#include "run/host/host_intake.h"
+
+#include "app/job_requests.h"
+#include "app/schedules.h"
+#include "app/typed_events.h"
+#include "base/memory.h"
+#include "run/host/host_parts.h"
+
+/* Polling interval while other work keeps the host busy, or a lock is taken. */
+#define BUSY_POLL_US (CLOCK_SECOND / 20)
+/* Polling interval for changes to schedules, such as a resume. */
+#define SCHEDULE_POLL_US (CLOCK_SECOND / 2)
+#define RETRY_US         (5 * CLOCK_SECOND)
+/* How often a host looks for a requests table that it could not use. */
+#define REOPEN_US (30 * CLOCK_SECOND)
+
+/* All times are monotonic. */
+struct host_intake {
+    int64_t schedules_at;
+    int64_t *retry_at; /* per schedule; 0 unless its last step has failed */
+    struct diag schedule_error;
+    bool serves, has_table;
+    int64_t requests_at;
+    struct job_requests requests;
+};
+
+void host_intake_open(struct host *host)
+{
+    const struct script *script = host->app->script;
+
+    if (host->intake != NULL)
+        return;
+    host->intake = mem_alloc(sizeof(*host->intake));
+    host->intake->retry_at = mem_alloc(
+        script_schedules(script)->count * sizeof(int64_t) + 1);
+    host->intake->serves = job_requests_are_served(script);
+}
+
+void host_intake_close(struct host *host)
+{
+    if (host->intake != NULL)
+        mem_free(host->intake->retry_at);
+    mem_free(host->intake);
+    host->intake = NULL;
+}
+
+static enum status step_schedule(struct host *host, size_t index, bool *worked,
+                                 struct diag *diag)
+{
+    struct host_intake *intake = host->intake;
+    const struct schedule_declaration *s = &script_schedules(host->app->script)
+                                                ->items[index];
+    enum status status = schedules_step(host->app, s, worked, diag);
+
+    intake->retry_at[index] = 0;
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    intake->retry_at[index] = clock_monotonic() + RETRY_US;
+    host->before.failed++;
+    diag_set(&intake->schedule_error, STATUS_BUSY,
+             "schedule '%s' cannot emit %s, and will try again: %s", s->name,
+             s->type, diag->message);
+    log_write(&host->app->log, LOG_ERROR, &(struct log_about){.alike = s->name},
+              "%s", intake->schedule_error.message);
+    return STATUS_OK;
+}
+
+static enum status step_schedules(struct host *host, bool *worked,
+                                  struct diag *diag)
+{
+    struct application *app = host->app;
+    const struct schedule_declarations *list = script_schedules(app->script);
+    struct arena arena = ARENA_EMPTY;
+    const struct typed_env env = typed_events_env(app, app->script, &arena);
+    struct schedule_rows rows;
+    int64_t now = 0, began, wait = SCHEDULE_POLL_US;
+    bool fired = false;
+    enum status status = schedule_store_list(&env, &rows, diag);
+
+    if (status == STATUS_OK)
+        status = application_clock(app, &now, diag);
+    began = clock_monotonic();
+    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+        const struct schedule_row *row = schedule_store_find(
+            &rows, list->items[i].name);
+
+        if (row == NULL || !schedules_is_due(app, &list->items[i], row, now)) {
+            host->intake->retry_at[i] = 0;
+            if (row != NULL && row->next_at > now && row->next_at - now < wait)
+                wait = row->next_at - now;
+        } else if (host->intake->retry_at[i] <= began) {
+            status = step_schedule(host, i, &fired, diag);
+        }
+    }
+    host->intake->schedules_at = fired || status != STATUS_OK ? 0
+                                                              : began + wait;
+    *worked |= fired;
+    arena_free(&arena);
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    host->intake->schedules_at = began + RETRY_US;
+    log_write(&app->log, LOG_ERROR, NULL, "cannot read the schedules: %s",
+              diag->message);
+    return STATUS_OK;
+}
+
+static enum status step_requests(struct host *host, bool *worked,
+                                 struct diag *diag)
+{
+    struct host_intake *intake = host->intake;
+    const bool had_table = intake->has_table;
+    bool took = false;
+    enum status status = had_table ? STATUS_OK
+                                   : job_requests_open(host->app, diag);
+
+    intake->has_table = status == STATUS_OK;
+    if (intake->has_table)
+        status = job_requests_step(host->app, &intake->requests, &took, diag);
+    *worked |= took;
+    host->before.failed += intake->requests.refused;
+    intake->requests_at = took ? 0 : clock_monotonic() + BUSY_POLL_US;
+    if (status == STATUS_OK || backoff_helps(status))
+        return status;
+    log_write(&host->app->log, intake->has_table ? LOG_ERROR : LOG_DEBUG, NULL,
+              "cannot take job requests: %s", diag->message);
+    intake->requests = (struct job_requests){.waiting = false};
+    intake->has_table = false;
+    intake->requests_at = clock_monotonic() + REOPEN_US;
+    return STATUS_OK;
+}
+
+static bool has_schedules(const struct host *host)
+{
+    return host->intake != NULL &&
+           script_schedules(host->app->script)->count > 0;
+}
+
+enum status host_intake_step(struct host *host, bool *worked, struct diag *diag)
+{
+    const struct host_intake *intake = host->intake;
+    const int64_t now = clock_monotonic();
+    const bool schedules = has_schedules(host) && now >= intake->schedules_at;
+    const bool requests = intake != NULL && intake->serves &&
+                          (now >= intake->requests_at ||
+                           (intake->has_table && !*worked));
+    enum status status = STATUS_OK;
+
+    if (schedules || requests)
+        status = host_wait_commit(host, worked, diag);
+    if (status == STATUS_OK && schedules)
+        status = step_schedules(host, worked, diag);
+    if (status == STATUS_OK && requests)
+        status = step_requests(host, worked, diag);
+    return status;
+}
+
+void host_intake_wake(struct host *host)
+{
+    if (host->intake == NULL)
+        return;
+    host->intake->schedules_at = host->intake->requests_at = 0;
+    memset(host->intake->retry_at, 0,
+           script_schedules(host->app->script)->count * sizeof(int64_t));
+}
+
+int64_t host_intake_due(const struct host *host, int64_t us)
+{
+    int64_t left = has_schedules(host)
+                       ? host->intake->schedules_at - clock_monotonic()
+                       : us;
+
+    if (!host_intake_is_idle(host) && left > BUSY_POLL_US)
+        left = BUSY_POLL_US;
+    if (left < 0)
+        return 0;
+    return left < us ? left : us;
+}
+
+bool host_intake_is_idle(const struct host *host)
+{
+    return host->intake == NULL || !host->intake->requests.waiting;
+}
+
+enum status host_intake_report(const struct host *host, struct diag *diag)
+{
+    for (size_t i = 0;
+         has_schedules(host) && i < script_schedules(host->app->script)->count;
+         i++)
+        if (host->intake->retry_at[i] != 0)
+            return diag_set(diag, STATUS_BUSY, "%s",
+                            host->intake->schedule_error.message);
+    return STATUS_OK;
+}

@@ -1,0 +1,86 @@
+-- Jobs that applications request in SQL.
+local dialect = require "spec.support.dialect"
+local jobs = require "spec.support.jobs"
+
+local ENQUEUE = {
+  postgres = "SELECT moontide_enqueue('%s', '%s', %s);",
+  mysql = "CALL moontide_enqueue('%s', '%s', %s);",
+  sqlite = "INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) VALUES ('%s', '%s', %s);",
+}
+
+dialect.each(function(database)
+  local rig
+  local function call(n, options, event_type)
+    return ENQUEUE[database.sql_dialect]:format(event_type or "Said", n:find "^{" and n or ('{"n": "%s"}'):format(n),
+      options and "'" .. options .. "'" or "NULL")
+  end
+  local function execute(...) rig.app.db:execute(table.concat({ ... }, "\n")) end
+
+  after_each(function() rig:close() end)
+
+  it("turns committed requests into jobs once, in order, and outside the topics", function()
+    rig = jobs.rig(database, 'typed "Said", listen("a", { ordered = true }), listen("now", { delivery = "sync" })')
+    execute("BEGIN;", call "undone", "ROLLBACK;")
+    execute("BEGIN;", call("x", '{"key": "k"}'), call("y", '{"key": "k", "id": "y", "metadata": {"m": 1}}'), "COMMIT;")
+    assert.equal(2, rig.host:call("status").job_requests.pending)
+    rig:run()
+    execute(call("y", '{"key": "k", "id": "y"}'))
+    rig:run()
+    assert.same({ "x y", "x y" }, { rig.noted "a", rig.noted "now" })
+    assert.same({ 0, 0 }, { rig.count "MOONTIDE_JOB_REQUESTS", rig.count "EVENT_CAPTURE_RECORDS" })
+    assert.same({ m = 1 }, rig.host:jobs({ status = "done" })[2].metadata)
+  end)
+
+  it("keeps requests that cannot be emitted as dead letters, and emits the others", function()
+    local picky = 'listen("now", { delivery = "sync" }, function(_, _, n) assert(n ~= "refused", "no") end)'
+    rig = jobs.rig(database, 'typed "Said", listen("a", {}), ' .. picky)
+    execute(call "x", call '{"n": 1}', call("o", '{"kye": 1}'), call("l", "[]"), call "refused",
+      call("new", nil, "Later"), call "y")
+    assert.error_matches(function() rig.host:run() end, "the job request for Said is a dead letter")
+    assert.equal("x y", rig.noted "a")
+    local letters = rig.host:job_requests()
+    for index, pattern in ipairs {
+      "failed .*payload.n", 'failed .*did you mean "key"', "failed options must be", "failed .*synchronous listener",
+      "blocked .*do not declare",
+    } do
+      assert.matches(pattern, letters[index].status .. " " .. letters[index].last_error)
+    end
+    assert.matches("5 job requests could not be emitted", rig.host:call("status").problems[1])
+    assert.matches('payload +{"n": 1}', rig.app:ok("job-requests", "show", letters[1].id))
+    assert.equal(1, rig.host:call("job-requests.delete", { id = letters[1].id }).changed)
+
+    rig.declare 'typed "Said", listen("a", {}), typed "Later", listen("b", { type = "Later" })'
+    assert.matches("3 job requests made pending", rig.app:ok("job-requests", "retry", "--status", "failed"))
+    rig:run()
+    assert.same({ "x y refused", "new" }, { rig.noted "a", rig.noted "b" })
+    execute(call "waiting")
+    assert.matches("2 job requests deleted", rig.app:ok("job-requests", "delete", "--all"))
+    assert.equal("pending", rig.app:json("job-requests").requests[1].status)
+  end)
+
+  it("runs without the table of requests if schema.create is off", function()
+    rig = jobs.rig(database, 'typed "Said", listen("a", {})')
+    execute "DROP TABLE MOONTIDE_JOB_REQUESTS; DROP TABLE MOONTIDE_SCHEDULES;"
+    rig:reopen { schema = { create = false } }
+    rig.say "x"
+    rig:run()
+    assert.same({ "x", {} }, { rig.noted "a", rig.host:call("status").problems })
+    rig.app:ok("schema", "upgrade")
+    execute(call "y")
+    rig:run()
+    assert.equal("x y", rig.noted "a")
+  end)
+
+  if database.name ~= "sqlite" then
+    it("neither waits for an open transaction nor skips its request", function()
+      rig = jobs.rig(database, 'typed "Said", listen("a", {})')
+      local open = rig.app.db:hold("BEGIN; " .. call "slow")
+      execute(call "fast")
+      rig:run()
+      assert.equal("fast", rig.noted "a")
+      open.commit()
+      rig:run()
+      assert.equal("fast slow", rig.noted "a")
+    end)
+  end
+end)

@@ -1,0 +1,156 @@
+-- Schedules: firing, missed times, operations, and deployments of other versions.
+local dialect = require "spec.support.dialect"
+local jobs = require "spec.support.jobs"
+local process = require "spec.support.process"
+
+local NOW = "2026-01-01T00:00:10Z"
+
+local function schedule(name, keys)
+  return ('moontide.schedule "%s" { emit = "Said", payload = { n = "%s" }, %s }'):format(name, name, keys)
+end
+
+local function with(...)
+  return 'typed "Said", listen("a", {}), ' .. table.concat({ ... }, ", ")
+end
+
+dialect.each(function(database)
+  local rig
+  local function start(declarations) rig = jobs.rig(database, declarations, { now = NOW }) end
+  local function after(duration)
+    rig.host:advance(duration)
+    rig:run()
+  end
+  -- The due times of a schedule's events, as HH:MM.
+  local function fired(name)
+    local times = {}
+    for _, event in ipairs(rig.host:call("jobs.events", { type = "Said" }).events) do
+      if event.metadata.schedule == name then times[#times + 1] = event.occurred_at:sub(12, 16) end
+    end
+    table.sort(times)
+    return table.concat(times, " ")
+  end
+
+  after_each(function() rig:close() end)
+
+  it("emits one event per due time, and treats missed times as declared", function()
+    start(with(schedule("once", 'every = "5m"'), schedule("all", 'cron = "*/5 * * * *", missed = "all"'),
+      schedule("skip", 'every = 300, missed = "skip"')))
+    after "289s"
+    assert.equal("", rig.noted "a")
+    after "1s"
+    rig:restart()
+    rig:run()
+    assert.equal("once all skip", (rig.noted "a"))
+    after "17m"
+    assert.same({ "00:05 00:20", "00:05 00:10 00:15 00:20", "00:05" }, { fired "once", fired "all", fired "skip" })
+    after "210s"
+    assert.equal("00:05 00:25", fired "skip")
+    after "10h" -- more than one transaction
+    assert.equal(3 + 5 + 2 + 1 + 120 + 1, rig.count "typed_said")
+  end)
+
+  it("pauses, resumes, runs and lists a schedule, and emits ordinary events", function()
+    start 'moontide.schedule "s" { cron = "0 3 * * *", zone = "Europe/Oslo", emit = "Due", key = "k" }'
+    assert.same({ "2026-01-01T02:00:00.000000Z", "2026-01-02T02:00:00.000000Z" },
+      rig.host:schedules({ count = 2 })[1].next)
+    assert.matches("'s' is paused", rig.app:ok("schedules", "pause", "s"))
+    assert.matches("no schedule is called 'x'", rig.app:moontide("schedules", "pause", "x").err)
+    after "3d"
+    assert.matches("schedule 's' is paused", rig.host:call("status").problems[1])
+    assert.matches("s +paused +0 3 %* %* %* Europe/Oslo +Due +%- +2026%-01%-01T02:00:00Z", rig.app:ok "schedules")
+    rig.app:ok("schedules", "run", "s")
+    assert.equal(1, rig.host:call("schedules.resume", { name = "s" }).changed)
+    assert.equal("overdue", rig.host:call("status").schedules[1].state)
+    rig:run()
+    local events = rig.app:events("--topic", "event-capture")
+    assert.same({ 2, true, "k", "2026-01-03T02:00:00.000000Z" },
+      { #events, events[1].metadata.manual, events[2].key, events[2].occurred_at })
+    assert.matches("is declared", rig.app:moontide("schedules", "delete", "s").err)
+    rig:script 'return moontide.event_type "Due" {}'
+    assert.equal("undeclared", rig.app:json("schedules").schedules[1].state)
+    rig.app:ok("schedules", "delete", "s")
+    after "1d"
+    assert.equal(2, #rig.host:emitted "Due")
+  end)
+
+  it("keeps a due time while its emit fails, without stopping other schedules", function()
+    local rest = schedule("bad", 'every = "5m"') .. ", " .. schedule("good", 'every = "5m"')
+    start(with('listen("check", { delivery = "sync" }, function(_, _, n) assert(n ~= "bad", "no") end)', rest))
+    after "5m"
+    assert.same({ "", "00:05" }, { fired "bad", fired "good" })
+    assert.matches("schedule 'bad' cannot emit Said: .* no", rig.host:call("status").problems[1])
+    assert.error_matches(function() rig.host:run() end, "the schedule bad could not emit Said")
+    rig.declare(with(rest))
+    rig:run()
+    assert.same({ "00:05", "active" }, { fired "bad", rig.host:schedules()[1].state })
+  end)
+
+  it("lets neither a running nor a restarted older host undo a change", function()
+    local old, new = with(schedule("s", 'every = "5m"')), with(schedule("s", 'every = "1h"'))
+    start(old)
+    local older = rig.host
+    finally(function() older:close() end)
+    rig:script(jobs.HEAD .. "return {" .. new .. "}")
+    rig:open()
+    for _ = 1, 2 do
+      older:advance "10m"
+      older:run()
+      assert.same({ "", "every 1h" }, { fired "s", older:schedules()[1].timing })
+      older:restart()
+    end
+    after "1h"
+    assert.equal("01:00", fired "s")
+
+    -- The restart becomes a rollback once the newer hosts are gone.
+    rig:query "UPDATE MOONTIDE_SCHEDULES SET seen_at = last_at"
+    older:advance "45m"
+    older:run()
+    assert.same({ "every 5m", "2026-01-01T01:10:00.000000Z" },
+      { older:schedules()[1].timing, older:schedules()[1].next_at })
+  end)
+
+  it("applies a reload at once, also back to an earlier version", function()
+    start(with(schedule("s", 'every = "5m"')))
+    rig.declare(with(schedule("s", 'every = "1h"')))
+    rig.declare(with(schedule("s", 'every = "5m"')))
+    after "5m"
+    assert.equal("00:05", fired "s")
+    rig.declare 'typed "Said", listen("a", {})'
+    assert.same({}, rig.host:schedules())
+  end)
+
+  it("starts due work within a second on an idle host #slow", function()
+    rig = jobs.rig(database, with(schedule("s", 'every = "2s"')))
+    local host = rig.app:start "run"
+    finally(function() host:stop() end)
+    process.wait_until(function() return #rig.host:jobs { status = "done" } >= 4 end, 60, "four jobs")
+    local due, least = {}, math.huge
+    for _, event in ipairs(rig.host:call("jobs.events", { type = "Said" }).events) do due[event.id] = event.occurred_at end
+    for _, job in ipairs(rig.host:jobs { status = "done" }) do
+      local late = require("moontide").date.seconds(due[job.event_id], job.last_attempt_at)
+      assert.is_true(late > -0.05)
+      least = math.min(least, late)
+    end
+    assert.is_true(least < 1)
+  end)
+end)
+
+dialect.only("sqlite", function(database)
+  it("refuses an invalid schedule with its place and a remedy", function()
+    local rig = jobs.rig(database, 'typed "Said"')
+    finally(function() rig:close() end)
+    for keys, message in pairs {
+      [""] = "set either cron",
+      ['every = "5m", cron = "* * * * *"'] = "set either cron",
+      ['every = "1.5s"'] = "whole number of seconds",
+      ['every = "1d", zone = "Europe/Oslo"'] = "zone does not apply",
+      ['cron = "0 24 * * *"'] = 'the hour "24" is invalid',
+      ['cron = "@daily", zone = "Mars/Base"'] = "unknown time zone",
+      ['cron = "@daily", missed = "al"'] = 'did you mean "all"',
+      ['cron = "@daily", payload = { m = 1 }'] = "payload has no field m",
+    } do
+      rig:script(jobs.HEAD .. 'return { typed "Said", ' .. schedule("s", keys) .. " }")
+      assert.matches('spec.lua:%d+: schedule "s": .*' .. message, rig.app:moontide("check").err)
+    end
+  end)
+end)

@@ -1,0 +1,5 @@
+-- All schedules.
+SELECT schedule_name, definition, former, wanted, timing, event_type, next_at,
+       last_at, seen_at, paused_at, last_error
+  FROM ${schedules_table}
+ ORDER BY schedule_name

@@ -1,0 +1,7 @@
+-- Locks a schedule, and waits for another host that has locked it.
+-- ?1 name
+SELECT schedule_name, definition, former, wanted, timing, event_type, next_at,
+       last_at, seen_at, paused_at, last_error
+  FROM ${schedules_table}
+ WHERE schedule_name = ?1
+   @for_update

@@ -1,0 +1,16 @@
+-- Typed events that applications have requested in SQL. A host deletes the row
+-- in the transaction that emits the event. status: pending, blocked (the type is
+-- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
+CREATE TABLE IF NOT EXISTS ${job_requests_table} (
+    arrival      BIGINT NOT NULL AUTO_INCREMENT PRIMARY KEY,
+    id           CHAR(36) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
+    event_type   VARCHAR(255) NOT NULL,
+    payload      LONGTEXT NOT NULL,
+    options      LONGTEXT,
+    requested_at DATETIME(6) NOT NULL,
+    status       VARCHAR(16) NOT NULL DEFAULT 'pending',
+    last_error   VARCHAR(1000),
+    INDEX idx_${job_requests_table}_next (status, arrival),
+    INDEX idx_${job_requests_table}_type (status, event_type, arrival)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
+  COLLATE utf8mb4_nopad_bin;

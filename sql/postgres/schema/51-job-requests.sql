@@ -1,0 +1,19 @@
+-- Typed events that applications have requested in SQL. A host deletes the row
+-- in the transaction that emits the event. status: pending, blocked (the type is
+-- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
+CREATE TABLE IF NOT EXISTS ${job_requests_table} (
+    arrival      BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    id           UUID NOT NULL DEFAULT gen_random_uuid(),
+    event_type   VARCHAR(255) COLLATE "C" NOT NULL,
+    payload      JSON NOT NULL,
+    options      JSON,
+    requested_at TIMESTAMPTZ NOT NULL DEFAULT clock_timestamp(),
+    status       VARCHAR(16) COLLATE "C" NOT NULL DEFAULT 'pending',
+    last_error   VARCHAR(1000)
+);
+
+CREATE INDEX IF NOT EXISTS idx_${job_requests_table}_next
+    ON ${job_requests_table} (status, arrival);
+
+CREATE INDEX IF NOT EXISTS idx_${job_requests_table}_type
+    ON ${job_requests_table} (status, event_type, arrival);

@@ -1,0 +1,1 @@
+-- SQLite has no procedures. Applications insert into the table of job requests.

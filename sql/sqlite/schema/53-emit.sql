@@ -1,0 +1,1 @@
+-- SQLite has no procedures. docs/emitting-from-sql.md shows an equivalent view.
