@@ -83,6 +83,11 @@ static void fill_defaults(const struct page *p, const struct request *request,
     /* has_occurred_at stays false, so a repeated id may have another time. */
     if (!event->has_occurred_at)
         event->occurred_at = time;
+    if (event->job.after_us > 0 && !event->job.has_at) {
+        event->job.at = time + event->job.after_us;
+        event->job.has_at = true;
+        event->job.after_us = 0;
+    }
 }
 
 static enum status read_event(const struct page *p,

@@ -1,11 +1,13 @@
-"""Two hosts run jobs while they are killed, stopped past their leases, or cut off."""
+"""Two hosts run jobs and schedules while they are killed, stopped past their leases, or cut off."""
 
 import collections
+import contextlib
 import http.server
 import json
 import pathlib
 import random
 import signal
+import sqlite3
 import threading
 import time
 from collections.abc import Callable
@@ -15,7 +17,8 @@ from campaigns import Host, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
 from processes import Tracked
 
-LISTENERS = ("sync", "flaky", "ordered", "calling", "chained")
+LISTENERS = ("sync", "flaky", "ordered", "calling", "chained", "delayed", "requested")
+SYNCHRONOUS = ("sync", "tock")
 KEYS, EVENTS_PER_FAULT = 7, 25
 SETTINGS = """return { workers = 1, stop_timeout = "90s", http = { allow = { "127.0.0.1" } },
   lease = { duration = "500ms", heartbeat = "100ms", rebalance = "100ms" },
@@ -23,7 +26,8 @@ SETTINGS = """return { workers = 1, stop_timeout = "90s", http = { allow = { "12
 """
 EFFECTS = """CREATE TABLE IF NOT EXISTS effects (
     listener VARCHAR(20), n BIGINT, delivery_id VARCHAR(36), attempt BIGINT);"""
-UNFINISHED = "FROM MOONTIDE_JOBS WHERE status <> 'done'"
+UNIQUE = "listener IN ('kept', 'replaced')"  # their jobs wait until the campaign ends
+UNFINISHED = f"FROM MOONTIDE_JOBS WHERE status <> 'done' AND NOT {UNIQUE}"
 WAITING = "FROM MOONTIDE_JOBS WHERE listener = 'calling' AND status = 'running'"
 
 Rule = Callable[[str, bool, str], None]
@@ -61,10 +65,24 @@ class Campaign:
         self.sent = 0
         self.codes: list[int] = []
         host.run("run", "--until-idle")
+        self.started = time.time()
         self.running = [host.start("run"), host.start("run")]
 
     def count(self, rest: str) -> int:
         return int(self.host.query("SELECT count(*) " + rest)[0][0])
+
+    def request(self, numbers: range) -> None:
+        """Requests jobs in SQL. A statement may be repeated, so each request has an id."""
+        database = self.host.database
+        for n in numbers:
+            values = f"""('Requested', '{{"n": {n}}}', '{{"id": {n}}}')"""
+            if database.name != "sqlite":
+                verb = "SELECT" if database.name == "postgres" else "CALL"
+                database.query(f"{verb} moontide_enqueue{values}")
+                continue
+            with contextlib.closing(sqlite3.connect(database.path, DEADLINE)) as writer, writer:
+                writer.execute("INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload, options) "
+                               f"VALUES {values}")
 
     def feed(self) -> None:
         """Returns when jobs wait at the closed gate."""
@@ -76,6 +94,7 @@ class Campaign:
         self.service.gate.clear()
         wait_until(lambda: self.host.start("emit", path).code() == 0, "the events are emitted")
         wait_until(lambda: self.count(WAITING), "jobs are claimed")
+        self.request(range(self.sent - EVENTS_PER_FAULT, self.sent))
 
     def release(self) -> None:
         self.service.gate.set()
@@ -138,22 +157,58 @@ class Campaign:
             self.feed()
             hits[fault.__name__] += fault()
             self.service.gate.set()
-            wait_until(lambda: self.count(UNFINISHED) < 4 * EVENTS_PER_FAULT, "jobs complete")
+            wait_until(lambda: self.count(UNFINISHED) < 6 * EVENTS_PER_FAULT, "jobs complete")
         rule(f"{count} faults, and every kind met unfinished jobs", all(hits.values()),
              ", ".join(f"{times} {name}" for name, times in sorted(hits.items())))
 
+    def is_drained(self) -> bool:
+        return not self.count("FROM MOONTIDE_JOB_REQUESTS") and not self.count(UNFINISHED)
+
+    def finish(self, rule: Rule) -> float:
+        """Stops the schedules, and runs the unique jobs. Returns a time that both had passed."""
+        ended = time.time()
+        wait_until(lambda: self.count(f"FROM effects WHERE n > {ended:.0f} AND listener = 'tock'")
+                   and self.count(f"FROM effects WHERE n > {ended:.0f} AND listener = 'tick'"),
+                   "the schedules catch up")
+        for name in ("tick", "tock"):
+            self.host.run("schedules", "pause", name)
+        drained = comes_true(self.is_drained, DEADLINE)
+        early = self.count("FROM MOONTIDE_JOBS WHERE listener = 'delayed' AND last_attempt_at < "
+                           f"created_at OR {UNIQUE} AND status <> 'scheduled'")
+        rule("no delayed job started before its time", early == 0, f"{early} were early")
+        self.host.run("jobs", "retry", "--all", "--status", "scheduled")
+        rule("every job completed", bool(drained and comes_true(
+            lambda: not self.count("FROM MOONTIDE_JOBS WHERE status <> 'done'"), DEADLINE)),
+            f"{self.count('FROM MOONTIDE_JOBS')} jobs")
+        return ended
+
+    def judge_timing(self, rule: Rule, numbers: dict[str, list[int]], ended: float) -> None:
+        ticks, tocks = numbers["tick"], numbers["tock"]
+        rule('a schedule with missed = "all" emitted each due time once',
+             ticks == list(range(ticks[0], ticks[-1] + 1))
+             and ticks[0] <= self.started + 1 and ticks[-1] > ended, f"{len(ticks)} due times")
+        rule('a schedule with missed = "once" emitted no due time twice',
+             len(set(tocks)) == len(tocks), f"{len(tocks)} due times")
+        rule("each unique text kept one job", [n // EVENTS_PER_FAULT for n in numbers["kept"]]
+             == list(range(self.sent // EVENTS_PER_FAULT)), f"{len(numbers['kept'])} texts")
+        rule("only the last replacing job of each text ran",
+             numbers["replaced"] == list(range(self.sent - KEYS, self.sent)), "")
+
     def judge(self, rule: Rule) -> None:
-        rule("every job completed", bool(comes_true(lambda: not self.count(UNFINISHED), DEADLINE)),
-             f"{self.count('FROM MOONTIDE_JOBS')} jobs")
+        ended = self.finish(rule)
         self.codes += [end_well(process) for process in self.running]
         effects = self.host.query("SELECT listener, n, delivery_id, attempt FROM effects")
+        numbers: dict[str, list[int]] = collections.defaultdict(list)
+        for name, n in sorted(row[:2] for row in effects):
+            numbers[name].append(n)
         for name in LISTENERS:
-            numbers = sorted(row[1] for row in effects if row[0] == name)
-            rule(f"{name}: each event had one effect", numbers == list(range(self.sent)),
-                 f"{len(numbers)} of {self.sent}")
+            rule(f"{name}: each event had one effect", numbers[name] == list(range(self.sent)),
+                 f"{len(numbers[name])} of {self.sent}")
+        self.judge_timing(rule, numbers, ended)
         last = {tuple(row) for row in self.host.query("SELECT id, attempts FROM MOONTIDE_JOBS")}
         rule("only the last claim of a job committed, although workers were stale",
-             self.fenced() > 0 and last == {tuple(row[2:]) for row in effects if row[0] != "sync"},
+             self.fenced() > 0
+             and last == {tuple(row[2:]) for row in effects if row[0] not in SYNCHRONOUS},
              f"fenced {self.fenced()} times")
         seen = [int(row[0]) for row in self.host.query(
             "SELECT payload FROM EVENT_CAPTURE_RECORDS ORDER BY global_position")]

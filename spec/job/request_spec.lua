@@ -1,4 +1,5 @@
 -- Jobs that applications request in SQL.
+local date = require("moontide").date
 local dialect = require "spec.support.dialect"
 local jobs = require "spec.support.jobs"
 
@@ -29,6 +30,20 @@ dialect.each(function(database)
     assert.same({ "x y", "x y" }, { rig.noted "a", rig.noted "now" })
     assert.same({ 0, 0 }, { rig.count "MOONTIDE_JOB_REQUESTS", rig.count "EVENT_CAPTURE_RECORDS" })
     assert.same({ m = 1 }, rig.host:jobs({ status = "done" })[2].metadata)
+  end)
+
+  it("delays and merges requests, counting from the time of the request", function()
+    rig = jobs.rig(database, 'typed "Said", listen("a", {})')
+    local options = '{"after": "1h", "unique": "u", "replace": true, "priority": 1}'
+    execute(call("x", options), call("y", options))
+    local requested_at = rig.host:job_requests()[2].requested_at
+    rig:run()
+    assert.equal("y scheduled 0", rig.jobs { status = "scheduled" })
+    assert.equal(3600, date.seconds(requested_at, rig.host:jobs({ status = "scheduled" })[1].created_at))
+    assert.equal(requested_at, rig.host:call("jobs.events", { type = "Said" }).events[2].occurred_at)
+    rig.host:advance "1h"
+    rig:run()
+    assert.equal("y", rig.noted "a")
   end)
 
   it("keeps requests that cannot be emitted as dead letters, and emits the others", function()

@@ -83,30 +83,39 @@ enum status status_intake_schedules(struct application *app,
 
 static void keep_problem(struct status_report *report, struct buffer *sentence)
 {
-    if (sentence->len > 0)
-        status_word_keep(&report->arena, &report->problems, &report->nproblems,
-                         sentence);
+    status_word_keep(&report->arena, &report->problems, &report->nproblems,
+                     sentence);
 }
 
-static void write_schedule_problem(const struct status_schedule *schedule,
-                                   int64_t now, struct buffer *out)
+static void add_schedule_problem(struct status_report *report,
+                                 const struct status_schedule *schedule,
+                                 struct buffer *sentence)
 {
     const struct schedule_row *row = &schedule->row;
+    const char *kind;
 
     if (strcmp(schedule->state, "paused") == 0) {
-        buffer_printf(out,
+        kind = "schedule_paused";
+        buffer_printf(sentence,
                       "schedule '%s' is paused; continue it with `moontide "
                       "schedules resume`",
                       row->name);
     } else if (strcmp(schedule->state, "failing") == 0) {
-        buffer_printf(out, "schedule '%s' cannot emit %s: %s", row->name,
+        kind = "schedule_failing";
+        buffer_printf(sentence, "schedule '%s' cannot emit %s: %s", row->name,
                       row->type, row->error);
     } else if (strcmp(schedule->state, "overdue") == 0) {
-        buffer_printf(out, "schedule '%s' is overdue by ", row->name);
-        status_word_age(out, now - row->next_at);
+        kind = "schedule_overdue";
+        buffer_printf(sentence, "schedule '%s' is overdue by ", row->name);
+        status_word_age(sentence, report->intake->now - row->next_at);
         buffer_append_string(
-            out, ": no host runs its stored version; start or restart a host");
+            sentence,
+            ": no host runs its stored version; start or restart a host");
+    } else {
+        return;
     }
+    keep_problem(report, sentence);
+    status_word_classify(report, kind, row->name, 0, row->error);
 }
 
 static void add_request_problems(struct status_report *report, int64_t now,
@@ -121,14 +130,17 @@ static void add_request_problems(struct status_report *report, int64_t now,
         buffer_append_string(sentence, " could not be emitted; see `moontide "
                                        "job-requests`, then retry or delete");
         keep_problem(report, sentence);
+        status_word_classify(report, "job_requests_dead", NULL, dead, NULL);
     }
     if (counts->oldest_at != 0 && now - counts->oldest_at > OVERDUE_US) {
         buffer_append_string(sentence, "a job request has been pending for ");
         status_word_age(sentence, now - counts->oldest_at);
         buffer_append_string(sentence,
-                             "; run a host that declares typed events and may "
-                             "change the table of job requests");
+                             "; run a host that declares typed events and has "
+                             "all privileges on the table of job requests");
         keep_problem(report, sentence);
+        status_word_classify(report, "job_requests_overdue", NULL,
+                             counts->count[REQUEST_PENDING], NULL);
     }
 }
 
@@ -148,14 +160,13 @@ void status_intake_add(struct application *app, const struct script *script,
      * tables. */
     if (status_intake_schedules(app, script, &report->arena, intake, &diag) !=
             STATUS_OK &&
-        script != NULL && script_schedules(script)->count > 0)
+        script != NULL && script_schedules(script)->count > 0) {
         buffer_printf(&sentence, "the schedules cannot be read: %s",
                       diag.message);
-    keep_problem(report, &sentence);
-    for (size_t i = 0; i < intake->nschedules; i++) {
-        write_schedule_problem(&intake->schedules[i], intake->now, &sentence);
         keep_problem(report, &sentence);
     }
+    for (size_t i = 0; i < intake->nschedules; i++)
+        add_schedule_problem(report, &intake->schedules[i], &sentence);
     if (schema_has_table(env.db, env.names, TABLE_JOB_REQUESTS, &exists,
                          &diag) == STATUS_OK &&
         exists &&
