@@ -125,7 +125,9 @@ dialect.each(function(database)
     finally(function() host:stop() end)
     process.wait_until(function() return #rig.host:jobs { status = "done" } >= 4 end, 60, "four jobs")
     local due, least = {}, math.huge
-    for _, event in ipairs(rig.host:call("jobs.events", { type = "Said" }).events) do due[event.id] = event.occurred_at end
+    for _, event in ipairs(rig.host:call("jobs.events", { type = "Said" }).events) do
+      due[event.id] = event.occurred_at
+    end
     for _, job in ipairs(rig.host:jobs { status = "done" }) do
       local late = require("moontide").date.seconds(due[job.event_id], job.last_attempt_at)
       assert.is_true(late > -0.05)

@@ -83,7 +83,9 @@ dialect.servers(function(database)
     } do
       assert.matches(pattern, refusal(event))
     end
-    if database.name == "mysql" then assert.matches("needs a trigger or a transaction", refusal({ "e", "1" }, "_quiet")) end
+    if database.name == "mysql" then
+      assert.matches("needs a trigger or a transaction", refusal({ "e", "1" }, "_quiet"))
+    end
     assert.equal(0, rig:value "SELECT count(*) AS value FROM EVENT_CAPTURE_RECORDS")
     assert.equal("accepted", refusal { "e", [["\ud83d\ude00"]] })
   end)
