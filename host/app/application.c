@@ -17,6 +17,7 @@
 
 #include "app/inboxes.h"
 #include "app/schedules.h"
+#include "app/table_sources.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 
@@ -177,6 +178,7 @@ static enum status open_database(struct application *app, unsigned needs,
     app->topics.read_models = read_model_topics_new(
         db_dialect(app->db), &settings->names, app->catalog,
         settings->partitions);
+    table_sources_open(app);
     return STATUS_OK;
 }
 
@@ -248,6 +250,8 @@ enum status application_tables(struct application *app,
     if (status == STATUS_OK)
         status = inboxes_prepare(app, script, diag);
     if (status == STATUS_OK)
+        status = table_sources_prepare(app, script, diag);
+    if (status == STATUS_OK)
         status = typed_events_prepare(app, script, diag);
     if (status == STATUS_OK)
         status = schedules_prepare(app, script, diag);
@@ -314,6 +318,7 @@ static void close_database(struct application *app)
     app->store = NULL;
     capture_close(app->capture);
     app->capture = NULL;
+    table_sources_close(app);
     read_model_topics_free(app->topics.read_models);
     app->topics = (struct topics){.count = 0};
     if (app->catalog != NULL)

@@ -48,6 +48,8 @@ struct application {
     bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
+    /** Set by the testing kit: replace the declared sources of their names. */
+    struct source_declarations source_stand_ins;
     bool stages_only;      /* the testing kit relays messages only on request */
     struct script *script; /* NULL unless `needs` includes the scripts */
 };

@@ -6,6 +6,7 @@
 #include "consumer/store/checkpoint.h"
 #include "model/handler_unit.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 /* The messages of one source between its lowest and highest checkpoint. */
 struct gap {
@@ -104,8 +105,8 @@ static enum status scan(struct gap *gap, struct diag *diag)
                                 .byte_limit = env.batch_bytes};
     struct event_page page = {.count = 0};
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(app->db, app->catalog,
-                                              gap->source, &mark, diag);
+    enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
+                                         gap->source, &mark, diag);
 
     /* A partition that has missed deleted messages must still notice that. */
     gap->pending = status == STATUS_OK && mark.start > gap->lowest;

@@ -8,6 +8,7 @@
 #include "model/projection/sql_projection.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 #include <stdlib.h>
 
@@ -45,8 +46,8 @@ static enum status sample_source(struct sample_run *r, const char *source,
     struct topic *topic = topics_find(&r->app->topics, source);
     struct event_page page = {.count = 0};
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(r->app->db, r->app->catalog,
-                                              source, &mark, diag);
+    enum status status = topic_mark_read(&r->app->topics, r->app->db,
+                                         r->app->catalog, source, &mark, diag);
 
     for (size_t i = 0; status == STATUS_OK && (i < ntypes || i == 0); i++) {
         const struct event_filter filter = {.types = ntypes > 0 ? &d->stored[i]

@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "schema/table_swap.h"
 #include "topic/read_model_switch.h"
+#include "topic/topic_mark.h"
 
 #define TRY_FOR_US        (10 * CLOCK_SECOND)
 #define CONSUMER_NAME_MAX 255
@@ -97,7 +98,8 @@ static enum status check_source(struct request *r, const char *source,
                       "run its source with topic = true",
                       diag);
     if (status == STATUS_OK)
-        status = high_water_mark_read(s->db, s->catalog, source, &mark, diag);
+        status = topic_mark_read(&r->app->topics, s->db, s->catalog, source,
+                                 &mark, diag);
     if (status == STATUS_OK && mark.start > 0)
         return refuse(r,
                       "messages were deleted from its topic, so the new table "
@@ -112,8 +114,8 @@ static enum status subscribe(struct request *r, const char *source,
     struct shadow *s = &r->shadow;
     const struct consumer_name name = {CONSUMER_TYPE_PROJECTION, s->name};
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(s->db, s->catalog, source, &mark,
-                                              diag);
+    enum status status = topic_mark_read(&r->app->topics, s->db, s->catalog,
+                                         source, &mark, diag);
 
     if (status == STATUS_OK)
         status = registry_subscribe(s->db, s->catalog, &name, source,

@@ -10,6 +10,7 @@
 #include "app/typed_events.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "cli/check_source.h"
 
 #include <inttypes.h>
 
@@ -309,6 +310,8 @@ static void write_json(const struct settings *settings,
     write_inboxes(out, script_inboxes(script));
     buffer_append_string(out, "],\"schedules\":[");
     schedules_describe(script, true, out);
+    buffer_append_string(out, "],\"sources\":[");
+    check_source_json(out, script_sources(script));
     buffer_append_string(out, "],\"warnings\":[");
     for (size_t i = 0; warnings != NULL && warnings[i] != NULL; i++) {
         if (i > 0)
@@ -540,9 +543,11 @@ static void print_text(const struct settings *settings,
         buffer_append_string(out, "  " PUBLISHING_OFF "\n");
     for (size_t i = 0; i < script_inboxes(script)->count; i++)
         print_inbox(out, &script_inboxes(script)->items[i]);
+    check_source_print(out, script_sources(script));
     schedules_describe(script, false, out);
     if (script_inboxes(script)->count == 0 &&
         script_schedules(script)->count == 0 &&
+        script_sources(script)->count == 0 &&
         count + naggregates + types->count + publishers->count == 0)
         buffer_append_string(out, "  none\n");
     if (warnings != NULL && warnings[0] != NULL)

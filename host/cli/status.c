@@ -182,6 +182,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
     loaded = cli_open(cli, APPLICATION_SCRIPTS, &scripts, &script_diag) ==
              STATUS_OK;
     poll_state.request.script = loaded ? scripts.script : NULL;
+    app.script = loaded ? scripts.script : NULL; /* borrowed, for sources */
     if (loaded)
         poll_state.request.declarations = script_declarations(
             scripts.script, &poll_state.request.ndeclarations);
@@ -190,6 +191,7 @@ enum status cli_status(struct cli *cli, struct diag *diag)
 
     status = cli_given(cli, "watch") ? watch(&poll_state, interval, diag)
                                      : show_once(&poll_state, diag);
+    app.script = NULL;
     if (loaded)
         application_close(&scripts);
     application_close(&app);

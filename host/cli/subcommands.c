@@ -226,8 +226,9 @@ const struct cli_subcommand cli_subcommands[] = {
     {.name = "events",
      .arguments = "",
      .doc = "show the messages of a topic",
-     .details = "Topics: event-store, event-capture for emitted events, and "
-                "read-model:NAME for the read models of a projection.",
+     .details = "Topics: event-store, event-capture for emitted events, "
+                "read-model:NAME for the read models of a projection, and "
+                "table:NAME for a source.",
      .options = events_options,
      .ops = "events.list",
      .run = cli_events},

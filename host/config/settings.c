@@ -8,6 +8,7 @@
 
 #include "base/cpu_limit.h"
 #include "base/memory.h"
+#include "config/settings_databases.h"
 #include "db/url.h"
 #include "outcall/http_client.h"
 
@@ -237,6 +238,9 @@ static enum status take_entry(void *arg, const struct table_entry *entry,
     if (strncmp(entry->key, SETTINGS_ADMIN_TOKENS,
                 strlen(SETTINGS_ADMIN_TOKENS)) == 0)
         return settings_admin_take(load->settings, entry, load->where, diag);
+    if (settings_databases_has_key(entry->key))
+        return settings_databases_take(load->settings, entry, load->where,
+                                       diag);
     if (settings_connector_has_key(entry->key))
         return settings_connector_take(load->settings, entry, load->where,
                                        diag);

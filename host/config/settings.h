@@ -70,6 +70,8 @@ struct settings {
     bool schema_create;
     struct names names;
     struct connector_settings connectors; /* `brokers` and `secrets` */
+    struct connector_pair *databases; /* names and URLs, in connectors.arena */
+    size_t ndatabases;
     enum log_level log_level;
     enum log_format log_format;
     struct admin_settings admin;

@@ -483,8 +483,8 @@ const struct settings_key settings_keys[] = {
 
 /* Tables in which the user chooses the keys. */
 static const char *const open_tables[] = {
-    "admin.tokens",      "app",         "brokers", "secrets", "schema.tables",
-    "schema.aggregates", "schema.sagas"};
+    "admin.tokens", "app",           "brokers",           "databases",
+    "secrets",      "schema.tables", "schema.aggregates", "schema.sagas"};
 
 #define OPEN_COUNT (sizeof(open_tables) / sizeof(open_tables[0]))
 

@@ -38,6 +38,9 @@ struct db_options {
     int64_t busy_timeout; /* microseconds to wait for a lock */
     bool create;          /* SQLite: create the file if it is missing */
     bool read_only;       /* refuse every write */
+    /** With `read_only`: the database is another program's. It may be a
+     * replica, and the session needs no default schema. */
+    bool foreign;
     /** The tables that scripts may read but not write. The list ends with a
      * NULL value, and may be NULL. Borrowed until db_close. */
     const struct catalog_name *host_tables;

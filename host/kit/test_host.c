@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "kit/test_http.h"
 #include "kit/test_mock.h"
+#include "kit/test_source.h"
 
 enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            bool late, struct test_host **host_out,
@@ -27,6 +28,8 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     host->app.stages_only = true;
     status = application_reach(&host->app,
                                APPLICATION_DATABASE | APPLICATION_TABLES, diag);
+    if (status == STATUS_OK)
+        status = test_source_prepare(&host->app, &host->sources, diag);
     if (status == STATUS_OK && !late)
         status = host_open(&host->app, NULL, &host->host, diag);
     if (status != STATUS_OK)
@@ -35,6 +38,7 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
     return STATUS_OK;
 
 fail_host:
+    arena_free(&host->sources);
     application_close(&host->app);
 fail_application:
     settings_free(&host->settings);
@@ -51,6 +55,7 @@ void test_host_close(struct test_host *host)
         (void)host_close(host->host, NULL); /* ignore errors while closing */
     test_publisher_free(&host->publisher);
     application_close(&host->app);
+    arena_free(&host->sources);
     settings_free(&host->settings);
     mem_free(host);
 }
@@ -105,9 +110,10 @@ enum status test_host_emit(struct test_host *host, struct append_event *events,
 enum status test_host_run(struct test_host *host,
                           struct host_progress *progress, struct diag *diag)
 {
-    enum status status = STATUS_OK;
+    /* The test may have created a source's table since the last run. */
+    enum status status = test_source_prepare(&host->app, &host->sources, diag);
 
-    if (host->host == NULL)
+    if (status == STATUS_OK && host->host == NULL)
         status = host_open(&host->app, NULL, &host->host, diag);
     if (status != STATUS_OK)
         return status;

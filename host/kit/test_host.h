@@ -14,6 +14,7 @@ struct test_host {
     struct settings settings; /* owned */
     struct application app;
     struct test_publisher publisher;
+    struct arena sources;       /* see test_source_prepare */
     struct host *host;          /* NULL: not opened yet */
     volatile sig_atomic_t stop; /* never set: a run ends when idle */
 };

@@ -10,6 +10,7 @@
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_topic.h"
+#include "topic/topic_mark.h"
 
 #include <stdarg.h>
 
@@ -330,9 +331,9 @@ static enum status fold(struct materializer *m, struct diag *diag)
 {
     struct topic *topic = topics_find(&m->app->topics, m->declaration->source);
     struct materialized *result = m->result;
-    enum status status = high_water_mark_poll(m->app->db, m->app->catalog,
-                                              m->declaration->source,
-                                              &result->position, diag);
+    enum status status = topic_mark_poll(
+        &m->app->topics, m->app->db, m->app->catalog, m->declaration->source,
+        &result->position, diag);
 
     if (status == STATUS_OK)
         status = fold_range(m, topic, 0, result->stored_position, diag);

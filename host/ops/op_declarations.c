@@ -130,6 +130,16 @@ static void write_endpoints(struct buffer *out, const struct script *script)
         json_member_string(out, &first, "publisher", o->publisher->name);
         buffer_append_char(out, '}');
     }
+    for (size_t i = 0; i < script_sources(script)->count; i++) {
+        const struct source_declaration *s = &script_sources(script)->items[i];
+
+        open_declaration(out, "source", s->text[SOURCE_NAME],
+                         s->text[SOURCE_FILE], s->line);
+        json_member_string(
+            out, &first, "transport",
+            s->text[SOURCE_LAYOUT] != NULL ? s->text[SOURCE_LAYOUT] : "table");
+        buffer_append_char(out, '}');
+    }
     for (size_t i = 0; i < inboxes->count; i++) {
         const struct inbox_declaration *in = &inboxes->items[i];
 

@@ -1,9 +1,11 @@
 #include "ops/op_events.h"
 
+#include "app/table_sources.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_switch.h"
+#include "topic/topic_mark.h"
 
 #include <inttypes.h>
 
@@ -67,7 +69,8 @@ void op_events_json(struct buffer *out, const struct message *message)
     json_member_int64(out, &first, "revision", message->revision);
     json_member_text(out, &first, "key", message->key);
     json_member_int64(out, &first, "partition", message->partition);
-    if (message->aggregate_type.data != NULL) {
+    if (message->aggregate_id.data != NULL ||
+        message->aggregate_type.data != NULL) {
         json_member_text(out, &first, "aggregate_type",
                          message->aggregate_type);
         json_member_text(out, &first, "aggregate_id", message->aggregate_id);
@@ -76,6 +79,8 @@ void op_events_json(struct buffer *out, const struct message *message)
     op_events_document(out, &first, "payload", message->payload);
     op_events_document(out, &first, "metadata", message->metadata);
     json_member_time(out, &first, "occurred_at", message->occurred_at);
+    if (message->flaw.data != NULL)
+        json_member_text(out, &first, "error", message->flaw);
     buffer_append_char(out, '}');
 }
 
@@ -92,14 +97,16 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     bool store = strcmp(topic, TOPIC_EVENT_STORE) == 0;
 
     if (!store && strcmp(topic, TOPIC_EVENT_CAPTURE) != 0 &&
-        read_model_topic_projection(topic) == NULL)
+        read_model_topic_projection(topic) == NULL &&
+        topic_table_source(topic) == NULL)
         return diag_set(diag, STATUS_USAGE,
-                        "there is no topic '%.200s' to read; known: %s, %s, "
-                        "and " TOPIC_READ_MODEL "PROJECTION",
+                        "there is no topic '%.200s' to read; known: %s, "
+                        "%s, " TOPIC_READ_MODEL "PROJECTION and " TOPIC_TABLE
+                        "SOURCE",
                         topic, TOPIC_EVENT_STORE, TOPIC_EVENT_CAPTURE);
     if (op_text(call, "aggregate") == NULL)
         return STATUS_OK;
-    if (!store)
+    if (!store && topic_table_source(topic) == NULL)
         return diag_set(diag, STATUS_USAGE,
                         "the topic %.200s has no aggregates; use --key", topic);
     if (op_text(call, "key") != NULL)
@@ -119,6 +126,8 @@ static enum status check_topic(struct application *app, const char *topic,
     struct read_model_switch state = {.on = true};
     enum status status = STATUS_OK;
 
+    if (topic_table_source(topic) != NULL)
+        return table_sources_require(app, topic, diag);
     if (projection != NULL)
         status = read_model_switch_read(app->db, app->catalog, projection,
                                         &arena, &state, diag);
@@ -156,8 +165,8 @@ enum status op_events_open(struct op_call *call, struct application *app,
 enum status op_events_refresh(struct op_event_reader *reader,
                               struct application *app, struct diag *diag)
 {
-    return high_water_mark_poll(app->db, app->catalog, reader->topic,
-                                &reader->upto, diag);
+    return topic_mark_poll(&app->topics, app->db, app->catalog, reader->topic,
+                           &reader->upto, diag);
 }
 
 enum status op_events_next(struct op_event_reader *reader,

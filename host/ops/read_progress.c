@@ -4,6 +4,7 @@
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 #include <inttypes.h>
 
@@ -100,8 +101,8 @@ static enum status probe(struct read_progress *progress, int64_t p,
     if (position <= partition->clear || position >= partition->pending)
         return STATUS_OK;
     if (progress->mark < 0) {
-        status = high_water_mark_read(app->db, app->catalog, d->source, &mark,
-                                      diag);
+        status = topic_mark_read(&app->topics, app->db, app->catalog, d->source,
+                                 &mark, diag);
         if (status != STATUS_OK)
             return status;
         progress->mark = high_water_mark_readable(app->db, &mark);

@@ -6,6 +6,7 @@
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 #define BATCH_UNITS 2000
 #define PAGE_BYTES  ((size_t)8 << 20)
@@ -93,7 +94,8 @@ static enum status read_source(struct replay *r, struct replay_source *s,
         s->highest = at[p] > s->highest ? at[p] : s->highest;
     }
     s->end = s->highest > s->end ? s->highest : s->end;
-    status = high_water_mark_read(app->db, app->catalog, s->topic, &mark, diag);
+    status = topic_mark_read(&app->topics, app->db, app->catalog, s->topic,
+                             &mark, diag);
     s->deleted_through = mark.start;
     s->compacts = read_model_topic_projection(s->topic) != NULL;
     return status == STATUS_OK && s->compacts ? check_compaction(r, s, diag)
@@ -112,9 +114,8 @@ enum status replay_begin(struct replay *r, struct diag *diag)
                                   r->nsources * sizeof(*r->sources));
     for (size_t i = 0; status == STATUS_OK && i < r->nsources; i++) {
         r->sources[i].topic = d->sources[i];
-        status = high_water_mark_poll(app->db, app->catalog,
-                                      r->sources[i].topic, &r->sources[i].end,
-                                      diag);
+        status = topic_mark_poll(&app->topics, app->db, app->catalog,
+                                 r->sources[i].topic, &r->sources[i].end, diag);
     }
     if (status == STATUS_OK)
         status = db_begin_read(app->db, diag);
@@ -240,7 +241,8 @@ static enum status replay_page(struct pass *p, int64_t after, struct diag *diag)
 static bool needs_snapshot(const struct replay *r)
 {
     return r->nsources > 1 || r->sources[0].holds ||
-           strcmp(r->sources[0].topic, TOPIC_EVENT_STORE) != 0;
+           (strcmp(r->sources[0].topic, TOPIC_EVENT_STORE) != 0 &&
+            topic_table_source(r->sources[0].topic) == NULL);
 }
 
 enum status replay_run(struct replay *r, struct scratch_projection *scratch,

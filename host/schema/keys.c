@@ -45,6 +45,9 @@ static const char *const NEEDED[TABLE_COUNT][KEYS_MAX] = {
     [TABLE_JOB_UNIQUES] = {"unique_text"},
     [TABLE_OUTBOX_DELAYS] = {"event_id, outbox_route"},
     [TABLE_JOB_LISTENERS] = {"listener"},
+    [TABLE_SOURCES] = {"source_name"},
+    [TABLE_SOURCE_GAPS] =
+        {"consumer_id, source_name, first_position, partition_no"},
     [TABLE_EVENT_CONTRACTS] = {"event_type"},
     [TABLE_TYPED_TYPES] = {"event_type"},
     [TABLE_REBUILDS] = {"projection"},

@@ -82,7 +82,10 @@
     X(OUTBOX_DELAYS, "outbox_delays_table", "MOONTIDE_OUTBOX_DELAYS",          \
       "outbox")                                                                \
     X(SCHEDULES, "schedules_table", "MOONTIDE_SCHEDULES", "messaging")         \
-    X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS", "messaging")
+    X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS",             \
+      "messaging")                                                             \
+    X(SOURCES, "sources_table", "MOONTIDE_SOURCES", "messaging")               \
+    X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,

@@ -7,6 +7,7 @@
 #include "script/call/handler_call.h"
 #include "script/call/inbox_call.h"
 #include "script/call/publish_call.h"
+#include "script/call/source_call.h"
 #include "script/declare/declare.h"
 #include "script/declare/declare_schedule.h"
 #include "script/declare/declare_warnings.h"
@@ -519,6 +520,19 @@ enum status script_schedule_next(const struct script *script,
              ->schedules.items[schedule - script->set.schedules.items];
 
     return declare_schedule_next(script->state, current, after, next, diag);
+}
+
+const struct source_declarations *script_sources(const struct script *script)
+{
+    return &script->set.sources;
+}
+
+enum status script_source_map(struct script *script, const char *source,
+                              struct source_row *row, struct arena *arena,
+                              bool *keep, struct diag *diag)
+{
+    handler_call_recover(script->code);
+    return source_call_map(script->code, source, row, arena, keep, diag);
 }
 
 struct handler script_handler(struct script *script)

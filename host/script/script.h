@@ -18,6 +18,7 @@
 #include "model/schedule_declaration.h"
 #include "script/vm/script_inputs.h"
 #include "script/vm/source_set.h"
+#include "source/source_row.h"
 #include "topic/append.h"
 
 struct attempt_slot; /* consumer/core/attempt_slot.h */
@@ -124,6 +125,13 @@ enum status script_schedule_next(const struct script *script,
                                  const struct schedule_declaration *schedule,
                                  int64_t after, int64_t *next,
                                  struct diag *diag) MUST_CHECK;
+
+const struct source_declarations *script_sources(const struct script *script);
+
+/** Calls the `map` of a source; see script/call/source_call.h. */
+enum status script_source_map(struct script *script, const char *source,
+                              struct source_row *row, struct arena *arena,
+                              bool *keep, struct diag *diag) MUST_CHECK;
 
 /** User code for the models. */
 struct handler script_handler(struct script *script);

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "base/memory.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_external.h"
 #include "topic/topic_parts.h"
 
 #include <assert.h>
@@ -165,20 +166,21 @@ static struct text text_or_none(struct db_rows *rows, enum page_column column)
     return db_is_null(rows, column) ? TEXT_NONE : db_get_text(rows, column);
 }
 
-/* Only event store messages have an aggregate, and its id is the key. */
-static void copy_texts(struct arena *arena, struct message *m)
+/* The id of a message's aggregate is its key. */
+void event_page_keep(struct arena *arena, struct message *m)
 {
     char *at = arena_alloc(arena, m->aggregate_type.len + m->key.len +
                                       m->type.len + m->payload.len +
-                                      m->metadata.len + 1);
+                                      m->metadata.len + m->flaw.len + 1);
 
     m->aggregate_type = put(&at, m->aggregate_type);
     m->key = put(&at, m->key);
-    if (m->aggregate_type.data != NULL)
+    if (m->aggregate_type.data != NULL || m->aggregate_id.data != NULL)
         m->aggregate_id = m->key;
     m->type = put(&at, m->type);
     m->payload = put(&at, m->payload);
     m->metadata = put(&at, m->metadata);
+    m->flaw = put(&at, m->flaw);
 }
 
 void topic_message_copy(struct arena *arena, struct db_rows *rows,
@@ -199,7 +201,7 @@ void topic_message_copy(struct arena *arena, struct db_rows *rows,
         .payload = db_get_text(rows, PAGE_PAYLOAD),
         .metadata = text_or_none(rows, PAGE_METADATA),
     };
-    copy_texts(arena, message);
+    event_page_keep(arena, message);
 }
 
 static struct message *next_message(struct event_page *page)
@@ -217,7 +219,7 @@ void event_page_add(struct event_page *page, const struct message *message)
     struct message *copy = next_message(page);
 
     *copy = *message;
-    copy_texts(&page->arena, copy);
+    event_page_keep(&page->arena, copy);
     page->count++;
 }
 
@@ -362,7 +364,7 @@ void event_page_announce(struct topic *topic, struct db *db,
 
     ahead.limit = rows_wanted(db, page, range);
     page->announced.limit = 0;
-    if (range->upto <= range->after ||
+    if (topic->external != NULL || range->upto <= range->after ||
         prepare_query(topic, db, filter, &ahead, ahead.limit, &query, NULL) !=
             STATUS_OK)
         return;
@@ -446,6 +448,9 @@ enum status event_page_read(struct topic *topic, struct db *db,
     enum status status;
 
     assert(range->limit > 0);
+    if (topic->external != NULL)
+        return topic->external->read(topic->external_self, filter, range, page,
+                                     diag);
     if (fetched)
         return STATUS_OK;
     arena_reset(&page->arena);
@@ -485,7 +490,7 @@ void event_page_trim(struct event_page *page)
     arena_free(&page->arena);
     mem_free(page->messages);
     page->messages = NULL;
-    page->count = page->capacity = 0;
+    page->count = page->capacity = page->nholes = 0;
 }
 
 void event_page_free(struct event_page *page)
@@ -501,10 +506,15 @@ enum status event_page_count(struct topic *topic, struct db *db,
                              int64_t upto, int64_t limit, int64_t *count,
                              struct diag *diag)
 {
-    bool *wanted = mem_alloc(topic->ntables * sizeof(bool));
+    const struct event_range range = {after, upto, (size_t)limit, 0};
     enum status status = STATUS_OK;
     int64_t total = 0;
+    bool *wanted;
 
+    if (topic->external != NULL)
+        return topic->external->count(topic->external_self, filter, &range,
+                                      count, diag);
+    wanted = mem_alloc(topic->ntables * sizeof(bool));
     choose_tables(topic, filter, wanted);
     for (size_t t = 0; t < topic->ntables && total < limit; t++) {
         struct db_value params[COUNT_PARAMS];

@@ -28,6 +28,11 @@ struct event_range {
     size_t byte_limit; /* payload bytes; one message is always read */
 };
 
+/** Positions that had no row when they were read, but may get one. */
+struct event_hole {
+    int64_t first, last;
+};
+
 /** Reused from page to page; owns the bytes of its messages. */
 struct event_page {
     struct arena arena;
@@ -46,6 +51,9 @@ struct event_page {
      * deleted, so a lower checkpoint has missed messages. 0 for topics without
      * retention. */
     int64_t start;
+    /** Only for a source with `settle`: the holes up to `through`, in order. */
+    struct event_hole *holes;
+    size_t nholes;
 };
 
 enum status event_page_read(struct topic *topic, struct db *db,
@@ -68,6 +76,8 @@ void event_page_fetch(struct topic *topic, struct db *db,
                       struct event_page *page);
 /** Appends a copy of a message of another page. */
 void event_page_add(struct event_page *page, const struct message *message);
+/** Moves the message's texts into `arena`. */
+void event_page_keep(struct arena *arena, struct message *message);
 /** Discards the announced and the fetched range. */
 void event_page_forget(struct event_page *page);
 /** Frees the messages, unless they were fetched for the next read. */

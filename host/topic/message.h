@@ -13,9 +13,11 @@
 #define TOPIC_EVENT_CAPTURE "event-capture"
 /** Prefix that turns a projection's name into its read model topic's. */
 #define TOPIC_READ_MODEL "read-model:"
+/** Prefix that turns a source's name into its topic's. */
+#define TOPIC_TABLE "table:"
 
-/** Message types in such a topic: the state after an apply, and a tombstone
- * with the last state. */
+/** Message types in a read model topic: the state after an apply, and a
+ * tombstone with the last state. */
 #define READ_MODEL_CHANGED "read-model.Changed"
 #define READ_MODEL_DELETED "read-model.Deleted"
 
@@ -47,6 +49,27 @@ struct message {
      * event. */
     int cascade_depth;
     const char *span; /* traceparent of the span that handles it, or NULL */
+    /* Why this row of a source cannot be applied; NULL data if it can. Its key
+     * and type may then be unknown. */
+    struct text flaw;
 };
+
+/** The type of a flawed message whose type is unknown. */
+#define MESSAGE_UNKNOWN_TYPE TEXT_LITERAL("a row")
+
+/** Whether the message is flawed and may belong to any key. */
+static inline bool message_is_unplaced(const struct message *message)
+{
+    return message->flaw.data != NULL && message->key.data == NULL;
+}
+
+/** Returns the source's name as a pointer into `topic`, or NULL for another
+ * kind of topic. */
+static inline const char *topic_table_source(const char *topic)
+{
+    const size_t len = sizeof(TOPIC_TABLE) - 1;
+
+    return strncmp(topic, TOPIC_TABLE, len) == 0 ? topic + len : NULL;
+}
 
 #endif

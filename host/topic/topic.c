@@ -18,6 +18,8 @@ struct topic *topics_find(const struct topics *topics, const char *name)
         if (strcmp(topic_name(topics->list[i]), name) == 0)
             return topics->list[i];
     }
+    if (topics->tables.find != NULL && topic_table_source(name) != NULL)
+        return topics->tables.find(topics->tables.arg, name);
     return topics->read_models != NULL
                ? read_model_topics_find(topics->read_models, name)
                : NULL;

@@ -19,11 +19,18 @@ const char *topic_name(const struct topic *topic);
 
 struct read_model_topics; /* topic/read_model_topic.h */
 
+/** Finds the topics that begin with TOPIC_TABLE. Never returns NULL. */
+struct topic_finder {
+    struct topic *(*find)(void *arg, const char *name);
+    void *arg;
+};
+
 /** All open topics. */
 struct topics {
     struct topic *list[TOPICS_MAX];
     size_t count;
     struct read_model_topics *read_models; /* NULL: there are none */
+    struct topic_finder tables;
 };
 
 /** Returns the named topic, or NULL. A read model topic is opened on first use,

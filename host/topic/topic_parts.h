@@ -12,6 +12,8 @@
 #include "topic/message.h"
 #include "topic/topic.h"
 
+struct topic_external; /* topic/topic_external.h */
+
 /** One table that holds messages, with the statements filled for it. */
 struct topic_table {
     char name[TABLE_NAME_MAX + 1];
@@ -89,6 +91,9 @@ struct topic {
     struct topic_page_sql *pages;
     struct arena scratch; /* scratch space for one append call */
     struct map scratch_ids;
+    /* An external topic has only a kind, a name and these two fields. */
+    const struct topic_external *external;
+    void *external_self;
 };
 
 /** Fills the statements for the topic's tables. The tables' names must be set,

@@ -321,6 +321,7 @@ local KINDS = {
   event_type = { build = require "moontide.declare_event_type", names = "event type" },
   aggregate = { build = require "moontide.declare_aggregate", names = "aggregate" },
   outbox = { build = require "moontide.declare_outbox", names = "outbox" },
+  source = { build = require "moontide.declare_source", names = "source" },
   publisher = { build = require "moontide.declare_publisher", names = "publisher" },
 }
 
@@ -482,6 +483,8 @@ function declare.finish()
   lists.outbox = publishers.outboxes
   event_types.schedules = {}
   lists.schedule = event_types.schedules
+  consumers.sources = {}
+  lists.source = consumers.sources
   local typed_listeners = {}
   for _, d in ipairs(ordered) do
     local list = d.delivery and typed_listeners or lists[d.kind] or consumers
@@ -493,7 +496,7 @@ function declare.finish()
   end
   listener.check_all(ordered)
   saga_steps.check_all(ordered)
-  sources.check_all(consumers)
+  sources.check_all(consumers, consumers.sources)
   table.sort(event_types, by_name)
   table.sort(publishers, by_name)
   check_publishers(publishers)

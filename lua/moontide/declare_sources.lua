@@ -19,6 +19,12 @@ local function projection_of(source)
   return type(source) == "string" and source:match "^read%-model:(.*)" or nil
 end
 
+---@param source any
+---@return string? name the moontide.source of a table's topic
+local function table_of(source)
+  return type(source) == "string" and source:match "^table:(.*)" or nil
+end
+
 ---@param word any
 ---@param words string[]
 ---@return string
@@ -34,12 +40,13 @@ function sources.build(d, spec)
   local list = type(given) == "table" and given or { given }
   d.sources = {}
   for index, source in ipairs(list) do
-    if d.kind == "route" and type(source) == "string" and source:find "/" and not projection_of(source) then
+    if d.kind == "route" and type(source) == "string" and source:find "/" and not projection_of(source)
+      and not table_of(source) then
       fail(d, "source is the topic that a route reads; set the CloudEvents source with message_source = %s",
         describe(source))
-    elseif not contains(TOPICS, source) and not projection_of(source) then
+    elseif not contains(TOPICS, source) and not projection_of(source) and not table_of(source) then
       fail(d, 'source is %s%s; it must be a topic: "event-store" (the default), "event-capture" or "%s" and a '
-        .. "projection's name", describe(source), hint(source, TOPICS), READ_MODEL)
+        .. [[projection's name, or "table:" and a source's name]], describe(source), hint(source, TOPICS), READ_MODEL)
     elseif contains(d.sources, source) then
       fail(d, 'source lists "%s" twice', source)
     end
@@ -51,7 +58,8 @@ function sources.build(d, spec)
     fail(d, "a route has one source; declare a route for each topic")
   end
   d.source = d.sources[1]
-  if spec.aggregates ~= nil and not contains(d.sources, "event-store") then
+  local one_table = #d.sources == 1 and table_of(d.source)
+  if spec.aggregates ~= nil and not contains(d.sources, "event-store") and not one_table then
     fail(d, 'aggregates: the topic "%s" has none; omit it', d.source)
   end
   d.aggregates = take.list(d, "aggregates", spec.aggregates)
@@ -102,9 +110,27 @@ local function check_former_names(d, owners)
   end
 end
 
---- A read model topic must belong to a projection and must not feed itself.
+---@param d table
+---@param tables table[]
+local function check_tables(d, tables)
+  local by_name = {}
+  for _, source in ipairs(tables) do by_name["table:" .. source.name] = source end
+  for _, topic in ipairs(d.sources) do
+    local source = by_name[topic]
+    if table_of(topic) and not source then
+      fail(d, 'source is "%s"%s, and no moontide.source is called "%s"', topic, hint(topic, take.sorted_keys(by_name)),
+        table_of(topic))
+    elseif source and d.aggregates and #d.sources == 1
+      and not (source.columns.aggregate_type or source.category_end or source.map) then
+      fail(d, 'aggregates: the source "%s" has no columns.aggregate_type; omit it', source.name)
+    end
+  end
+end
+
+--- A read model topic must belong to a projection and must not feed itself. A table's source must be declared.
 ---@param consumers table[]
-function sources.check_all(consumers)
+---@param tables table[]
+function sources.check_all(consumers, tables)
   local by_name, projections = {}, {}
   for _, d in ipairs(consumers) do
     by_name[d.name] = d
@@ -123,6 +149,7 @@ function sources.check_all(consumers)
           near and ('; did you mean "%s%s"?'):format(READ_MODEL, near) or "")
       end
     end
+    check_tables(d, tables)
     check_cycles(d, by_name)
   end
   for _, d in ipairs(consumers) do

@@ -136,7 +136,7 @@ end
 --- host(options): a host of the application in `options.app` (the working
 -- folder unless said otherwise). `config` overrides moontide.config, and `now`
 -- freezes the clock. All other options are configuration keys; they
--- win over moontide.conf.lua, whose database is never used.
+-- win over moontide.conf.lua, whose databases are never used.
 function testing.host(options)
   options = copy(options or {})
   local app = options.app or "."
@@ -145,7 +145,7 @@ function testing.host(options)
   if now ~= nil then at_spec(moontide.date.of, now) end
   options.app, options.config, options.now = nil, nil, nil
   local settings = merge(merge(configuration(app), { app = configured }), { app = config })
-  settings.database = nil
+  settings.database, settings.databases = nil, nil
   merge(settings, options)
   settings.database = settings.database or fresh_database(settings)
   settings.log = merge({ level = "error" }, settings.log or {})
@@ -213,6 +213,19 @@ function Host:append(aggregate, id, events, options)
     list[1].expected = options.expected
   end
   return at_spec(self.core.append, self.core, list)
+end
+
+--- insert(source, key, events): adds events with this key to a source that has no table in the test. Gives
+-- { position } per event.
+function Host:insert(source, key, events)
+  if type(source) ~= "string" or type(events) ~= "table" then
+    error("insert takes a source's name, a key and a list of events", 2)
+  end
+  local list = {}
+  for i, event in ipairs(events.type ~= nil and { events } or events) do
+    list[i] = flatten(event, nil, key)
+  end
+  return at_spec(require "moontide.testing_source", self, source, list)
 end
 
 local EMIT_WORDS = {

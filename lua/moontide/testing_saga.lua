@@ -81,8 +81,10 @@ local function feed(self, event)
     local aggregates = self.declaration.aggregates
     self.host:append(event.aggregate_type or aggregates and aggregates[1] or AGGREGATE,
       event.aggregate_id or event.key or self.id, { event })
+  elseif source:find "^table:" then
+    self.host:insert(source:match ":(.*)", event.aggregate_id or event.key or self.id, { event })
   else
-    error(("saga '%s' reads %s; the kit can deliver events only to event-store and event-capture"):format(
+    error(("saga '%s' reads %s; the kit can deliver events only to event-store, event-capture and sources"):format(
       self.declaration.name, tostring(source)), 4)
   end
   self.given = event

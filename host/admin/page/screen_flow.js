@@ -49,6 +49,7 @@ function graph({ declarations, status }) {
     const id = `${d.kind} ${d.name}`, changes = `read-model:${d.name}`;
     boxes.set(id, describe(d, status));
     if (d.source) for (const source of d.sources ?? [d.source]) edges.push([topic(source), id]);
+    if (d.kind === "source") edges.push([id, topic(`table:${d.name}`)]);
     if (d.target) edges.push([id, topic(d.target)]);
     if (d.kind === "projection" && status.topics.some((t) => t.name === changes)) edges.push([id, topic(changes)]);
     for (const type of d.kind.endsWith("_listener") && d.types || []) {

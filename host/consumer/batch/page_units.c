@@ -130,7 +130,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
             *through = m->position;
             return STATUS_OK;
         }
-        if (!c->options.own_key) {
+        if (!c->options.own_key && !message_is_unplaced(m)) {
             struct text key = page_units_key(c, m);
 
             if (key.data != NULL &&

@@ -48,6 +48,11 @@ enum status observe_apply(struct consumer *c, const struct unit *unit,
     int64_t began = telemetry->metrics != NULL ? clock_monotonic() : 0;
     enum status status;
 
+    if (unit->message->flaw.data != NULL) {
+        failure_of_flaw(failure, unit->message->flaw);
+        *verdict = APPLY_FAILED;
+        return STATUS_OK;
+    }
     /* Replayed messages are not traced, because a rebuild would add a span to
      * every old trace. */
     if (telemetry->tracer != NULL &&

@@ -1,5 +1,7 @@
 #include "consumer/core/poll.h"
 
+#include "source/source.h"
+
 #include <assert.h>
 
 /* Whether the next page may include the partition: it is leased, and no keyless
@@ -147,7 +149,9 @@ enum status poll_page(struct consumer *consumer, int64_t mark,
             poll->partitions[poll->npartitions++] = p;
 
     filter = filter_of(consumer, poll->partitions, poll->npartitions);
-    return read_shared(consumer, &filter, &range, diag);
+    poll->waits = !source_is_ready(consumer->topic, &filter, &range);
+    return poll->waits ? STATUS_OK
+                       : read_shared(consumer, &filter, &range, diag);
 }
 
 enum status poll_read(struct consumer *consumer, const struct poll *poll,

@@ -14,6 +14,7 @@ struct poll {
     int64_t after;
     int64_t upto; /* position of the next group of partitions */
     int64_t mark; /* the limit that the caller gave */
+    bool waits;   /* no page was read, because its source is still reading it */
 };
 
 bool poll_has(const struct poll *poll, int partition);

@@ -4,8 +4,10 @@
 #include "consumer/operate/operation.h"
 #include "consumer/store/dead_letter.h"
 #include "consumer/store/former.h"
+#include "consumer/store/hole.h"
 #include "consumer/store/owner.h"
 #include "consumer/store/undelivered.h"
+#include "source/source_store.h"
 #include "sql_statements.h"
 #include "topic/compaction.h"
 #include "topic/high_water_mark.h"
@@ -182,6 +184,21 @@ static enum status settle_halting(struct operation *op, struct resume *resume,
     return settle_rest(op, resume, diag);
 }
 
+/* A source's start is the one that hosts have stored, so that an operator needs
+ * neither the scripts nor the source's database. */
+static enum status read_start(const struct operate_env *env, const char *topic,
+                              struct high_water_mark *mark, struct diag *diag)
+{
+    struct source_stored stored;
+    enum status status;
+
+    if (topic_table_source(topic) == NULL)
+        return high_water_mark_read(env->db, env->catalog, topic, mark, diag);
+    status = source_store_read(env->db, env->names, topic, &stored, diag);
+    mark->start = stored.start;
+    return status;
+}
+
 /* Moves checkpoints that lie in missing history to the end of the gap, and
  * marks them as incomplete. */
 static enum status accept_gaps(struct operation *op,
@@ -194,8 +211,7 @@ static enum status accept_gaps(struct operation *op,
         const struct operation_source *source = &op->sources[i];
         struct high_water_mark mark;
 
-        status = high_water_mark_read(env->db, env->catalog, source->name,
-                                      &mark, diag);
+        status = read_start(env, source->name, &mark, diag);
         if (status != STATUS_OK || source->lowest >= mark.start)
             continue;
         const struct db_value params[] = {db_string(op->row.id),
@@ -374,6 +390,13 @@ static enum status remove_all(struct operation *op, const char *source,
     enum status status = remove_rows(op, SQL_UNSUBSCRIBE_SKIPPED, source,
                                      &result->skipped, diag);
 
+    for (size_t i = 0; status == STATUS_OK && i < op->nsources; i++) {
+        const struct hole_owner owner = {op->env->db, op->env->catalog, NULL,
+                                         op->row.id, op->sources[i].name};
+
+        if (source == NULL || strcmp(source, owner.source) == 0)
+            status = holes_clear(&owner, INT64_MAX, diag);
+    }
     if (status == STATUS_OK)
         status = remove_rows(op, SQL_UNSUBSCRIBE_UNDELIVERED, source,
                              &result->undelivered, diag);

@@ -110,9 +110,22 @@ static enum status read_message(struct crash *crash,
     enum status status = STATUS_OK;
 
     *message = NULL;
-    if (topic != NULL)
+    /* The supervisor has no scripts to read a source with. A retry reads a
+     * flawed message again. */
+    if (topic_table_source(crash->attempt->source) != NULL) {
+        event_page_add(&crash->page,
+                       &(struct message){
+                           .position = crash->attempt->position,
+                           .id = crash->attempt->message_id,
+                           .type = MESSAGE_UNKNOWN_TYPE,
+                           .payload = TEXT_LITERAL("null"),
+                           .sequence = MESSAGE_NO_SEQUENCE,
+                           .flaw = TEXT_LITERAL("the row has not been read"),
+                       });
+    } else if (topic != NULL) {
         status = event_page_read(topic, env->db, &all, &range, &crash->page,
                                  diag);
+    }
     if (status == STATUS_OK && crash->page.count == 1 &&
         crash->page.messages[0].position == crash->attempt->position &&
         memcmp(crash->page.messages[0].id.bytes,

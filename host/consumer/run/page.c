@@ -12,6 +12,7 @@
 #include "consumer/core/recorded.h"
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_page.h"
+#include "consumer/run/late.h"
 #include "consumer/run/retry_turn.h"
 
 /* Later messages of a blocked key wait in position order. */
@@ -179,6 +180,8 @@ static enum status page_run(struct consumer *c, const struct poll *poll,
                                   c->row.epoch, c->topic_on, diag);
     if (status == STATUS_OK)
         status = entries_record(c, false, diag);
+    if (status == STATUS_OK)
+        status = late_note_holes(c, poll, *through, diag);
     if (status == STATUS_OK)
         status = recovery_count_next(c, poll, recorded.rows, recorded.count,
                                      diag);
@@ -356,6 +359,8 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     bool again;
     enum status status;
 
+    if (c->page.count == 0) /* only its holes are stored */
+        return page_apply_locked(c, poll, false, diag);
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
     if (!pending_commit_allowed(c, poll))

@@ -8,6 +8,7 @@
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 enum status rebuild_lock(struct consumer *c, struct checkpoints *stored,
                          struct checkpoint_lock *lock, struct diag *diag)
@@ -148,15 +149,19 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
     for (int p = 0; p < stored->partitions; p++)
         if (stored->position[p] > *end)
             *end = stored->position[p];
-    if (*end != CHECKPOINT_NONE)
+    if (*end != CHECKPOINT_NONE && topic_table_source(source) == NULL)
         return STATUS_OK;
-    status = high_water_mark_read(env->db, env->catalog, source, &mark, diag);
-    if (status == STATUS_OK && mark.end > 0) /* the mark will reach the end */
-        *end = mark.end;
+    status = topic_mark_read(&env->topics, env->db, env->catalog, source, &mark,
+                             diag);
+    /* The mark will reach the end. A restored source may end below the
+     * checkpoints. */
+    if (status == STATUS_OK && (*end == CHECKPOINT_NONE || *end > mark.end))
+        *end = mark.end > 0 ? mark.end : CHECKPOINT_NONE;
     return status;
 }
 
-enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
+enum status rebuild_check_history(const struct topics *topics, struct db *db,
+                                  const struct catalog *catalog,
                                   const char *projection,
                                   const char *const *sources, size_t count,
                                   struct diag *diag)
@@ -165,7 +170,7 @@ enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
-        status = high_water_mark_read(db, catalog, sources[i], &mark, diag);
+        status = topic_mark_read(topics, db, catalog, sources[i], &mark, diag);
         if (status == STATUS_OK && mark.start > 0)
             status = diag_set(diag, STATUS_REFUSED,
                               "projection '%s' cannot be rebuilt completely: "
@@ -183,8 +188,9 @@ static enum status check_history(const struct consumer *c, bool force,
 {
     if (force || c->options.passes_gaps)
         return STATUS_OK;
-    return rebuild_check_history(c->env->db, c->env->catalog, c->name.name,
-                                 c->sources.names, c->sources.count, diag);
+    return rebuild_check_history(&c->env->topics, c->env->db, c->env->catalog,
+                                 c->name.name, c->sources.names,
+                                 c->sources.count, diag);
 }
 
 /* Moves the checkpoints past deleted history. A forced replay would otherwise
@@ -196,8 +202,8 @@ static enum status accept_gap(const struct consumer *c, const char *source,
     struct db_value params[] = {db_string(c->row.id), db_string(source),
                                 db_null()};
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(env->db, env->catalog, source,
-                                              &mark, diag);
+    enum status status = topic_mark_read(&env->topics, env->db, env->catalog,
+                                         source, &mark, diag);
 
     if (status != STATUS_OK || mark.start == 0)
         return status;

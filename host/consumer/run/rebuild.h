@@ -54,7 +54,8 @@ enum status rebuild_empty(const struct applier *applier, struct db *db,
                           const char *name, struct diag *diag) MUST_CHECK;
 
 /** REFUSED if one of the sources has deleted messages. */
-enum status rebuild_check_history(struct db *db, const struct catalog *catalog,
+enum status rebuild_check_history(const struct topics *topics, struct db *db,
+                                  const struct catalog *catalog,
                                   const char *projection,
                                   const char *const *sources, size_t count,
                                   struct diag *diag) MUST_CHECK;

@@ -6,6 +6,7 @@
 #include "consumer/store/code_mark.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
+#include "topic/topic_mark.h"
 
 struct key_search {
     struct consumer *consumer;
@@ -195,8 +196,8 @@ static enum status refuse_gap(const struct consumer *c, struct text key,
                               struct diag *diag)
 {
     struct high_water_mark mark;
-    enum status status = high_water_mark_read(c->env->db, c->env->catalog,
-                                              c->source, &mark, diag);
+    enum status status = topic_mark_read(
+        &c->env->topics, c->env->db, c->env->catalog, c->source, &mark, diag);
 
     if (status != STATUS_OK || mark.start == 0)
         return status;

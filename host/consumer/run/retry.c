@@ -11,6 +11,7 @@
 #include "consumer/recovery/recovery.h"
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/store/deadline.h"
+#include "source/source.h"
 
 #include <limits.h>
 
@@ -196,6 +197,33 @@ static bool fails_as_before(struct batch *batch, size_t i)
     return true;
 }
 
+/* Reads a flawed message from its source again, because the row or the source's
+ * declaration may have been corrected. A message that the consumer does not
+ * handle counts as applied. */
+static enum status read_again(struct consumer *c, struct undelivered_row *row,
+                              struct diag *diag)
+{
+    const struct event_filter all = {.ntypes = 0};
+    struct message *m = &row->message, fresh;
+    bool found = false;
+    enum status status;
+
+    if (m->flaw.data == NULL || source_of(c->topic) == NULL)
+        return STATUS_OK;
+    status = source_read_one(source_of(c->topic), &all, m->position, &c->arena,
+                             &fresh, &found, diag);
+    if (status != STATUS_OK || !found) {
+        m->flaw = TEXT_LITERAL("the source no longer has this event");
+        return status;
+    }
+    if (!row->unresolved && !c->options.own_key && fresh.flaw.data == NULL &&
+        fresh.key.data != NULL && !text_equal(fresh.key, row->key))
+        fresh.flaw = TEXT_LITERAL("the row now has another key");
+    *m = fresh;
+    row->has_copy = source_filter_matches(&c->options.filter, m);
+    return STATUS_OK;
+}
+
 /* Turns rows into units. A row without a copy of its message gets no unit, and
  * is treated as applied. */
 static enum status rows_to_units(struct consumer *c, struct batch *batch,
@@ -210,6 +238,9 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         enum status status;
 
         *attempt = (struct retry){.row = row};
+        status = read_again(c, &batch->rows[i], diag);
+        if (status != STATUS_OK)
+            return status;
         if (!row->has_copy || fails_as_before(batch, i))
             continue;
         if (row->damage != NULL || is_spent(c, row)) {

@@ -5,6 +5,7 @@
 #include "consumer/store/deadline.h"
 #include "consumer/store/owner.h"
 #include "sql_statements.h"
+#include "topic/topic_mark.h"
 
 /* How long a start is retried after conflicts with other starts. */
 #define START_FOR_US (2 * CLOCK_SECOND)
@@ -59,7 +60,8 @@ static enum status find_saga_history(struct consumer *c, int64_t *end,
         if (status != STATUS_REFUSED) /* REFUSED: no checkpoints */
             return status;
     }
-    return high_water_mark_poll(env->db, env->catalog, c->source, end, diag);
+    return topic_mark_poll(&env->topics, env->db, env->catalog, c->source, end,
+                           diag);
 }
 
 static enum status start_once(struct consumer *c, struct diag *diag)
@@ -70,8 +72,8 @@ static enum status start_once(struct consumer *c, struct diag *diag)
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
 
     if (status == STATUS_OK && c->options.starts_now)
-        status = high_water_mark_poll(env->db, env->catalog, c->source, &end,
-                                      diag);
+        status = topic_mark_poll(&env->topics, env->db, env->catalog, c->source,
+                                 &end, diag);
     else if (status == STATUS_OK)
         status = find_saga_history(c, &end, diag);
     if (status == STATUS_OK)

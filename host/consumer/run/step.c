@@ -138,6 +138,8 @@ static enum status next_page(struct consumer *c,
     if (recovering && c->recovery.one_by_one && c->batch.one_by_one == 0)
         c->batch.one_by_one = 1;
     status = poll_page(c, upto, &poll, &found, diag);
+    if (status == STATUS_OK && found && poll.waits)
+        return STATUS_OK;
     /* Only another pipelined page may overlap the pending commit. If that
      * commit failed, the page that was just read starts too late. */
     if (status == STATUS_OK && pending_commit_is_of(c) &&
@@ -150,7 +152,7 @@ static enum status next_page(struct consumer *c,
     if (gap_is_met(c, c->page.start))
         return handle_gap(c, c->page.start, worked, diag);
     *worked = true;
-    if (c->page.count == 0)
+    if (c->page.count == 0 && c->page.nholes == 0)
         return skip_empty_page(c, &poll, mark->start, diag);
     return apply_page(c, &poll, recovering, diag);
 }

@@ -1,6 +1,7 @@
 #include "consumer/store/checkpoint.h"
 
 #include "base/memory.h"
+#include "consumer/store/hole.h"
 #include "sql_statements.h"
 
 void checkpoints_init(struct checkpoints *checkpoints, int partitions)
@@ -187,7 +188,11 @@ enum status checkpoint_reset(struct db *db, const struct catalog *catalog,
         db_string(consumer_id), db_string(source), db_integer(epoch),
         replay_through == CHECKPOINT_NONE ? db_null()
                                           : db_integer(replay_through)};
+    const struct hole_owner owner = {db, catalog, NULL, consumer_id, source};
+    enum status status = holes_clear(&owner, INT64_MAX, diag);
 
+    if (status != STATUS_OK)
+        return status;
     return db_queue(db, catalog_sql(catalog, SQL_CHECKPOINT_RESET), params, 4,
                     DB_ANY_ROWS, -1, diag);
 }

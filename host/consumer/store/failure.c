@@ -26,6 +26,12 @@ void failure_set(struct failure *failure, bool permanent, const char *class,
     failure->reason[cut] = '\0';
 }
 
+void failure_of_flaw(struct failure *failure, struct text flaw)
+{
+    failure_set(failure, true, "row", TEXT_FORMAT, TEXT_ARGS(flaw));
+    failure->dead_letter = true;
+}
+
 void failure_add(struct failure *failure, const char *format, ...)
 {
     static const char cut[] = "...";

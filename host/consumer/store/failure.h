@@ -28,9 +28,13 @@ struct failure {
 };
 
 /** Fills `failure`. `class` is one word of: error, timeout, memory, sql,
- * unique, state, key, decode, revision, limit, crash, unknown. */
+ * unique, state, key, decode, row, late, revision, limit, crash, unknown. */
 void failure_set(struct failure *failure, bool permanent, const char *class,
                  const char *format, ...) PRINTF_LIKE(4, 5);
+
+/** Fills `failure` for a message that has a flaw, which makes it a dead letter
+ * under any policy. */
+void failure_of_flaw(struct failure *failure, struct text flaw);
 
 /** Appends to the reason, shortening the existing text if both do not fit. */
 void failure_add(struct failure *failure, const char *format, ...)

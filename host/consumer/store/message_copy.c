@@ -60,6 +60,7 @@ void message_copy_write(const struct message *m, struct buffer *out)
     write_text(out, &first, "aggregate_type", m->aggregate_type);
     write_text(out, &first, "aggregate_id", m->aggregate_id);
     json_member_int64(out, &first, "sequence", m->sequence);
+    write_text(out, &first, "flaw", m->flaw);
     if (m->cascade_depth > 0)
         json_member_int64(out, &first, "cascade_depth", m->cascade_depth);
     buffer_append_char(out, '}');
@@ -126,6 +127,7 @@ static bool take_field(struct text key, struct json_value value,
         {"metadata", &m->metadata},
         {"aggregate_type", &m->aggregate_type},
         {"aggregate_id", &m->aggregate_id},
+        {"flaw", &m->flaw},
     };
     int64_t number = 0;
     struct text text = TEXT_NONE;

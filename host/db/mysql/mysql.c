@@ -25,6 +25,7 @@ static enum status connect_server(const struct db_options *options,
     enum status status;
 
     made->read_only = options->read_only;
+    made->foreign = options->foreign;
     made->busy_timeout = options->busy_timeout;
     made->silence = options->silence;
     made->host_tables = options->host_tables;

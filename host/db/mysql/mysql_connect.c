@@ -333,7 +333,7 @@ static enum status check_settings(struct db_session *session, struct diag *diag)
     if (good) {
         session->packet_max = strtoull(row[0], NULL, 10);
         session->server_id = row[3] != NULL ? strtoull(row[3], NULL, 10) : 0;
-        replica = *row[1] != '0';
+        replica = *row[1] != '0' && !session->foreign;
     }
     mysql_free_result(result);
     if (replica)

@@ -91,6 +91,7 @@ struct db_session {
     int64_t active_at; /* clock_monotonic of the last watched statement */
     struct mysql_url url;
     bool read_only;
+    bool foreign;  /* see struct db_options */
     bool is_probe; /* a short-lived connection of a watch */
     int64_t busy_timeout;
     /* Idle limit in a transaction, in microseconds; 0: default. */

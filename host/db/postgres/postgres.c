@@ -27,6 +27,7 @@ static enum status connect_server(const struct db_options *options,
 
     made->url = mem_copy_text(options->url, strlen(options->url));
     made->read_only = options->read_only;
+    made->foreign = options->foreign;
     made->prepare = !options->no_prepare;
     made->busy_timeout = options->busy_timeout;
     made->silence = options->silence;

@@ -169,6 +169,7 @@ struct db_session {
     char server_identity[48]; /* PG_SERVER_IDENTITY */
     int64_t probe_timeout;
     bool read_only;
+    bool foreign; /* see struct db_options */
     bool prepare;
     int64_t busy_timeout;
     /* Idle limit in a transaction, in microseconds; 0: IDLE_LIMIT. */

@@ -102,7 +102,7 @@ static void swallow(void *arg, const char *message)
  * the service file and the environment. */
 /* The URL overrides the defaults before it, but not the parameters after it. */
 static void choose_words(const char *url, const struct postgres_hosts *hosts,
-                         struct words *words)
+                         bool foreign, struct words *words)
 {
     static const char *const defaults[][2] = {
         {"connect_timeout", CONNECT_TIMEOUT},
@@ -118,8 +118,9 @@ static void choose_words(const char *url, const struct postgres_hosts *hosts,
     for (size_t i = 0; i < sizeof(defaults) / sizeof(defaults[0]); i++)
         if (*postgres_connect_option(given, defaults[i][0]) == '\0')
             add(words, defaults[i][0], defaults[i][1]);
-    if (seeks_primary(url, given))
-        add(words, "target_session_attrs", "read-write");
+    /* The role that reads a source may be read-only by default. */
+    if (seeks_primary(url, given) && (!foreign || has_several_hosts(given)))
+        add(words, "target_session_attrs", foreign ? "primary" : "read-write");
     PQconninfoFree(given);
     add(words, "dbname", url);
     add(words, "client_encoding", "UTF8");
@@ -139,7 +140,7 @@ static void dial(struct db_session *session)
     PQconninfoOption *options;
     struct words words;
 
-    choose_words(session->url, NULL, &words);
+    choose_words(session->url, NULL, session->foreign, &words);
     session->conn = PQconnectdbParams(words.keys, words.values, 1);
     took = clock_monotonic() - began;
     /* With several hosts, the connection time may include other hosts'
@@ -156,7 +157,7 @@ bool postgres_connect_ping(const char *url, const struct postgres_hosts *hosts)
 {
     struct words words;
 
-    choose_words(url, hosts, &words);
+    choose_words(url, hosts, false, &words);
     return PQpingParams(words.keys, words.values, 1) != PQPING_NO_RESPONSE;
 }
 
@@ -166,7 +167,7 @@ PGconn *postgres_connect_start(const char *url,
     struct words words;
     PGconn *conn;
 
-    choose_words(url, hosts, &words);
+    choose_words(url, hosts, false, &words);
     conn = PQconnectStartParams(words.keys, words.values, 1);
     (void)PQsetNoticeProcessor(conn, swallow, NULL);
     return conn;
@@ -337,7 +338,8 @@ static enum status check_server(struct db_session *session, struct diag *diag)
         (void)snprintf(session->server_identity,
                        sizeof(session->server_identity), "%s",
                        PQgetvalue(about, 0, 4));
-        status = judge_server(session, about, diag);
+        status = session->foreign ? STATUS_OK
+                                  : judge_server(session, about, diag);
     }
     PQclear(about);
     return status;

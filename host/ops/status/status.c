@@ -17,6 +17,7 @@
 #include "ops/status/status_scripts.h"
 #include "ops/status/status_shadow.h"
 #include "ops/status/status_table.h"
+#include "ops/status/status_table_source.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
@@ -134,6 +135,8 @@ enum status status_read(struct application *app,
     status = db_begin_read(app->db, diag);
     if (status == STATUS_OK)
         status = read_topics(&reading, diag);
+    if (status == STATUS_OK)
+        status_table_source_read(app, report);
     if (status == STATUS_OK)
         status = status_consumers_read(&reading, diag);
     if (status == STATUS_OK)

@@ -23,6 +23,10 @@ struct status_topic {
     int64_t end;
     int64_t start;
     const char *blocked; /* the reason why the mark cannot advance, or NULL */
+    /* Only for a source. */
+    const char *rule;  /* the rule of its mark, if it was read */
+    const char *error; /* why it cannot be read, or NULL */
+    bool lacks_index;
 };
 
 struct status_undelivered {

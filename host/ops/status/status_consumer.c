@@ -6,6 +6,7 @@
 #include "consumer/store/registry.h"
 #include "consumer/store/shadow.h"
 #include "ops/status/status_lag.h"
+#include "ops/status/status_table_source.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
 
@@ -503,7 +504,15 @@ static enum status read_lag(const struct status_reading *reading,
         .upto = topic->end,
         .now_us = reading->now_us,
     };
-    status = status_lag_read(reading->app, &lag, diag);
+    status = topic->error == NULL ? status_lag_read(reading->app, &lag, diag)
+                                  : STATUS_OK;
+    if (status != STATUS_OK && topic->rule != NULL)
+        status_table_source_fail(reading->report, topic->name, diag);
+    if (topic->error != NULL || consumer->lag == STATUS_UNKNOWN) {
+        source->lag = topic->error != NULL ? STATUS_UNKNOWN : lag.messages;
+        consumer->lag = STATUS_UNKNOWN;
+        return topic->error != NULL ? STATUS_OK : status;
+    }
     source->lag = lag.messages;
     consumer->lag += lag.messages;
     if (lag.age_us > consumer->lag_us)

@@ -45,6 +45,10 @@ static void write_topic(struct buffer *out, const struct status_topic *topic)
     json_member_int64(out, &first, "start", topic->start);
     if (topic->blocked != NULL)
         json_member_string(out, &first, "held", topic->blocked);
+    if (topic->rule != NULL)
+        json_member_string(out, &first, "rule", topic->rule);
+    if (topic->error != NULL)
+        json_member_string(out, &first, "error", topic->error);
     buffer_append_char(out, '}');
 }
 

@@ -56,7 +56,9 @@ static enum status add_age(struct application *app, struct status_lag *lag,
         topics_find(&app->topics, lag->declaration->source), app->db, filter,
         &range, &page, diag);
 
-    if (status == STATUS_OK && page.count > 0) {
+    /* A source's rows may have no time. */
+    if (status == STATUS_OK && page.count > 0 &&
+        page.messages[0].occurred_at != 0) {
         int64_t age = lag->now_us - page.messages[0].occurred_at;
 
         if (age > lag->age_us)
@@ -93,7 +95,8 @@ static enum status add_all(struct application *app, struct status_lag *lag,
 
     if (lag->lowest >= lag->upto)
         return STATUS_OK;
-    if (lag->counts == NULL || lag->upto - lag->lowest < LONG_STRETCH)
+    if (lag->counts == NULL || lag->upto - lag->lowest < LONG_STRETCH ||
+        topic_table_source(lag->declaration->source) != NULL)
         return add(app, lag, filter, lag->lowest, diag);
     status = count_stretch(app, lag, &census, diag);
     if (status != STATUS_OK)

@@ -12,6 +12,7 @@
 #include "ops/status/status_rate.h"
 #include "ops/status/status_saga.h"
 #include "ops/status/status_scripts.h"
+#include "ops/status/status_table_source.h"
 #include "ops/status/status_word.h"
 
 #include <inttypes.h>
@@ -29,9 +30,13 @@ static bool is_halted_with(const struct status_consumer *consumer,
 }
 
 /* Appends the operator's options for a halted consumer. */
-static void halted_remedy(const struct status_consumer *consumer,
+static void halted_remedy(const struct status_report *report,
+                          const struct status_consumer *consumer,
                           struct buffer *sentence)
 {
+    if (is_halted_with(consumer, HALT_MISSING_HISTORY) &&
+        status_table_source_restored(report, consumer, sentence))
+        return;
     if (is_halted_with(consumer, HALT_APPLY_ERROR))
         buffer_printf(sentence,
                       "; to retry, fix and save the handler, or fix the data "
@@ -79,7 +84,8 @@ static void halted_by(const struct status_consumer *consumer, int64_t halting,
                       halting == 1 ? "halts" : "halt");
 }
 
-static void halted_problem(const struct status_consumer *consumer,
+static void halted_problem(const struct status_report *report,
+                           const struct status_consumer *consumer,
                            struct buffer *sentence)
 {
     int64_t halting = count_halting(consumer);
@@ -97,7 +103,7 @@ static void halted_problem(const struct status_consumer *consumer,
     }
     if (is_halted_with(consumer, HALT_APPLY_ERROR))
         halted_by(consumer, halting, sentence);
-    halted_remedy(consumer, sentence);
+    halted_remedy(report, consumer, sentence);
 }
 
 static bool is_dead(const struct status_undelivered *undelivered)
@@ -427,7 +433,7 @@ static void consumer_problem(const struct status_request *request,
         buffer_append_string(sentence, consumer->table_problem);
         return;
     case GRADE_HALTED:
-        halted_problem(consumer, sentence);
+        halted_problem(report, consumer, sentence);
         return;
     case GRADE_BLOCKED:
         blocked_problem(consumer, sentence);
@@ -509,6 +515,7 @@ void status_problem_find(const struct status_request *request,
         status_word_classify(report, "scripts_invalid", NULL, 0, NULL);
     }
     status_scripts_problems(report);
+    status_table_source_problems(report);
     for (size_t i = 0; i < report->ntopics; i++) {
         const struct status_topic *topic = &report->topics[i];
 

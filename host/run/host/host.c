@@ -20,12 +20,12 @@ static void host_free(struct host *host)
 {
     host_inbox_close(host);
     publishing_close(&host->outbox.publishing);
-    host_wakeup_close(host);
     host_free_consumers(host);
     host_shadow_free(host);
     host_lease_free(host);
     compactor_free(&host->compactor);
     host_topics_free(host);
+    host_wakeup_close(host);
     host_fill_forget(host);
     mem_free(host);
 }

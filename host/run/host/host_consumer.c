@@ -47,7 +47,7 @@ static enum status check_checkpoint(const struct host *host,
 
     /* A mark past the topic's end is reported by the process that advances the
      * mark. */
-    if (mark->mark > mark->end)
+    if (mark->mark > mark->end || hosted->topic->table != NULL)
         return STATUS_OK;
     for (int p = 0; p < c->checkpoints.stored.partitions; p++)
         if (c->checkpoints.stored.position[p] > mark->end)
@@ -69,9 +69,10 @@ static enum status read_marks(struct host *host, struct diag *diag)
     enum status status = STATUS_OK;
 
     for (size_t i = 0; status == STATUS_OK && i < host->ntopics; i++)
-        status = high_water_mark_read(host->app->db, host->app->catalog,
-                                      host->topics[i]->name,
-                                      &host->topics[i]->watch.mark, diag);
+        if (host->topics[i]->table == NULL)
+            status = high_water_mark_read(host->app->db, host->app->catalog,
+                                          host->topics[i]->name,
+                                          &host->topics[i]->watch.mark, diag);
     return status;
 }
 
@@ -138,6 +139,9 @@ static enum status start_hosted(struct host *host, struct host_consumer *hosted,
 
     if (!host_shadow_allows(hosted))
         return STATUS_OK;
+    status = host_table_may_start(host, hosted, &ready, diag);
+    if (status != STATUS_OK || !ready)
+        return status;
     status = check_owner(&declared->consumer, diag);
     if (status == STATUS_OK)
         status = declared_table_on_change(host->app, declared->declaration,
@@ -305,8 +309,14 @@ static enum status run_consumer(struct host *host, struct host_consumer *hosted,
                                 bool *worked, struct diag *diag)
 {
     struct consumer *consumer = &hosted->declared.consumer;
-    enum status status = rebuild_reset_if_asked(consumer, worked, diag);
+    bool steps;
+    enum status status = host_table_step(hosted, &steps, worked, diag);
 
+    if (status == STATUS_FENCED)
+        return checkpoint_cache_reload(consumer, diag);
+    if (status != STATUS_OK || !steps || *worked)
+        return status;
+    status = rebuild_reset_if_asked(consumer, worked, diag);
     if (declared_table_made(host->app, hosted->declared.declaration, &status,
                             diag))
         status = rebuild_reset_if_asked(consumer, worked, diag);
@@ -338,10 +348,10 @@ enum status host_step_consumer(struct host *host, struct host_consumer *hosted,
                                bool *worked)
 {
     struct consumer *consumer = &hosted->declared.consumer;
-    enum status status = STATUS_OK;
+    enum status status = host_table_check(hosted, &hosted->error);
     bool applied = false;
 
-    if (!hosted->started)
+    if (status == STATUS_OK && !hosted->started)
         status = host_start_late(host, hosted, &hosted->error);
     if (status == STATUS_OK && !hosted->started)
         return STATUS_OK; /* the topic is being emptied or filled */

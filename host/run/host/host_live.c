@@ -139,7 +139,7 @@ enum status host_live_step(struct host *host, bool *worked, struct diag *diag)
                                 topic->watch.mark.mark == topic->served},
         };
 
-        if (is_first_reader(host, i))
+        if (topic->table == NULL && is_first_reader(host, i))
             status = serve(&readers, worked, diag);
     }
     for (size_t i = 0; i < host->ntopics; i++)

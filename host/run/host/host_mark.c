@@ -11,6 +11,7 @@ static struct host_topic *add_topic(struct host *host, const char *name)
 
     topic->name = mem_copy_text(name, strlen(name));
     topic->watch.topic = topic->name;
+    topic->table = host_table_new(name);
     topic->watch.detector = (struct mark_detector){
         .may_repair = host->app->settings->schema_create,
         .owner = host->env.instance,
@@ -31,6 +32,7 @@ void host_topics_init(struct host *host)
 void host_topics_free(struct host *host)
 {
     for (size_t i = 0; i < host->ntopics; i++) {
+        host_table_free(host->topics[i]->table);
         mem_free(host->topics[i]->name);
         mem_free(host->topics[i]);
     }
@@ -148,6 +150,10 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         struct host_topic *topic = host->topics[i];
         int64_t previous = topic->watch.mark.mark;
 
+        if (topic->table != NULL) {
+            status = host_table_refresh(host, topic, diag);
+            continue;
+        }
         if (mark_can_wait(host, topic)) {
             host->marks_wait |= host->worked;
             continue;

@@ -16,6 +16,7 @@
 #include "run/host/host_live.h"
 #include "run/host/host_outbox.h"
 #include "run/host/host_shadow.h"
+#include "run/host/host_tables.h"
 #include "run/host/host_tasks.h"
 #include "run/upkeep/compactor.h"
 #include "run/upkeep/mark_watch.h"
@@ -34,6 +35,7 @@ struct host_topic {
     int64_t marked_at; /* monotonic time of the last poll */
     int64_t served;    /* the mark of the previous round (host_live.c) */
     bool announced;    /* the supervisor has seen it move since the last poll */
+    struct host_table *table; /* set only for a source */
 };
 
 /* A declared consumer, for one source, and its state in this host. */
@@ -57,6 +59,7 @@ struct host_consumer {
     bool reload;                  /* its checkpoint cache is outdated */
     int64_t fenced;               /* times fenced since the last log line */
     int64_t fenced_logged_at;     /* monotonic; 0: never */
+    struct host_table_reader table_reader;
 };
 
 /* Read model topics that still lack the rows from before they were switched on

@@ -148,6 +148,7 @@ enum status host_run_until_idle(struct host *host,
     bool done = false;
     int tries = 0;
 
+    host_tables_ask(host);
     while (!done && !*stop) {
         status = host_step(host, &progress, diag);
         if (fn != NULL)
@@ -183,6 +184,7 @@ enum status host_drain(struct host *host, struct host_progress *progress,
     int tries = 0;
     enum status status;
 
+    host_tables_ask(host);
     do {
         status = host_step(host, progress, diag);
         if (status == STATUS_OK) {
@@ -194,6 +196,11 @@ enum status host_drain(struct host *host, struct host_progress *progress,
         if (status == STATUS_OK && progress->idle &&
             host_marks_are_left(host)) {
             host_pause(host, OTHERS_PAUSE_US);
+            progress->idle = false;
+        }
+        if (status == STATUS_OK && progress->idle &&
+            !host_tables_are_idle(host)) {
+            (void)host_wait(host, OTHERS_PAUSE_US);
             progress->idle = false;
         }
     } while (status == STATUS_OK && !progress->idle);

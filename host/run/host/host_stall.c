@@ -61,6 +61,8 @@ static enum status begin_again(struct host *host, struct host_consumer *hosted)
     if (status == STATUS_OK && hosted->declared.consumer.declaration.superseded)
         status = deployment_adopt(host->app, hosted->declared.declaration,
                                   &hosted->absence, &hosted->error);
+    if (status == STATUS_OK)
+        status = host_table_check(hosted, &hosted->error);
     if (status != STATUS_OK)
         return status;
     if (!hosted->started)

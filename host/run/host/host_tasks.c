@@ -46,7 +46,7 @@ bool host_tasks_are_idle(const struct host *host)
 {
     return host_outbox_is_idle(host) && host_inbox_is_idle(host) &&
            host_replies_is_idle(host) && host_intake_is_idle(host) &&
-           host_jobs_is_idle(host);
+           host_jobs_is_idle(host) && host_tables_are_idle(host);
 }
 
 void host_tasks_wake(struct host *host)

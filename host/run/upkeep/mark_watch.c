@@ -4,7 +4,7 @@
 #define BLOCKED_TIMEOUT_US CLOCK_SECOND
 #define BLOCKED_AGAIN_US   (30 * CLOCK_SECOND)
 
-static void log_blocked(struct mark_watch *watch, const struct log *log)
+void mark_watch_log(struct mark_watch *watch, const struct log *log)
 {
     const struct log_about about = {.topic = watch->topic};
     struct mark_detector *detector = &watch->detector;
@@ -37,6 +37,6 @@ enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                                                 &watch->mark, diag);
 
     if (status == STATUS_OK)
-        log_blocked(watch, &app->log);
+        mark_watch_log(watch, &app->log);
     return status;
 }

@@ -26,4 +26,7 @@ struct mark_watch {
 enum status mark_watch_poll(struct mark_watch *watch, struct application *app,
                             struct diag *diag) MUST_CHECK;
 
+/** Logs what watch->detector reports. mark_watch_poll calls it. */
+void mark_watch_log(struct mark_watch *watch, const struct log *log);
+
 #endif

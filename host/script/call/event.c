@@ -121,7 +121,7 @@ static void push_field(struct handler_code *code, lua_State *L,
         push_text(L, m->aggregate_id);
         return;
     case EVENT_SEQUENCE:
-        if (m->aggregate_id.data == NULL)
+        if (m->aggregate_id.data == NULL || m->sequence == MESSAGE_NO_SEQUENCE)
             lua_pushnil(L);
         else
             int64_push(L, m->sequence);

@@ -256,7 +256,8 @@ enum status handler_keys_report(void *self, const struct handler_call *call,
     };
     struct text key = call->message->key;
 
-    if (call->declaration->own_key && !find_key(self, call, &key))
+    if (call->message->flaw.data != NULL ||
+        (call->declaration->own_key && !find_key(self, call, &key)))
         return handler_run(self, ENTRY_KEYS, &job, NULL);
     if (key.data != NULL)
         emit(arg, key);

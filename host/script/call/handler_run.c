@@ -316,6 +316,10 @@ static enum status judge(struct handler_code *code, enum handler_entry entry,
     const struct message *message = job->call->message;
     const struct event_type *type = NULL;
 
+    if (message->flaw.data != NULL) {
+        failure_of_flaw(job->failure, message->flaw);
+        return STATUS_FAILED;
+    }
     job->type = message->type;
     if (code->set->event_types.count > 0 && entry != ENTRY_COMMAND &&
         !is_of_deadline(job))

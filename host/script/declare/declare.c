@@ -8,6 +8,7 @@
 #include "script/declare/declare_event_type.h"
 #include "script/declare/declare_outbox.h"
 #include "script/declare/declare_schedule.h"
+#include "script/declare/declare_source.h"
 #include "script/declare/declare_steps.h"
 #include "script/declare/fingerprint_compute.h"
 #include "script/value/native.h"
@@ -603,6 +604,7 @@ void declare_end(lua_State *L, struct declare_set *set)
     lua_call(L, 0, 5); /* one list per kind */
     take_inboxes(&b, top + 5);
     declare_schedules(&b, top + 3);
+    declare_sources(&b, top + 1);
     declare_event_types(&b, top + 3);
     take_publishers(&b, top + 4);
     declare_outboxes(&b, top + 4);

@@ -17,6 +17,7 @@
 #include "model/publisher.h"
 #include "model/schedule_declaration.h"
 #include "script/vm/state.h"
+#include "source/source_declaration.h"
 
 /** The user's functions of one declaration, as registry references. */
 struct declare_code {
@@ -55,6 +56,7 @@ struct declare_set {
     struct publishers publishers;
     struct schedule_declarations schedules;
     struct inbox_declarations inboxes;
+    struct source_declarations sources;
     int **steps; /* per event type: upcast functions, oldest revision first */
     const char **warnings; /* NULL-terminated */
 };

@@ -1,0 +1,97 @@
+#include "app/table_sources.h"
+
+#include "app/optional_tables.h"
+#include "config/settings_databases.h"
+#include "db/url.h"
+#include "source/source.h"
+
+static const struct source_declaration *find(void *arg, const char *name)
+{
+    const struct application *app = arg;
+    const struct source_declaration *stand_in = source_declaration_find(
+        &app->source_stand_ins, name);
+
+    if (stand_in != NULL || app->script == NULL)
+        return stand_in;
+    return source_declaration_find(script_sources(app->script), name);
+}
+
+static enum status locate(void *arg, const struct source_declaration *declared,
+                          struct source_place *place, struct diag *diag)
+{
+    const struct application *app = arg;
+    const struct settings *settings = app->settings;
+    const char *name = declared->text[SOURCE_DATABASE];
+
+    *place = (struct source_place){
+        .url = name != NULL ? settings_databases_url(settings, name)
+                            : settings->database,
+        .no_prepare = !settings->prepare,
+    };
+    if (place->url == NULL)
+        return diag_set(diag, STATUS_CONFIG,
+                        "databases.%s is not set; add databases = { %s = env "
+                        "\"VARIABLE\" } to moontide.conf.lua and set the "
+                        "variable to the database's URL",
+                        name, name);
+    /* No second connection can reach a database in memory. */
+    if (name == NULL && db_url_is_memory(place->url))
+        place->db = app->db;
+    return STATUS_OK;
+}
+
+static enum status map(void *arg, const char *name, struct source_row *row,
+                       struct arena *arena, bool *keep, struct diag *diag)
+{
+    const struct application *app = arg;
+
+    return script_source_map(app->script, name, row, arena, keep, diag);
+}
+
+void table_sources_open(struct application *app)
+{
+    const struct settings *settings = app->settings;
+
+    app->topics.tables = source_list_finder(
+        source_list_new(&(struct source_env){
+            .db = app->db,
+            .names = &settings->names,
+            .partitions = settings->partitions,
+            .poll_min_us = settings->poll_min_us,
+            .poll_max_us = settings->poll_max_us,
+            .arg = app,
+            .find = find,
+            .locate = locate,
+            .map = map,
+        }));
+}
+
+void table_sources_close(struct application *app)
+{
+    source_list_free(app->topics.tables.arg);
+}
+
+enum status table_sources_prepare(struct application *app,
+                                  const struct script *script,
+                                  struct diag *diag)
+{
+    if (script_sources(script)->count == 0)
+        return STATUS_OK;
+    return optional_tables_require(
+        app, TABLE_BIT(TABLE_SOURCES) | TABLE_BIT(TABLE_SOURCE_GAPS), diag);
+}
+
+enum status table_sources_require(struct application *app, const char *topic,
+                                  struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    if (app->script == NULL)
+        status = application_script(app, TEXT_NONE, &app->script, diag);
+    if (status != STATUS_OK || find(app, topic_table_source(topic)) != NULL)
+        return status;
+    return diag_set(diag, STATUS_USAGE,
+                    "no script declares a source '%.200s'; `moontide check` "
+                    "lists the declarations",
+                    topic_table_source(topic));
+}

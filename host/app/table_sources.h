@@ -1,0 +1,25 @@
+/*
+ * Table sources -- connects source/source.h to an application's settings and
+ * scripts.
+ */
+#ifndef HOST_APP_TABLE_SOURCES_H
+#define HOST_APP_TABLE_SOURCES_H
+
+#include "app/application.h"
+
+/** Adds the sources to app->topics. Call it once the database is open. */
+void table_sources_open(struct application *app);
+void table_sources_close(struct application *app);
+
+/** Creates or checks the host's own tables for sources, if the script declares
+ * any. Returns the statuses of optional_tables_require. */
+enum status table_sources_prepare(struct application *app,
+                                  const struct script *script,
+                                  struct diag *diag) MUST_CHECK;
+
+/** Loads the scripts unless they are loaded. USAGE if they declare no source
+ * for this topic. */
+enum status table_sources_require(struct application *app, const char *topic,
+                                  struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,44 @@
+/*
+ * Holes -- the gaps that a consumer has passed in a source with `settle`. They
+ * are stored in the transaction that moves the checkpoints, so they show
+ * exactly which partitions have missed a row that appears later.
+ */
+#ifndef HOST_CONSUMER_STORE_HOLE_H
+#define HOST_CONSUMER_STORE_HOLE_H
+
+#include "db/catalog.h"
+#include "schema/names.h"
+#include "topic/event_page.h"
+
+struct hole {
+    struct event_hole range;
+    struct text partitions; /* character N is '1' if partition N passed it */
+    int64_t passed_at;
+};
+
+/** The consumer and source that holes belong to. */
+struct hole_owner {
+    struct db *db;
+    const struct catalog *catalog;
+    const struct names *names;
+    const char *consumer_id, *source;
+};
+
+/** Reads the `limit` highest holes, highest first. */
+enum status holes_read(const struct hole_owner *owner, size_t limit,
+                       struct arena *arena, struct hole **holes, size_t *count,
+                       struct diag *diag) MUST_CHECK;
+
+/** Queues the rows' insert with DB_UPSERT, or their deletion with DB_DELETE.
+ * The owner's texts, the holes' texts and `arena` must live until they are
+ * sent. */
+enum status holes_write(const struct hole_owner *owner, enum db_bulk what,
+                        const struct hole *holes, size_t count,
+                        struct arena *arena, struct diag *diag) MUST_CHECK;
+
+/** Queues the deletion of the holes that begin at or below `through`. Does
+ * nothing for a topic that is not a source. Does not use owner->names. */
+enum status holes_clear(const struct hole_owner *owner, int64_t through,
+                        struct diag *diag) MUST_CHECK;
+
+#endif

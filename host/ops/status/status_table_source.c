@@ -1,0 +1,141 @@
+#include "ops/status/status_table_source.h"
+
+#include "ops/status/status_consumer.h"
+#include "ops/status/status_word.h"
+#include "source/source.h"
+
+#include <time.h>
+
+#define ANSWER_WAIT_US (3 * CLOCK_SECOND)
+
+/* A mark is reported as held only if it stays so for this many polls, because
+ * short transactions hold it all the time. */
+#define HELD_POLLS    10
+#define HELD_PAUSE_NS 50000000
+
+static enum status poll_source(struct source *source,
+                               struct source_state *state, struct diag *diag)
+{
+    static const struct timespec pause = {.tv_nsec = HELD_PAUSE_NS};
+    enum status status = source_poll(source, ANSWER_WAIT_US, state, diag);
+    const int64_t goal = state->mark.end;
+
+    for (int i = 0; status == STATUS_OK && i < HELD_POLLS &&
+                    state->blocked[0] != '\0' && state->mark.mark < goal;
+         i++) {
+        (void)nanosleep(&pause, NULL);
+        status = source_poll(source, ANSWER_WAIT_US, state, diag);
+    }
+    if (state->mark.mark >= goal)
+        state->blocked[0] = '\0';
+    return status;
+}
+
+static const char *joined(struct arena *arena, const char *a, const char *b,
+                          const char *c)
+{
+    struct buffer text = BUFFER_EMPTY;
+    const char *copy;
+
+    buffer_printf(&text, "%s%s%s", a, b, c);
+    copy = arena_string(arena, buffer_text(&text));
+    buffer_free(&text);
+    return copy;
+}
+
+static void add_topic(struct application *app, struct status_report *report,
+                      const char *source)
+{
+    struct arena *arena = &report->arena;
+    const char *name = joined(arena, TOPIC_TABLE, source, "");
+    struct source_state state = {.rule = NULL};
+    struct diag error;
+    enum status status = poll_source(source_of(topics_find(&app->topics, name)),
+                                     &state, &error);
+    struct status_topic *topics = arena_alloc(arena, (report->ntopics + 1) *
+                                                         sizeof(*topics));
+
+    for (size_t i = 0; i < report->ntopics; i++)
+        topics[i] = report->topics[i];
+    report->topics = topics;
+    topics[report->ntopics++] = (struct status_topic){
+        .name = name,
+        .mark = state.mark.mark,
+        .end = state.mark.end,
+        .start = state.mark.start,
+        .blocked = status == STATUS_OK && state.blocked[0] != '\0'
+                       ? joined(arena, name, ": ", state.blocked)
+                       : NULL,
+        .rule = state.rule,
+        .lacks_index = status == STATUS_OK && !state.indexed,
+    };
+    if (status != STATUS_OK)
+        status_table_source_fail(report, name, &error);
+}
+
+void status_table_source_read(struct application *app,
+                              struct status_report *report)
+{
+    const struct source_declarations *sources;
+
+    if (app->script == NULL)
+        return;
+    sources = script_sources(app->script);
+    for (size_t i = 0; i < sources->count; i++)
+        add_topic(app, report, sources->items[i].text[SOURCE_NAME]);
+}
+
+void status_table_source_fail(struct status_report *report, const char *topic,
+                              const struct diag *error)
+{
+    for (size_t i = 0; i < report->ntopics; i++)
+        if (strcmp(report->topics[i].name, topic) == 0)
+            report->topics[i].error = arena_string(&report->arena,
+                                                   text_of(error->message));
+}
+
+void status_table_source_problems(struct status_report *report)
+{
+    struct buffer sentence = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < report->ntopics; i++) {
+        const struct status_topic *topic = &report->topics[i];
+
+        if (topic->error != NULL) {
+            buffer_append_string(&sentence, topic->error);
+            status_word_keep(&report->arena, &report->problems,
+                             &report->nproblems, &sentence);
+            status_word_classify(report, "source_unreadable", topic->name, 0,
+                                 topic->error);
+        } else if (topic->lacks_index) {
+            buffer_printf(&sentence, "%s: " SOURCE_NO_INDEX, topic->name);
+            status_word_keep(&report->arena, &report->notes, &report->nnotes,
+                             &sentence);
+        }
+    }
+    buffer_free(&sentence);
+}
+
+bool status_table_source_restored(const struct status_report *report,
+                                  const struct status_consumer *consumer,
+                                  struct buffer *sentence)
+{
+    for (size_t i = 0; i < consumer->nsources; i++) {
+        const struct status_source *source = &consumer->sources[i];
+        const struct status_topic *topic = status_topic_find(report,
+                                                             source->name);
+        int64_t highest = 0;
+
+        if (topic == NULL || topic->rule == NULL || topic->error != NULL ||
+            source->position < topic->start)
+            continue;
+        for (size_t p = 0; p < source->npositions; p++)
+            if (source->positions[p] > highest)
+                highest = source->positions[p];
+        if (highest <= topic->end && consumer->nsources > 1)
+            continue;
+        buffer_printf(sentence, ": %s " SOURCE_RESTORED, topic->name);
+        return true;
+    }
+    return false;
+}

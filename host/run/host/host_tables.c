@@ -1,0 +1,301 @@
+#include "run/host/host_tables.h"
+
+#include "base/memory.h"
+#include "consumer/batch/transaction.h"
+#include "consumer/run/checkpoint_cache.h"
+#include "run/host/host_parts.h"
+#include "source/source.h"
+#include "source/source_store.h"
+
+/* How long a starting host waits for a source before it runs without it. */
+#define FIRST_NEWS_US CLOCK_SECOND
+
+/* The stored mark only saves time after a start, so it may be this old. */
+#define SAVE_PAUSE_US (5 * CLOCK_SECOND)
+
+/* A run until idle waits this long for the transactions that hold the mark. */
+#define HOLDERS_WAIT_US CLOCK_SECOND
+
+struct host_table {
+    struct source *source; /* NULL until the first refresh */
+    struct source_news news;
+    struct source_stored saved;
+    int64_t saved_at; /* monotonic */
+    int64_t asked_at; /* monotonic time of host_tables_ask */
+    int64_t goal;     /* the end at the first poll after that; -1: unknown */
+    bool index_logged;
+};
+
+struct host_table *host_table_new(const char *topic)
+{
+    return topic_table_source(topic) != NULL
+               ? mem_alloc(sizeof(struct host_table))
+               : NULL;
+}
+
+void host_table_free(struct host_table *table)
+{
+    if (table != NULL && table->source != NULL)
+        source_attach(table->source, NULL, NULL);
+    mem_free(table);
+}
+
+/* --- marks ---------------------------------------------------------------- */
+
+static bool is_read(const struct host *host, const struct host_topic *topic)
+{
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].topic == topic)
+            return true;
+    return false;
+}
+
+/* A new start is saved before any consumer sees it, because `resume --accept`
+ * reads it from the host's database. */
+static enum status save(struct host *host, struct host_topic *topic,
+                        struct diag *diag)
+{
+    struct host_table *t = topic->table;
+    const struct source_state *state = &t->news.state;
+    const struct source_stored now = {state->mark.mark, state->mark.start,
+                                      state->origin};
+    enum status status;
+
+    if (now.start == t->saved.start && now.origin == t->saved.origin &&
+        (now.mark == t->saved.mark ||
+         (now.mark > t->saved.mark &&
+          clock_monotonic() - t->saved_at < SAVE_PAUSE_US)))
+        return STATUS_OK;
+    status = host_wait_commit(host, NULL, diag);
+    if (status == STATUS_OK)
+        status = source_store_write(host->app->db, host->env.names, topic->name,
+                                    &now, diag);
+    if (status == STATUS_OK) {
+        t->saved = now;
+        t->saved_at = clock_monotonic();
+    }
+    return status;
+}
+
+/* Retries the source's stalled consumers in the next round. */
+static void end_stalls(struct host *host, const struct host_topic *topic)
+{
+    host->refreshed_at = 0;
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].topic == topic)
+            host->consumers[i].stalled_until = 0;
+    host_wakeup_send(host);
+}
+
+static void publish(struct host *host, struct host_topic *topic)
+{
+    struct host_table *t = topic->table;
+    const struct source_state *state = &t->news.state;
+
+    topic->watch.mark = state->mark;
+    memcpy(topic->watch.detector.blocked, state->blocked,
+           sizeof(state->blocked));
+    mark_watch_log(&topic->watch, &host->app->log);
+    if (t->goal < 0 && t->news.polled_at >= t->asked_at)
+        t->goal = state->mark.end;
+    if (!state->indexed && !t->index_logged)
+        log_write(&host->app->log, LOG_WARN,
+                  &(struct log_about){.topic = topic->name}, SOURCE_NO_INDEX);
+    t->index_logged = !state->indexed;
+}
+
+enum status host_table_refresh(struct host *host, struct host_topic *topic,
+                               struct diag *diag)
+{
+    struct host_table *t = topic->table;
+    const bool failed = t->news.status != STATUS_OK;
+    enum status status = host_wakeup_open(host, diag);
+
+    t->source = source_of(topics_find(&host->app->topics, topic->name));
+    if (status != STATUS_OK || !is_read(host, topic)) {
+        source_attach(t->source, NULL, NULL);
+        t->news.polled_at = 0;
+        return status;
+    }
+    source_attach(t->source, host_wakeup_send, host);
+    if (source_is_closed(t->source))
+        status = host_wait_commit(host, NULL, diag);
+    if (status == STATUS_OK)
+        status = source_take_news(t->source, &t->news, diag);
+    if (failed && t->news.status == STATUS_OK)
+        end_stalls(host, topic);
+    if (status != STATUS_OK || t->news.status != STATUS_OK ||
+        t->news.polled_at == 0)
+        return status;
+    status = save(host, topic, diag);
+    if (status == STATUS_OK)
+        publish(host, topic);
+    else
+        t->news.polled_at = 0;
+    return status;
+}
+
+/* --- consumers ------------------------------------------------------------ */
+
+static bool has_news(const struct host_table *t)
+{
+    return t->news.polled_at != 0 && t->news.status == STATUS_OK;
+}
+
+/* A consumer that starts at the end needs a mark near the end. Otherwise it
+ * would handle old rows. */
+static bool is_known(const struct host_table *t, const struct declaration *d)
+{
+    return has_news(t) && (t->news.state.complete || !d->starts_now);
+}
+
+enum status host_table_may_start(struct host *host,
+                                 const struct host_consumer *hosted,
+                                 bool *ready, struct diag *diag)
+{
+    struct host_table *t = hosted->topic->table;
+    const bool opening = t != NULL && t->source == NULL &&
+                         host->refreshed_at == 0;
+    enum status status = STATUS_OK;
+
+    if (t == NULL)
+        return STATUS_OK;
+    if (t->source == NULL || source_is_closed(t->source))
+        status = host_table_refresh(host, hosted->topic, diag);
+    if (status == STATUS_OK && opening) {
+        source_ask(t->source, 0, FIRST_NEWS_US);
+        status = host_table_refresh(host, hosted->topic, diag);
+    }
+    *ready &= is_known(t, hosted->declared.declaration);
+    return status;
+}
+
+enum status host_table_check(const struct host_consumer *hosted,
+                             struct diag *diag)
+{
+    const struct host_table *t = hosted->topic->table;
+
+    if (t == NULL || t->news.status == STATUS_OK)
+        return STATUS_OK;
+    *diag = t->news.error;
+    return t->news.status;
+}
+
+static int64_t highest_checkpoint(const struct consumer *c)
+{
+    int64_t highest = 0;
+
+    for (int p = 0; p < c->checkpoints.reached.partitions; p++)
+        if (c->checkpoints.reached.position[p] > highest)
+            highest = c->checkpoints.reached.position[p];
+    return highest;
+}
+
+/* The halt is stored, because the source soon grows past the checkpoint again,
+ * and nothing would then reveal the skipped rows. */
+static enum status halt(struct consumer *c, int64_t end, struct diag *diag)
+{
+    const struct consumer_env *env = c->env;
+    const int64_t checkpoint = highest_checkpoint(c);
+    struct checkpoint_lock lock = {.epoch = 0};
+    bool runs = false;
+    enum status status = transaction_begin(c, &runs, &lock, diag);
+
+    if (status != STATUS_OK || !runs)
+        return status;
+    status = registry_set_state(env->db, env->catalog, &c->row, CONSUMER_HALTED,
+                                HALT_MISSING_HISTORY, clock_now(env->clock),
+                                diag);
+    if (status == STATUS_OK)
+        status = db_commit(env->db, NULL, diag);
+    db_rollback(env->db);
+    if (status != STATUS_OK)
+        return status;
+    log_write(env->log, LOG_ERROR,
+              &(struct log_about){.consumer = c->name.name, .topic = c->source},
+              "halted with MISSING_HISTORY: the checkpoint is %lld, but the "
+              "source ends at position %lld: it " SOURCE_RESTORED,
+              (long long)checkpoint, (long long)end);
+    return checkpoint_cache_reload(c, diag);
+}
+
+enum status host_table_step(struct host_consumer *hosted, bool *steps,
+                            bool *worked, struct diag *diag)
+{
+    struct host_table_reader *reader = &hosted->table_reader;
+    struct consumer *c = &hosted->declared.consumer;
+    const struct host_table *t = hosted->topic->table;
+    int64_t checkpoint;
+
+    *steps = t == NULL || has_news(t);
+    if (t == NULL || !*steps || !consumer_runs(c) || c->leases.count == 0) {
+        reader->beyond_since = 0;
+        return STATUS_OK;
+    }
+    checkpoint = highest_checkpoint(c);
+    *steps = checkpoint <= t->news.state.drawn;
+    if (*steps) {
+        reader->beyond_since = 0;
+        return late_step(c, &reader->late, worked, diag);
+    }
+    /* Another host may have read further since the last poll. */
+    if (reader->beyond_since == 0) {
+        reader->beyond_since = clock_monotonic();
+        source_ask(t->source, checkpoint, 0);
+    }
+    if (t->news.polled_at < reader->beyond_since)
+        return STATUS_OK;
+    reader->beyond_since = 0;
+    *worked = true;
+    return halt(c, t->news.state.drawn, diag);
+}
+
+/* --- running until idle --------------------------------------------------- */
+
+void host_tables_ask(struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++) {
+        struct host_consumer *hosted = &host->consumers[i];
+        struct host_table *t = hosted->topic->table;
+
+        if (t == NULL)
+            continue;
+        t->asked_at = clock_monotonic();
+        t->goal = -1;
+        hosted->table_reader.late.due_at = 0;
+        if (t->source != NULL)
+            source_ask(t->source, 0, 0);
+    }
+}
+
+static bool is_idle(const struct host_consumer *hosted)
+{
+    const struct host_table *t = hosted->topic->table;
+    const struct source_state *state = &t->news.state;
+    const struct consumer *c = &hosted->declared.consumer;
+
+    /* An error from before the request may be outdated. */
+    if (t->news.status != STATUS_OK)
+        return hosted->stalled &&
+               (t->news.polled_at >= t->asked_at ||
+                clock_monotonic() - t->asked_at > FIRST_NEWS_US);
+    if (hosted->stalled && t->goal >= 0)
+        return hosted->stalled_until != 0;
+    if (t->goal < 0 || source_is_awaited(t->source) ||
+        hosted->table_reader.beyond_since != 0)
+        return false;
+    if (state->mark.mark < t->goal && state->mark.mark < state->mark.end &&
+        (state->settles || t->news.polled_at - t->asked_at < HOLDERS_WAIT_US))
+        return false;
+    return !hosted->started || !late_is_watched(c) ||
+           hosted->table_reader.late.checked_at >= t->asked_at;
+}
+
+bool host_tables_are_idle(const struct host *host)
+{
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].topic->table != NULL &&
+            !is_idle(&host->consumers[i]))
+            return false;
+    return true;
+}

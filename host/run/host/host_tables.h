@@ -1,0 +1,53 @@
+/*
+ * Host tables -- runs the consumers of sources (source/source.h). A consumer
+ * takes steps only while its source answers, so an outage uses no attempts and
+ * delays no other consumer.
+ */
+#ifndef HOST_RUN_HOST_HOST_TABLES_H
+#define HOST_RUN_HOST_HOST_TABLES_H
+
+#include "consumer/run/late.h"
+
+struct host;          /* run/host/host_parts.h */
+struct host_consumer; /* run/host/host_parts.h */
+struct host_table;    /* run/host/host_tables.c */
+struct host_topic;    /* run/host/host_parts.h */
+
+/** The state of one consumer of a source. Starts as all zeros. */
+struct host_table_reader {
+    struct late_watch late;
+    /* Monotonic time since which a checkpoint is past the source's end, or 0.
+     */
+    int64_t beyond_since;
+};
+
+/** Returns NULL if the topic is not a source. */
+struct host_table *host_table_new(const char *topic);
+/** Ends the source's wakeups. NULL is allowed. */
+void host_table_free(struct host_table *table);
+
+/** Takes the source's latest mark. Returns only errors of the host's
+ * database. */
+enum status host_table_refresh(struct host *host, struct host_topic *topic,
+                               struct diag *diag) MUST_CHECK;
+
+/** Clears *ready if the consumer's source is not known well enough to start
+ * it. */
+enum status host_table_may_start(struct host *host,
+                                 const struct host_consumer *hosted,
+                                 bool *ready, struct diag *diag) MUST_CHECK;
+
+/** Returns the error of the consumer's source, if it has one. */
+enum status host_table_check(const struct host_consumer *hosted,
+                             struct diag *diag) MUST_CHECK;
+
+/** Call it before a step. Halts the consumer if its source was restored, and
+ * looks for late rows. Clears *steps if the step must be left out. */
+enum status host_table_step(struct host_consumer *hosted, bool *steps,
+                            bool *worked, struct diag *diag) MUST_CHECK;
+
+/** Makes host_tables_are_idle wait for the rows that are committed now. */
+void host_tables_ask(struct host *host);
+bool host_tables_are_idle(const struct host *host);
+
+#endif

@@ -1,0 +1,293 @@
+#include "source/source_chunk.h"
+
+#include "base/memory.h"
+
+#include <stdlib.h>
+
+/* The most positions that a filtered query scans in an indexed table. */
+#define SCAN_WINDOW INT64_C(100000)
+
+/* A longer list of types is not sent to the database. */
+#define TYPES_MAX 200
+
+#define HOLES_PER_QUERY 100
+
+struct reading {
+    const struct source_declaration *declared;
+    const struct source_request *request;
+    const struct source_part *part;
+    struct source_chunk *chunk;
+    int partitions;
+    /* of the current table */
+    size_t rows, bytes;
+    int64_t last;
+};
+
+static struct source_entry *add_entry(struct source_chunk *chunk,
+                                      int64_t position)
+{
+    if (chunk->count == chunk->capacity) {
+        chunk->capacity = chunk->capacity > 0 ? 2 * chunk->capacity : 64;
+        chunk->entries = mem_grow(chunk->entries, chunk->capacity,
+                                  sizeof(*chunk->entries));
+    }
+    chunk->entries[chunk->count] = (struct source_entry){
+        .message.position = position};
+    return &chunk->entries[chunk->count++];
+}
+
+static enum status refuse_duplicate(int64_t position, struct diag *diag)
+{
+    return diag_set(diag, STATUS_CONFIG,
+                    "several rows have the position %lld; columns.position "
+                    "must name a column that is unique in the whole source",
+                    (long long)position);
+}
+
+static bool is_selected(const struct reading *r, enum source_role role)
+{
+    return r->part->content[role] != NULL &&
+           (!r->request->counting || r->declared->maps ||
+            (role != SOURCE_PAYLOAD && role != SOURCE_METADATA));
+}
+
+/* Copies the cells with one allocation, and returns their size. */
+static size_t copy_cells(const struct reading *r, const struct text *cells,
+                         struct source_row *row)
+{
+    size_t size = 0;
+    char *at;
+
+    for (enum source_role role = 0; role < SOURCE_ROLES; role++) {
+        if (is_selected(r, role))
+            row->cells[role] = *cells++;
+        size += row->cells[role].len;
+    }
+    at = arena_alloc(&r->chunk->arena, size + 1);
+    for (int role = 0; role < SOURCE_ROLES; role++) {
+        struct text *cell = &row->cells[role];
+
+        if (cell->data == NULL)
+            continue;
+        cell->data = memcpy(at, cell->data, cell->len);
+        at += cell->len;
+    }
+    return size;
+}
+
+/* The query returns one row more than the limit. That row shows whether rows
+ * remain, and whether the last position is unique. */
+static enum status take_row(void *arg, const struct text *cells,
+                            struct diag *diag)
+{
+    struct reading *r = arg;
+    struct source_chunk *chunk = r->chunk;
+    const struct event_range *range = &r->request->range;
+    struct source_row row = {
+        .payload_checked = r->part->checked_json[SOURCE_PAYLOAD],
+        .metadata_checked = r->part->checked_json[SOURCE_METADATA],
+    };
+    struct source_entry *entry;
+    enum status status = source_table_position(cells[0], &row.position, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (row.position == r->last)
+        return refuse_duplicate(row.position, diag);
+    if (row.position < r->last)
+        return diag_set(diag, STATUS_CONFIG,
+                        "positions do not sort as numbers; columns.position "
+                        "must name a column of integers");
+    if (r->rows == range->limit || r->bytes > range->byte_limit) {
+        chunk->through = r->last;
+        return STATUS_STOPPED;
+    }
+    r->rows++;
+    r->last = row.position;
+    r->bytes += copy_cells(r, cells, &row);
+    if (!is_selected(r, SOURCE_PAYLOAD))
+        row.cells[SOURCE_PAYLOAD] = TEXT_LITERAL("{}");
+    entry = add_entry(chunk, row.position);
+    entry->is_event = source_row_is_event(r->declared, &row);
+    if (entry->is_event && r->declared->maps)
+        entry->row = memcpy(arena_alloc(&chunk->arena, sizeof(row)), &row,
+                            sizeof(row));
+    else if (entry->is_event)
+        source_row_message(r->declared, &row, r->partitions, &chunk->arena,
+                           &entry->message);
+    return STATUS_OK;
+}
+
+/* Appends the conditions that the database can test. It cannot if `map` may
+ * change the values, or if the page must reveal every gap. */
+static size_t add_filter(const struct reading *r, struct buffer *sql,
+                         struct db_value *params, size_t count)
+{
+    const struct source_request *q = r->request;
+    const char *const *content = r->part->content;
+
+    if (r->declared->maps || r->declared->settle_us > 0)
+        return count;
+    if (q->key.data != NULL && content[SOURCE_KEY] != NULL &&
+        content[SOURCE_TENANT] == NULL && r->part->plain_text[SOURCE_KEY]) {
+        params[count++] = db_text_value(q->key);
+        buffer_printf(sql, " AND %s = ?%zu", content[SOURCE_KEY], count);
+    }
+    if (q->ntypes == 0 || q->ntypes > TYPES_MAX ||
+        !r->part->plain_text[SOURCE_TYPE])
+        return count;
+    buffer_printf(sql, " AND (%s IS NULL OR %s IN (''", content[SOURCE_TYPE],
+                  content[SOURCE_TYPE]);
+    for (size_t i = 0; i < q->ntypes; i++) {
+        params[count++] = db_text_value(q->types[i]);
+        buffer_printf(sql, ", ?%zu", count);
+    }
+    buffer_append_string(sql, "))");
+    return count;
+}
+
+/* Rounds up to a power of two, so that few statements are prepared. */
+static size_t rounded(size_t limit)
+{
+    size_t power = 1;
+
+    while (power < limit)
+        power *= 2;
+    return power;
+}
+
+static enum status read_part(struct source_table *table, struct reading *r,
+                             struct diag *diag)
+{
+    const char *position = r->part->content[SOURCE_POSITION];
+    const struct event_range *range = &r->request->range;
+    const size_t limit = rounded(range->limit) + 1;
+    struct source_chunk *chunk = r->chunk;
+    struct db_value params[TYPES_MAX + 3];
+    size_t count;
+    enum status status;
+
+    source_table_select(table, limit);
+    buffer_append_string(&table->sql, position);
+    for (enum source_role role = SOURCE_POSITION + 1; role < SOURCE_ROLES;
+         role++)
+        if (is_selected(r, role))
+            buffer_printf(&table->sql, ", %s", r->part->content[role]);
+    buffer_printf(&table->sql, " FROM %s t WHERE %s > ?1 AND %s <= ?2",
+                  r->part->name, position, position);
+    count = add_filter(r, &table->sql, params, 2);
+    source_table_order(table, r->part, limit);
+    if (count > 2 && r->part->indexed &&
+        chunk->through - range->after > SCAN_WINDOW)
+        chunk->through = range->after + SCAN_WINDOW;
+    params[0] = db_integer(range->after);
+    params[1] = db_integer(chunk->through);
+    r->rows = r->bytes = 0;
+    r->last = range->after;
+    status = source_table_run(table, params, count, take_row, r, diag);
+    return status == STATUS_STOPPED ? STATUS_OK : status;
+}
+
+static int by_position(const void *a, const void *b)
+{
+    int64_t x = ((const struct source_entry *)a)->message.position;
+    int64_t y = ((const struct source_entry *)b)->message.position;
+
+    return (x > y) - (x < y);
+}
+
+/* Merges the rows of several tables, up to the lowest position that any of them
+ * reached. */
+static enum status merge(struct source_chunk *chunk, struct diag *diag)
+{
+    const struct source_entry *entries = chunk->entries;
+
+    qsort(chunk->entries, chunk->count, sizeof(*entries), by_position);
+    for (size_t i = 0; i < chunk->count; i++) {
+        if (entries[i].message.position > chunk->through)
+            chunk->count = i;
+        else if (i > 0 && by_position(&entries[i - 1], &entries[i]) == 0)
+            return refuse_duplicate(entries[i].message.position, diag);
+    }
+    return STATUS_OK;
+}
+
+enum status source_chunk_read(struct source_table *table,
+                              const struct source_request *request,
+                              int partitions, struct source_chunk *chunk,
+                              struct diag *diag)
+{
+    struct reading r = {.declared = table->declared,
+                        .request = request,
+                        .chunk = chunk,
+                        .partitions = partitions};
+    enum status status = STATUS_OK;
+
+    chunk->through = request->range.upto;
+    for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
+        r.part = &table->parts[i];
+        status = read_part(table, &r, diag);
+    }
+    if (status == STATUS_OK && table->nparts > 1 && chunk->count > 0)
+        return merge(chunk, diag);
+    return status;
+}
+
+static enum status take_position(void *arg, const struct text *cells,
+                                 struct diag *diag)
+{
+    int64_t position = 0;
+    enum status status = source_table_position(cells[0], &position, diag);
+
+    (void)add_entry(arg, position);
+    return status;
+}
+
+/* Repeats the last hole, so that every query has the same text. */
+static enum status probe_part(struct source_table *table,
+                              const struct source_part *part,
+                              const struct source_request *request, size_t from,
+                              struct source_chunk *chunk, struct diag *diag)
+{
+    const char *position = part->content[SOURCE_POSITION];
+    struct db_value params[2 * HOLES_PER_QUERY];
+    size_t count = rounded(request->nholes - from);
+
+    count = count < HOLES_PER_QUERY ? count : HOLES_PER_QUERY;
+    buffer_clear(&table->sql);
+    buffer_printf(&table->sql, "SELECT %s FROM %s t WHERE", position,
+                  part->name);
+    for (size_t i = 0; i < count; i++) {
+        size_t at = from + i < request->nholes ? from + i : request->nholes - 1;
+
+        params[2 * i] = db_integer(request->holes[at].first);
+        params[2 * i + 1] = db_integer(request->holes[at].last);
+        buffer_printf(&table->sql, "%s %s BETWEEN ?%zu AND ?%zu",
+                      i > 0 ? " OR" : "", position, 2 * i + 1, 2 * i + 2);
+    }
+    return source_table_run(table, params, 2 * count, take_position, chunk,
+                            diag);
+}
+
+enum status source_chunk_probe(struct source_table *table,
+                               const struct source_request *request,
+                               struct source_chunk *chunk, struct diag *diag)
+{
+    enum status status = STATUS_OK;
+
+    for (size_t from = 0; from < request->nholes; from += HOLES_PER_QUERY)
+        for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++)
+            status = probe_part(table, &table->parts[i], request, from, chunk,
+                                diag);
+    if (chunk->count > 0)
+        qsort(chunk->entries, chunk->count, sizeof(*chunk->entries),
+              by_position);
+    return status;
+}
+
+void source_chunk_free(struct source_chunk *chunk)
+{
+    arena_free(&chunk->arena);
+    mem_free(chunk->entries);
+    *chunk = (struct source_chunk){.count = 0};
+}

@@ -1,0 +1,54 @@
+/*
+ * Source chunk -- consecutive rows of a source, read with one query per table.
+ * The pages of all consumers are cut from chunks.
+ */
+#ifndef HOST_SOURCE_SOURCE_CHUNK_H
+#define HOST_SOURCE_SOURCE_CHUNK_H
+
+#include "source/source_row.h"
+#include "source/source_table.h"
+#include "topic/event_page.h"
+
+/** The rows to read. The lists and the key only save work: a chunk may hold
+ * other rows too. */
+struct source_request {
+    struct event_range range;
+    const struct text *types; /* none: all types */
+    size_t ntypes;
+    struct text key; /* NULL data: all keys */
+    bool counting;   /* payloads are not needed */
+    /* If there are any, only positions in these holes are read. */
+    const struct event_hole *holes;
+    size_t nholes;
+};
+
+struct source_entry {
+    struct message message; /* only the position if `row` is set */
+    /* For a source with `map`, which runs when a page is cut. */
+    const struct source_row *row;
+    bool is_event;
+};
+
+struct source_chunk {
+    struct arena arena;
+    struct source_entry *entries; /* by position */
+    size_t count, capacity;
+    int64_t through; /* the chunk has all wanted rows up to this position */
+    int64_t start;   /* the source's start after the rows were read */
+};
+
+/** Fills an empty chunk. CONFIG if two rows have the same position. */
+enum status source_chunk_read(struct source_table *table,
+                              const struct source_request *request,
+                              int partitions, struct source_chunk *chunk,
+                              struct diag *diag) MUST_CHECK;
+
+/** Fills an empty chunk with the positions of the rows in request->holes. */
+enum status source_chunk_probe(struct source_table *table,
+                               const struct source_request *request,
+                               struct source_chunk *chunk,
+                               struct diag *diag) MUST_CHECK;
+
+void source_chunk_free(struct source_chunk *chunk);
+
+#endif

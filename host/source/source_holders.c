@@ -1,0 +1,147 @@
+#include "source/source_holders.h"
+
+#include <stdio.h>
+
+#define WEAKER "or set settle = \"5s\" to wait that long for each gap"
+
+static enum status take_sequence(void *arg, const struct text *cells,
+                                 struct diag *diag)
+{
+    struct source_sequence *sequence = arg;
+
+    (void)diag;
+    sequence->replica = text_equal(cells[0], TEXT_LITERAL("1"));
+    (void)source_reader_integer(cells[1], &sequence->id);
+    text_clean(cells[2], sequence->name, sizeof(sequence->name));
+    (void)source_reader_integer(cells[3], &sequence->increment);
+    (void)source_reader_integer(cells[4], &sequence->cache);
+    sequence->cycles = text_equal(cells[5], TEXT_LITERAL("1"));
+    return STATUS_OK;
+}
+
+enum status source_holders_sequence(struct source_table *table,
+                                    struct source_sequence *sequence,
+                                    struct diag *diag)
+{
+    const struct db_value params[] = {
+        db_string(table->parts[0].name),
+        db_string(table->parts[0].position_column),
+        db_string(table->declared->text[SOURCE_POSITION_SEQUENCE])};
+
+    *sequence = (struct source_sequence){.id = 0};
+    return source_table_ask(table, SOURCE_QUERY_SEQUENCE, params, 3,
+                            take_sequence, sequence, diag);
+}
+
+enum status source_holders_check(struct source_table *table,
+                                 struct source_sequence *s, struct diag *diag)
+{
+    const char *named = table->declared->text[SOURCE_POSITION_SEQUENCE];
+    enum status status = source_holders_sequence(table, s, diag);
+
+    if (status != STATUS_OK)
+        return status;
+    if (s->replica)
+        return diag_set(
+            diag, STATUS_CONFIG,
+            "the table is on a replica, which does not show the "
+            "writers' open transactions; read the primary, " WEAKER);
+    if (s->id == 0 && named != NULL)
+        return diag_set(diag, STATUS_CONFIG,
+                        "there is no sequence %s; correct `sequence`, " WEAKER,
+                        named);
+    if (s->id == 0)
+        return diag_set(diag, STATUS_CONFIG,
+                        "column %s of %s has no sequence of its own; name the "
+                        "writers' sequence with sequence = \"NAME\", " WEAKER,
+                        table->parts[0].position_column, table->parts[0].name);
+    if (s->increment != 1 || s->cache != 1 || s->cycles)
+        return diag_set(diag, STATUS_CONFIG,
+                        "sequence %s has INCREMENT %lld CACHE %lld%s, so "
+                        "writers can use positions out of order; alter it to "
+                        "INCREMENT 1 CACHE 1 NO CYCLE, " WEAKER,
+                        s->name, (long long)s->increment, (long long)s->cache,
+                        s->cycles ? " CYCLE" : "");
+    return STATUS_OK;
+}
+
+/* Sets of transactions are lists of ids, each ending with a NUL. */
+struct survey {
+    const struct buffer *awaited;
+    struct buffer all;      /* the current holders */
+    struct buffer left;     /* the awaited ones among them */
+    struct buffer prepared; /* the other ones that are prepared */
+    char oldest[MARK_BLOCKED_SIZE / 2];
+};
+
+static bool contains(const struct buffer *set, struct text id)
+{
+    for (size_t at = 0; at < set->len; at += strlen(set->data + at) + 1)
+        if (text_equal(text_of(set->data + at), id))
+            return true;
+    return false;
+}
+
+static void add(struct buffer *set, struct text id)
+{
+    buffer_append_text(set, id);
+    buffer_append_char(set, '\0');
+}
+
+static enum status take_holder(void *arg, const struct text *cells,
+                               struct diag *diag)
+{
+    struct survey *survey = arg;
+
+    (void)diag;
+    if (survey->all.len == 0)
+        text_clean(cells[2], survey->oldest, sizeof(survey->oldest));
+    add(&survey->all, cells[0]);
+    if (contains(survey->awaited, cells[0]))
+        add(&survey->left, cells[0]);
+    else if (text_equal(cells[1], TEXT_LITERAL("1")))
+        add(&survey->prepared, cells[0]);
+    return STATUS_OK;
+}
+
+static void await(struct source_mark *m, const struct buffer *holders)
+{
+    buffer_clear(&m->holders);
+    buffer_append_text(&m->holders, buffer_text(holders));
+    if (holders->len == 0 && m->awaited > m->released)
+        m->released = m->awaited;
+}
+
+enum status source_holders_follow(struct source_mark *m,
+                                  struct source_table *table, struct diag *diag)
+{
+    struct survey survey = {.awaited = &m->holders};
+    struct source_sequence sequence;
+    struct db_value param;
+    enum status status = source_holders_check(table, &sequence, diag);
+
+    param = db_integer(sequence.id);
+    if (status == STATUS_OK)
+        status = source_table_ask(table, SOURCE_QUERY_HOLDERS, &param, 1,
+                                  take_holder, &survey, diag);
+    /* An awaited transaction that is gone may have been prepared, which changes
+     * its id. */
+    if (survey.left.len < m->holders.len)
+        buffer_append_text(&survey.left, buffer_text(&survey.prepared));
+    if (status == STATUS_OK)
+        await(m, &survey.left);
+    if (status == STATUS_OK &&
+        (m->holders.len == 0 || m->awaited <= m->state.mark.mark)) {
+        m->awaited = m->state.mark.end;
+        await(m, &survey.all);
+    }
+    if (m->holders.len > 0)
+        (void)snprintf(m->state.blocked, sizeof(m->state.blocked),
+                       "rows after a gap wait for %s, which holds the sequence "
+                       "%s",
+                       survey.oldest, sequence.name);
+    buffer_free(&survey.all);
+    buffer_free(&survey.left);
+    buffer_free(&survey.prepared);
+    return status;
+}

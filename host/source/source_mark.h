@@ -1,0 +1,70 @@
+/*
+ * Source mark -- finds the position up to which a source has no row left to
+ * commit. The mark never passes the highest committed position, because a crash
+ * of the server can hand out a higher position a second time. A gap below that
+ * position is final according to the source's rule: see docs/sources.md.
+ */
+#ifndef HOST_SOURCE_SOURCE_MARK_H
+#define HOST_SOURCE_SOURCE_MARK_H
+
+#include "source/source_table.h"
+#include "topic/high_water_mark.h"
+
+/** The result of a poll. */
+struct source_state {
+    struct high_water_mark mark;
+    /* The highest position that the source is known to have handed out. A
+     * checkpoint above it reveals a restored source. */
+    int64_t drawn;
+    int64_t origin; /* the lowest position ever seen; 0: none yet */
+    int restores;   /* how often the source was found below its mark */
+    /* The mark has passed the rows that the first poll found. */
+    bool complete;
+    bool settles; /* only time keeps the mark below the end */
+    bool indexed;
+    const char *rule;                /* a static word, for `status` */
+    char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
+};
+
+#define SOURCE_MARK_SIGHTINGS 32
+
+/** An end of the source, and the monotonic time at which it was seen. */
+struct source_sighting {
+    int64_t end, at;
+};
+
+/** Kept between polls and across connections. Starts as all zeros. */
+struct source_mark {
+    struct source_state state;
+    bool polled;
+    int64_t first_end; /* the end at the first poll */
+    int64_t lowest;    /* the lowest position at the last poll; 0: no rows */
+    /* Rule by lock holders: no transaction can add a row up to `released`.
+     * `awaited` is next, once the transactions in `holders` have ended. */
+    int64_t released, awaited;
+    struct buffer holders;
+    /* Rule by time: gaps up to `settled` are old enough. */
+    int64_t settled;
+    struct source_sighting sightings[SOURCE_MARK_SIGHTINGS];
+    size_t nsightings;
+};
+
+/** Call it after source_table_open. CONFIG if no rule can protect the source's
+ * readers from skipping a row. */
+enum status source_mark_check(struct source_table *table,
+                              struct diag *diag) MUST_CHECK;
+
+/** Updates mark->state. `checkpoint` is the highest position that a consumer
+ * has read, if known. */
+enum status source_mark_poll(struct source_mark *mark,
+                             struct source_table *table, int64_t checkpoint,
+                             struct diag *diag) MUST_CHECK;
+
+/** Updates only mark->state.mark.start, after a page was read. */
+enum status source_mark_poll_start(struct source_mark *mark,
+                                   struct source_table *table,
+                                   struct diag *diag) MUST_CHECK;
+
+void source_mark_free(struct source_mark *mark);
+
+#endif

@@ -1,0 +1,57 @@
+/*
+ * Source parts -- the state of a source in one process. Private to this folder.
+ */
+#ifndef HOST_SOURCE_SOURCE_PARTS_H
+#define HOST_SOURCE_SOURCE_PARTS_H
+
+#include "base/clock.h"
+#include "source/source.h"
+#include "source/source_cache.h"
+
+/** How long a subcommand waits for the source. */
+#define SOURCE_PATIENCE_US (120 * CLOCK_SECOND)
+
+struct source {
+    const struct source_env *env;
+    struct source *next;
+    struct topic *topic;
+    struct arena arena;                 /* holds `declared` */
+    struct source_declaration declared; /* no name: it was never declared */
+
+    struct source_feed *feed; /* NULL until the source is used */
+    bool borrows;             /* the feed uses the host's connection */
+    void (*wake)(void *arg);  /* set in a host */
+    void *wake_arg;
+    struct source_report report; /* the latest that was taken */
+
+    struct source_cache cache;
+    bool awaited;
+    struct arena scratch; /* for one mapped row */
+
+    struct source_job *probe;
+    struct buffer probe_owner;
+    int64_t probed_at; /* monotonic */
+};
+
+/** Creates the feed if there is none. An error that is not of the host's
+ * database is also kept in source->report. */
+enum status source_open(struct source *source, struct diag *diag) MUST_CHECK;
+/** Disconnects, and forgets everything that was read. */
+void source_close(struct source *source);
+
+/** Reports an error of the source, with the status that source.h describes. */
+enum status source_fail(const struct source *source, const struct diag *error,
+                        struct diag *diag);
+
+/* The operations of struct topic_external. */
+enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
+                        struct diag *diag) MUST_CHECK;
+enum status source_page_read(void *self, const struct event_filter *filter,
+                             const struct event_range *range,
+                             struct event_page *page,
+                             struct diag *diag) MUST_CHECK;
+enum status source_page_count(void *self, const struct event_filter *filter,
+                              const struct event_range *range, int64_t *count,
+                              struct diag *diag) MUST_CHECK;
+
+#endif

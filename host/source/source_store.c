@@ -1,0 +1,64 @@
+#include "source/source_store.h"
+
+#include "schema/schema.h"
+
+static const struct db_column columns[] = {
+    {"source_name", DB_TEXT, DB_KEY},
+    {"high_water_mark", DB_INT64, DB_SET},
+    {"topic_start", DB_INT64, DB_SET},
+    {"first_position", DB_INT64, DB_SET},
+};
+
+static struct db_table table_of(const struct names *names)
+{
+    return (struct db_table){names->table[TABLE_SOURCES], columns,
+                             sizeof(columns) / sizeof(columns[0]), DB_HOST};
+}
+
+static enum status take_row(void *arg, size_t index, struct db_rows *row,
+                            struct diag *diag)
+{
+    struct source_stored *stored = arg;
+
+    (void)index;
+    (void)diag;
+    stored->mark = db_get_int64(row, 0);
+    stored->start = db_get_int64(row, 1);
+    stored->origin = db_get_int64(row, 2);
+    return STATUS_OK;
+}
+
+enum status source_store_read(struct db *db, const struct names *names,
+                              const char *topic, struct source_stored *stored,
+                              struct diag *diag)
+{
+    const struct db_table table = table_of(names);
+    const struct text key = text_of(topic);
+    bool there = false;
+    enum status status = schema_has_table(db, names, TABLE_SOURCES, &there,
+                                          diag);
+
+    *stored = (struct source_stored){.mark = 0};
+    if (status != STATUS_OK || !there)
+        return status;
+    return db_lookup(db, &table, &key, 1, take_row, stored, diag);
+}
+
+enum status source_store_write(struct db *db, const struct names *names,
+                               const char *topic,
+                               const struct source_stored *stored,
+                               struct diag *diag)
+{
+    const struct db_table table = table_of(names);
+    const struct db_value values[] = {
+        db_string(topic), db_integer(stored->mark), db_integer(stored->start),
+        db_integer(stored->origin)};
+    enum status status = db_begin(db, diag);
+
+    if (status == STATUS_OK)
+        status = db_queue_bulk(db, DB_UPSERT, &table, values, 1, -1, diag);
+    if (status == STATUS_OK)
+        status = db_commit(db, NULL, diag);
+    db_rollback(db);
+    return status;
+}

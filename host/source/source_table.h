@@ -1,0 +1,66 @@
+/*
+ * Source table -- an open source: its reader, and the tables and columns that
+ * the declaration names, as found in the database's catalog.
+ */
+#ifndef HOST_SOURCE_SOURCE_TABLE_H
+#define HOST_SOURCE_SOURCE_TABLE_H
+
+#include "source/source_declaration.h"
+#include "source/source_reader.h"
+
+/** One of the tables that share the source's positions. */
+struct source_part {
+    const char *name;            /* quoted */
+    const char *position_column; /* as in the catalog */
+    /* Expressions on the alias t. NULL if the table has no such column. */
+    const char *content[SOURCE_ROLES];
+    bool checked_json[SOURCE_ROLES]; /* the column's type allows only JSON */
+    bool plain_text[SOURCE_ROLES];   /* it can be compared with any text */
+    bool indexed;                    /* an index starts with the position */
+};
+
+struct source_table {
+    const struct source_declaration *declared; /* borrowed */
+    struct source_reader reader;
+    struct arena arena;
+    struct source_part *parts;
+    size_t nparts;
+    const char *counter, *marks; /* quoted; NULL if not used */
+    bool indexed;                /* all parts are indexed */
+    bool found_any;    /* a table exists, even if the opening failed */
+    struct buffer sql; /* the query that is being built */
+};
+
+/** Connects and reads the catalog. CONFIG if a table or a required column is
+ * missing. Call source_table_close even after a failure. */
+enum status source_table_open(const struct source_declaration *declared,
+                              const struct source_place *place,
+                              struct source_table *table,
+                              struct diag *diag) MUST_CHECK;
+void source_table_close(struct source_table *table);
+
+/** Whether the database has this catalog query. */
+bool source_table_has(const struct source_table *table,
+                      enum source_query query);
+enum status source_table_ask(struct source_table *table,
+                             enum source_query query,
+                             const struct db_value *params, size_t nparams,
+                             source_row_fn fn, void *arg,
+                             struct diag *diag) MUST_CHECK;
+
+/** Starts table->sql with SELECT. `limit` is the maximum number of rows. */
+void source_table_select(struct source_table *table, size_t limit);
+/** Ends the query of source_table_select with the order by position. */
+void source_table_order(struct source_table *table,
+                        const struct source_part *part, size_t limit);
+/** Runs table->sql. */
+enum status source_table_run(struct source_table *table,
+                             const struct db_value *params, size_t nparams,
+                             source_row_fn fn, void *arg,
+                             struct diag *diag) MUST_CHECK;
+
+/** CONFIG unless the cell is an integer. */
+enum status source_table_position(struct text cell, int64_t *position,
+                                  struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,16 @@
+-- The transactions that hold a source's sequence, oldest first. nextval takes
+-- the lock, and it is released only after the commit is visible.
+-- not for: sqlite mysql
+-- ?1 the sequence's id
+-- Gives: the transaction's id, 1 if it is prepared, and a description.
+SELECT l.virtualtransaction, (l.pid IS NULL)::int,
+       coalesce('the open transaction of process ' || l.pid
+                || coalesce(' (user ' || a.usename || ')', ''),
+                'a prepared transaction')
+  FROM pg_catalog.pg_locks AS l
+  LEFT JOIN pg_catalog.pg_stat_activity AS a ON a.pid = l.pid
+ WHERE l.locktype = 'relation' AND l.relation = ?1::bigint::oid
+   AND l.granted AND l.mode <> 'AccessShareLock'
+   AND l.database = (SELECT oid FROM pg_catalog.pg_database
+                      WHERE datname = current_database())
+ ORDER BY a.xact_start NULLS FIRST
