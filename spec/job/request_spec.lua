@@ -12,7 +12,8 @@ local ENQUEUE = {
 dialect.each(function(database)
   local rig
   local function call(n, options, event_type)
-    return ENQUEUE[database.sql_dialect]:format(event_type or "Said", n:find "^{" and n or ('{"n": "%s"}'):format(n),
+    local statement = ENQUEUE[database.sql_dialect:match "%a+"]
+    return statement:format(event_type or "Said", n:find "^{" and n or ('{"n": "%s"}'):format(n),
       options and "'" .. options .. "'" or "NULL")
   end
   local function execute(...) rig.app.db:execute(table.concat({ ... }, "\n")) end

@@ -18,7 +18,7 @@ dialect.each(function(database)
     local manual = process.read_file "docs/emitting-from-sql.md"
     local db = rig.app.db
     db:execute "CREATE TABLE users (email VARCHAR(100));"
-    db:execute(manual:match("\n## " .. SECTIONS[database.sql_dialect] .. "\n.-```sql\n(.-)```"))
+    db:execute(manual:match("\n## " .. SECTIONS[database.sql_dialect:match "%a+"] .. "\n.-```sql\n(.-)```"))
     db:execute "BEGIN; INSERT INTO users VALUES ('undone'); ROLLBACK;"
     local expected = {}
     db:execute "INSERT INTO users VALUES ('a'), ('Åse'), ('bb@example.com'), ('0');"

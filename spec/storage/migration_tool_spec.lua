@@ -13,10 +13,10 @@ local OWN = [[schema = { prefix = "acme_", aggregates = { ["shop.order"] = { eve
 
 local KINDS = {
   "^CREATE TABLE IF NOT EXISTS ", "^CREATE INDEX IF NOT EXISTS ", "^CREATE SEQUENCE IF NOT EXISTS ",
-  "^INSERT INTO ", "^CREATE OR REPLACE FUNCTION .*AS %$append%$.*%$append%$", "^CREATE OR REPLACE PROCEDURE .*END $",
+  "^INSERT INTO ", "^CREATE OR REPLACE FUNCTION .*AS (%$%a+%$).*%1", "^CREATE OR REPLACE PROCEDURE .*END $",
   "^CREATE PROCEDURE IF NOT EXISTS .*END $",
   -- MySQL cannot replace a procedure.
-  "^DROP PROCEDURE IF EXISTS moontide_append_body $", "^CREATE PROCEDURE moontide_append_body%(.*END $",
+  "^DROP PROCEDURE IF EXISTS moontide_%a+_body $", "^CREATE PROCEDURE moontide_%a+_body%(.*END $",
 }
 
 -- The changesets: a list of { id, attributes, lines }.
