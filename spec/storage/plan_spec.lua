@@ -218,6 +218,7 @@ dialect.each(function(database)
         ROWS, function(i)
           return ("%s, 'p', %s, 'T', %s, '{}', %s, %s"):format(uuid(i), uuid(i), time(0), time(0), time(i))
         end)
+      app:ok("run", "--until-idle") -- analyzes the tables where needed
       local ids = list(uuid(1):sub(2, -2), uuid(2):sub(2, -2))
       check {
         { "job_heads", {}, 50 },
