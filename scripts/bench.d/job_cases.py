@@ -22,7 +22,8 @@ IDLE_MARGIN = 0.002  # of a core; two clock ticks in ten seconds
 WORKERS = 2  # the other queues use eight connections or more
 MEMORY_GOAL = 96 * 2**20
 PACKAGES = ("pg-boss@12.40.0", "graphile-worker@0.18.0")
-TOTALS = "CREATE TABLE IF NOT EXISTS totals (account TEXT PRIMARY KEY, total BIGINT NOT NULL);"
+TOTALS = """CREATE TABLE IF NOT EXISTS totals
+    (account VARCHAR(64) PRIMARY KEY, total BIGINT NOT NULL);"""
 SCRIPT = """local moontide = require "moontide"
 local t = moontide.types
 return {
