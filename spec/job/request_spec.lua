@@ -74,7 +74,7 @@ dialect.each(function(database)
     assert.equal("pending", rig.app:json("job-requests").requests[1].status)
   end)
 
-  it("runs without the table of requests if schema.create is off", function()
+  it("runs without the table of requests if schema.create is off #slow", function()
     rig = jobs.rig(database, 'typed "Said", listen("a", {})')
     execute "DROP TABLE MOONTIDE_JOB_REQUESTS; DROP TABLE MOONTIDE_SCHEDULES;"
     rig:reopen { schema = { create = false } }

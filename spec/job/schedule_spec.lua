@@ -119,6 +119,21 @@ dialect.each(function(database)
     assert.same({}, rig.host:schedules())
   end)
 
+  if database.name ~= "sqlite" then
+    it("runs other schedules and jobs while an emit waits for a lock #slow", function()
+      rig = jobs.rig(database, with(schedule("locked", 'every = "1s"'), schedule("free", 'every = "1s"'),
+        [[listen("now", { delivery = "sync" }, function(_, ctx, n)
+          if n == "locked" then ctx:execute "UPDATE ledger SET attempt = 2 WHERE n = 1" end
+        end)]]))
+      rig.say "first"
+      rig.app.db:hold "BEGIN; UPDATE ledger SET attempt = 3 WHERE n = 1;"
+      local host = rig.app:start "run"
+      finally(function() host:stop() end)
+      process.wait_until(function() return rig.noted("a"):find "free free" end, 60, "two jobs of the free schedule")
+      assert.not_matches("locked", rig.noted "a")
+    end)
+  end
+
   it("starts due work within a second on an idle host #slow", function()
     rig = jobs.rig(database, with(schedule("s", 'every = "2s"')))
     local host = rig.app:start "run"

@@ -90,7 +90,7 @@ dialect.servers(function(database)
     assert.equal("accepted", refusal { "e", [["\ud83d\ude00"]] })
   end)
 
-  it("installs the routines in an existing database, under names that follow the prefix", function()
+  it("installs the routines in an existing database, under names that follow the prefix #slow", function()
     rig.app:configure 'schema = { prefix = "p_" }'
     rig.app:ok("schema", "upgrade")
     local kind = database.name == "mysql" and "PROCEDURE" or "FUNCTION"

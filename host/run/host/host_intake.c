@@ -44,6 +44,21 @@ void host_intake_close(struct host *host)
     host->intake = NULL;
 }
 
+static bool can_continue(enum status status)
+{
+    return status == STATUS_OK || status == STATUS_CONFLICT;
+}
+
+/* Combines two statuses, so that a success does not hide an earlier conflict.
+ */
+static enum status add_status(enum status status, enum status next,
+                              const struct diag *why, struct diag *diag)
+{
+    if (next == STATUS_OK)
+        return status;
+    return diag_set(diag, next, "%s", why->message);
+}
+
 static enum status step_schedule(struct host *host, size_t index, bool *worked,
                                  struct diag *diag)
 {
@@ -75,12 +90,15 @@ static enum status step_schedules(struct host *host, bool *worked,
     struct schedule_rows rows;
     int64_t now = 0, began, wait = SCHEDULE_POLL_US;
     bool fired = false;
+    struct diag why;
     enum status status = schedule_store_list(&env, &rows, diag);
 
     if (status == STATUS_OK)
         status = application_clock(app, &now, diag);
+    if (status != STATUS_OK)
+        rows.count = 0;
     began = clock_monotonic();
-    for (size_t i = 0; status == STATUS_OK && i < list->count; i++) {
+    for (size_t i = 0; can_continue(status) && i < list->count; i++) {
         const struct schedule_row *row = schedule_store_find(
             &rows, list->items[i].name);
 
@@ -89,7 +107,8 @@ static enum status step_schedules(struct host *host, bool *worked,
             if (row != NULL && row->next_at > now && row->next_at - now < wait)
                 wait = row->next_at - now;
         } else if (host->intake->retry_at[i] <= began) {
-            status = step_schedule(host, i, &fired, diag);
+            status = add_status(status, step_schedule(host, i, &fired, &why),
+                                &why, diag);
         }
     }
     host->intake->schedules_at = fired || status != STATUS_OK ? 0
@@ -135,7 +154,8 @@ static bool has_schedules(const struct host *host)
            script_schedules(host->app->script)->count > 0;
 }
 
-enum status host_intake_step(struct host *host, bool *worked, struct diag *diag)
+enum status host_intake_step(struct host *host, enum status status,
+                             bool *worked, struct diag *diag)
 {
     const struct host_intake *intake = host->intake;
     const int64_t now = clock_monotonic();
@@ -143,14 +163,17 @@ enum status host_intake_step(struct host *host, bool *worked, struct diag *diag)
     const bool requests = intake != NULL && intake->serves &&
                           (now >= intake->requests_at ||
                            (intake->has_table && !*worked));
-    enum status status = STATUS_OK;
+    struct diag why;
 
-    if (schedules || requests)
-        status = host_wait_commit(host, worked, diag);
-    if (status == STATUS_OK && schedules)
-        status = step_schedules(host, worked, diag);
-    if (status == STATUS_OK && requests)
-        status = step_requests(host, worked, diag);
+    if (can_continue(status) && (schedules || requests))
+        status = add_status(status, host_wait_commit(host, worked, &why), &why,
+                            diag);
+    if (can_continue(status) && schedules)
+        status = add_status(status, step_schedules(host, worked, &why), &why,
+                            diag);
+    if (can_continue(status) && requests)
+        status = add_status(status, step_requests(host, worked, &why), &why,
+                            diag);
     return status;
 }
 

@@ -12,9 +12,10 @@ struct host_intake;
 void host_intake_open(struct host *host);
 void host_intake_close(struct host *host);
 
-/** On entry, *worked says whether the round has done other work. */
-enum status host_intake_step(struct host *host, bool *worked,
-                             struct diag *diag) MUST_CHECK;
+/** On entry, `status` and *worked describe the round so far. A conflict stops
+ * no other schedule or request, and is returned at the end. */
+enum status host_intake_step(struct host *host, enum status status,
+                             bool *worked, struct diag *diag) MUST_CHECK;
 /** Makes the next step poll, and retry whatever has failed. */
 void host_intake_wake(struct host *host);
 /** Microseconds until a step is needed, at most `us`. */

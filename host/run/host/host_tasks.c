@@ -27,10 +27,8 @@ enum status host_tasks_step(struct host *host, bool *worked, struct diag *diag)
     if (status == STATUS_OK)
         status = host_replies_step(host, worked, diag);
     if (status == STATUS_OK)
-        status = host_intake_step(host, worked, diag);
-    if (status == STATUS_OK)
         status = host_jobs_step(host, worked, diag);
-    return status;
+    return host_intake_step(host, status, worked, diag);
 }
 
 int64_t host_tasks_due(const struct host *host, int64_t us)

@@ -1,6 +1,6 @@
 /*
  * Host tasks -- the work of a round other than consumers: the outbox,
- * side-by-side rebuilds, inboxes, the intake and jobs. Each function calls the
+ * side-by-side rebuilds, inboxes, jobs and the intake. Each function calls the
  * tasks in a specific order, which must be preserved.
  */
 #ifndef HOST_RUN_HOST_HOST_TASKS_H
