@@ -272,6 +272,19 @@ dialect.each(function(database)
         assert.equal(40, app:count "seen")
       end)
 
+      it("refuses that start before on_change has touched a projection #slow", function()
+        local function write_projection(name, ...)
+          app:write(name .. "/handlers/p.lua", 'local m = require "moontide"\n'
+            .. projection('on_change = "rebuild", ' .. FIELDS, ...):gsub('projection "c"', 'projection "p"'))
+        end
+        write_projection("one", "Paid")
+        lag_behind '"b"'
+        write("two", keyed '"a"')
+        write_projection("two", "Paid", "Refunded")
+        app:fails(3, on("two", "run", "--until-idle"))
+        assert.equal(0, app:count "CONSUMERS WHERE epoch > 0 OR state <> 'RUNNING'")
+      end)
+
       it("repeats no message that a reload moves to a lagging partition #slow", function()
         lag_behind '"b"'
         start_paused()

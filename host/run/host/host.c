@@ -40,9 +40,11 @@ static enum status start_all(struct host *host, struct diag *diag)
 
     host->env.deploying = !host->options.deployed;
     if (host->env.deploying)
-        status = projection_deploy(app, app->script, diag);
+        status = deployment_check(&deployment, diag);
     else
         status = application_tables(app, app->script, app->script, diag);
+    if (status == STATUS_OK && host->env.deploying)
+        status = projection_deploy(app, app->script, diag);
     if (status == STATUS_OK)
         status = host_shadow_arrange(host, diag);
     if (status == STATUS_OK)
