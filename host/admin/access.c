@@ -1,5 +1,10 @@
 #include "admin/access.h"
 
+#include "admin/cors.h"
+#include "admin/ticket.h"
+#include "base/json.h"
+#include "base/json_member.h"
+
 #include <arpa/inet.h>
 #include <sodium.h>
 #include <strings.h>
@@ -60,49 +65,105 @@ static bool is_secret(const char *given, const char *secret)
     return sodium_memcmp(a, b, sizeof(a)) == 0;
 }
 
-/* Returns the caller's scopes; 0 without a valid token. */
-static unsigned authenticate(struct admin_request *request)
+static const char *ticket_of(const struct admin_request *request)
+{
+    for (size_t i = 0; request->route->takes_ticket && i < request->query.count;
+         i++)
+        if (strcmp(request->query.items[i].name, ADMIN_TICKET_PARAM) == 0)
+            return request->query.items[i].value.data;
+    return NULL;
+}
+
+static const char *bearer_of(const struct admin_request *request)
+{
+    const char *given = admin_header(request, "Authorization");
+
+    if (given == NULL || strncasecmp(given, "Bearer ", strlen("Bearer ")) != 0)
+        return NULL;
+    given += strlen("Bearer");
+    return given + strspn(given, " ");
+}
+
+/* Sets request->token, or answers with 401. */
+static void authenticate(struct admin_request *request)
 {
     const struct admin_settings *admin = &request->settings->admin;
-    const char *given = admin_header(request, "Authorization");
-    const unsigned all = ADMIN_READ | ADMIN_WRITE | ADMIN_OPERATE;
+    const char *bearer = bearer_of(request), *ticket = ticket_of(request);
+    const struct admin_token full = {.name = "admin",
+                                     .secret = admin->token,
+                                     .scopes = ADMIN_READ | ADMIN_WRITE |
+                                               ADMIN_OPERATE};
 
-    if (!settings_admin_has_tokens(admin))
-        return all;
-    if (given == NULL || strncasecmp(given, "Bearer ", strlen("Bearer ")) != 0)
-        return 0;
-    given += strlen("Bearer");
-    given += strspn(given, " ");
-    if (is_secret(given, admin->token)) {
-        request->caller = "admin";
-        return all;
+    if (!settings_admin_has_tokens(admin)) {
+        request->token.secret = "";
+        request->token.scopes = full.scopes;
+        return;
     }
-    for (size_t i = 0; i < admin->ntokens; i++)
-        if (is_secret(given, admin->tokens[i].secret)) {
-            request->caller = admin->tokens[i].name;
-            return admin->tokens[i].scopes;
+    for (size_t i = 0; i <= admin->ntokens; i++) {
+        const struct admin_token *token = i < admin->ntokens ? &admin->tokens[i]
+                                                             : &full;
+
+        if (bearer != NULL
+                ? is_secret(bearer, token->secret)
+                : ticket != NULL &&
+                      admin_ticket_valid(request, token->secret, ticket)) {
+            request->token = *token;
+            return;
         }
-    return 0;
+    }
+    admin_set_header(request, "WWW-Authenticate", "Bearer");
+    if (bearer == NULL && ticket != NULL)
+        admin_problem_as(request, PROBLEM_INVALID_TICKET,
+                         "the ticket has expired, or was issued for other "
+                         "filters; request a new one");
+    else
+        admin_problem(request, 401,
+                      "send a valid token as 'Authorization: Bearer TOKEN'");
+}
+
+bool admin_access_has(const struct admin_request *request, unsigned scopes,
+                      struct text name)
+{
+    const struct admin_token *token = &request->token;
+
+    for (size_t i = 0; name.data != NULL && i < token->ngrants; i++)
+        if ((token->grants[i].scope & scopes) != 0 &&
+            text_equal(token->grants[i].name, name))
+            return true;
+    return (token->scopes & scopes) != 0;
+}
+
+bool admin_access_require(struct admin_request *request, struct text name)
+{
+    const struct admin_route *route = request->route;
+
+    if (admin_access_has(request, route->scope, TEXT_NONE) ||
+        admin_access_has(request, route->narrow, name))
+        return true;
+    admin_problem(
+        request, 403,
+        "the token '%s' has no scope that allows this for '" TEXT_FORMAT "'",
+        request->token.name, TEXT_ARGS(name));
+    return false;
 }
 
 static void check_scope(struct admin_request *request)
 {
-    unsigned scopes = authenticate(request);
+    const struct admin_route *route = request->route;
+    const struct admin_token *token = &request->token;
+    unsigned named = 0;
 
-    if (scopes == 0) {
-        admin_set_header(request, "WWW-Authenticate", "Bearer");
-        admin_problem(request, 401,
-                      "send a valid token as 'Authorization: Bearer TOKEN'");
-    } else if ((scopes & request->route->scope) == 0) {
+    for (size_t i = 0; i < token->ngrants; i++)
+        named |= token->grants[i].scope;
+    if ((token->scopes & (route->scope | route->narrow)) == 0 &&
+        (named & route->narrow) == 0)
         admin_problem(request, 403, "the token '%s' lacks the scope '%s'",
-                      request->caller,
-                      settings_admin_scope_word(request->route->scope));
-    } else if (strcmp(request->method, "GET") != 0 &&
-               !is_json(admin_header(request, "Content-Type"))) {
+                      token->name, settings_admin_scope_word(route->scope));
+    else if (strcmp(request->method, "GET") != 0 &&
+             !is_json(admin_header(request, "Content-Type")))
         admin_problem(
             request, 415,
             "send 'Content-Type: application/json', even without a body");
-    }
 }
 
 void admin_access_check(struct admin_request *request)
@@ -110,16 +171,60 @@ void admin_access_check(struct admin_request *request)
     const char *host = admin_header(request, "Host");
     const char *origin = admin_header(request, "Origin");
 
-    request->caller = "anonymous";
+    request->token.name = "anonymous";
     if (!settings_admin_has_tokens(&request->settings->admin) &&
         (host == NULL || !is_local(host)))
-        admin_problem(request, 403,
-                      "without admin.token, Host must be localhost or a "
-                      "loopback address");
-    else if (origin != NULL && !is_same_origin(origin, host))
-        admin_problem(
-            request, 403,
-            "Origin does not match Host; a proxy must forward the Host header");
+        admin_problem_as(request, PROBLEM_FOREIGN_HOST,
+                         "without admin.token, Host must be localhost or a "
+                         "loopback address");
+    else if (origin != NULL && !request->route->is_static &&
+             !is_same_origin(origin, host) && !admin_cors_allows(request))
+        admin_problem_as(
+            request, PROBLEM_FOREIGN_ORIGIN,
+            "Origin does not match Host; a proxy must forward the Host header "
+            "with its port, and another site must be in admin.cors_origins");
     else if (request->route->scope != 0)
+        authenticate(request);
+    if (request->code == 0 && request->route->scope != 0)
         check_scope(request);
 }
+
+static void describe_caller(struct admin_request *request)
+{
+    const struct admin_token *token = &request->token;
+    struct buffer *out = &request->response, word = BUFFER_EMPTY;
+
+    buffer_append_char(out, '{');
+    json_member_string(out, &(bool){true}, "caller", token->name);
+    buffer_append_string(out, ",\"scopes\":[");
+    for (unsigned scope = 1; scope < ADMIN_ANY_SCOPE; scope *= 2)
+        if ((token->scopes & scope) != 0)
+            buffer_printf(out, "\"%s\",", settings_admin_scope_word(scope));
+    for (size_t i = 0; i < token->ngrants; i++) {
+        buffer_clear(&word);
+        buffer_printf(&word,
+                      "%s:", settings_admin_scope_word(token->grants[i].scope));
+        buffer_append_text(&word, token->grants[i].name);
+        json_write_string(out, buffer_text(&word));
+        buffer_append_char(out, ',');
+    }
+    out->len--; /* the last comma; every token has a scope */
+    buffer_append_string(out, "]}");
+    buffer_free(&word);
+    request->code = 200;
+}
+
+static const struct op session = {
+    .name = "session",
+    .doc = "Show the name and scopes of the caller's token",
+    .params = op_no_params};
+
+const struct admin_route admin_access_routes[] = {
+    {.method = "GET",
+     .path = "/v1/session",
+     .scope = ADMIN_ANY_SCOPE,
+     .narrow = ADMIN_ANY_SCOPE,
+     .op = &session,
+     .prepare = describe_caller},
+    {.path = NULL},
+};

@@ -42,8 +42,11 @@ static void add_slash(struct admin_request *request)
 }
 
 const struct admin_route admin_console_routes[] = {
-    {.method = "GET", .path = "", .prepare = add_slash},
-    {.method = "GET", .path = "/", .prepare = serve},
-    {.method = "GET", .path = "/console/{file}", .prepare = serve},
+    {.method = "GET", .path = "", .is_static = true, .prepare = add_slash},
+    {.method = "GET", .path = "/", .is_static = true, .prepare = serve},
+    {.method = "GET",
+     .path = "/console/{file}",
+     .is_static = true,
+     .prepare = serve},
     {.path = NULL},
 };

@@ -69,6 +69,6 @@ const struct admin_route admin_health_routes[] = {
     {.method = "GET",
      .path = "/readyz",
      .op = &ready,
-     .task = {check_ready, ADMIN_LANE_READ, true}},
+     .task = {check_ready, ADMIN_LANE_HEALTH, true}},
     {.path = NULL},
 };

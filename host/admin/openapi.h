@@ -1,14 +1,17 @@
 /*
- * OpenAPI -- /openapi.json, generated from the route table.
+ * OpenAPI -- the document that describes the routes and the application's
+ * commands, projections and event types.
  */
 #ifndef HOST_ADMIN_OPENAPI_H
 #define HOST_ADMIN_OPENAPI_H
 
 #include "admin/routes.h"
+#include "admin/shape.h"
 
 extern const struct admin_route admin_openapi_routes[];
 
-/** Turns its arguments into a string, so that JSON needs no escaped quotes. */
-#define ADMIN_JSON(...) #__VA_ARGS__
+/** Appends the document. It needs no database. */
+void admin_openapi_write(const struct admin_routes *routes,
+                         const struct application *app, struct buffer *out);
 
 #endif

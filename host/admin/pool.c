@@ -2,16 +2,17 @@
 
 #include "base/memory.h"
 #include "consumer/core/attempt_slot.h"
+#include "db/db_yield.h"
 
 #include <pthread.h>
 #include <sys/eventfd.h>
 
-#define THREADS_MAX 2 /* per lane */
+#define THREADS_MAX 4 /* per lane */
 #define BATCH_MAX   1024
 #define BATCH_BYTES ((size_t)1 << 20)
 #define STACK_SIZE  ((size_t)8 << 20) /* see script/vm/limits.c */
 
-/* A lane's second thread only takes requests that have waited this long. Under
+/* A lane's further threads only take requests that have waited this long. Under
  * load one thread makes larger batches and never conflicts with itself. */
 #define OVERTAKE_US (20 * INT64_C(1000))
 
@@ -19,6 +20,10 @@
  * counted, so that a suspended process does not look hung. */
 #define HUNG_STEP_US  CLOCK_SECOND
 #define HUNG_GRACE_US (2 * CLOCK_SECOND)
+
+/* A write that finds a lock is tried at this interval, for this long. */
+#define LOCKED_PAUSE_US (INT64_C(1) << 16)
+#define LOCKED_FOR_US   (10 * CLOCK_SECOND)
 
 struct queue {
     struct admin_request *head, **tail;
@@ -51,6 +56,7 @@ struct admin_pool {
     struct lane lanes[ADMIN_LANES];
     struct queue done;
     int done_fd;
+    atomic_int locked; /* requests in ADMIN_LANE_LOCKED */
     volatile sig_atomic_t draining;
     bool closing;
     int64_t checked_at;
@@ -74,11 +80,16 @@ static struct admin_request *take_all(struct queue *queue)
 static void enqueue(struct admin_pool *pool, struct admin_request *request,
                     int64_t now)
 {
-    struct lane *lane = &pool->lanes[request->task->lane];
+    struct lane *lane =
+        &pool->lanes[request->locked ? ADMIN_LANE_LOCKED : request->task->lane];
 
+    if (request->code == 0 && request->abandoned)
+        admin_problem_as(request, PROBLEM_ABANDONED,
+                         "the client closed the connection");
     if (request->code == 0 && request->due_at > now && pool->draining)
-        admin_problem(request, 503, "the host is stopping");
+        admin_problem_as(request, PROBLEM_STOPPING, "the host is stopping");
     if (request->code != 0) {
+        pool->locked -= request->locked;
         if (pool->done.head == NULL)
             (void)eventfd_write(pool->done_fd, 1);
         push(&pool->done, request);
@@ -145,16 +156,48 @@ static void wake_threads(struct admin_pool *pool)
         }
 }
 
+static void withdraw_answer(struct admin_request *request)
+{
+    request->code = 0;
+    request->failure = STATUS_OK;
+    request->content_type = NULL;
+    buffer_clear(&request->response);
+}
+
+static bool is_write(const struct admin_task *task)
+{
+    return task->lane == ADMIN_LANE_APPEND ||
+           task->lane == ADMIN_LANE_COMMAND || task->lane == ADMIN_LANE_INBOX;
+}
+
+/* Moves a write that found a lock to a lane where it delays only other such
+ * writes. Its 503 stands if its time is over or that lane is full. */
+static void retry_locked(struct admin_pool *pool, struct admin_request *request)
+{
+    if (clock_monotonic() - request->began_at > LOCKED_FOR_US ||
+        (!request->locked &&
+         pool->locked >= request->settings->admin.max_requests))
+        return;
+    pool->locked += !request->locked;
+    request->locked = true;
+    withdraw_answer(request);
+    admin_postpone(request, LOCKED_PAUSE_US);
+}
+
 static void run_batch(struct thread *thread, struct admin_request **batch,
                       size_t count)
 {
     struct admin_session *session = &thread->session;
     const struct op_context context = {.app = &session->app,
                                        .stop = &thread->pool->draining};
+    const struct admin_task *task = batch[0]->task;
+    const struct admin_options *options = thread->pool->options;
     struct diag diag;
+    enum status status = task->lane == ADMIN_LANE_SCRIPTS
+                             ? admin_session_load(session, options, &diag)
+                             : admin_session_refresh(session, options, &diag);
 
-    if (admin_session_refresh(session, thread->pool->options, &diag) !=
-        STATUS_OK) {
+    if (status != STATUS_OK) {
         log_write(&session->app.log, LOG_ERROR, NULL, "HTTP server: %s",
                   diag.message);
         for (size_t i = 0; i < count; i++)
@@ -162,10 +205,14 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
                           "the database is unavailable; see the host's log");
         return;
     }
-    batch[0]->task->run(&context, batch, count);
+    if (is_write(task))
+        db_yield(session->app.db, DB_WAIT_YIELD);
+    task->run(&context, batch, count);
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = batch[i];
 
+        if (request->failure == STATUS_BUSY && is_write(task))
+            retry_locked(thread->pool, request);
         if (request->failure != STATUS_LOST &&
             request->failure != STATUS_UNAVAILABLE)
             continue;
@@ -174,10 +221,7 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
          * Reads are safe to repeat. */
         if (!request->retried && strcmp(request->method, "GET") == 0) {
             request->retried = true;
-            request->code = 0;
-            request->failure = STATUS_OK;
-            request->content_type = NULL;
-            buffer_clear(&request->response);
+            withdraw_answer(request);
         }
     }
     log_report(&session->app.log, false);
@@ -247,6 +291,21 @@ static int start_thread(struct admin_pool *pool, struct lane *lane,
     return failure;
 }
 
+static size_t threads_of(enum admin_lane lane)
+{
+    switch (lane) {
+    case ADMIN_LANE_STREAM:
+    case ADMIN_LANE_HEALTH:
+    case ADMIN_LANE_SCRIPTS:
+    case ADMIN_LANE_LOCKED:
+        return 1;
+    case ADMIN_LANE_OPERATE: /* a change can wait long for a consumer's batch */
+        return THREADS_MAX;
+    default:
+        return 2;
+    }
+}
+
 enum status admin_pool_open(const struct admin_options *options, int done_fd,
                             struct admin_pool **pool_out, struct diag *diag)
 {
@@ -258,10 +317,9 @@ enum status admin_pool_open(const struct admin_options *options, int done_fd,
     pool->done_fd = done_fd;
     pthread_mutex_init(&pool->mutex, NULL);
     for (size_t i = 0; i < ADMIN_LANES; i++) {
-        size_t threads = i == ADMIN_LANE_STREAM ? 1 : THREADS_MAX;
-
         pool->lanes[i].due_at = INT64_MAX;
-        for (size_t k = 0; failure == 0 && k < threads; k++)
+        for (size_t k = 0; failure == 0 && k < threads_of((enum admin_lane)i);
+             k++)
             failure = start_thread(pool, &pool->lanes[i], k);
     }
     if (failure != 0)
@@ -282,6 +340,11 @@ void admin_pool_wake(struct admin_pool *pool)
     pthread_mutex_lock(&pool->mutex);
     wake_threads(pool);
     pthread_mutex_unlock(&pool->mutex);
+}
+
+int admin_pool_locked(const struct admin_pool *pool)
+{
+    return pool->locked;
 }
 
 struct admin_request *admin_pool_take(struct admin_pool *pool)

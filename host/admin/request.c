@@ -1,8 +1,10 @@
 #include "admin/request.h"
 
+#include "admin/routes.h"
 #include "base/json_member.h"
 #include "base/memory.h"
 
+#include <ctype.h>
 #include <microhttpd.h>
 #include <strings.h>
 
@@ -29,6 +31,26 @@ void admin_set_header(struct admin_request *request, const char *name,
                      arena_copy(&request->arena, text_of(value)));
 }
 
+struct text admin_unescape(struct arena *arena, struct text text)
+{
+    char *copy = (char *)arena_string(arena, text);
+
+    return (struct text){copy, MHD_http_unescape(copy)};
+}
+
+void admin_escape(struct buffer *out, struct text text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        unsigned char c = (unsigned char)text.data[i];
+
+        if (c < 0x80 &&
+            (isalnum(c) || c == '-' || c == '.' || c == '_' || c == '~'))
+            buffer_append_char(out, (char)c);
+        else
+            buffer_printf(out, "%%%02X", c);
+    }
+}
+
 void admin_set_position(struct admin_request *request, const char *topic,
                         int64_t position)
 {
@@ -38,29 +60,68 @@ void admin_set_position(struct admin_request *request, const char *topic,
     admin_set_header(request, "Moontide-Position", text);
 }
 
-void admin_problem(struct admin_request *request, int code, const char *format,
-                   ...)
+static bool hides_paths(const struct admin_request *request,
+                        enum admin_problem problem)
+{
+    /* These two problems quote only the user's own text. */
+    if (problem == PROBLEM_REJECTED || problem == PROBLEM_NOT_FOUND ||
+        request->route == NULL)
+        return false;
+    return request->route->scope == 0 || request->route->scope == ADMIN_WRITE ||
+           request->route->narrow != 0;
+}
+
+static void write_problem(struct admin_request *request,
+                          enum admin_problem problem, const char *format,
+                          va_list args) PRINTF_LIKE(3, 0);
+
+static void write_problem(struct admin_request *request,
+                          enum admin_problem problem, const char *format,
+                          va_list args)
 {
     struct buffer *out = &request->response;
     char detail[DIAG_MESSAGE_SIZE];
-    bool first = true;
-    va_list args;
+    bool first = false;
 
     buffer_clear(out);
-    va_start(args, format);
     buffer_vprintf(out, format, args);
-    va_end(args);
+    request->cause = arena_string(&request->arena, buffer_text(out));
+    if (hides_paths(request, problem)) {
+        buffer_clear(out);
+        admin_problem_hide_paths(request->cause, request->settings->scripts,
+                                 out);
+    }
     text_clean(buffer_text(out), detail, sizeof(detail));
+    request->code = admin_problem_code(problem);
+    request->content_type = "application/problem+json";
     buffer_clear(out);
-    buffer_append_char(out, '{');
-    json_member_string(out, &first, "type", "about:blank");
+    buffer_printf(out, "{\"type\":\"" ADMIN_PROBLEM_PREFIX "%s\"",
+                  admin_problem_word(problem));
     json_member_string(out, &first, "title",
-                       MHD_get_reason_phrase_for((unsigned)code));
-    json_member_int64(out, &first, "status", code);
+                       MHD_get_reason_phrase_for((unsigned)request->code));
+    json_member_int64(out, &first, "status", request->code);
     json_member_string(out, &first, "detail", detail);
     buffer_append_char(out, '}');
-    request->code = code;
-    request->content_type = "application/problem+json";
+}
+
+void admin_problem_as(struct admin_request *request, enum admin_problem problem,
+                      const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    write_problem(request, problem, format, args);
+    va_end(args);
+}
+
+void admin_problem(struct admin_request *request, int code, const char *format,
+                   ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    write_problem(request, admin_problem_of_code(code), format, args);
+    va_end(args);
 }
 
 void admin_problem_extend(struct admin_request *request, struct text object)
@@ -69,31 +130,13 @@ void admin_problem_extend(struct admin_request *request, struct text object)
     buffer_append(&request->response, object.data + 1, object.len - 1);
 }
 
-static int code_of(enum status status)
-{
-    switch (status) {
-    case STATUS_USAGE:
-    case STATUS_INVALID:
-        return 400;
-    case STATUS_REFUSED:
-    case STATUS_FAILED:
-    case STATUS_CONFIG:
-    case STATUS_UNIQUE:
-        return 409;
-    case STATUS_LIMIT:
-        return 413;
-    case STATUS_PERMANENT:
-        return 500;
-    default:
-        return 503;
-    }
-}
-
 void admin_fail(struct admin_request *request, const struct diag *diag)
 {
     request->failure = diag->status;
-    admin_problem(request, request->call.missing ? 404 : code_of(diag->status),
-                  "%s", diag->message);
+    admin_problem_as(request,
+                     request->call.missing ? PROBLEM_NOT_FOUND
+                                           : admin_problem_of_diag(diag),
+                     "%s", diag->message);
 }
 
 void admin_finish(struct admin_request *request, enum status status,

@@ -5,8 +5,10 @@
 #ifndef HOST_ADMIN_REQUEST_H
 #define HOST_ADMIN_REQUEST_H
 
+#include "admin/problem.h"
 #include "ops/ops.h"
 
+#include <stdatomic.h>
 #include <sys/types.h>
 
 struct admin_history;
@@ -35,9 +37,14 @@ enum admin_lane {
     ADMIN_LANE_READ,
     ADMIN_LANE_APPEND,
     ADMIN_LANE_COMMAND,
-    ADMIN_LANE_OPERATE,
+    ADMIN_LANE_OPERATE, /* an operator's changes */
     ADMIN_LANE_INBOX,
     ADMIN_LANE_STREAM,
+    ADMIN_LANE_INSPECT, /* an operator's reads */
+    ADMIN_LANE_MONITOR, /* the status and metrics */
+    ADMIN_LANE_HEALTH,
+    ADMIN_LANE_SCRIPTS, /* has the scripts but no connection */
+    ADMIN_LANE_LOCKED,  /* the pool moves writes here that found a lock */
     ADMIN_LANES,
 };
 
@@ -55,18 +62,21 @@ struct admin_request {
     const struct admin_route *route; /* NULL: none matches */
     const char *method;              /* HEAD is passed as GET */
     const char *path; /* percent-encoded, without the base path */
-    struct admin_fields headers, query;
+    struct admin_fields headers, query; /* the query is decoded */
     struct buffer body;
     struct op_call call; /* the checked arguments */
-    const char *caller;  /* the name of the token */
-    int64_t began_at;    /* monotonic */
+    /* The caller. Without configured tokens, it has every scope. */
+    struct admin_token token;
+    int64_t began_at; /* monotonic */
 
     const struct admin_task *task; /* initially the route's */
     void *state;                   /* private state of the task */
     void (*release)(void *state);  /* may be NULL */
+    bool waits; /* a stream or a wait; it ends if the client leaves */
 
     int code; /* 0: not answered yet */
     enum status failure;
+    const char *cause;        /* the detail of a problem, with script paths */
     const char *content_type; /* NULL: application/json */
     struct admin_fields response_headers;
     struct buffer response;
@@ -79,6 +89,8 @@ struct admin_request {
     struct admin_request *next;
     int64_t due_at;
     bool retried;
+    bool locked; /* runs in ADMIN_LANE_LOCKED */
+    atomic_bool abandoned;
 };
 
 void admin_fields_add(struct admin_fields *fields, struct arena *arena,
@@ -89,17 +101,27 @@ const char *admin_header(const struct admin_request *request, const char *name);
 void admin_set_header(struct admin_request *request, const char *name,
                       const char *value);
 
+/** Decodes the %XX escapes of a path segment or a query field. */
+struct text admin_unescape(struct arena *arena, struct text text);
+/** Appends `text` as a path segment or a query field. */
+void admin_escape(struct buffer *out, struct text text);
+
 /** Adds Moontide-Position, which a read accepts as `wait`. */
 void admin_set_position(struct admin_request *request, const char *topic,
                         int64_t position);
 
-/** Answers with an RFC 9457 problem document. */
+/** Answers with an RFC 9457 problem document. On the routes for applications,
+ * its detail has no script paths. */
+void admin_problem_as(struct admin_request *request, enum admin_problem problem,
+                      const char *format, ...) PRINTF_LIKE(3, 4);
+/** Like admin_problem_as, with the general type of the status code. */
 void admin_problem(struct admin_request *request, int code, const char *format,
                    ...) PRINTF_LIKE(3, 4);
 /** Answers with 200 and call.json, or like admin_fail. */
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag);
-/** Answers with the code for diag->status, or 404 if call.missing is set. */
+/** Answers with the problem for diag->status, or 404 if call.missing is set.
+ * The pool runs a write that fails with BUSY again, for up to ten seconds. */
 void admin_fail(struct admin_request *request, const struct diag *diag);
 /** Adds the members of a non-empty JSON object to the problem document. */
 void admin_problem_extend(struct admin_request *request, struct text object);

@@ -1,9 +1,11 @@
 #include "admin/route_append.h"
 
-#include "admin/openapi.h"
+#include "admin/access.h"
+#include "admin/shape.h"
 #include "app/append_batch.h"
 #include "base/backoff.h"
 #include "base/json_member.h"
+#include "script/call/aggregate_check.h"
 #include "telemetry/traceparent.h"
 
 #define EVENTS_MAX 10000
@@ -23,6 +25,9 @@ struct group {
     struct append_event *events;
     struct append_result *results;
     size_t count;
+    /* An event of the stream that was last found locked, or NULL. */
+    const struct append_event *locked;
+    struct diag lock;
 };
 
 /* Derives an event id from the idempotency key. The result must never change,
@@ -37,6 +42,33 @@ static void derive_id(struct append_event *event, const char *key, size_t index)
     event->has_id = true;
 }
 
+/* Answers the request and returns false if it may not append the event. */
+static bool admits(const struct group *group, const struct part *part,
+                   const struct append_event *event)
+{
+    struct diag diag;
+
+    if (group->kind != INPUT_APPEND)
+        return true;
+    if (!admin_access_require(part->request, event->aggregate_type))
+        return false;
+    if (aggregate_check_append(script_handler(group->app->script).code, event,
+                               &diag) == STATUS_OK)
+        return true;
+    admin_problem_as(part->request, PROBLEM_INVALID_EVENT, "event %zu: %s",
+                     part->count + 1, diag.message);
+    return false;
+}
+
+static void fail(struct admin_request *request, const struct diag *diag)
+{
+    if (diag->status == STATUS_INVALID)
+        admin_problem_as(request, PROBLEM_INVALID_EVENT, "%s", diag->message);
+    else
+        admin_fail(request, diag);
+}
+
+/* Returns REFUSED if it has answered the request. */
 static enum status parse(struct group *group, struct part *part,
                          struct diag *diag)
 {
@@ -63,6 +95,8 @@ static enum status parse(struct group *group, struct part *part,
         if (part->count == EVENTS_MAX)
             return diag_set(diag, STATUS_LIMIT,
                             "a request holds at most %d events", EVENTS_MAX);
+        if (!admits(group, part, &event))
+            return STATUS_REFUSED;
         if (key != NULL && !event.has_id)
             derive_id(&event, key, part->count);
         event.metadata = traceparent_default(
@@ -117,8 +151,41 @@ static void answer(const struct group *group, const struct part *part)
     part->request->code = 200;
 }
 
-/* Writes the requests in one transaction. If it is refused, the requests are
- * split in half repeatedly to find the one at fault. */
+static size_t count_in_stream(const struct append_batch *batch,
+                              const struct append_event *stream)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; stream != NULL && i < batch->count; i++)
+        count += text_equal(batch->events[i].aggregate_id,
+                            stream->aggregate_id) &&
+                 text_equal(batch->events[i].aggregate_type,
+                            stream->aggregate_type);
+    return count;
+}
+
+/* Remembers a locked stream, so that the group waits for its lock only once. */
+static enum status write_batch(struct group *group, struct append_batch *batch,
+                               size_t *bad, struct diag *diag)
+{
+    enum status status;
+
+    *bad = batch->count;
+    if (count_in_stream(batch, group->locked) > 0) {
+        *diag = group->lock;
+        return STATUS_BUSY;
+    }
+    status = append_batch_write(batch, group->app, bad, diag);
+    if (status == STATUS_BUSY && group->kind == INPUT_APPEND &&
+        count_in_stream(batch, batch->events) == batch->count) {
+        group->locked = batch->events;
+        group->lock = *diag;
+    }
+    return status;
+}
+
+/* Writes the requests in one transaction. If it is refused or finds a lock, the
+ * requests are split in half repeatedly to find the one at fault. */
 static void write_parts(struct group *group, struct part *parts, size_t count)
 {
     const struct part *last = &parts[count - 1];
@@ -130,13 +197,14 @@ static void write_parts(struct group *group, struct part *parts, size_t count)
     };
     struct diag diag;
     size_t bad;
-    enum status status = append_batch_write(&batch, group->app, &bad, &diag);
+    enum status status = write_batch(group, &batch, &bad, &diag);
 
     if (status != STATUS_OK && batch.unknown) {
         diag.status = STATUS_LOST;
         diag_append(&diag, "; the events may have been stored, so retry with "
                            "the same ids or Idempotency-Key");
-    } else if (status != STATUS_OK && !backoff_helps(status)) {
+    } else if (status == STATUS_BUSY ||
+               (status != STATUS_OK && !backoff_helps(status))) {
         if (count > 1) {
             write_parts(group, parts, count / 2);
             write_parts(group, parts + count / 2, count - count / 2);
@@ -149,7 +217,7 @@ static void write_parts(struct group *group, struct part *parts, size_t count)
         if (status == STATUS_OK)
             answer(group, &parts[i]);
         else
-            admin_fail(parts[i].request, &diag);
+            fail(parts[i].request, &diag);
 }
 
 /* Returns how many requests it answered: compressed bodies can fill a group
@@ -171,7 +239,8 @@ static size_t write_group(struct application *app, enum input_kind kind,
             parts[good++] = part;
             continue;
         }
-        admin_fail(part.request, &diag);
+        if (part.request->code == 0)
+            fail(part.request, &diag);
         input_close(part.input);
         group.count = part.first;
         if (part.count > 0) /* its events still occupy the arena */
@@ -213,54 +282,25 @@ static const struct op_param headers[] = {
     {.name = NULL},
 };
 
-/* clang-format off */
-#define NAME ADMIN_JSON({"type": "string", "minLength": 1, "maxLength": 255})
-#define EVENT(required, fields)                                                \
-    "{\"type\":\"object\",\"additionalProperties\":false,"                     \
-    "\"required\":" required ",\"properties\":{" fields ",\"type\":" NAME ","  \
-    ADMIN_JSON("payload": {}, "metadata": {"type": "object"},                  \
-        "id": {"type": "string"},                                              \
-        "revision": {"type": "integer", "minimum": 0},                         \
-        "occurred_at": {"type": "string", "format": "date-time"}) "}}"
-#define ONE_OR_MANY(event)                                                     \
-    "{\"anyOf\":[" event ",{\"type\":\"array\",\"minItems\":1,\"items\":"      \
-    event "}]}"
-
-static const char append_schema[] = ONE_OR_MANY(EVENT(
-    ADMIN_JSON(["aggregate_type", "aggregate_id", "type", "payload"]),
-    "\"aggregate_type\":" NAME ",\"aggregate_id\":" NAME ","
-    ADMIN_JSON("expected": {"anyOf": [
-        {"type": "integer", "minimum": 0}, {"enum": ["any", "none"]}]})));
-static const char emit_schema[] = ONE_OR_MANY(EVENT(
-    ADMIN_JSON(["type", "payload"]), "\"key\":" NAME));
-static const char result_schema[] = ADMIN_JSON({
-    "type": "object", "required": ["events", "repeated"],
-    "properties": {
-        "appended": {"type": "integer"}, "emitted": {"type": "integer"},
-        "repeated": {"type": "integer"},
-        "first_position": {"type": ["integer", "null"]},
-        "last_position": {"type": ["integer", "null"]},
-        "events": {"type": "array", "items": {"type": "object", "properties": {
-            "id": {"type": "string"}, "position": {"type": "integer"},
-            "sequence": {"type": "integer"}, "repeated": {"type": "boolean"}
-        }}}}});
-/* clang-format on */
+#define ONE_OR_MANY(schema)                                                    \
+    "{\"anyOf\":[{\"$ref\":\"" ADMIN_SCHEMAS schema                            \
+    "\"},{\"type\":\"array\",\"minItems\":1,\"items\":{\"$ref\":"              \
+    "\"" ADMIN_SCHEMAS schema "\"}}]}"
 
 const struct admin_route admin_append_routes[] = {
     {.method = "POST",
      .path = "/v1/events",
      .scope = ADMIN_WRITE,
+     .narrow = ADMIN_WRITE,
      .op = &append,
-     .body_schema = append_schema,
-     .result_schema = result_schema,
+     .body_schema = ONE_OR_MANY("NewEvent"),
      .headers = headers,
      .task = {run, ADMIN_LANE_APPEND, true}},
     {.method = "POST",
      .path = "/v1/emit",
      .scope = ADMIN_WRITE,
      .op = &emit,
-     .body_schema = emit_schema,
-     .result_schema = result_schema,
+     .body_schema = ONE_OR_MANY("NewCapturedEvent"),
      .headers = headers,
      .task = {run, ADMIN_LANE_APPEND, true}},
     {.path = NULL},

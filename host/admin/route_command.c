@@ -1,6 +1,6 @@
 #include "admin/route_command.h"
 
-#include "admin/openapi.h"
+#include "admin/access.h"
 #include "app/command_group.h"
 #include "base/memory.h"
 #include "input/event_record.h"
@@ -11,12 +11,16 @@ static void prepare(struct admin_request *request)
     const char *key = admin_header(request, "Idempotency-Key");
     const char *body = request->body.len > 0 ? request->body.data : "{}";
 
+    if (!admin_access_require(request,
+                              text_of(op_text(&request->call, "aggregate"))))
+        return;
     if (key != NULL && key[0] == '\0')
         admin_problem(request, 400, "Idempotency-Key is empty");
     else if ((int64_t)request->body.len > request->settings->limit_payload)
         admin_problem(request, 413, "the arguments exceed limits.payload");
     else if (body[strspn(body, " \t\r\n")] != '{')
-        admin_problem(request, 400, "the arguments must be a JSON object");
+        admin_problem_as(request, PROBLEM_INVALID_ARGUMENTS,
+                         "the arguments must be a JSON object");
 }
 
 static struct aggregate_command command_of(struct admin_request *request)
@@ -29,12 +33,14 @@ static struct aggregate_command command_of(struct admin_request *request)
         .name = text_of(op_text(call, "name")),
         .args = request->body.len > 0 ? buffer_text(&request->body) : TEXT_NONE,
         .metadata = text_of(admin_header(request, "Moontide-Metadata")),
-        .has_command_id = key != NULL,
+        .has_command_id = key != NULL || request->state != NULL,
         .has_expected = op_text(call, "expected") != NULL,
         .expected = op_integer(call, "expected"),
     };
 
-    if (key != NULL)
+    if (request->state != NULL)
+        command.command_id = *(struct uuid *)request->state;
+    else if (key != NULL)
         command.command_id = event_record_id(TEXT_NONE, text_of(key));
     command.metadata = traceparent_default(
         command.metadata, text_of(admin_header(request, "traceparent")),
@@ -50,10 +56,14 @@ static void answer(void *arg, size_t index,
     int64_t position = 0;
 
     if (diag != NULL) {
-        request->call.missing = diag->status == STATUS_USAGE;
-        if (diag->status == STATUS_FAILED)
-            admin_problem(request, outcome->invalid ? 400 : 500, "%s",
-                          diag->message);
+        if (diag->status == STATUS_USAGE)
+            admin_problem_as(request, PROBLEM_UNKNOWN_COMMAND, "%s",
+                             diag->message);
+        else if (diag->status == STATUS_FAILED)
+            admin_problem_as(request,
+                             outcome->invalid ? PROBLEM_INVALID_ARGUMENTS
+                                              : PROBLEM_SCRIPT,
+                             "%s", diag->message);
         else
             admin_fail(request, diag);
         return;
@@ -79,6 +89,14 @@ static void run(const struct op_context *context,
     for (size_t i = 0; i < count; i++)
         commands[i] = command_of(requests[i]);
     command_group_run(context->app, commands, count, answer, requests);
+    /* A command that found a lock runs again with the same id, because an
+     * earlier commit may have gone unacknowledged. */
+    for (size_t i = 0; i < count; i++)
+        if (requests[i]->failure == STATUS_BUSY) {
+            requests[i]->state = arena_alloc(&requests[i]->arena,
+                                             sizeof(struct uuid));
+            *(struct uuid *)requests[i]->state = commands[i].command_id;
+        }
     mem_free(commands);
 }
 
@@ -107,24 +125,13 @@ static const struct op op = {
     .doc = "Run a command; 422 if the aggregate rejects it",
     .params = params};
 
-/* clang-format off */
-static const char result_schema[] = ADMIN_JSON({
-    "type": "object",
-    "required": ["outcome", "command_id", "repeated", "events", "version"],
-    "properties": {
-        "outcome": {"const": "accepted"}, "command_id": {"type": "string"},
-        "repeated": {"type": "boolean"},
-        "events": {"type": "array", "items": {"type": "object"}},
-        "version": {"type": ["integer", "null"]}}});
-/* clang-format on */
-
 const struct admin_route admin_command_routes[] = {
     {.method = "POST",
      .path = "/v1/commands/{aggregate}/{id}/{name}",
      .scope = ADMIN_WRITE,
+     .narrow = ADMIN_COMMANDS | ADMIN_WRITE,
      .op = &op,
-     .body_schema = "{\"type\":\"object\"}",
-     .result_schema = result_schema,
+     .body_schema = "{\"type\":\"object\",\"additionalProperties\":true}",
      .headers = headers,
      .prepare = prepare,
      .task = {run, ADMIN_LANE_COMMAND, true}},

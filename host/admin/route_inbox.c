@@ -25,6 +25,11 @@ static void run(const struct op_context *context,
                                   &request->response, &request->code, &diag);
     if (request->failure == STATUS_OK)
         return;
+    if (request->failure == STATUS_BUSY) {
+        admin_problem_as(request, PROBLEM_LOCKED,
+                         "the message could not be stored; send it again");
+        return;
+    }
     if (request->code < 500 || request->failure == STATUS_STOPPED) {
         admin_problem(request, request->code, "%s", diag.message);
         return;

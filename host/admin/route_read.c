@@ -1,6 +1,6 @@
 #include "admin/route_read.h"
 
-#include "admin/openapi.h"
+#include "admin/access.h"
 #include "base/map.h"
 #include "ops/op_read_models.h"
 
@@ -8,6 +8,12 @@
 
 static void prepare(struct admin_request *request)
 {
+    const struct op_read *read = request->call.data;
+
+    request->waits = read->wait > 0;
+    if (!admin_access_require(request,
+                              text_of(op_text(&request->call, "projection"))))
+        return;
     if (op_integer(&request->call, "timeout") > TIMEOUT_MAX)
         admin_problem(request, 400, "'timeout' is at most 60s");
 }
@@ -68,6 +74,12 @@ static void read_keys(const struct read_progress *progress,
     map_free(&places);
 }
 
+static void finish_wait(struct admin_request *request)
+{
+    op_read_waited(&request->call);
+    admin_finish(request, STATUS_OK, NULL);
+}
+
 static void read_projection(struct application *app, const char *name,
                             struct admin_request **requests, size_t count)
 {
@@ -85,13 +97,17 @@ static void read_projection(struct application *app, const char *name,
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = requests[i];
 
-        request->call.missing = status == STATUS_USAGE;
-        if (status != STATUS_OK)
+        if (status == STATUS_USAGE)
+            admin_problem_as(request, PROBLEM_UNKNOWN_PROJECTION, "%s",
+                             diag.message);
+        else if (status != STATUS_OK)
             admin_fail(request, &diag);
         else if (!is_ready(request, &progress))
             continue;
         else if (request->call.op == &op_read_models[OP_READ_SHOW])
             keyed[nkeyed++] = request;
+        else if (request->call.op == &op_read_models[OP_READ_WAIT])
+            finish_wait(request);
         else
             admin_finish(request,
                          op_read_page(&request->call, &progress, &diag), &diag);
@@ -121,30 +137,26 @@ static void run(const struct op_context *context,
     }
 }
 
-/* clang-format off */
-#define READ_MODEL ADMIN_JSON({                                                \
-    "type": "object", "required": ["key", "state", "position"],                \
-    "properties": {"key": {"type": "string"}, "state": {},                     \
-                   "position": {"type": "integer"}}})
-#define PAGE ADMIN_JSON({                                                      \
-    "type": "object", "required": ["read_models", "cursor"],                   \
-    "properties": {"cursor": {"type": ["string", "null"]},                     \
-                   "read_models": {"type": "array", "items":) READ_MODEL "}}}"
-/* clang-format on */
-
 const struct admin_route admin_read_routes[] = {
     {.method = "GET",
      .path = "/v1/read-models/{projection}/{key}",
      .scope = ADMIN_READ,
+     .narrow = ADMIN_READ_MODELS,
      .op = &op_read_models[OP_READ_SHOW],
-     .result_schema = READ_MODEL,
      .prepare = prepare,
      .task = {run, ADMIN_LANE_READ, true}},
     {.method = "GET",
      .path = "/v1/read-models/{projection}",
      .scope = ADMIN_READ,
+     .narrow = ADMIN_READ_MODELS,
      .op = &op_read_models[OP_READ_LIST],
-     .result_schema = PAGE,
+     .prepare = prepare,
+     .task = {run, ADMIN_LANE_READ, true}},
+    {.method = "GET",
+     .path = "/v1/projections/{projection}/wait",
+     .scope = ADMIN_READ,
+     .narrow = ADMIN_READ_MODELS,
+     .op = &op_read_models[OP_READ_WAIT],
      .prepare = prepare,
      .task = {run, ADMIN_LANE_READ, true}},
     {.path = NULL},

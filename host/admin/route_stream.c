@@ -1,13 +1,17 @@
 #include "admin/route_stream.h"
 
-#include "admin/openapi.h"
+#include "admin/access.h"
+#include "admin/ticket.h"
+#include "base/json_member.h"
 #include "base/memory.h"
 #include "ops/op_events.h"
+#include "topic/read_model_switch.h"
 
 #include <inttypes.h>
 #include <stdatomic.h>
 
 #define MEDIA_TYPE   "text/event-stream"
+#define TTL_MAX_US   (3600 * CLOCK_SECOND)
 #define PAGE_BYTES   ((size_t)256 << 10)
 #define HEARTBEAT_US (5 * CLOCK_SECOND)
 
@@ -33,6 +37,7 @@ struct stream {
     struct shared_page *shared;
     size_t next; /* index of the next message in `shared` */
     struct text unsent;
+    char greeting[32]; /* the first frame, which has only an id */
 };
 
 static void drop(struct shared_page *shared)
@@ -51,6 +56,14 @@ static void release(void *state)
     stream->shared = NULL;
 }
 
+static bool is_among(struct text text, const struct text *texts, size_t count)
+{
+    for (size_t i = 0; text.data != NULL && i < count; i++)
+        if (text_equal(texts[i], text))
+            return true;
+    return count == 0;
+}
+
 static bool wants(const struct stream *stream, const struct message *message)
 {
     const struct event_filter *filter = &stream->reader.filter;
@@ -58,10 +71,9 @@ static bool wants(const struct stream *stream, const struct message *message)
     if (filter->key.data != NULL &&
         (message->key.data == NULL || !text_equal(filter->key, message->key)))
         return false;
-    for (size_t i = 0; i < filter->ntypes; i++)
-        if (text_equal(filter->types[i], message->type))
-            return true;
-    return filter->ntypes == 0;
+    return is_among(message->type, filter->types, filter->ntypes) &&
+           is_among(message->aggregate_type, filter->aggregates,
+                    filter->naggregates);
 }
 
 static ssize_t read_frames(void *state, char *out, size_t size)
@@ -185,6 +197,45 @@ static void read_topic(struct application *app, struct admin_request **requests,
     }
 }
 
+static bool reads_all(const struct admin_request *request)
+{
+    return admin_access_has(request, ADMIN_READ | ADMIN_EVENTS, TEXT_NONE);
+}
+
+/* Opens a reader of the events that the caller's token may see. */
+static enum status open_reader(struct application *app,
+                               struct admin_request *request,
+                               struct op_event_reader *reader,
+                               struct diag *diag)
+{
+    const struct admin_token *token = &request->token;
+    enum status status = op_events_open(&request->call, app, reader, diag);
+    struct text *names;
+
+    if (reads_all(request) || strcmp(reader->topic, TOPIC_EVENT_STORE) != 0)
+        return status;
+    names = arena_alloc(&request->arena, token->ngrants * sizeof(*names));
+    reader->filter.aggregates = names;
+    for (size_t i = 0; i < token->ngrants; i++)
+        if (token->grants[i].scope == ADMIN_EVENTS)
+            names[reader->filter.naggregates++] = token->grants[i].name;
+    return status;
+}
+
+static void run_page(const struct op_context *context,
+                     struct admin_request **requests, size_t count)
+{
+    struct op_event_reader reader;
+    struct diag diag;
+    enum status status = open_reader(context->app, requests[0], &reader, &diag);
+
+    (void)count;
+    if (status == STATUS_OK)
+        status = op_events_page(&requests[0]->call, context->app, reader,
+                                &diag);
+    admin_finish(requests[0], status, &diag);
+}
+
 static void open_stream(struct application *app, struct admin_request *request)
 {
     struct stream *stream = request->state;
@@ -192,12 +243,19 @@ static void open_stream(struct application *app, struct admin_request *request)
 
     if (stream->opened)
         return;
-    stream->opened = op_events_open(&request->call, app, &stream->reader,
-                                    &diag) == STATUS_OK;
+    stream->opened = open_reader(app, request, &stream->reader, &diag) ==
+                     STATUS_OK;
     if (!stream->opened)
         admin_fail(request, &diag);
     if (stream->resume >= 0)
         stream->reader.after = stream->resume;
+    /* Without an id, a browser that reconnects before the first event would
+     * start at the new end and miss the events in between. */
+    if (op_text(&request->call, "start") == NULL)
+        return;
+    snprintf(stream->greeting, sizeof(stream->greeting), "id: %" PRId64 "\n\n",
+             stream->reader.after);
+    stream->unsent = text_of(stream->greeting);
 }
 
 static void schedule(struct admin_request *request, int64_t cost)
@@ -211,8 +269,8 @@ static void schedule(struct admin_request *request, int64_t cost)
     admin_postpone(request, pause);
     if (stream->shared == NULL && now < stream->heartbeat_at)
         return;
-    /* Only a write reveals that the client has left. */
-    if (stream->shared == NULL)
+    /* Proxies close a connection that stays silent. */
+    if (stream->shared == NULL && stream->unsent.len == 0)
         stream->unsent = TEXT_LITERAL(":\n\n");
     stream->heartbeat_at = now + HEARTBEAT_US;
     request->content_type = MEDIA_TYPE;
@@ -235,6 +293,27 @@ static void run(const struct op_context *context,
             schedule(requests[i], cost);
 }
 
+/* Answers with 403 and returns false if the caller may not read the topic. */
+static bool check_topic(struct admin_request *request)
+{
+    const char *given = op_text(&request->call, "topic");
+    const char *topic = given != NULL ? given : TOPIC_EVENT_STORE;
+    const char *projection = read_model_topic_projection(topic);
+    bool allowed = reads_all(request) ||
+                   (projection != NULL &&
+                    admin_access_has(request, ADMIN_READ_MODELS,
+                                     text_of(projection)));
+
+    for (size_t i = 0; i < request->token.ngrants; i++)
+        allowed |= request->token.grants[i].scope == ADMIN_EVENTS &&
+                   strcmp(topic, TOPIC_EVENT_STORE) == 0;
+    if (!allowed)
+        admin_problem(request, 403,
+                      "the token '%s' has no scope for the topic '%s'",
+                      request->token.name, topic);
+    return allowed;
+}
+
 static void prepare(struct admin_request *request)
 {
     static const struct admin_task task = {run, ADMIN_LANE_STREAM, true};
@@ -244,13 +323,15 @@ static void prepare(struct admin_request *request)
     struct op_call resumed;
     struct diag diag;
 
-    if (accept == NULL || strcasestr(accept, MEDIA_TYPE) == NULL)
+    if (!check_topic(request) || accept == NULL ||
+        strcasestr(accept, MEDIA_TYPE) == NULL)
         return;
     request->state = stream = arena_alloc_zero(&request->arena,
                                                sizeof(*stream));
     request->release = release;
     request->read = read_frames;
     request->task = &task;
+    request->waits = true;
     admin_set_header(request, "X-Accel-Buffering", "no");
     op_begin(&resumed, request->call.op);
     if (op_text(&request->call, "limit") != NULL)
@@ -270,22 +351,77 @@ static const struct op_param headers[] = {
     {.name = NULL},
 };
 
-/* clang-format off */
-static const char result_schema[] = ADMIN_JSON({
-    "type": "object", "required": ["events", "next", "more"],
-    "properties": {"events": {"type": "array", "items": {"type": "object"}},
-                   "next": {"type": "integer"}, "more": {"type": "boolean"}}});
-/* clang-format on */
+static void issue_ticket(struct admin_request *request)
+{
+    int64_t ttl = op_integer(&request->call, "ttl");
+    int64_t expiry = (clock_now(NULL) + (ttl < TTL_MAX_US ? ttl : TTL_MAX_US)) /
+                         CLOCK_SECOND +
+                     1;
+    struct buffer *out = &request->response, url = BUFFER_EMPTY;
+    char ticket[ADMIN_TICKET_SIZE];
+    bool first = true;
+
+    if (ttl > TTL_MAX_US)
+        admin_problem(request, 400, "'ttl' is at most 1h");
+    if (request->code != 0 || !check_topic(request))
+        return;
+    admin_ticket_make(request, request->token.secret, expiry, ticket);
+    buffer_printf(&url, "%s/v1/events?", request->settings->admin.base_path);
+    for (size_t i = 0; i < request->query.count; i++) {
+        const struct admin_field *field = &request->query.items[i];
+
+        if (strcmp(field->name, "ttl") == 0)
+            continue;
+        buffer_printf(&url, "%s=", field->name);
+        admin_escape(&url, field->value);
+        buffer_append_char(&url, '&');
+    }
+    buffer_printf(&url, ADMIN_TICKET_PARAM "=%s", ticket);
+    buffer_append_char(out, '{');
+    json_member_text(out, &first, "url", buffer_text(&url));
+    json_member_string(out, &first, "ticket", ticket);
+    json_member_time(out, &first, "expires_at", expiry * CLOCK_SECOND);
+    buffer_append_char(out, '}');
+    buffer_free(&url);
+    request->code = 200;
+}
+
+static enum status check_ticket(struct op_call *call, struct diag *diag)
+{
+    return op_events[0].check(call, diag);
+}
+
+static const struct op_param ticket_params[] = {
+    OP_EVENTS_PARAMS,
+    {.name = "ttl",
+     .type = OP_DURATION,
+     .fallback = 60 * CLOCK_SECOND,
+     .doc = "how long the ticket can open a stream (default 60s, at most 1h)"},
+    {.name = NULL},
+};
+
+static const struct op ticket_op = {
+    .name = "events.ticket",
+    .doc = "Issue a short-lived URL that reads these events without a token",
+    .params = ticket_params,
+    .check = check_ticket};
 
 const struct admin_route admin_stream_routes[] = {
     {.method = "GET",
      .path = "/v1/events",
      .scope = ADMIN_READ,
+     .narrow = ADMIN_EVENTS | ADMIN_READ_MODELS,
+     .takes_ticket = true,
      .op = &op_events[0],
-     .result_schema = result_schema,
      .produces = MEDIA_TYPE,
      .headers = headers,
      .prepare = prepare,
-     .task = {admin_run_operation, ADMIN_LANE_READ, false}},
+     .task = {run_page, ADMIN_LANE_READ, false}},
+    {.method = "GET",
+     .path = "/v1/events/ticket",
+     .scope = ADMIN_READ,
+     .narrow = ADMIN_EVENTS | ADMIN_READ_MODELS,
+     .op = &ticket_op,
+     .prepare = issue_ticket},
     {.path = NULL},
 };

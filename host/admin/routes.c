@@ -1,5 +1,6 @@
 #include "admin/routes.h"
 
+#include "admin/access.h"
 #include "admin/console.h"
 #include "admin/health.h"
 #include "admin/history.h"
@@ -10,12 +11,12 @@
 #include "admin/route_read.h"
 #include "admin/route_status.h"
 #include "admin/route_stream.h"
+#include "admin/ticket.h"
 #include "base/json.h"
-
-#include <microhttpd.h>
 
 /* clang-format off */
 static const struct admin_route *const lists[] = {
+    admin_access_routes,
     admin_append_routes,
     admin_command_routes,
     admin_console_routes,
@@ -81,7 +82,7 @@ void admin_routes_build(struct admin_routes *routes)
             .scope = writes ? ADMIN_OPERATE : ADMIN_READ,
             .op = op,
             .task.run = admin_run_operation,
-            .task.lane = ADMIN_LANE_OPERATE,
+            .task.lane = writes ? ADMIN_LANE_OPERATE : ADMIN_LANE_INSPECT,
         };
 
         if ((op->needs & OP_LOCAL) == 0)
@@ -131,43 +132,50 @@ void admin_routes_find(struct admin_request *request)
         admin_set_header(request, "Allow", allowed.data);
         admin_problem(request, 405, "this path accepts only %s", allowed.data);
     } else {
-        admin_problem(request, 404,
-                      "no such route; %s/openapi.json lists the routes",
-                      request->settings->admin.base_path);
+        admin_problem_as(request, PROBLEM_UNKNOWN_ROUTE,
+                         "no such route; %s/openapi.json lists the routes",
+                         request->settings->admin.base_path);
     }
     buffer_free(&allowed);
 }
 
-static struct text unescape(struct arena *arena, struct text text)
-{
-    char *copy = (char *)arena_string(arena, text);
-
-    return (struct text){copy, MHD_http_unescape(copy)};
-}
-
-static enum status bind_url(struct admin_request *request, struct diag *diag)
+/* The segment "-" stands for an argument in the query or the body. Browsers
+ * remove the segments "." and "..", so those values need this form. */
+static enum status bind_path(struct admin_request *request, struct diag *diag)
 {
     const char *pattern = request->route->path, *path = request->path;
     struct arena *arena = &request->arena;
     enum status status = STATUS_OK;
 
     while (status == STATUS_OK && *pattern == '/') {
-        struct text name = segment(&pattern), value = segment(&path);
+        struct text wanted = segment(&pattern), value = segment(&path);
+        const char *name;
 
-        if (name.data[0] != '{')
+        if (wanted.data[0] != '{')
             continue;
-        name = (struct text){name.data + 1, name.len - 2};
-        status = op_set(&request->call, arena_string(arena, name),
-                        unescape(arena, value), diag);
+        name = arena_string(arena,
+                            (struct text){wanted.data + 1, wanted.len - 2});
+        if (!text_equal(value, TEXT_LITERAL("-")) ||
+            op_text(&request->call, name) == NULL)
+            status = op_set(&request->call, name, admin_unescape(arena, value),
+                            diag);
     }
-    for (size_t i = 0; status == STATUS_OK && !request->route->ignores_query &&
+    return status;
+}
+
+static enum status bind_query(struct admin_request *request, struct diag *diag)
+{
+    const struct admin_route *route = request->route;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && !route->ignores_query &&
                        i < request->query.count;
          i++) {
         const struct admin_field *field = &request->query.items[i];
 
-        status = op_set(&request->call,
-                        unescape(arena, text_of(field->name)).data,
-                        unescape(arena, field->value), diag);
+        if (!route->takes_ticket ||
+            strcmp(field->name, ADMIN_TICKET_PARAM) != 0)
+            status = op_set(&request->call, field->name, field->value, diag);
     }
     return status;
 }
@@ -221,10 +229,12 @@ enum status admin_routes_bind(struct admin_request *request, struct diag *diag)
     if (request->route->op == NULL)
         return STATUS_OK;
     op_begin(&request->call, request->route->op);
-    status = bind_url(request, diag);
+    status = bind_query(request, diag);
     if (status == STATUS_OK && request->route->body_schema == NULL &&
         request->body.len > 0)
         status = bind_body(request, diag);
+    if (status == STATUS_OK)
+        status = bind_path(request, diag);
     if (status != STATUS_OK)
         return status;
     if (op_integer(&request->call, "limit") > ADMIN_PAGE_MAX)

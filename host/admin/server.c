@@ -1,7 +1,10 @@
 #include "admin/server.h"
 
 #include "admin/access.h"
+#include "admin/admission.h"
+#include "admin/cors.h"
 #include "admin/history.h"
+#include "admin/linger.h"
 #include "admin/measure.h"
 #include "admin/pool.h"
 #include "base/log_limit.h"
@@ -12,18 +15,26 @@
 #include <microhttpd.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <sys/epoll.h>
 #include <sys/eventfd.h>
+#include <sys/ioctl.h>
 #include <sys/queue.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #define HEADER_BYTES ((size_t)32 << 10)
-#define STREAM_BLOCK ((size_t)32 << 10)
-#define SMALL_BODY   ((int64_t)64 << 10)
-#define PEM_MAX      ((size_t)1 << 20)
+#define FIELDS_MAX   500 /* headers, cookies and query fields */
+/* The library needs room for the headers, a copy of the cookies, about 64 bytes
+ * per field, and the response's headers. */
+#define CONNECTION_BYTES ((size_t)112 << 10)
+#define STREAM_BLOCK     ((size_t)32 << 10)
+#define SMALL_BODY       ((int64_t)64 << 10)
+#define PEM_MAX          ((size_t)1 << 20)
 /* Large request bodies may use this many times admin.max_body in total. */
 #define BODIES_HELD 8
 #define SWEEP_MS    200
+/* At admin.max_connections, connections without a request close after this. */
+#define IDLE_WHEN_FULL_US CLOCK_SECOND
 /* Time allowed at shutdown for sending the last responses. */
 #define FLUSH_US CLOCK_SECOND
 
@@ -37,7 +48,9 @@ struct client {
     int64_t deadline; /* for receiving headers or a body; 0: none */
     int64_t received; /* bytes of this request's body */
     bool in_pool;     /* another thread owns the request */
-    bool admitted;    /* counts towards admin.max_requests */
+    bool admitted;    /* counts towards the limit of its class */
+    enum admin_class class;
+    bool cut_short; /* the request was answered before its body was read */
 };
 
 struct server {
@@ -51,7 +64,9 @@ struct server {
     struct buffer certificate, key;
     LIST_HEAD(, client) clients;
     int done_fd;
-    int admitted, in_pool;
+    struct admin_admission admission;
+    struct admin_linger linger;
+    int connections, in_pool;
     int64_t held; /* bytes of request bodies */
     bool draining;
 };
@@ -97,7 +112,7 @@ static void log_request(const struct server *server,
         level = LOG_ERROR;
     if (level < server->log.level || request->route == NULL)
         return;
-    log_field(&fields, "caller", text_of(request->caller));
+    log_field(&fields, "caller", text_of(request->token.name));
     for (const struct op_param *p = change ? request->call.op->params
                                            : op_no_params;
          p->name != NULL; p++)
@@ -105,7 +120,7 @@ static void log_request(const struct server *server,
             log_field(&fields, p->name,
                       text_of(op_text(&request->call, p->name)));
     if (request->code == 500)
-        log_field(&fields, "problem", buffer_text(&request->response));
+        log_field(&fields, "problem", text_of(request->cause));
     log_write(
         &server->log, level,
         &(struct log_about){.fields = fields.data, .every = level != LOG_ERROR},
@@ -159,10 +174,15 @@ static enum MHD_Result on_field(void *arg, enum MHD_ValueKind kind,
                                 const char *name, const char *value)
 {
     struct admin_request *request = arg;
+    struct arena *arena = &request->arena;
+    struct text text = text_of(value != NULL ? value : "");
 
-    admin_fields_add(
-        kind == MHD_HEADER_KIND ? &request->headers : &request->query,
-        &request->arena, name, text_of(value != NULL ? value : ""));
+    if (kind == MHD_HEADER_KIND)
+        admin_fields_add(&request->headers, arena, name, text);
+    else
+        admin_fields_add(&request->query, arena,
+                         admin_unescape(arena, text_of(name)).data,
+                         admin_unescape(arena, text));
     return MHD_YES;
 }
 
@@ -178,7 +198,24 @@ static void check_size(const struct server *server,
                       "the body exceeds the limit of %" PRId64 " bytes", limit);
     else if (size > SMALL_BODY &&
              server->held > BODIES_HELD * server->admin->max_body)
-        admin_problem(request, 503, "too many large requests are in progress");
+        admin_problem_as(request, PROBLEM_OVERLOADED,
+                         "too many large requests are in progress");
+}
+
+static void check_headers(const struct client *client)
+{
+    size_t size = MHD_get_connection_info(
+                      client->connection,
+                      MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE)
+                      ->header_size;
+    int fields = MHD_get_connection_values(
+        client->connection,
+        MHD_HEADER_KIND | MHD_COOKIE_KIND | MHD_GET_ARGUMENT_KIND, NULL, NULL);
+
+    if (size > HEADER_BYTES || fields > FIELDS_MAX)
+        admin_problem(client->request, 431,
+                      "the URL and headers exceed %zu bytes or %d fields",
+                      HEADER_BYTES, FIELDS_MAX);
 }
 
 static void begin_request(struct client *client, const char *method,
@@ -211,7 +248,10 @@ static void begin_request(struct client *client, const char *method,
                               request);
     MHD_get_connection_values(client->connection, MHD_GET_ARGUMENT_KIND,
                               on_field, request);
-    admin_routes_find(request);
+    admin_cors_begin(request);
+    check_headers(client);
+    if (request->code == 0)
+        admin_routes_find(request);
     if (request->code == 0)
         admin_access_check(request);
     if (request->code == 0)
@@ -223,7 +263,7 @@ static void begin_request(struct client *client, const char *method,
 }
 
 /* The library cannot respond in the middle of a request body, so the rest of a
- * refused body is read and discarded, up to a limit. */
+ * refused body is read and discarded, until admin.timeout at most. */
 static enum MHD_Result take_body(struct client *client, const char *data,
                                  size_t *size)
 {
@@ -238,27 +278,27 @@ static enum MHD_Result take_body(struct client *client, const char *data,
         server->held += (int64_t)*size;
     }
     *size = 0;
-    return client->received > 2 * server->admin->max_body + SMALL_BODY
-               ? MHD_NO
-               : MHD_YES;
+    return MHD_YES;
 }
 
-static void prepare(const struct server *server, struct admin_request *request)
+static void admit(struct client *client)
 {
+    struct server *server = client->server;
+    struct admin_request *request = client->request;
     struct diag diag;
 
     if (admin_routes_bind(request, &diag) != STATUS_OK)
         admin_fail(request, &diag);
     else if (request->route->prepare != NULL)
         request->route->prepare(request);
+    if (request->code == 0 && server->draining)
+        admin_problem_as(request, PROBLEM_STOPPING, "the host is stopping");
     if (request->code != 0)
         return;
-    if (server->draining)
-        admin_problem(request, 503, "the host is stopping");
-    else if (server->admitted >= server->admin->max_requests)
-        admin_problem(request, 503,
-                      "%d requests are in progress (admin.max_requests)",
-                      server->admitted);
+    client->class = admin_admission_class(request);
+    client->admitted = admin_admission_enter(&server->admission, request,
+                                             client->class,
+                                             admin_pool_locked(server->pool));
 }
 
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
@@ -276,7 +316,8 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
                      ->socket_context;
         *context = client;
         begin_request(client, method, url);
-        return client->request->code != 0 ? respond(client) : MHD_YES;
+        client->cut_short = client->request->code != 0;
+        return client->cut_short ? respond(client) : MHD_YES;
     }
     if (*size > 0)
         return take_body(client, data, size);
@@ -284,11 +325,9 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
         return MHD_YES;
     client->deadline = 0;
     if (client->request->code == 0)
-        prepare(server, client->request);
+        admit(client);
     if (client->request->code != 0)
         return respond(client);
-    client->admitted = true;
-    server->admitted++;
     submit(client);
     return MHD_YES;
 }
@@ -308,7 +347,8 @@ static void on_completed(void *arg, struct MHD_Connection *connection,
     admin_measure_end(&server->options->telemetry, client->request,
                       &client->span);
     server->held -= (int64_t)client->request->body.len;
-    server->admitted -= client->admitted;
+    if (client->admitted)
+        admin_admission_leave(&server->admission, client->class);
     client->admitted = false;
     admin_request_free(client->request);
     client->request = NULL;
@@ -321,9 +361,17 @@ static void on_connection(void *arg, struct MHD_Connection *connection,
                           void **context,
                           enum MHD_ConnectionNotificationCode event)
 {
+    struct server *server = arg;
     struct client *client = *context;
+    int unread = 0;
 
+    server->connections += event == MHD_CONNECTION_NOTIFY_CLOSED ? -1 : 1;
     if (event == MHD_CONNECTION_NOTIFY_CLOSED) {
+        /* The library closes the socket after this call. */
+        if (client->cut_short ||
+            (ioctl(client->fd, FIONREAD, &unread) == 0 && unread > 0))
+            admin_linger_add(&server->linger, client->fd,
+                             clock_monotonic() + server->admin->timeout_us);
         LIST_REMOVE(client, link);
         mem_free(client);
         return;
@@ -348,14 +396,30 @@ static size_t keep_escapes(void *arg, struct MHD_Connection *connection,
     return strlen(text);
 }
 
+/* The library does not watch the socket of a suspended connection. */
+static bool has_left(const struct client *client)
+{
+    return poll(&(struct pollfd){.fd = client->fd, .events = POLLRDHUP}, 1, 0) >
+           0;
+}
+
 static void sweep(struct server *server, int64_t now)
 {
+    bool full = server->connections >= server->admin->max_connections;
+    int64_t idle_deadline = now + server->admin->timeout_us - IDLE_WHEN_FULL_US;
+
     /* Enforce the deadlines here, because the library's own timeout restarts
      * with every byte. */
     for (struct client *c = LIST_FIRST(&server->clients); c != NULL;
-         c = LIST_NEXT(c, link))
-        if (c->deadline != 0 && c->deadline < now)
+         c = LIST_NEXT(c, link)) {
+        if (c->deadline != 0 &&
+            (c->deadline < now ||
+             (full && c->request == NULL && c->deadline < idle_deadline)))
             (void)shutdown(c->fd, SHUT_RDWR);
+        if (c->in_pool && c->class == ADMIN_CLASS_WAITING && has_left(c))
+            c->request->abandoned = true;
+    }
+    admin_linger_run(&server->linger, now);
     log_report(&server->log, false);
     if (admin_pool_is_hung(server->pool)) {
         log_write(&server->log, LOG_ERROR, NULL,
@@ -388,6 +452,7 @@ static void run(struct server *server)
         {.fd = MHD_get_daemon_info(server->daemon, MHD_DAEMON_INFO_EPOLL_FD)
                    ->epoll_fd,
          .events = POLLIN},
+        {.fd = server->linger.epoll_fd, .events = POLLIN},
     };
     int64_t now, sweep_at = 0, end_at = 0;
 
@@ -397,7 +462,7 @@ static void run(struct server *server)
         if (MHD_get_timeout(server->daemon, &wait) != MHD_YES ||
             wait > SWEEP_MS)
             wait = SWEEP_MS;
-        (void)poll(fds, 3, (int)wait);
+        (void)poll(fds, 4, (int)wait);
         now = clock_monotonic();
         if (!server->draining || server->in_pool > 0)
             end_at = now + FLUSH_US;
@@ -408,13 +473,16 @@ static void run(struct server *server)
         }
         if (fds[1].revents != 0)
             resume_answered(server);
+        if (fds[3].revents != 0)
+            admin_linger_run(&server->linger, now);
         (void)MHD_run(server->daemon);
         admin_pool_wake(server->pool);
         if (now >= sweep_at) {
             sweep(server, now);
             sweep_at = now + SWEEP_MS * INT64_C(1000);
         }
-    } while (!server->draining || (server->admitted > 0 && now < end_at));
+    } while (!server->draining ||
+             (server->admission.total > 0 && now < end_at));
 }
 
 static enum status read_pem(const struct server *server, const char *name,
@@ -444,6 +512,10 @@ static enum status start(struct server *server, struct diag *diag)
         diag->status = STATUS_CONFIG;
         return diag_wrap(diag, "admin.tls");
     }
+    if (server->linger.epoll_fd < 0)
+        return diag_set(
+            diag, STATUS_FAILED,
+            "cannot start the HTTP server: no epoll descriptor is available");
     if (getrlimit(RLIMIT_NOFILE, &files) == 0) {
         files.rlim_cur = files.rlim_max;
         (void)setrlimit(RLIMIT_NOFILE, &files);
@@ -454,7 +526,7 @@ static enum status start(struct server *server, struct diag *diag)
         0, NULL, NULL, on_request, server,
         MHD_OPTION_LISTEN_SOCKET, server->options->listen_fd,
         MHD_OPTION_CONNECTION_LIMIT, (unsigned)admin->max_connections,
-        MHD_OPTION_CONNECTION_MEMORY_LIMIT, HEADER_BYTES,
+        MHD_OPTION_CONNECTION_MEMORY_LIMIT, CONNECTION_BYTES,
         MHD_OPTION_CONNECTION_TIMEOUT,
             (unsigned)(admin->timeout_us / CLOCK_SECOND + 1),
         MHD_OPTION_NOTIFY_COMPLETED, on_completed, server,
@@ -492,6 +564,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
 
     if (server.done_fd < 0)
         return diag_set(diag, STATUS_FAILED, "eventfd: %s", strerror(errno));
+    server.linger.epoll_fd = epoll_create1(EPOLL_CLOEXEC);
     server.log.limit = log_limit_new();
     if (options->quiet && server.log.level < LOG_WARN)
         server.log.level = LOG_WARN;
@@ -509,6 +582,7 @@ enum status admin_serve(const struct admin_options *options, struct diag *diag)
     }
     admin_pool_close(server.pool);
     admin_history_close(server.history);
+    admin_linger_close(&server.linger);
     arena_free(&server.routes.arena);
     buffer_free(&server.certificate);
     buffer_free(&server.key);

@@ -44,9 +44,9 @@ static enum status follow_scripts(struct admin_session *session,
     return STATUS_OK;
 }
 
-enum status admin_session_refresh(struct admin_session *session,
-                                  const struct admin_options *options,
-                                  struct diag *diag)
+enum status admin_session_load(struct admin_session *session,
+                               const struct admin_options *options,
+                               struct diag *diag)
 {
     struct application *app = &session->app;
     enum status status = STATUS_OK;
@@ -56,8 +56,17 @@ enum status admin_session_refresh(struct admin_session *session,
     app->telemetry = options->telemetry;
     if (options->quiet && app->log.level < LOG_WARN)
         app->log.level = LOG_WARN;
-    if (status == STATUS_OK)
-        status = follow_scripts(session, options, diag);
+    return status == STATUS_OK ? follow_scripts(session, options, diag)
+                               : status;
+}
+
+enum status admin_session_refresh(struct admin_session *session,
+                                  const struct admin_options *options,
+                                  struct diag *diag)
+{
+    struct application *app = &session->app;
+    enum status status = admin_session_load(session, options, diag);
+
     if (status != STATUS_OK)
         return status;
     if (app->db == NULL)

@@ -34,6 +34,10 @@ struct admin_session {
     bool lost; /* the connection must be reopened */
 };
 
+/** Switches to the live scripts, if that is necessary. */
+enum status admin_session_load(struct admin_session *session,
+                               const struct admin_options *options,
+                               struct diag *diag) MUST_CHECK;
 /** Connects and switches to the live scripts, if either is necessary. */
 enum status admin_session_refresh(struct admin_session *session,
                                   const struct admin_options *options,

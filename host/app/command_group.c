@@ -89,9 +89,18 @@ static void run_alone(struct member *member)
     member->command->preloaded = NULL;
     if (status == STATUS_OK)
         status = tries_run(group->app->db, try_alone, member, &diag);
-    if (backoff_helps(status))
+    if (backoff_helps(status) && status != STATUS_BUSY)
         group->outage = diag;
     finish(member, status, &diag);
+    /* Later commands of a locked aggregate would wait for the same lock. */
+    for (size_t i = 0; status == STATUS_BUSY && i < group->count; i++) {
+        struct member *other = &group->members[i];
+
+        if (!other->done &&
+            text_equal(other->command->id, member->command->id) &&
+            text_equal(other->command->aggregate, member->command->aggregate))
+            finish(other, status, &diag);
+    }
 }
 
 /* Selects the commands of the next round: the first unfinished command of each

@@ -2,7 +2,7 @@
 
 #include "base/backoff.h"
 #include "base/clock.h"
-#include "db/db.h"
+#include "db/db_yield.h"
 
 #include <time.h>
 
@@ -29,7 +29,7 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
     struct backoff backoff = backoff_make(FIRST_PAUSE, PAUSE_CAP);
     int64_t started = clock_monotonic();
     int64_t limit = TRY_FOR;
-    bool lost = false;
+    bool lost = false, ever_lost = false;
 
     for (;;) {
         enum status status = lost ? db_reopen(db, diag) : STATUS_OK;
@@ -41,6 +41,11 @@ enum status tries_run(struct db *db, tries_fn *once, void *arg,
         }
         if (!lost && status != STATUS_CONFLICT)
             return status;
+        ever_lost |= lost;
+        if (db_yields(db) && !ever_lost && db_is_lock_timeout(diag)) {
+            db_yield(db, DB_WAIT_LEAST);
+            return diag->status = STATUS_BUSY;
+        }
         if (clock_monotonic() - started > limit)
             return status;
         pause_for(backoff_next(&backoff));

@@ -576,6 +576,7 @@ void settings_free(struct settings *settings)
     secrets_free(settings->inputs.secrets);
     mem_free(settings->inputs.config);
     free_list(settings->http_allow);
+    free_list(settings->admin.cors_origins);
     mem_free(settings->http_ca);
     mem_free(settings->app_dir);
     mem_free(settings->config_path);

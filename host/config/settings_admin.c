@@ -4,11 +4,16 @@
 #include "config/settings.h"
 #include "config/settings_origins.h"
 
+#define NAMED_SCOPES                                                           \
+    (ADMIN_WRITE | ADMIN_COMMANDS | ADMIN_READ_MODELS | ADMIN_EVENTS)
+
 const char *settings_admin_scope_word(unsigned scope)
 {
-    if (scope == ADMIN_READ)
-        return "read";
-    return scope == ADMIN_WRITE ? "write" : "operate";
+    static const char *const words[] = {"read",        "write",  "operate",
+                                        "read-models", "events", "metrics",
+                                        "commands"};
+
+    return words[__builtin_ctz(scope)];
 }
 
 static struct admin_token *get_token(struct admin_settings *admin,
@@ -23,21 +28,53 @@ static struct admin_token *get_token(struct admin_settings *admin,
     return &admin->tokens[admin->ntokens++];
 }
 
-static bool take_scopes(struct admin_token *token,
-                        const struct table_entry *entry)
+/* Takes SCOPE or SCOPE:NAME. */
+static bool take_scope(struct admin_token *token, struct text given,
+                       struct arena *arena)
 {
-    for (size_t i = 0; i < entry->nitems; i++) {
-        unsigned scope = ADMIN_OPERATE;
+    const char *colon = memchr(given.data, ':', given.len);
+    struct text word = {given.data, colon != NULL ? (size_t)(colon - given.data)
+                                                  : given.len};
+    unsigned scope = (ADMIN_ANY_SCOPE + 1) / 2;
 
-        while (scope != 0 &&
-               !text_equal(entry->items[i],
-                           text_of(settings_admin_scope_word(scope))))
-            scope >>= 1;
-        if (scope == 0)
-            return false;
+    while (scope != 0 &&
+           !text_equal(word, text_of(settings_admin_scope_word(scope))))
+        scope >>= 1;
+    if (colon == NULL) {
         token->scopes |= scope;
+        return scope != 0;
     }
+    if ((scope & NAMED_SCOPES) == 0 || word.len + 1 == given.len)
+        return false;
+    token->grants = arena_grow(arena, token->grants, token->ngrants,
+                               sizeof(*token->grants));
+    token->grants[token->ngrants++] = (struct admin_grant){
+        scope,
+        arena_copy(arena, (struct text){colon + 1, given.len - word.len - 1})};
     return true;
+}
+
+/* An origin is SCHEME://HOST[:PORT], as a browser sends it. */
+static enum status check_origins(const struct admin_settings *admin,
+                                 struct diag *diag)
+{
+    for (char **origin = admin->cors_origins; origin != NULL && *origin != NULL;
+         origin++) {
+        const char *host = strstr(*origin, "://");
+
+        if (!settings_admin_has_tokens(admin))
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "admin.cors_origins needs admin.token or admin.tokens");
+        if (host == NULL || host == *origin || host[3] == '\0' ||
+            strpbrk(host + 3, "/*?#@ ") != NULL)
+            return diag_set(
+                diag, STATUS_CONFIG,
+                "admin.cors_origins: write '%.200s' like "
+                "\"https://app.example.com\", without a path or wildcard",
+                *origin);
+    }
+    return STATUS_OK;
 }
 
 enum status settings_admin_take(struct settings *settings,
@@ -55,13 +92,21 @@ enum status settings_admin_take(struct settings *settings,
         token->secret = arena_string(&settings->admin.arena, entry->string);
         shown.string = TEXT_LITERAL("***");
     } else if (strcmp(name + len, ".scopes") != 0 ||
-               entry->kind != TABLE_LIST || !take_scopes(token, entry)) {
+               entry->kind != TABLE_LIST) {
         return diag_set(
             diag, STATUS_CONFIG,
             "%s: invalid %s; write tokens = { NAME = { token = env "
             "\"VARIABLE\", scopes = { \"read\", \"write\", \"operate\" } } }",
             where, entry->key);
     }
+    for (size_t i = 0; entry->kind == TABLE_LIST && i < entry->nitems; i++)
+        if (!take_scope(token, entry->items[i], &settings->admin.arena))
+            return diag_set(diag, STATUS_CONFIG,
+                            "%s: invalid %s: '" TEXT_FORMAT
+                            "' is not one of read, write[:AGGREGATE], operate, "
+                            "read-models[:PROJECTION], events[:AGGREGATE], "
+                            "commands[:AGGREGATE] and metrics",
+                            where, entry->key, TEXT_ARGS(entry->items[i]));
     settings_origins_set(settings->origins, entry->key, &shown, where);
     return STATUS_OK;
 }
@@ -76,7 +121,7 @@ enum status settings_admin_check(const struct admin_settings *admin,
         bool shared;
 
         if (token->secret == NULL || token->secret[0] == '\0' ||
-            token->scopes == 0)
+            (token->scopes == 0 && token->ngrants == 0))
             return diag_set(diag, STATUS_CONFIG,
                             "admin.tokens.%s needs a token and at least one "
                             "scope; is its environment variable set?",
@@ -98,7 +143,7 @@ enum status settings_admin_check(const struct admin_settings *admin,
         return diag_set(diag, STATUS_CONFIG,
                         "admin.base_path must look like \"/moontide\", without "
                         "a trailing slash");
-    return STATUS_OK;
+    return check_origins(admin, diag);
 }
 
 bool settings_admin_has_tokens(const struct admin_settings *admin)

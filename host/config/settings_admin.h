@@ -17,17 +17,33 @@ enum admin_scope {
     ADMIN_READ = 1 << 0,
     ADMIN_WRITE = 1 << 1,
     ADMIN_OPERATE = 1 << 2,
+    /* parts of ADMIN_READ */
+    ADMIN_READ_MODELS = 1 << 3,
+    ADMIN_EVENTS = 1 << 4,
+    ADMIN_METRICS = 1 << 5,
+    /* part of ADMIN_WRITE */
+    ADMIN_COMMANDS = 1 << 6,
+    ADMIN_ANY_SCOPE = (1 << 7) - 1,
+};
+
+/** A scope for one aggregate or projection, such as "commands:shop.cart". */
+struct admin_grant {
+    unsigned scope;
+    struct text name;
 };
 
 struct admin_token {
     const char *name;
     const char *secret; /* NULL if its variable is unset */
     unsigned scopes;
+    struct admin_grant *grants;
+    size_t ngrants;
 };
 
 /** Strings are "" unless they are set. */
 struct admin_settings {
     char *listen, *token, *base_path, *certificate, *key;
+    char **cors_origins; /* NULL-terminated, or NULL */
     int64_t max_body, timeout_us;
     int max_connections, max_requests;
     struct admin_token *tokens;
@@ -47,6 +63,7 @@ enum status settings_admin_take(struct settings *settings,
 enum status settings_admin_check(const struct admin_settings *admin,
                                  struct diag *diag) MUST_CHECK;
 bool settings_admin_has_tokens(const struct admin_settings *admin);
+/** The name of the lowest scope in the set. */
 const char *settings_admin_scope_word(unsigned scope);
 void settings_admin_free(struct admin_settings *admin);
 

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "db/db_core.h"
+#include "db/db_yield.h"
 #include "db/url.h"
 
 #include <assert.h>
@@ -160,6 +161,17 @@ bool db_is_lock_timeout(const struct diag *diag)
 {
     return diag->status == STATUS_CONFLICT &&
            strcmp(diag->constraint, DB_LOCK_TIMEOUT) == 0;
+}
+
+void db_yield(struct db *db, enum db_wait wait)
+{
+    if ((db_abilities(db) & DB_CAN_SEQUENCE) != 0)
+        db->yield = wait;
+}
+
+bool db_yields(const struct db *db)
+{
+    return db->yield != DB_WAIT_USUAL;
 }
 
 const char *db_missing_table(const struct db *db)

@@ -35,9 +35,10 @@ struct db {
     bool doomed;          /* every call returns `failure` */
     bool broken; /* ending a savepoint failed; only db_rollback helps */
     enum db_wait lock_wait;
-    int64_t deadline; /* statement deadline; 0: none */
-    int64_t asked_at; /* monotonic time of db_clock's last query; 0: never */
-    int64_t ahead_us; /* database clock minus monotonic clock */
+    enum db_wait yield; /* see db/db_yield.h */
+    int64_t deadline;   /* statement deadline; 0: none */
+    int64_t asked_at;   /* monotonic time of db_clock's last query; 0: never */
+    int64_t ahead_us;   /* database clock minus monotonic clock */
     struct diag failure;
     char missing[DIAG_NAME_SIZE]; /* result of db_missing_table */
     bool malformed;               /* result of db_take_malformed */

@@ -33,7 +33,15 @@ static enum status begin(struct db *db, enum begin what, struct diag *diag)
 
 enum status db_begin(struct db *db, struct diag *diag)
 {
-    return begin(db, BEGIN_WRITE, diag);
+    enum status status = begin(db, BEGIN_WRITE, diag);
+
+    if (status != STATUS_OK || db->yield == DB_WAIT_USUAL)
+        return status;
+    db->lock_wait = DB_WAIT_USUAL; /* each transaction starts with this wait */
+    status = db_lock_wait(db, db->yield, diag);
+    if (status != STATUS_OK)
+        db_rollback(db);
+    return status;
 }
 
 enum status db_begin_read(struct db *db, struct diag *diag)

@@ -160,20 +160,36 @@ enum status inbox_letter_list(const struct inbox_env *env,
                               struct arena *arena, struct inbox_letters *out,
                               struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(filter->inbox), db_string(filter->id), db_uuid(filter->after),
+    struct db_value params[] = {
+        db_string(filter->inbox),
+        db_string(filter->id), [5] = db_uuid(filter->after),
         db_integer((int64_t)filter->limit + 1)};
     struct listing listing = {arena, out};
     enum status status;
 
     *out = (struct inbox_letters){.count = 0};
+    search_bind(&filter->search, params + 2);
     status = db_rows_each(env->db,
                           catalog_sql(env->catalog, SQL_INBOX_LETTER_LIST),
-                          params, 4, on_letter, &listing, diag);
+                          params, 7, on_letter, &listing, diag);
     out->more = out->count > filter->limit;
     if (out->more)
         out->count--;
     return status;
+}
+
+enum status inbox_letter_total(const struct inbox_env *env,
+                               const struct inbox_letter_filter *filter,
+                               int64_t *total, struct diag *diag)
+{
+    struct db_value params[5] = {db_string(filter->inbox),
+                                 db_string(filter->id)};
+    bool found;
+
+    search_bind(&filter->search, params + 2);
+    return db_query_int64(env->db,
+                          catalog_sql(env->catalog, SQL_INBOX_LETTER_MATCHES),
+                          params, 5, total, &found, diag);
 }
 
 struct joining {

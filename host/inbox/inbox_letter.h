@@ -5,6 +5,7 @@
 #ifndef HOST_INBOX_INBOX_LETTER_H
 #define HOST_INBOX_INBOX_LETTER_H
 
+#include "db/search.h"
 #include "inbox/inbox.h"
 
 struct inbox_letter {
@@ -22,10 +23,16 @@ struct inbox_letters {
 
 struct inbox_letter_filter {
     const char *inbox, *id; /* NULL: any */
+    struct search search;   /* in the reason; by time of arrival */
     /* Start after this `arrival`; zero: from the first letter. */
     struct uuid after;
     size_t limit;
 };
+
+/** Counts the matching letters, ignoring `after` and `limit`. */
+enum status inbox_letter_total(const struct inbox_env *env,
+                               const struct inbox_letter_filter *filter,
+                               int64_t *total, struct diag *diag) MUST_CHECK;
 
 /** In the open transaction, stores the batch's refused messages, and deletes
  * the letters of retried messages that were not refused. */

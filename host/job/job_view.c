@@ -6,6 +6,8 @@
 #include "schema/schema.h"
 #include "sql_statements.h"
 
+#include <stdlib.h>
+
 const struct declaration *job_view_listener(const struct event_types *types,
                                             const char *name)
 {
@@ -70,9 +72,12 @@ static enum status offer(const struct walk *w, struct jobs *jobs,
 
     for (size_t i = 0; i < jobs->count; i++) {
         const struct job *job = &jobs->items[i];
+        const struct text fields[] = {text_of(job->key), text_of(job->type),
+                                      text_of(job->error)};
 
-        if (in_range(w, job) && fits(f->type, job->type) &&
-            fits(f->key, job->key) &&
+        if (in_range(w, job) &&
+            search_matches(&f->search, job->created_at, fields, 3) &&
+            fits(f->type, job->type) && fits(f->key, job->key) &&
             (f->id == NULL ||
              fits(f->id, typed_store_id(w->env.arena, &job->id).data)) &&
             (f->unique == NULL || f->status != NULL ||
@@ -92,10 +97,8 @@ static enum status walk_range(const struct walk *w, struct job after,
 {
     enum status status = STATUS_OK;
     bool more = in_range(w, &after);
-    size_t matched = 0;
 
-    while (status == STATUS_OK && more &&
-           (w->filter->limit == 0 || matched < w->filter->limit)) {
+    while (status == STATUS_OK && more) {
         struct jobs jobs = {.count = 0};
 
         arena_reset(w->env.arena);
@@ -107,7 +110,6 @@ static enum status walk_range(const struct walk *w, struct job after,
         }
         if (status == STATUS_OK)
             status = offer(w, &jobs, diag);
-        matched += jobs.count;
     }
     return status;
 }
@@ -151,6 +153,123 @@ enum status job_view_each(const struct typed_env *env,
                              .due_at = JOB_EARLIEST},
                 diag);
     arena_free(&arena);
+    return status;
+}
+
+static enum status collect(void *arg, const struct typed_env *env,
+                           struct jobs *jobs, struct diag *diag)
+{
+    struct job_page *page = arg;
+
+    (void)diag;
+    for (size_t i = 0; i < jobs->count; i++) {
+        const struct job *job = &jobs->items[i];
+
+        if (job->created_at > page->after_time ||
+            (job->created_at == page->after_time &&
+             memcmp(&job->id, &page->after_id, sizeof(job->id)) > 0))
+            job_add(&page->jobs, job, env->arena);
+    }
+    page->total += (int64_t)jobs->count;
+    return STATUS_OK;
+}
+
+struct ids {
+    struct arena *arena;
+    struct text *items;
+    size_t count;
+};
+
+static enum status take_id(void *arg, struct db_rows *row, struct diag *diag)
+{
+    struct ids *ids = arg;
+
+    (void)diag;
+    ids->items = arena_grow(ids->arena, ids->items, ids->count,
+                            sizeof(*ids->items));
+    ids->items[ids->count++] = arena_copy(ids->arena, db_get_text(row, 0));
+    return STATUS_OK;
+}
+
+/* Adds the first matches of one listener and stored status to the page. */
+static enum status read_range(const struct walk *w, const struct job *range,
+                              struct job_page *page, struct diag *diag)
+{
+    const struct typed_env *env = &w->env;
+    struct db_value list, params[] = {db_string(range->listener),
+                                      db_string(job_status_word(range->status)),
+                                      db_string(w->filter->type),
+                                      db_string(w->filter->key),
+                                      [7] = db_timestamp(page->after_time),
+                                      db_uuid(page->after_id),
+                                      db_integer((int64_t)page->limit + 1)};
+    struct ids ids = {.arena = env->arena};
+    int64_t total = 0;
+    bool found;
+    enum status status;
+
+    search_bind(&w->filter->search, params + 4);
+    status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_LIST),
+                          params, 10, take_id, &ids, diag);
+    if (status == STATUS_OK && page->counts)
+        status = db_query_int64(env->db,
+                                catalog_sql(env->catalog, SQL_JOB_MATCHES),
+                                params, 7, &total, &found, diag);
+    page->total += total;
+    if (status != STATUS_OK || ids.count == 0)
+        return status;
+    list = db_texts(ids.items, ids.count);
+    return job_store_read(env, SQL_JOB_BY_IDS, &list, 1, &page->jobs, diag);
+}
+
+static enum status read_ranges(const struct walk *w, struct job_page *page,
+                               struct diag *diag)
+{
+    int last = w->filter->status != NULL ? JOB_DONE : JOB_FAILED;
+    struct job_heads heads;
+    enum status status = job_view_heads(&w->env, &heads, diag);
+
+    for (size_t i = 0; i < heads.count; i++)
+        for (int s = JOB_PENDING; status == STATUS_OK && s <= last; s++) {
+            const struct job range = {.listener = heads.items[i].listener,
+                                      .status = (enum job_status)s};
+
+            if (in_range(w, &range))
+                status = read_range(w, &range, page, diag);
+        }
+    return status;
+}
+
+static int by_creation(const void *left, const void *right)
+{
+    const struct job *a = left, *b = right;
+
+    if (a->created_at != b->created_at)
+        return a->created_at < b->created_at ? -1 : 1;
+    return memcmp(&a->id, &b->id, sizeof(a->id));
+}
+
+enum status job_view_page(const struct typed_env *env,
+                          const struct job_filter *filter,
+                          struct job_page *page, struct diag *diag)
+{
+    const struct walk w = {.env = *env, .filter = filter};
+    struct jobs *jobs = &page->jobs;
+    size_t kept = 0;
+    enum status status = filter->id != NULL || filter->event != NULL ||
+                                 filter->unique != NULL
+                             ? job_view_each(env, filter, collect, page, diag)
+                             : read_ranges(&w, page, diag);
+
+    if (jobs->count > 0)
+        qsort(jobs->items, jobs->count, sizeof(*jobs->items), by_creation);
+    /* A job that changed its status between two queries was read twice. */
+    for (size_t i = 0; i < jobs->count; i++)
+        if (kept == 0 ||
+            by_creation(&jobs->items[kept - 1], &jobs->items[i]) != 0)
+            jobs->items[kept++] = jobs->items[i];
+    page->more = kept > page->limit;
+    jobs->count = page->more ? page->limit : kept;
     return status;
 }
 

@@ -6,6 +6,7 @@
 #ifndef HOST_JOB_JOB_VIEW_H
 #define HOST_JOB_JOB_VIEW_H
 
+#include "db/search.h"
 #include "model/typed/job_store.h"
 
 /** All fields are optional. */
@@ -13,7 +14,7 @@ struct job_filter {
     const char *id, *event, *listener, *type, *key, *unique;
     /* NULL: any status, but done jobs only if `id` or `event` is set. */
     const char *status;
-    size_t limit; /* maximum per listener and stored status */
+    struct search search; /* in the key, type and error; by creation time */
     /* Keeps a retry from selecting the jobs that it has already retried. */
     int64_t skip_retried_at;
 };
@@ -50,6 +51,23 @@ typedef enum status (*job_view_fn)(void *arg, const struct typed_env *env,
 enum status job_view_each(const struct typed_env *env,
                           const struct job_filter *filter, job_view_fn fn,
                           void *arg, struct diag *diag) MUST_CHECK;
+
+/** One page of an operator's list, in order of creation. */
+struct job_page {
+    int64_t after_time; /* the page starts after this creation time and id */
+    struct uuid after_id;
+    size_t limit;
+    bool counts; /* whether `total` is wanted */
+    /* results */
+    struct jobs jobs;
+    bool more;
+    int64_t total;
+};
+
+/** Reads the page into env->arena. */
+enum status job_view_page(const struct typed_env *env,
+                          const struct job_filter *filter,
+                          struct job_page *page, struct diag *diag) MUST_CHECK;
 
 /** Counts for each listener that is declared or has unfinished jobs. */
 enum status job_view_counts(const struct typed_env *env,

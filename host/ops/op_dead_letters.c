@@ -1,5 +1,6 @@
 #include "ops/op_dead_letters.h"
 
+#include "ops/op_list.h"
 #include "ops/operate_json.h"
 
 static const char *const statuses[] = {
@@ -8,6 +9,7 @@ static const char *const statuses[] = {
 static const struct op_param params[] = {
     OP_PARAM_PAYLOADS,
     OP_PARAM_LIMIT,
+    OP_PARAM_CURSOR,
     {.name = "id",
      .type = OP_UUID,
      .no_option = true,
@@ -36,12 +38,13 @@ static const struct op_param params[] = {
      .type = OP_DURATION,
      .argument = "AGE",
      .doc = "only recorded within this age"},
+    OP_PARAMS_SEARCH("the key, type or reason", "recorded"),
     {.name = "all", .type = OP_FLAG, .doc = "select all failed messages"},
     {.name = NULL},
 };
 
 /* The parameters without the limit, for operations that change every match. */
-#define FILTER_PARAMS (params + 2)
+#define FILTER_PARAMS (params + 3)
 
 static int64_t time_ago(const struct op_call *call, const char *name)
 {
@@ -64,6 +67,7 @@ static struct dead_letter_filter filter_of(const struct op_call *call)
         .status = op_text(call, "status"),
         .recorded_before = time_ago(call, "older_than"),
         .recorded_after = time_ago(call, "newer_than"),
+        .search = op_search_of(call),
     };
 }
 
@@ -79,7 +83,7 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
     if (op_flag(call, "all") && (filter.id != NULL || filter.position != 0))
         return diag_set(diag, STATUS_USAGE,
                         "--all and a single message cannot be combined");
-    return STATUS_OK;
+    return op_search_check(call, diag);
 }
 
 static enum status check_selection(struct op_call *call, struct diag *diag)
@@ -94,19 +98,47 @@ static enum status check_selection(struct op_call *call, struct diag *diag)
     return check_filter(call, diag);
 }
 
+static void write_cursor(struct op_call *call, const struct letter *last)
+{
+    const char *const parts[] = {last->consumer,
+                                 last->consumer_type,
+                                 last->source,
+                                 op_cursor_from_integer(call, last->position),
+                                 last->unresolved ? "1" : "0",
+                                 arena_string(&call->arena, last->key)};
+
+    op_cursor_write(call, parts, 6);
+}
+
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
-    const struct dead_letter_filter filter = filter_of(call);
+    struct dead_letter_filter filter = filter_of(call);
     struct letters *letters = op_data(call, sizeof(*letters));
-    enum status status = operate_list(
-        &call->env, op_text(call, "consumer"), &filter,
-        (size_t)op_integer(call, "limit"),
-        whole ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE, &call->arena, letters,
-        diag);
+    const char *parts[6];
+    enum status status = op_cursor_read(call, "sssiis", parts, diag);
+    const struct letter after = {
+        .consumer = parts[0],
+        .consumer_type = parts[1],
+        .source = parts[2],
+        .position = op_cursor_integer(parts[3]),
+        .unresolved = op_cursor_integer(parts[4]) != 0,
+        .key = text_of(parts[5]),
+    };
 
+    filter.after = after.consumer != NULL ? &after : NULL;
     if (status == STATUS_OK)
-        operate_json_letters(&call->json, letters, whole);
-    return status;
+        status = operate_list(&call->env, op_text(call, "consumer"), &filter,
+                              (size_t)op_integer(call, "limit"),
+                              whole ? DEAD_LETTER_WHOLE : DEAD_LETTER_TYPE,
+                              &call->arena, letters, diag);
+    if (status != STATUS_OK)
+        return status;
+    operate_json_letters(&call->json, letters, whole);
+    if (letters->more)
+        write_cursor(call, &letters->items[letters->count - 1]);
+    else
+        op_cursor_write(call, NULL, 0);
+    return STATUS_OK;
 }
 
 static enum status run_list(struct op_call *call, struct diag *diag)

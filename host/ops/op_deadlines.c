@@ -1,5 +1,7 @@
 #include "ops/op_deadlines.h"
 
+#include "ops/op_list.h"
+
 #include <inttypes.h>
 
 static const char *const statuses[] = {"PENDING", "FAILED", "DEAD_LETTER",
@@ -8,6 +10,7 @@ static const char *const statuses[] = {"PENDING", "FAILED", "DEAD_LETTER",
 static const struct op_param params[] = {
     OP_PARAM_PAYLOADS,
     OP_PARAM_LIMIT,
+    OP_PARAM_CURSOR,
     {.name = "id",
      .type = OP_UUID,
      .no_option = true,
@@ -23,12 +26,13 @@ static const struct op_param params[] = {
      .argument = "TIME",
      .doc = "only due before this time: RFC 3339, \"now\", or a duration from "
             "now (\"2h\")"},
+    OP_PARAMS_SEARCH("the saga id, name or error", "due"),
     {.name = "all", .type = OP_FLAG, .doc = "select all deadlines"},
     {.name = NULL},
 };
 
 /* The parameters without the limit, for operations that change every match. */
-#define FILTER_PARAMS (params + 2)
+#define FILTER_PARAMS (params + 3)
 
 static enum status filter_of(const struct op_call *call, int64_t now,
                              struct deadline_filter *filter, struct diag *diag)
@@ -42,6 +46,7 @@ static enum status filter_of(const struct op_call *call, int64_t now,
         .saga_id = op_text(call, "saga"),
         .name = op_text(call, "name"),
         .status = op_text(call, "status"),
+        .search = op_search_of(call),
     };
     if (due == NULL)
         return STATUS_OK;
@@ -67,6 +72,8 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
     if (op_flag(call, "all") && op_text(call, "id") != NULL)
         return diag_set(diag, STATUS_USAGE,
                         "--all and a single deadline cannot be combined");
+    if (op_search_check(call, diag) != STATUS_OK)
+        return STATUS_USAGE;
     return filter_of(call, 0, &filter, diag);
 }
 
@@ -98,19 +105,32 @@ static enum status check_delete(struct op_call *call, struct diag *diag)
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
     struct op_deadline_list *result = op_data(call, sizeof(*result));
+    struct deadline_list *page = &result->list;
     struct deadline_filter filter;
-    enum status status = application_clock(call->context.app, &result->now,
-                                           diag);
+    const char *parts[2];
+    enum status status = op_cursor_read(call, "tu", parts, diag);
 
     if (status == STATUS_OK)
+        status = application_clock(call->context.app, &result->now, diag);
+    if (status == STATUS_OK)
         status = filter_of(call, result->now, &filter, diag);
+    filter.after_due = op_cursor_integer(parts[0]);
+    filter.after_id = parts[1];
     if (status == STATUS_OK)
         status = operate_deadlines_list(&call->env, &filter,
                                         (size_t)op_integer(call, "limit"),
-                                        &call->arena, &result->list, diag);
-    if (status == STATUS_OK)
-        operate_deadlines_json(&call->json, &result->list, whole);
-    return status;
+                                        &call->arena, page, diag);
+    if (status != STATUS_OK)
+        return status;
+    operate_deadlines_json(&call->json, page, whole);
+    if (page->more) {
+        const struct deadline *last = &page->items[page->count - 1].deadline;
+
+        parts[0] = op_cursor_from_integer(call, last->due_at);
+        parts[1] = op_cursor_from_id(call, &last->id);
+    }
+    op_cursor_write(call, page->more ? parts : NULL, 2);
+    return STATUS_OK;
 }
 
 static enum status run_list(struct op_call *call, struct diag *diag)

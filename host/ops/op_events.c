@@ -12,23 +12,10 @@
 #define PAGE_MESSAGES 500
 #define PAGE_BYTES    ((size_t)8 * 1024 * 1024)
 
+const char *const op_events_starts[] = {"beginning", "end", NULL};
+
 static const struct op_param params[] = {
-    {.name = "topic",
-     .argument = "T",
-     .doc = "topic to read (default event-store)"},
-    {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},
-    {.name = "key",
-     .argument = "K",
-     .doc = "only this key (event-store: the aggregate id)"},
-    {.name = "type",
-     .argument = "T",
-     .repeated = true,
-     .doc = "only events of this type"},
-    {.name = "after",
-     .type = OP_INTEGER,
-     .argument = "P",
-     .max = INT64_MAX,
-     .doc = "start after this position"},
+    OP_EVENTS_PARAMS,
     {.name = "limit",
      .type = OP_INTEGER,
      .argument = "N",
@@ -104,6 +91,9 @@ static enum status check_list(struct op_call *call, struct diag *diag)
                         "%s, " TOPIC_READ_MODEL "PROJECTION and " TOPIC_TABLE
                         "SOURCE",
                         topic, TOPIC_EVENT_STORE, TOPIC_EVENT_CAPTURE);
+    if (op_text(call, "start") != NULL && op_text(call, "after") != NULL)
+        return diag_set(diag, STATUS_USAGE,
+                        "--start and --after cannot be combined");
     if (op_text(call, "aggregate") == NULL)
         return STATUS_OK;
     if (!store && topic_table_source(topic) == NULL)
@@ -147,7 +137,8 @@ enum status op_events_open(struct op_call *call, struct application *app,
     struct text *types = arena_alloc(&call->arena,
                                      (call->nargs + 1) * sizeof(*types));
     const char *key = op_text(call, "key");
-    const char *type;
+    const char *type, *start = op_text(call, "start");
+    enum status status;
 
     *reader = (struct op_event_reader){
         .topic = topic_of(call),
@@ -159,7 +150,12 @@ enum status op_events_open(struct op_call *call, struct application *app,
     };
     while ((type = op_text_at(call, "type", reader->filter.ntypes)) != NULL)
         types[reader->filter.ntypes++] = text_of(type);
-    return check_topic(app, reader->topic, diag);
+    status = check_topic(app, reader->topic, diag);
+    if (status != STATUS_OK || start == NULL || strcmp(start, "end") != 0)
+        return status;
+    status = op_events_refresh(reader, app, diag);
+    reader->after = reader->upto;
+    return status;
 }
 
 enum status op_events_refresh(struct op_event_reader *reader,
@@ -191,16 +187,14 @@ enum status op_events_next(struct op_event_reader *reader,
     return STATUS_OK;
 }
 
-static enum status run_list(struct op_call *call, struct diag *diag)
+enum status op_events_page(struct op_call *call, struct application *app,
+                           struct op_event_reader reader, struct diag *diag)
 {
-    struct application *app = call->context.app;
     struct event_page page = {.arena = ARENA_EMPTY};
-    struct op_event_reader reader;
     size_t count = 0;
-    enum status status = op_events_open(call, app, &reader, diag);
+    enum status status = op_events_refresh(&reader, app, diag);
 
-    if (status == STATUS_OK)
-        status = op_events_refresh(&reader, app, diag);
+    buffer_clear(&call->json);
     buffer_append_string(&call->json, "{\"events\":[");
     while (status == STATUS_OK && reader.after < reader.upto &&
            reader.limit > 0 && call->json.len < PAGE_BYTES) {
@@ -214,6 +208,16 @@ static enum status run_list(struct op_call *call, struct diag *diag)
                   reader.after, reader.after < reader.upto ? "true" : "false");
     event_page_free(&page);
     return status;
+}
+
+static enum status run_list(struct op_call *call, struct diag *diag)
+{
+    struct op_event_reader reader;
+    enum status status = op_events_open(call, call->context.app, &reader, diag);
+
+    return status == STATUS_OK
+               ? op_events_page(call, call->context.app, reader, diag)
+               : status;
 }
 
 const struct op op_events[] = {

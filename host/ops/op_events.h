@@ -8,6 +8,23 @@
 #include "topic/event_page.h"
 
 extern const struct op op_events[];
+extern const char *const op_events_starts[];
+
+/** The parameters that select events. */
+/* clang-format off */
+#define OP_EVENTS_PARAMS                                                       \
+    {.name = "topic", .argument = "T",                                         \
+     .doc = "topic to read (default event-store)"},                            \
+    {.name = "aggregate", .argument = "ID", .doc = "only this aggregate id"},  \
+    {.name = "key", .argument = "K",                                           \
+     .doc = "only this key (event-store: the aggregate id)"},                  \
+    {.name = "type", .argument = "T", .repeated = true,                        \
+     .doc = "only events of this type"},                                       \
+    {.name = "after", .type = OP_INTEGER, .argument = "P", .max = INT64_MAX,   \
+     .doc = "start after this position"},                                      \
+    {.name = "start", .choices = op_events_starts, .no_option = true,          \
+     .doc = "end: skip the events that the topic already has"}
+/* clang-format on */
 
 /** Reads the messages that a checked call of events.list selects. */
 struct op_event_reader {
@@ -29,6 +46,11 @@ enum status op_events_refresh(struct op_event_reader *reader,
 /** Reads the next page, while after < upto and limit > 0. */
 enum status op_events_next(struct op_event_reader *reader,
                            struct application *app, struct event_page *page,
+                           struct diag *diag) MUST_CHECK;
+
+/** Writes the result of events.list. */
+enum status op_events_page(struct op_call *call, struct application *app,
+                           struct op_event_reader reader,
                            struct diag *diag) MUST_CHECK;
 
 /** Appends a message as a JSON object on one line. */

@@ -5,6 +5,7 @@
 #include "app/tries.h"
 #include "base/json_member.h"
 #include "inbox/inbox_source.h"
+#include "ops/op_list.h"
 #include "schema/schema.h"
 
 #include <inttypes.h>
@@ -19,14 +20,13 @@
      .required = (required_), .doc = "the id of a dead letter"}
 #define INBOX_PARAM                                                            \
     {.name = "inbox", .argument = "NAME",                                      \
-     .doc = "only dead letters of this inbox"}
+     .doc = "only dead letters of this inbox"},                                \
+    OP_PARAMS_SEARCH("the reason", "received")
 /* clang-format on */
 
 static const struct op_param list_params[] = {
-    ID_PARAM(false),
-    INBOX_PARAM,
-    OP_PARAM_LIMIT,
-    {.name = NULL},
+    ID_PARAM(false), INBOX_PARAM,    OP_PARAM_LIMIT,
+    OP_PARAM_CURSOR, OP_PARAM_COUNT, {.name = NULL},
 };
 
 static const struct op_param show_params[] = {ID_PARAM(true), {.name = NULL}};
@@ -49,6 +49,7 @@ struct walk {
     struct inbox_letter_filter filter;
     struct op_inbox_result *result;
     struct arena *arena;
+    int64_t total; /* set if the call asks for the count */
 };
 
 /* Starts a walk over the dead letters and reads its first page. */
@@ -56,20 +57,28 @@ static enum status begin(struct walk *w, struct op_call *call,
                          const char *inbox, size_t limit, struct diag *diag)
 {
     bool exists = false;
-    enum status status;
+    const char *after;
+    enum status status = op_cursor_read(call, "u", &after, diag);
 
     *w = (struct walk){
         .call = call,
         .env = inboxes_env(call->context.app),
-        .filter = {.inbox = inbox, .id = op_text(call, "id"), .limit = limit},
+        .filter = {.inbox = inbox,
+                   .id = op_text(call, "id"),
+                   .search = op_search_of(call),
+                   .after = op_cursor_id(after),
+                   .limit = limit},
         .result = op_data(call, sizeof(*w->result)),
         .arena = &call->adopted,
     };
-    status = schema_has_table(w->env.db, w->env.names, TABLE_INBOX_LETTERS,
-                              &exists, diag);
+    if (status == STATUS_OK)
+        status = schema_has_table(w->env.db, w->env.names, TABLE_INBOX_LETTERS,
+                                  &exists, diag);
     if (status == STATUS_OK && exists)
         status = inbox_letter_list(&w->env, &w->filter, w->arena,
                                    &w->result->letters, diag);
+    if (status == STATUS_OK && exists && op_flag(call, "count"))
+        status = inbox_letter_total(&w->env, &w->filter, &w->total, diag);
     if (status != STATUS_OK || w->filter.id == NULL ||
         w->result->letters.count > 0)
         return status;
@@ -98,6 +107,7 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     enum status status = begin(&w, call, op_text(call, "inbox"),
                                (size_t)op_integer(call, "limit"), diag);
     const struct inbox_letters *letters = &w.result->letters;
+    const char *last = NULL;
 
     if (status != STATUS_OK)
         return status;
@@ -108,6 +118,12 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     }
     buffer_printf(&call->json, "],\"more\":%s}",
                   letters->more ? "true" : "false");
+    if (op_flag(call, "count"))
+        op_total_write(call, w.total);
+    if (letters->more)
+        last = op_cursor_from_id(call,
+                                 &letters->items[letters->count - 1].arrival);
+    op_cursor_write(call, letters->more ? &last : NULL, 1);
     return STATUS_OK;
 }
 
@@ -158,13 +174,15 @@ static enum status run_show(struct op_call *call, struct diag *diag)
 
 static enum status check_change(struct op_call *call, struct diag *diag)
 {
+    const struct search search = op_search_of(call);
     bool one = op_text(call, "id") != NULL;
 
     if (one && op_flag(call, "all"))
         return diag_set(diag, STATUS_USAGE,
                         "--all and an id cannot be combined");
-    if (one || op_flag(call, "all") || op_text(call, "inbox") != NULL)
-        return STATUS_OK;
+    if (one || op_flag(call, "all") || op_text(call, "inbox") != NULL ||
+        search_narrows(&search))
+        return op_search_check(call, diag);
     return diag_set(diag, STATUS_USAGE,
                     "specify which dead letters: an id, --inbox or --all");
 }
@@ -316,6 +334,7 @@ const struct op op_inbox[] = {
     {.name = "inbox.list",
      .doc = "List the dead letters of inboxes in order of arrival",
      .params = list_params,
+     .check = op_search_check,
      .run = run_list},
     {.name = "inbox.show",
      .doc = "Show an inbox dead letter with its headers and body",

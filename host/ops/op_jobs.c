@@ -9,9 +9,9 @@
 #include "model/typed/job_detail.h"
 #include "model/typed/typed_history.h"
 #include "model/typed/typed_schema.h"
+#include "ops/op_list.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 static const char *const statuses[] = {"pending", "running",   "done", "failed",
                                        "blocked", "scheduled", NULL};
@@ -27,6 +27,7 @@ static const char *const statuses[] = {"pending", "running",   "done", "failed",
     {.name = "id", .type = OP_UUID, .no_option = true, .doc = "the job's id"}, \
     {.name = "listener", .argument = "NAME", .doc = "only this listener"},     \
     EVENT_PARAMS,                                                              \
+    OP_PARAMS_SEARCH("the key, type or error", "created"),                     \
     {.name = "event", .type = OP_UUID, .argument = "ID",                       \
      .doc = "only the jobs of this event"},                                    \
     {.name = "unique", .argument = "TEXT",                                     \
@@ -36,10 +37,8 @@ static const char *const statuses[] = {"pending", "running",   "done", "failed",
 /* clang-format on */
 
 static const struct op_param list_params[] = {
-    FILTER_PARAMS,
-    OP_PARAM_LIMIT,
-    OP_PARAM_PAYLOADS,
-    {.name = NULL},
+    FILTER_PARAMS,  OP_PARAM_LIMIT,    OP_PARAM_CURSOR,
+    OP_PARAM_COUNT, OP_PARAM_PAYLOADS, {.name = NULL},
 };
 static const struct op_param show_params[] = {
     {.name = "id",
@@ -109,53 +108,11 @@ static struct job_filter filter_of(const struct op_call *call)
         .key = op_text(call, "key"),
         .unique = op_text(call, "unique"),
         .status = op_text(call, "status"),
+        .search = op_search_of(call),
     };
 }
 
-static enum status since_of(const struct op_call *call, int64_t *since,
-                            struct diag *diag)
-{
-    const struct text text = text_of(op_text(call, "since"));
-
-    *since = 0;
-    if (text.data == NULL)
-        return STATUS_OK;
-    if (clock_parse_duration(text, since, NULL) == STATUS_OK)
-        *since = clock_now(&call->context.app->clock) - *since;
-    else if (clock_parse(text, since, NULL) != STATUS_OK)
-        return diag_set(diag, STATUS_USAGE,
-                        "--since must be an RFC 3339 time or an age like 2h");
-    if (*since < 0)
-        *since = 0;
-    return STATUS_OK;
-}
-
 /* --- reading -------------------------------------------------------------- */
-
-struct listing {
-    struct jobs *jobs;
-    struct arena *arena;
-};
-
-static enum status collect(void *arg, const struct typed_env *env,
-                           struct jobs *jobs, struct diag *diag)
-{
-    const struct listing *l = arg;
-
-    (void)env, (void)diag;
-    for (size_t i = 0; i < jobs->count; i++)
-        job_keep(job_add(l->jobs, &jobs->items[i], l->arena), l->arena);
-    return STATUS_OK;
-}
-
-static int by_creation(const void *left, const void *right)
-{
-    const struct job *a = left, *b = right;
-
-    if (a->created_at != b->created_at)
-        return a->created_at < b->created_at ? -1 : 1;
-    return memcmp(&a->id, &b->id, sizeof(a->id));
-}
 
 static void write_errors(const char *lines, struct buffer *out)
 {
@@ -233,18 +190,17 @@ static enum status list_jobs(struct op_call *call, struct job_filter filter,
 {
     const struct typed_env env = detailed_env_of(call);
     struct op_job_list *list = op_data(call, sizeof(*list));
-    struct listing listing = {&list->jobs, &call->arena};
-    enum status status;
+    const char *parts[2];
+    enum status status = op_cursor_read(call, "tu", parts, diag);
+    struct job_page page = {.after_time = op_cursor_integer(parts[0]),
+                            .after_id = op_cursor_id(parts[1]),
+                            .limit = limit,
+                            .counts = op_flag(call, "count")};
 
-    filter.limit = limit + 1;
-    status = job_view_each(&env, &filter, collect, &listing, diag);
-    if (list->jobs.count > 0)
-        qsort(list->jobs.items, list->jobs.count, sizeof(struct job),
-              by_creation);
-    list->types = env.types;
-    list->more = list->jobs.count > limit;
-    if (list->more)
-        list->jobs.count = limit;
+    if (status == STATUS_OK)
+        status = job_view_page(&env, &filter, &page, diag);
+    *list = (struct op_job_list){
+        .jobs = page.jobs, .more = page.more, .types = env.types};
     if (status == STATUS_OK)
         status = job_detail_load(&env, &list->jobs, diag);
     if (status == STATUS_OK && payloads)
@@ -262,6 +218,14 @@ static enum status list_jobs(struct op_call *call, struct job_filter filter,
     for (size_t i = 0; i < list->jobs.count; i++)
         write_job(list, i, &call->json);
     buffer_printf(&call->json, "],\"more\":%s}", list->more ? "true" : "false");
+    if (page.counts)
+        op_total_write(call, page.total);
+    if (page.more) {
+        parts[0] = op_cursor_from_integer(
+            call, page.jobs.items[limit - 1].created_at);
+        parts[1] = op_cursor_from_id(call, &page.jobs.items[limit - 1].id);
+    }
+    op_cursor_write(call, page.more ? parts : NULL, 2);
     return STATUS_OK;
 }
 
@@ -295,8 +259,7 @@ static enum status run_events(struct op_call *call, struct diag *diag)
     const char *name = op_text(call, "type");
     const struct event_type *type = typed_find(env.types, text_of(name));
     struct typed_history *history = op_data(call, sizeof(*history));
-    int64_t since;
-    enum status status = since_of(call, &since, diag);
+    enum status status;
 
     call->missing = type == NULL;
     if (type == NULL)
@@ -307,10 +270,9 @@ static enum status run_events(struct op_call *call, struct diag *diag)
             diag, STATUS_USAGE,
             "'%s' events are not stored; set recorded = true to list them",
             name);
-    if (status == STATUS_OK)
-        status = typed_history_read(&env, type, since,
-                                    (size_t)op_integer(call, "limit"), history,
-                                    diag);
+    status = typed_history_read(&env, type, op_search_of(call).since,
+                                (size_t)op_integer(call, "limit"), history,
+                                diag);
     if (status == STATUS_OK)
         typed_history_write(history, &call->json);
     return status;
@@ -327,8 +289,8 @@ static enum status check_selection(struct op_call *call, struct diag *diag)
                         "--all and a single job cannot be combined");
     if (op_flag(call, "all") || f.id != NULL || f.event != NULL ||
         f.listener != NULL || f.type != NULL || f.key != NULL ||
-        f.unique != NULL)
-        return STATUS_OK;
+        f.unique != NULL || search_narrows(&f.search))
+        return op_search_check(call, diag);
     return diag_set(diag, STATUS_USAGE,
                     "specify which jobs: an id, --listener, --type, --key, "
                     "--event, --unique or --all");
@@ -437,9 +399,8 @@ static enum status run_replay(struct op_call *call, struct diag *diag)
                         "no deferred listener is called '%.255s'; `moontide "
                         "check` lists them",
                         op_text(call, "listener"));
-    status = since_of(call, &c.since, diag);
-    if (status == STATUS_OK)
-        status = typed_events_prepare(app, app->script, diag);
+    c.since = op_search_of(call).since;
+    status = typed_events_prepare(app, app->script, diag);
     return status == STATUS_OK ? change_jobs(call, &c, diag) : status;
 }
 
@@ -481,6 +442,7 @@ const struct op op_jobs[] = {
      .doc = "List jobs, by default the unfinished ones",
      .params = list_params,
      .needs = OP_DECLARATIONS,
+     .check = op_search_check,
      .run = run_list},
     {.name = "jobs.show",
      .doc = "Show a job with its event",
@@ -496,6 +458,7 @@ const struct op op_jobs[] = {
      .doc = "List the stored events of one typed event type",
      .params = events_params,
      .needs = OP_SCRIPTS,
+     .check = op_search_check,
      .run = run_events},
     {.name = "jobs.retry",
      .doc = "Run jobs again, by default failed ones",
@@ -523,6 +486,7 @@ const struct op op_jobs[] = {
      .doc = "Deliver recorded events to one listener",
      .params = replay_params,
      .needs = OP_WRITES | OP_SCRIPTS | OP_STOPPABLE,
+     .check = op_search_check,
      .run = run_replay},
     {.name = "jobs.check",
      .doc = "Read every waiting job with the current declarations",

@@ -3,6 +3,7 @@
 #include "app/optional_tables.h"
 #include "app/tries.h"
 #include "base/json_member.h"
+#include "ops/op_list.h"
 #include "outbox/outbox_delay.h"
 #include "outbox/outbox_retry.h"
 #include "outbox/publisher_state.h"
@@ -20,6 +21,8 @@ static const char *const statuses[] = {"pending", "processing", "published",
     {.name = "publisher", .argument = "NAME",                                  \
      .doc = "only messages for this publisher"},                               \
     {.name = "type", .argument = "T", .doc = "only messages of this type"},    \
+    {.name = "key", .argument = "K", .doc = "only this ordering key"},         \
+    OP_PARAMS_SEARCH("the key, type or error", "staged"),                      \
     {.name = "from", .argument = "OUTBOX",                                     \
      .doc = "act on this outbox of another program"},                          \
     {.name = "row", .argument = "ID", .doc = "with --from: only this row"},    \
@@ -28,10 +31,8 @@ static const char *const statuses[] = {"pending", "processing", "published",
 /* clang-format on */
 
 static const struct op_param list_params[] = {
-    OP_PARAM_PAYLOADS,
-    FILTER_PARAMS,
-    OP_PARAM_LIMIT,
-    {.name = NULL},
+    OP_PARAM_PAYLOADS, FILTER_PARAMS,  OP_PARAM_LIMIT,
+    OP_PARAM_CURSOR,   OP_PARAM_COUNT, {.name = NULL},
 };
 
 static const struct op_param retry_params[] = {
@@ -57,6 +58,8 @@ static struct outbox_filter filter_of(const struct op_call *call)
         .type = op_text(call, "type"),
         .from = op_text(call, "from"),
         .row = op_text(call, "row"),
+        .key = op_text(call, "key"),
+        .search = op_search_of(call),
     };
 }
 
@@ -66,11 +69,12 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
 
     if (f.from == NULL && f.row != NULL)
         return diag_set(diag, STATUS_USAGE, "--row requires --from");
-    if (f.from != NULL && (f.id != NULL || f.type != NULL))
-        return diag_set(
-            diag, STATUS_USAGE,
-            "with --from, select messages by --row, --publisher or --status");
-    return STATUS_OK;
+    if (f.from != NULL && (f.id != NULL || f.type != NULL || f.key != NULL ||
+                           f.search.since != 0 || f.search.until != 0))
+        return diag_set(diag, STATUS_USAGE,
+                        "with --from, select messages by --row, --publisher or "
+                        "--status, or by --text");
+    return op_search_check(call, diag);
 }
 
 static void write_row(struct buffer *out, const struct outbox_row *row)
@@ -105,20 +109,62 @@ static bool has_delays(const struct op_call *call)
     return optional_tables_can_read(call->context.app, TABLE_OUTBOX_DELAYS);
 }
 
+/* Delayed messages follow the others. A cursor holds the id, the status and the
+ * due time of a row. */
+static enum status read_rows(struct op_call *call, bool whole,
+                             struct outbox_rows *rows, int64_t *total,
+                             struct diag *diag)
+{
+    const struct operate_env *env = &call->env;
+    struct outbox_filter filter = filter_of(call);
+    size_t limit = (size_t)op_integer(call, "limit");
+    bool delays = filter.from == NULL &&
+                  (filter.status == NULL ||
+                   strcmp(filter.status, "scheduled") == 0) &&
+                  has_delays(call);
+    const char *parts[3];
+    int64_t delayed = 0;
+    enum status status = op_cursor_read(
+        call, filter.from != NULL ? "sst" : "ust", parts, diag);
+    bool in_delays = status == STATUS_OK && parts[1] != NULL &&
+                     strcmp(parts[1], "scheduled") == 0;
+
+    filter.after = parts[0];
+    filter.after_due = op_cursor_integer(parts[2]);
+    if (status == STATUS_OK && !in_delays) {
+        status = outbox_list(env->db, env->catalog, &filter, limit, whole,
+                             &call->arena, rows, diag);
+        filter.after = NULL;
+    }
+    if (status == STATUS_OK && delays && !rows->more)
+        status = outbox_list_delayed(env->db, env->catalog, &filter, limit,
+                                     whole, &call->arena, rows, diag);
+    if (status != STATUS_OK || !op_flag(call, "count"))
+        return status;
+    status = outbox_list_total(env->db, env->catalog, &filter, false, total,
+                               diag);
+    if (status == STATUS_OK && delays)
+        status = outbox_list_total(env->db, env->catalog, &filter, true,
+                                   &delayed, diag);
+    *total += delayed;
+    return status;
+}
+
+static void write_cursor(struct op_call *call, const struct outbox_row *last)
+{
+    const char *const parts[] = {
+        last->id, last->status,
+        op_cursor_from_integer(call, last->available_at)};
+
+    op_cursor_write(call, parts, 3);
+}
+
 static enum status list(struct op_call *call, bool whole, struct diag *diag)
 {
-    const struct outbox_filter filter = filter_of(call);
     struct outbox_rows *rows = op_data(call, sizeof(*rows));
-    enum status status = outbox_list(call->env.db, call->env.catalog, &filter,
-                                     (size_t)op_integer(call, "limit"), whole,
-                                     &call->arena, rows, diag);
+    int64_t total = 0;
+    enum status status = read_rows(call, whole, rows, &total, diag);
 
-    if (status == STATUS_OK && !rows->more && filter.from == NULL &&
-        (filter.status == NULL || strcmp(filter.status, "scheduled") == 0) &&
-        has_delays(call))
-        status = outbox_list_delayed(call->env.db, call->env.catalog, &filter,
-                                     (size_t)op_integer(call, "limit"), whole,
-                                     &call->arena, rows, diag);
     if (status != STATUS_OK)
         return status;
     buffer_append_string(&call->json, "{\"messages\":[");
@@ -127,6 +173,12 @@ static enum status list(struct op_call *call, bool whole, struct diag *diag)
         write_row(&call->json, &rows->items[i]);
     }
     buffer_printf(&call->json, "],\"more\":%s}", rows->more ? "true" : "false");
+    if (op_flag(call, "count"))
+        op_total_write(call, total);
+    if (rows->more)
+        write_cursor(call, &rows->items[rows->count - 1]);
+    else
+        op_cursor_write(call, NULL, 0);
     return STATUS_OK;
 }
 
@@ -166,7 +218,7 @@ static enum status check_selection(struct op_call *call, struct diag *diag)
         return diag_set(diag, STATUS_USAGE,
                         "--all and a single message cannot be combined");
     if (all || f.id != NULL || f.route != NULL || f.type != NULL ||
-        f.row != NULL)
+        f.row != NULL || f.key != NULL || search_narrows(&f.search))
         return check_filter(call, diag);
     return diag_set(
         diag, STATUS_USAGE,

@@ -13,6 +13,14 @@
 #define PAGE_BYTES ((size_t)8 << 20)
 #define BASE64     sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
+/* clang-format off */
+#define WAIT_PARAMS                                                            \
+    {.name = "timeout", .type = OP_DURATION, .argument = "TIME",               \
+     .fallback = 10 * CLOCK_SECOND, .doc = "how long to wait (default 10s)"},  \
+    {.name = "past_dead_letters", .type = OP_FLAG,                             \
+     .doc = "ignore dead letters before the awaited position"}
+/* clang-format on */
+
 static const struct op_param params[] = {
     {.name = "where",
      .argument = "F=V",
@@ -37,11 +45,15 @@ static const struct op_param params[] = {
     {.name = "wait",
      .argument = "POSITION",
      .doc = "wait until this position is applied: event-store:42, or 42"},
-    {.name = "timeout",
-     .type = OP_DURATION,
-     .argument = "TIME",
-     .fallback = 10 * CLOCK_SECOND,
-     .doc = "how long to wait (default 10s)"},
+    WAIT_PARAMS,
+    {.name = NULL},
+};
+
+static const struct op_param wait_params[] = {
+    OP_PARAM_REQUIRED("projection", "the name of a keyed or SQL projection"),
+    OP_PARAM_REQUIRED("position", "the position: event-store:42, or 42"),
+    {.name = "key", .doc = "wait only for the messages of this key"},
+    WAIT_PARAMS,
     {.name = NULL},
 };
 
@@ -79,17 +91,34 @@ static enum status parse_where(const char *given, struct arena *arena,
                                struct read_model_where *where,
                                struct diag *diag)
 {
-    static const char *const operators[] = {
-        "=", "!=", "<=", ">=", "<", ">", NULL};
+    /* Longer spellings come first. */
+    static const struct {
+        const char *spelling, *compare;
+        bool refused;
+    } operators[] = {
+        {"<=>", NULL, true},  {"=>", NULL, true},  {"=<", NULL, true},
+        {"!==", "!=", false}, {"!=", "!=", false}, {"<>", "!=", false},
+        {"==", NULL, false},  {"=", NULL, false},  {"<=", "<=", false},
+        {">=", ">=", false},  {"<", "<", false},   {">", ">", false},
+    };
     size_t len = strcspn(given, "=!<>");
 
-    for (size_t i = 0; len > 0 && operators[i] != NULL; i++) {
-        if (strncmp(given + len, operators[i], strlen(operators[i])) != 0)
+    for (size_t i = 0; len > 0 && i < sizeof(operators) / sizeof(*operators);
+         i++) {
+        const char *spelling = operators[i].spelling;
+
+        if (strncmp(given + len, spelling, strlen(spelling)) != 0)
             continue;
+        if (operators[i].refused)
+            return diag_set(
+                diag, STATUS_USAGE,
+                "--where has no operator %s in '%.200s'; use <= or >=, or "
+                "FIELD==VALUE for a value that starts with =, < or >",
+                spelling, given);
         *where = (struct read_model_where){
             .field = arena_string(arena, (struct text){given, len}),
-            .value = given + len + strlen(operators[i]),
-            .compare = i > 0 ? operators[i] : NULL,
+            .value = given + len + strlen(spelling),
+            .compare = operators[i].compare,
         };
         return STATUS_OK;
     }
@@ -118,8 +147,8 @@ static const char *parse_order(const char *given, struct buffer *out)
     return out->data;
 }
 
-static enum status parse_wait(const char *given, struct op_read *read,
-                              struct diag *diag)
+static enum status parse_wait(const char *given, const char *name,
+                              struct op_read *read, struct diag *diag)
 {
     const char *colon = strrchr(given, ':');
     const char *digits = colon != NULL ? colon + 1 : given;
@@ -132,8 +161,8 @@ static enum status parse_wait(const char *given, struct op_read *read,
     if (digits[0] >= '0' && digits[0] <= '9' && *end == '\0' && errno == 0)
         return STATUS_OK;
     return diag_set(diag, STATUS_USAGE,
-                    "--wait takes a position like event-store:42, not '%.100s'",
-                    given);
+                    "--%s takes a position like event-store:42, not '%.100s'",
+                    name, given);
 }
 
 /* A cursor has up to three parts, separated by NUL: the sort order, the last
@@ -206,7 +235,7 @@ static enum status check_list(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK && (given = op_text(call, "cursor")) != NULL)
         status = parse_cursor(given, &call->arena, request, diag);
     if (status == STATUS_OK && (given = op_text(call, "wait")) != NULL)
-        status = parse_wait(given, read, diag);
+        status = parse_wait(given, "wait", read, diag);
     return status;
 }
 
@@ -217,13 +246,44 @@ static enum status check_show(struct op_call *call, struct diag *diag)
     return check_list(call, diag);
 }
 
+static enum status check_wait(struct op_call *call, struct diag *diag)
+{
+    struct op_read *read = op_data(call, sizeof(*read));
+
+    read->request.key = op_text(call, "key");
+    return parse_wait(op_text(call, "position"), "position", read, diag);
+}
+
+static enum status check_kind(const struct op_call *call,
+                              const struct declaration *d, struct diag *diag)
+{
+    if (call->op != &op_read_models[OP_READ_WAIT])
+        return read_model_check(d, diag);
+    if (declaration_is_projection(d))
+        return STATUS_OK;
+    return diag_set(diag, STATUS_USAGE, "'%s' is a %s, not a projection",
+                    d->name, declaration_kind_word(d->kind));
+}
+
+void op_read_waited(struct op_call *call)
+{
+    const struct op_read *read = call->data;
+    bool first = true;
+
+    buffer_append_char(&call->json, '{');
+    json_member_string(&call->json, &first, "projection",
+                       op_text(call, "projection"));
+    json_member_int64(&call->json, &first, "position", read->wait);
+    buffer_append_char(&call->json, '}');
+}
+
 enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag)
 {
     const struct op_read *read = call->data;
     const struct declaration *d = progress->declaration;
-    enum status status = read_model_check(d, diag);
+    enum status status = check_kind(call, d, diag);
 
     *ready = false;
     if (status != STATUS_OK)
@@ -242,7 +302,8 @@ enum status op_read_ready(const struct op_call *call,
                         "projection '%s' reads %s, not " TEXT_FORMAT, d->name,
                         d->nsources > 1 ? "other topics" : d->source,
                         TEXT_ARGS(read->wait_topic));
-    status = read_progress_check(progress, read->request.key, read->wait, ready,
+    status = read_progress_check(progress, read->request.key, read->wait,
+                                 op_flag(call, "past_dead_letters"), ready,
                                  diag);
     if (status != STATUS_OK || *ready ||
         waited_us < op_integer(call, "timeout"))
@@ -374,6 +435,10 @@ static enum status run(struct op_call *call, struct diag *diag)
         status = op_read_ready(call, &progress, INT64_MAX, &ready, diag);
     if (status != STATUS_OK)
         return status;
+    if (call->op == &op_read_models[OP_READ_WAIT]) {
+        op_read_waited(call);
+        return STATUS_OK;
+    }
     if (call->op == &op_read_models[OP_READ_LIST])
         return op_read_page(call, &progress, diag);
     status = read_model_lookup(app->db, d, &key, 1, &call->arena, &state, diag);
@@ -393,6 +458,12 @@ const struct op op_read_models[] = {
                       .params = SHOW_PARAMS,
                       .needs = OP_SCRIPTS,
                       .check = check_show,
+                      .run = run},
+    [OP_READ_WAIT] = {.name = "projections.wait",
+                      .doc = "Wait until a projection has applied a position",
+                      .params = wait_params,
+                      .needs = OP_SCRIPTS,
+                      .check = check_wait,
                       .run = run},
     {.name = NULL},
 };

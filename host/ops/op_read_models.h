@@ -9,7 +9,7 @@
 #include "ops/ops.h"
 #include "ops/read_progress.h"
 
-enum { OP_READ_LIST, OP_READ_SHOW };
+enum { OP_READ_LIST, OP_READ_SHOW, OP_READ_WAIT };
 extern const struct op op_read_models[];
 
 /** The data of a checked call. */
@@ -30,6 +30,8 @@ enum status op_read_projection(const struct script *script, const char *name,
 enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag) MUST_CHECK;
+/** Writes the result of projections.wait. */
+void op_read_waited(struct op_call *call);
 /** Writes the result of read-models.list. */
 enum status op_read_page(struct op_call *call,
                          const struct read_progress *progress,

@@ -1,6 +1,7 @@
 #include "ops/read_progress.h"
 
 #include "base/hash.h"
+#include "base/refusal.h"
 #include "sql_statements.h"
 #include "topic/event_page.h"
 #include "topic/high_water_mark.h"
@@ -126,15 +127,16 @@ static enum status take_undelivered(void *arg, struct db_rows *row,
     if (!text_equal(word, TEXT_LITERAL("DEAD_LETTER")) &&
         !text_equal(word, TEXT_LITERAL("DEAD_LETTER_KEY")))
         return STATUS_OK;
-    return diag_set(diag, STATUS_REFUSED,
-                    "the message at position %" PRId64
-                    " is a dead letter; see `moontide dead-letters`",
-                    db_get_int64(row, 0));
+    diag_set(diag, STATUS_REFUSED,
+             "the message at position %" PRId64
+             " is a dead letter; see `moontide dead-letters`",
+             db_get_int64(row, 0));
+    return refusal_mark(diag, REFUSAL_DEAD_LETTER);
 }
 
 enum status read_progress_check(struct read_progress *progress, const char *key,
-                                int64_t position, bool *applied,
-                                struct diag *diag)
+                                int64_t position, bool past_dead_letters,
+                                bool *applied, struct diag *diag)
 {
     const struct declaration *d = progress->declaration;
     struct application *app = progress->app;
@@ -151,18 +153,23 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
         *applied = position <= progress->partitions[p].clear;
     }
     if (status == STATUS_OK && progress->undelivered) {
-        const struct db_value params[] = {
-            db_string(progress->consumer_id), db_string(d->source),
-            db_integer(position), db_string(key), db_integer(first)};
+        const struct db_value params[] = {db_string(progress->consumer_id),
+                                          db_string(d->source),
+                                          db_integer(position),
+                                          db_string(key),
+                                          db_integer(first),
+                                          db_boolean(past_dead_letters)};
 
         status = db_rows_each(app->db,
                               catalog_sql(app->catalog, SQL_READ_UNDELIVERED),
-                              params, 5, take_undelivered, applied, diag);
+                              params, 6, take_undelivered, applied, diag);
     }
-    if (status == STATUS_OK && !*applied && progress->halted)
-        return diag_set(diag, STATUS_REFUSED,
-                        "projection '%s' is halted; see `moontide status %s`",
-                        d->name, d->name);
+    if (status == STATUS_OK && !*applied && progress->halted) {
+        diag_set(diag, STATUS_REFUSED,
+                 "projection '%s' is halted; see `moontide status %s`", d->name,
+                 d->name);
+        return refusal_mark(diag, REFUSAL_HALTED);
+    }
     return status;
 }
 

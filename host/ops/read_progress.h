@@ -36,10 +36,11 @@ enum status read_progress_load(struct read_progress *progress,
                                struct diag *diag) MUST_CHECK;
 
 /** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
- * position from being applied. */
+ * position from being applied. With `past_dead_letters`, only a dead letter at
+ * the position itself does. */
 enum status read_progress_check(struct read_progress *progress, const char *key,
-                                int64_t position, bool *applied,
-                                struct diag *diag) MUST_CHECK;
+                                int64_t position, bool past_dead_letters,
+                                bool *applied, struct diag *diag) MUST_CHECK;
 
 /** The position through which the key's messages were processed. */
 int64_t read_progress_of(const struct read_progress *progress, struct text key);

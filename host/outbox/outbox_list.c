@@ -57,9 +57,30 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-static struct db_value string_or_null(const char *string)
+void outbox_filter_bind(const struct outbox_filter *filter,
+                        struct db_value params[OUTBOX_FILTER_PARAMS])
 {
-    return string != NULL ? db_string(string) : db_null();
+    params[0] = db_string(filter->route);
+    params[1] = db_string(filter->type);
+    params[2] = db_string(filter->id);
+    params[3] = db_string(filter->key);
+    search_bind(&filter->search, params + 4);
+    params[OUTBOX_FILTER_PARAMS - 1] = db_string(filter->status);
+}
+
+/* Returns the number of parameters. */
+static size_t bind(const struct outbox_filter *filter, struct db_value *params)
+{
+    if (filter->from == NULL) {
+        outbox_filter_bind(filter, params);
+        return OUTBOX_FILTER_PARAMS;
+    }
+    params[0] = db_string(filter->from);
+    params[1] = db_string(filter->route);
+    params[2] = db_string(filter->row);
+    params[3] = db_string(filter->status);
+    params[4] = db_string(filter->search.text);
+    return 5;
 }
 
 enum status outbox_list(struct db *db, const struct catalog *catalog,
@@ -67,22 +88,36 @@ enum status outbox_list(struct db *db, const struct catalog *catalog,
                         bool payloads, struct arena *arena,
                         struct outbox_rows *rows, struct diag *diag)
 {
-    const struct db_value params[] = {
-        string_or_null(filter->route), string_or_null(filter->status),
-        string_or_null(filter->type),  string_or_null(filter->id),
-        db_boolean(payloads),          db_integer((int64_t)limit + 1),
-    };
-    const struct db_value foreign[] = {db_string(filter->from), params[0],
-                                       db_string(filter->row), params[1],
-                                       params[5]};
+    struct db_value params[OUTBOX_FILTER_PARAMS + 3];
     struct reading reading = {arena, rows, limit};
+    size_t count = bind(filter, params);
 
     *rows = (struct outbox_rows){.count = 0};
+    params[count++] = db_integer((int64_t)limit + 1);
+    params[count++] = db_string(filter->after);
+    if (filter->from == NULL)
+        params[count++] = db_boolean(payloads);
+    return db_rows_each(db,
+                        catalog_sql(catalog, filter->from != NULL
+                                                 ? SQL_CLAIMS_LIST
+                                                 : SQL_OUTBOX_LIST),
+                        params, count, take_row, &reading, diag);
+}
+
+enum status outbox_list_total(struct db *db, const struct catalog *catalog,
+                              const struct outbox_filter *filter, bool delayed,
+                              int64_t *total, struct diag *diag)
+{
+    struct db_value params[OUTBOX_FILTER_PARAMS];
+    size_t count = bind(filter, params);
+    enum sql_statement statement = delayed ? SQL_OUTBOX_DELAY_MATCHES
+                                           : SQL_OUTBOX_MATCHES;
+    bool found;
+
     if (filter->from != NULL)
-        return db_rows_each(db, catalog_sql(catalog, SQL_CLAIMS_LIST), foreign,
-                            5, take_row, &reading, diag);
-    return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_LIST), params, 6,
-                        take_row, &reading, diag);
+        statement = SQL_CLAIMS_MATCHES;
+    return db_query_int64(db, catalog_sql(catalog, statement), params, count,
+                          total, &found, diag);
 }
 
 enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
@@ -91,15 +126,16 @@ enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
                                 struct arena *arena, struct outbox_rows *rows,
                                 struct diag *diag)
 {
-    const struct db_value params[] = {
-        db_string(filter->route), db_string(filter->status),
-        db_string(filter->type),  db_string(filter->id),
-        db_boolean(payloads),     db_integer((int64_t)limit + 1),
-    };
+    struct db_value params[] = {
+        [OUTBOX_FILTER_PARAMS] = db_integer((int64_t)limit + 1),
+        db_string(filter->after),
+        db_boolean(payloads),
+        db_timestamp(filter->after_due)};
 
+    outbox_filter_bind(filter, params);
     return db_rows_each(db, catalog_sql(catalog, SQL_OUTBOX_DELAY_LIST), params,
-                        6, take_row, &(struct reading){arena, rows, limit},
-                        diag);
+                        OUTBOX_FILTER_PARAMS + 4, take_row,
+                        &(struct reading){arena, rows, limit}, diag);
 }
 
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column)

@@ -7,7 +7,7 @@
 
 #include "base/arena.h"
 #include "db/catalog.h"
-#include "db/db.h"
+#include "db/search.h"
 
 /** A row must match every field that is set. */
 struct outbox_filter {
@@ -17,7 +17,18 @@ struct outbox_filter {
     const char *id;   /* row id or event id, in lower case */
     const char *from; /* list this foreign outbox instead of OUTBOX */
     const char *row;  /* the id of a row in the foreign outbox */
+    const char *key;
+    struct search search; /* in the key, type and error; by staging time */
+    const char *after;    /* a list starts after this id */
+    int64_t after_due;    /* and a list of delayed messages after this time */
 };
+
+#define OUTBOX_FILTER_PARAMS (5 + SEARCH_PARAMS)
+
+/** Fills the leading parameters of the statements on OUTBOX; the last one is
+ * the status. */
+void outbox_filter_bind(const struct outbox_filter *filter,
+                        struct db_value params[OUTBOX_FILTER_PARAMS]);
 
 /** A string is NULL if its column is. */
 struct outbox_row {
@@ -60,6 +71,12 @@ enum status outbox_list_delayed(struct db *db, const struct catalog *catalog,
                                 size_t limit, bool payloads,
                                 struct arena *arena, struct outbox_rows *rows,
                                 struct diag *diag) MUST_CHECK;
+
+/** Counts the matching rows, ignoring filter->after. `delayed` counts the
+ * delayed messages instead. */
+enum status outbox_list_total(struct db *db, const struct catalog *catalog,
+                              const struct outbox_filter *filter, bool delayed,
+                              int64_t *total, struct diag *diag) MUST_CHECK;
 
 /** The unsent messages of one publisher. */
 struct outbox_pending {

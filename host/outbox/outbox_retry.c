@@ -5,22 +5,20 @@
 #include "outbox/outbox.h"
 #include "sql_statements.h"
 
-enum { PARAMS = 4 };
-
 static enum status unpark_foreign(const struct operate_env *env,
                                   const struct outbox_filter *filter,
                                   const char *to, int64_t *changed,
                                   struct diag *diag)
 {
-    const struct db_value params[] = {db_string(filter->from),
-                                      db_string(filter->route),
-                                      db_string(filter->row), db_string(to)};
+    const struct db_value params[] = {
+        db_string(filter->from), db_string(filter->route),
+        db_string(filter->row), db_string(to), db_string(filter->search.text)};
     enum status status = db_begin(env->db, diag);
 
     if (status == STATUS_OK)
         status = db_execute(env->db,
                             catalog_sql(env->catalog, SQL_CLAIMS_UNPARK),
-                            params, PARAMS, changed, diag);
+                            params, 5, changed, diag);
     return outbox_commit(env->db, status, diag);
 }
 
@@ -30,23 +28,15 @@ static enum status change(const struct operate_env *env,
 {
     int64_t now = 0;
     enum status status = deadline_clock(env->db, env->clock, &now, diag);
-    const struct db_value find[PARAMS] = {
-        db_string(filter->route),
-        db_string(filter->type),
-        db_string(filter->id),
-        db_string(deletes && filter->status != NULL ? filter->status
-                                                    : "parked"),
-    };
-    const struct db_value retry[PARAMS] = {find[0], find[1], find[2],
-                                           db_timestamp(now)};
+    struct db_value find[OUTBOX_FILTER_PARAMS], retry[OUTBOX_FILTER_PARAMS];
     const struct operation_walk walk = {
         .last = SQL_OUTBOX_LAST,
         .page_end = SQL_OUTBOX_PAGE_END,
         .find = find,
-        .nfind = PARAMS,
+        .nfind = OUTBOX_FILTER_PARAMS,
         .change = deletes ? SQL_OUTBOX_DELETE : SQL_OUTBOX_RETRY,
         .values = deletes ? find : retry,
-        .nvalues = PARAMS,
+        .nvalues = OUTBOX_FILTER_PARAMS,
         .done = deletes ? "messages were deleted"
                         : "messages were made pending",
     };
@@ -57,6 +47,11 @@ static enum status change(const struct operate_env *env,
     if (filter->from != NULL)
         return unpark_foreign(env, filter, deletes ? "cancelled" : "pending",
                               changed, diag);
+    outbox_filter_bind(filter, find);
+    outbox_filter_bind(filter, retry);
+    if (!deletes || filter->status == NULL)
+        find[OUTBOX_FILTER_PARAMS - 1] = db_string("parked");
+    retry[OUTBOX_FILTER_PARAMS - 1] = db_timestamp(now);
     return operation_walk_run(env, &walk, changed, diag);
 }
 

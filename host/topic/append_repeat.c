@@ -1,6 +1,7 @@
 #include "telemetry/traceparent.h"
 #include "topic/append_call.h"
 
+#include "base/refusal.h"
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -23,10 +24,11 @@ static enum status refuse(struct append_call *call, size_t event,
 
     *call->bad = event;
     uuid_format(&call->events[event].id, id);
-    return diag_set(diag, STATUS_REFUSED,
-                    "event id %s is %s with a different %s; give the new event "
-                    "a different id",
-                    id, where, differs);
+    diag_set(diag, STATUS_REFUSED,
+             "event id %s is %s with a different %s; give the new event "
+             "a different id",
+             id, where, differs);
+    return refusal_mark(diag, REFUSAL_ID);
 }
 
 /* The first part of `event` that differs from `was`, NULL when none does. */

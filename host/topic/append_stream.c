@@ -2,6 +2,7 @@
 #include "topic/event_store_parts.h"
 
 #include "base/hash.h"
+#include "base/refusal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -160,10 +161,11 @@ static enum status refuse(struct append_call *call, size_t index,
     if (event->expect == APPEND_AT)
         snprintf(expected, sizeof(expected), "sequence number %" PRId64,
                  event->expected);
-    return diag_set(diag, STATUS_REFUSED,
-                    "stream " TEXT_FORMAT " \"" TEXT_FORMAT
-                    "\": expected %s, but %s; read the stream again and retry",
-                    TEXT_ARGS(type), TEXT_ARGS(id), expected, found);
+    diag_set(diag, STATUS_REFUSED,
+             "stream " TEXT_FORMAT " \"" TEXT_FORMAT
+             "\": expected %s, but %s; read the stream again and retry",
+             TEXT_ARGS(type), TEXT_ARGS(id), expected, found);
+    return refusal_mark(diag, REFUSAL_VERSION);
 }
 
 static bool as_expected(const struct append_event *event,

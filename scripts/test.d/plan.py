@@ -171,6 +171,7 @@ def jobs(slow: bool) -> Iterator[Job]:
                   alone=True)
     yield from conda_server_jobs(slow)
     yield Job("pooler", "", steps.pooler, quick=False)
+    yield Job("client-check", "", lambda log: log.succeeds("scripts/client-check"), quick=False)
     yield Job("api-check", "", lambda log: log.succeeds("scripts/api-check"), quick=False)
     yield Job("bench", "", steps.bench, quick=False)
     yield Job("servers", "", steps.servers, quick=False)

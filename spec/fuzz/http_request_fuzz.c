@@ -30,6 +30,7 @@ static void fill(struct admin_request *request, char *rest)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct settings settings = {
+        .scripts = "handlers",
         .admin = {.token = size % 2 == 0 ? "" : "t", .base_path = ""}};
     struct admin_request *request = mem_alloc(sizeof(*request));
     char *text = mem_copy_text((const char *)data, size);

@@ -26,10 +26,10 @@ describe("the HTTP server", function()
   it("requires a token with the right scope on every route", function()
     serve(TOKENS .. ', log = { level = "debug" }')
     api.token = "s3cret-all"
-    local public = { ["/livez"] = true, ["/readyz"] = true, ["/inbox/{name}"] = true }
+    local public = { ["/livez"] = true, ["/readyz"] = true, ["/inbox/{name}"] = true, ["/v1/session"] = true }
     local count = 0
     for pattern, methods in pairs(api:get("/openapi.json").json.paths) do
-      for method, operation in pairs(public[pattern] and {} or methods) do
+      for method, operation in pairs((public[pattern] or pattern:find "/commands/counter/") and {} or methods) do
         local scope = operation.security[1].token[1]
         local function code(token, origin)
           return api:send(method:upper(), (pattern:gsub("%b{}", "x")), nil,
@@ -69,6 +69,10 @@ describe("the HTTP server", function()
   it("does not start with an unusable configuration", function()
     for config, part in pairs {
       ['listen = "0.0.0.0:0"'] = "admin.token",
+      ['listen = "127.0.0.1:0", cors_origins = { "https://a.example" }'] = "needs admin.token",
+      ['listen = "127.0.0.1:0", token = "t", cors_origins = { "*" }'] = "without a path or wildcard",
+      ['listen = "127.0.0.1:0", token = "t", cors_origins = { "https://a.example/" }'] = "without a path",
+      ['tokens = { a = { token = "t", scopes = { "metrics:x" } } }'] = "'metrics:x' is not one of",
       ['listen = "127.0.0.1:99999"'] = "expected an address",
       ['listen = "127.0.0.1:0", tokens = { a = { token = env "UNSET", scopes = { "read" } } }'] = "admin.tokens.a",
       ['listen = "127.0.0.1:0", tls = { certificate = "moontide.conf.lua", key = "moontide.conf.lua" }'] = "PEM",
@@ -120,6 +124,63 @@ describe("the HTTP server", function()
     assert.equal(0, api:connect("nonsense\r\n\r\n"):response().code % 400)
   end)
 
+  it("answers a client that sends its whole body before it reads", function()
+    serve 'admin = { max_body = "1KiB", token = "t" }'
+    local body = (" "):rep(12 * 2 ^ 20)
+    for code, headers in pairs {
+      [401] = {},
+      [413] = { Authorization = "Bearer t" },
+      [431] = { Padding = ("x"):rep(200000) },
+    } do
+      local connection = api:send("POST", "/v1/events", body, headers)
+      assert.same({ true, code }, { connection.sent, connection:response().code })
+    end
+    local chunked = api:send("POST", "/v1/events", ("%x\r\n%s\r\n0\r\n\r\n"):format(#body, body),
+      { Authorization = "Bearer t", ["Content-Length"] = false, ["Transfer-Encoding"] = "chunked" })
+    assert.same({ true, 413 }, { chunked.sent, chunked:response().code })
+  end)
+
+  it("answers every write with large headers, and stores only the accepted ones", function()
+    serve()
+    local accepted = 0
+    for _, header in ipairs { { "Cookie", "s=", "x" }, { "Padding", "", "x" }, { "Cookie", "", "a=b; " } } do
+      for size = 1000, 41000, 1975 do
+        local value = header[2] .. header[3]:rep(size / #header[3])
+        local code = api:post("/v1/events", http.added "A", { [header[1]] = value }).code
+        assert.equal(size < (#header[3] == 1 and 32700 or 2000) and 200 or 431, code, size)
+        accepted = accepted + (code == 200 and 1 or 0)
+      end
+    end
+    assert.equal(accepted, #app:events())
+  end)
+
+  it("ends the waits and streams of clients that have left", function()
+    serve "admin = { max_requests = 2 }"
+    for round = 1, 2 do
+      local stream = api:stream ""
+      local waiter = api:send("GET", "/v1/read-models/totals/A?wait=9&timeout=60s")
+      local function another() return api:get("/v1/read-models/totals/A?wait=9&timeout=1ms").code end
+      process.wait_until(function() return another() == 503 end, 30, "a full server")
+      stream.tcp:close()
+      waiter.tcp:close()
+      process.wait_until(function()
+        local body = api:get("/metrics").body
+        return body:find('{route="GET /v1/events",[^}]*} ' .. round) and body:find('"408"} ' .. round .. "\n")
+      end, 30, function() return api:get("/metrics").body end)
+      assert.equal(504, another())
+    end
+  end)
+
+  it("keeps connections free for operators", function()
+    serve "admin = { max_connections = 8 }"
+    local held = {}
+    for i = 1, 7 do held[i] = api:stream "" end
+    assert.equal("urn:moontide:problem:overloaded", api:get("/v1/read-models/totals").json.type)
+    held[8] = api:connect ""
+    assert.equal(200, api:get("/v1/status").code)
+    for _, connection in ipairs(held) do connection.tcp:close() end
+  end)
+
   it("closes connections that trickle their request", function()
     serve 'admin = { timeout = "1s" }'
     for _, slow in ipairs { api:connect "GET /livez HTTP/1.1\r\nX: ",
@@ -133,8 +194,13 @@ describe("the HTTP server", function()
     local stream = api:stream ""
     local waiter = api:send("GET", "/v1/read-models/totals/A?wait=9&timeout=60s")
     assert.equal(200, api:get("/livez").code)
-    local refused = api:get "/v1/status"
+    local refused = api:get "/v1/read-models/totals/A?wait=9"
     assert.same({ 503, "1" }, { refused.code, refused.headers["retry-after"] })
+    for _, path in ipairs { "/v1/status", "/metrics", "/readyz", "/v1/read-models/totals" } do
+      assert.equal(200, api:get(path).code, path)
+    end
+    assert.equal(200, api:post("/v1/consumers/totals/pause").code)
+    assert.equal(200, api:post("/v1/emit", { type = "Other", payload = 1 }).code)
     api:stop()
     assert.is_nil(stream:event())
     assert.matches("stopping", waiter:response().json.detail)

@@ -78,8 +78,8 @@ end
 function Api:connect(bytes)
   local tcp = assert(socket.connect("127.0.0.1", self.port))
   tcp:settimeout(120)
-  tcp:send(bytes)
-  return setmetatable({ tcp = tcp, pending = "" }, Connection)
+  local sent = tcp:send(bytes) ~= nil
+  return setmetatable({ tcp = tcp, pending = "", sent = sent }, Connection)
 end
 
 --- Sends a request without waiting. A header that is false is left out.
@@ -122,13 +122,15 @@ function Connection:response()
   return response
 end
 
---- The next event of a stream and its id; nil at the end.
+--- The next event of a stream and its id; nil at the end. A frame with only an id sets `start`.
 function Connection:event()
   while true do
     local frame, rest = self.pending:match "^(.-)\n\n(.*)"
     if frame then
       self.pending = rest
-      if frame ~= ":" then
+      if frame:find "^id: %d+$" then
+        self.start = frame:sub(5)
+      elseif frame ~= ":" then
         local id, data = frame:match "^id: (%d+)\ndata: ([^\r\n]*)$"
         return json.decode((assert(data, frame))), id
       end

@@ -7,12 +7,13 @@
 
 #include <inttypes.h>
 
-enum { FILTER_PARAMS = 6 };
+enum { FILTER_PARAMS = 6 + SEARCH_PARAMS };
 
 bool deadline_filter_narrows(const struct deadline_filter *f)
 {
     return f->id != NULL || f->type != NULL || f->saga_id != NULL ||
-           f->name != NULL || f->status != NULL || f->due_before != 0;
+           f->name != NULL || f->status != NULL || f->due_before != 0 ||
+           search_narrows(&f->search);
 }
 
 static void bind(const struct deadline_filter *f,
@@ -24,6 +25,7 @@ static void bind(const struct deadline_filter *f,
     params[3] = db_string(f->name);
     params[4] = db_string(f->status);
     params[5] = f->due_before != 0 ? db_timestamp(f->due_before) : db_null();
+    search_bind(&f->search, params + 6);
 }
 
 static enum status count(const struct operate_env *env,
@@ -73,6 +75,9 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
     struct deadline *d;
     struct text status;
 
+    list->more = list->count == l->limit;
+    if (list->more)
+        return STATUS_OK;
     list->items = arena_grow(l->arena, list->items, list->count, sizeof(*item));
     item = &list->items[list->count++];
     d = &item->deadline;
@@ -102,14 +107,18 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 static enum status read_list(struct operation *op, void *arg, struct diag *diag)
 {
     struct listing *l = arg;
-    struct db_value params[FILTER_PARAMS + 1];
+    struct db_value params[FILTER_PARAMS + 3];
     enum status status;
 
     bind(l->filter, params);
-    params[FILTER_PARAMS] = db_integer((int64_t)l->limit);
+    params[FILTER_PARAMS] = db_integer((int64_t)l->limit + 1);
+    params[FILTER_PARAMS + 1] = l->filter->after_id != NULL
+                                    ? db_timestamp(l->filter->after_due)
+                                    : db_null();
+    params[FILTER_PARAMS + 2] = db_string(l->filter->after_id);
     status = db_rows_each(op->env->db,
                           catalog_sql(op->env->catalog, SQL_DEADLINES_LIST),
-                          params, FILTER_PARAMS + 1, take_row, l, diag);
+                          params, FILTER_PARAMS + 3, take_row, l, diag);
     if (status != STATUS_OK)
         return status;
     return count(op->env, SQL_DEADLINES_COUNT, l->filter, &l->list->total,

@@ -9,6 +9,7 @@
 
 #include "consumer/operate/operate.h"
 #include "consumer/store/deadline.h"
+#include "db/search.h"
 
 /** Selects deadlines. NULL or 0 matches any value. Strings are borrowed. */
 struct deadline_filter {
@@ -18,6 +19,10 @@ struct deadline_filter {
     const char *name;
     const char *status;
     int64_t due_before;
+    struct search search; /* in the saga id, name and reason; by due time */
+    /* A list starts after this deadline, if `after_id` is set. */
+    int64_t after_due;
+    const char *after_id;
 };
 
 /** Whether the filter has any condition. */
@@ -34,6 +39,7 @@ struct deadline_list {
     struct deadline_listed *items;
     size_t count;
     int64_t total; /* number of matches, ignoring the limit */
+    bool more;     /* more matches follow the items */
 };
 
 /** Lists the first `limit` deadlines by due time, in its own transaction. */

@@ -31,7 +31,7 @@ struct operation_walk {
 };
 
 /** Maximum of nfind and of nvalues. */
-#define OPERATION_WALK_PARAMS 8
+#define OPERATION_WALK_PARAMS 11
 
 /** Returns the statuses described in consumer/operate/operate.h. Changes
  * committed before a failure remain and are named in the error. A repeat does

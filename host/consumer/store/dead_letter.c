@@ -59,7 +59,8 @@ bool dead_letter_filter_narrows(const struct dead_letter_filter *f)
 {
     return f->id != NULL || f->position != 0 || f->type != NULL ||
            f->key != NULL || f->error != NULL || f->status != NULL ||
-           f->recorded_before != 0 || f->recorded_after != 0;
+           f->recorded_before != 0 || f->recorded_after != 0 ||
+           search_narrows(&f->search);
 }
 
 bool dead_letter_failed(const struct letter *letter)
@@ -117,7 +118,10 @@ static bool is_wanted(const struct reading *r, const struct letter *l,
                       const char *row_id)
 {
     const struct dead_letter_filter *f = r->filter;
+    const struct text fields[] = {l->key, r->message.type, text_of(l->reason)};
 
+    if (!search_matches(&f->search, l->recorded_at, fields, 3))
+        return false;
     if (f->id != NULL && !same_id(r, row_id))
         return false;
     if (f->position != 0 && f->position != l->position)
@@ -211,13 +215,36 @@ static struct letter keep_letter(const struct reading *r,
     return kept;
 }
 
+/* Compares in the order of letters_read.sql. */
+static bool follows(const struct letter *a, const struct letter *b)
+{
+    int order = strcmp(a->consumer, b->consumer);
+
+    if (order == 0)
+        order = strcmp(a->consumer_type, b->consumer_type);
+    if (order == 0)
+        order = strcmp(a->source, b->source);
+    if (order != 0)
+        return order > 0;
+    if (a->position != b->position)
+        return a->position > b->position;
+    if (a->unresolved || b->unresolved)
+        return !b->unresolved;
+    return text_compare(a->key, b->key) > 0;
+}
+
 static void dead_letter_done(struct reading *r)
 {
     struct letters *list = r->letters;
 
     if (r->letter.nrows > 0 && r->matched) {
+        bool listed = r->filter->after == NULL ||
+                      follows(&r->letter, r->filter->after);
+
         list->total++;
-        if (list->count < r->limit) {
+        if (listed && list->count == r->limit) {
+            list->more = true;
+        } else if (listed) {
             list->items = room(r->arena, list->items, list->count,
                                sizeof(*list->items));
             list->items[list->count++] = r->letter;
@@ -270,7 +297,7 @@ static int64_t copies_wanted(const struct dead_letter_filter *filter,
     if (detail == DEAD_LETTER_WHOLE)
         return 2;
     return detail == DEAD_LETTER_TYPE || filter->type != NULL ||
-           filter->id != NULL;
+           filter->id != NULL || filter->search.text != NULL;
 }
 
 static enum status read_rows(struct db *db, const struct db_sql *statement,

@@ -8,7 +8,7 @@
 
 #include "base/arena.h"
 #include "db/catalog.h"
-#include "db/db.h"
+#include "db/search.h"
 #include "topic/message.h"
 
 /**
@@ -25,6 +25,9 @@ struct dead_letter_filter {
     const char *status;      /* FAILED, DEAD_LETTER ... */
     int64_t recorded_before; /* 0: any time */
     int64_t recorded_after;
+    struct search search; /* in the key, type and reason; by recording time */
+    /* Lists only the dead letters that follow this one; may be NULL. */
+    const struct letter *after;
 };
 
 struct dead_letter_row {
@@ -58,6 +61,7 @@ struct letters {
     struct letter *items;
     size_t count;
     int64_t total; /* number of matches, ignoring the limit */
+    bool more;     /* more matches follow the items */
 };
 
 enum dead_letter_detail {

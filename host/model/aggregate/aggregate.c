@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/memory.h"
+#include "base/refusal.h"
 #include "model/aggregate/snapshot.h"
 #include "telemetry/span.h"
 #include "topic/append.h"
@@ -308,11 +309,12 @@ static enum status refuse_unexpected(struct dispatch *d, struct diag *diag)
 
     if (status != STATUS_OK || done)
         return status;
-    return diag_set(diag, STATUS_REFUSED,
-                    "%s \"" TEXT_FORMAT
-                    "\" is at sequence number %lld, not at the expected %lld",
-                    d->declaration->name, TEXT_ARGS(d->command->id),
-                    (long long)d->last, (long long)d->command->expected);
+    diag_set(diag, STATUS_REFUSED,
+             "%s \"" TEXT_FORMAT
+             "\" is at sequence number %lld, not at the expected %lld",
+             d->declaration->name, TEXT_ARGS(d->command->id),
+             (long long)d->last, (long long)d->command->expected);
+    return refusal_mark(diag, REFUSAL_VERSION);
 }
 
 static enum status run(struct dispatch *d, struct diag *diag)

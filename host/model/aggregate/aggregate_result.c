@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "base/refusal.h"
 #include "consumer/store/deadline.h"
 #include "model/aggregate/command_results.h"
 #include "topic/event_stream.h"
@@ -196,12 +197,12 @@ enum status aggregate_result_find(struct dispatch *d, bool *done,
         !text_equal(result.aggregate_id, d->command->id) ||
         !text_equal(result.name, d->command->name)) {
         uuid_format(&d->id, id);
-        return diag_set(
-            diag, STATUS_REFUSED,
-            "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
-            " \"" TEXT_FORMAT "\" already; use a new id for each command",
-            id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
-            TEXT_ARGS(result.aggregate_id));
+        diag_set(diag, STATUS_REFUSED,
+                 "command id %s was used for '" TEXT_FORMAT "' of " TEXT_FORMAT
+                 " \"" TEXT_FORMAT "\" already; use a new id for each command",
+                 id, TEXT_ARGS(result.name), TEXT_ARGS(result.aggregate_type),
+                 TEXT_ARGS(result.aggregate_id));
+        return refusal_mark(diag, REFUSAL_ID);
     }
     *done = d->outcome->repeated = true;
     document = json_first(result.outcome);

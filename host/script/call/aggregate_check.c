@@ -1,4 +1,6 @@
 #include "script/call/aggregate_check.h"
+#include "script/call/event_renamed.h"
+#include "script/vm/lua_call.h"
 
 #include "script/call/upcast.h"
 #include "script/value/json_codec.h"
@@ -25,7 +27,7 @@ static const char *check_type(lua_State *L, const struct handler_job *job,
     name = lua_tostring(L, -1);
     return lua_pushfstring(
         L,
-        "returned an event of type \"%s\", but aggregate \"%s\" has no apply "
+        "an event of type \"%s\", but aggregate \"%s\" has no apply "
         "for \"%s\" (%s:%d): every type of its stream needs one",
         name, target->name, name, target->file, target->line);
 }
@@ -56,8 +58,8 @@ static const char *check_older(lua_State *L, const struct handler_job *job,
     return wrong;
 }
 
-const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
-                                  const struct append_event *event)
+static const char *check_event(lua_State *L, const struct handler_job *job,
+                               const struct append_event *event)
 {
     const struct declare_set *set = job->code->set;
     const struct event_type *type = event_types_find(&set->event_types,
@@ -67,7 +69,7 @@ const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
 
     if (event_types_admit(&set->event_types, event->type, event->revision,
                           &diag) != STATUS_OK)
-        return lua_pushfstring(L, "returned %s", diag.message);
+        return lua_pushfstring(L, "%s", diag.message);
     target = find_aggregate(set, event->aggregate_type.data != NULL
                                      ? event->aggregate_type
                                      : text_of(job->call->declaration->name));
@@ -76,4 +78,52 @@ const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
     if (type == NULL || event->revision == type->revision)
         return check_type(L, job, target, event->type);
     return check_older(L, job, target, type, event);
+}
+
+const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
+                                  const struct append_event *event)
+{
+    const char *wrong = check_event(L, job, event);
+
+    return wrong != NULL ? lua_pushfstring(L, "returned %s", wrong) : NULL;
+}
+
+struct appending {
+    struct handler_job job;
+    struct append_event event;
+};
+
+static int enter_append(lua_State *L)
+{
+    const struct appending *a = lua_touserdata(L, 1);
+    const char *wrong = check_event(L, &a->job, &a->event);
+
+    return wrong != NULL ? luaL_error(L, "cannot append %s", wrong) : 0;
+}
+
+enum status aggregate_check_append(struct handler_code *code,
+                                   const struct append_event *event,
+                                   struct diag *diag)
+{
+    const struct declaration *target = find_aggregate(code->set,
+                                                      event->aggregate_type);
+    const struct event_type *type = event_types_find(&code->set->event_types,
+                                                     event->type);
+    struct appending a = {{.code = code}, *event};
+    struct lua_failure failure;
+    bool newest;
+
+    if (target == NULL)
+        return STATUS_OK;
+    if (type != NULL && !event->has_revision)
+        a.event.revision = type->revision;
+    newest = type == NULL || a.event.revision == type->revision;
+    if (newest && handler_code_find(code, target, event->type) != MAP_ABSENT)
+        return STATUS_OK;
+    if (newest && type != NULL &&
+        event_renamed(code->state, code->set, type, event->payload))
+        a.event.revision--;
+    if (lua_call_run(code->state, enter_append, &a, &failure) != LUA_CALL_OK)
+        return diag_set(diag, STATUS_INVALID, "%s", failure.message);
+    return STATUS_OK;
 }

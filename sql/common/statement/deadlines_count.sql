@@ -1,5 +1,6 @@
 -- Counts the matching deadlines.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
+-- ?7 text  ?8 due since  ?9 due until (each NULL: any)
 SELECT count(*)
   FROM ${saga_deadlines_table}
  WHERE (?1::text IS NULL OR id = ?1::text::uuid)
@@ -8,3 +9,7 @@ SELECT count(*)
    AND (?4::text IS NULL OR name = ?4::text)
    AND (?5::text IS NULL OR status = ?5::text)
    AND (?6::timestamptz IS NULL OR due_at < ?6::timestamptz)
+   AND (?7::text IS NULL
+        OR @contains(saga_id, ?7) OR @contains(name, ?7) OR @contains(failure_reason, ?7))
+   AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
+   AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)

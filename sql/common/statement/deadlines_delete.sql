@@ -1,12 +1,17 @@
 -- Deletes the matching deadlines, except the host's internal ones.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
--- ?7 after id  ?8 up to id
+-- ?7 text  ?8 due since  ?9 due until (each NULL: any)
+-- ?10 after id  ?11 up to id
 DELETE FROM ${saga_deadlines_table}
- WHERE id > ?7::text::uuid AND id <= ?8::text::uuid
+ WHERE id > ?10::text::uuid AND id <= ?11::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)
    AND (?2::text IS NULL OR saga_type = ?2::text)
    AND (?3::text IS NULL OR saga_id = ?3::text)
    AND (?4::text IS NULL OR name = ?4::text)
    AND (?5::text IS NULL OR status = ?5::text)
    AND (?6::timestamptz IS NULL OR due_at < ?6::timestamptz)
+   AND (?7::text IS NULL
+        OR @contains(saga_id, ?7) OR @contains(name, ?7) OR @contains(failure_reason, ?7))
+   AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
+   AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
    AND substr(name, 1, 9) <> 'moontide:'

@@ -1,6 +1,7 @@
 -- The highest id among the deadlines that an operator's action would change.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
--- ?7 the action: 0 fire, 1 retry, 2 delete  ?8 now
+-- ?7 text  ?8 due since  ?9 due until (each NULL: any)
+-- ?10 the action: 0 fire, 1 retry, 2 delete  ?11 now
 SELECT id::text
   FROM ${saga_deadlines_table} AS d
  WHERE (?1::text IS NULL OR id = ?1::text::uuid)
@@ -9,9 +10,13 @@ SELECT id::text
    AND (?4::text IS NULL OR name = ?4::text)
    AND (?5::text IS NULL OR status = ?5::text)
    AND (?6::timestamptz IS NULL OR due_at < ?6::timestamptz)
-   AND CASE ?7::bigint
+   AND (?7::text IS NULL
+        OR @contains(saga_id, ?7) OR @contains(name, ?7) OR @contains(failure_reason, ?7))
+   AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
+   AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
+   AND CASE ?10::bigint
        WHEN 0 THEN status <> 'DEAD_LETTER'
-                   AND (due_at > ?8::timestamptz OR next_retry_at > ?8::timestamptz)
+                   AND (due_at > ?11::timestamptz OR next_retry_at > ?11::timestamptz)
        WHEN 1 THEN status IN ('FAILED', 'DEAD_LETTER')
        ELSE substr(name, 1, 9) <> 'moontide:' END
  ORDER BY d.id DESC

@@ -1,21 +1,26 @@
 -- The last id of a page of the deadlines that an operator's action would
 -- change. No row if the page is not full.
 -- ?1 id  ?2 saga type  ?3 saga id  ?4 name  ?5 status  ?6 due before (each NULL: any)
--- ?7 the action: 0 fire, 1 retry, 2 delete  ?8 now  ?9 after id  ?10 up to id
--- ?11 page size minus one
+-- ?7 text  ?8 due since  ?9 due until (each NULL: any)
+-- ?10 the action: 0 fire, 1 retry, 2 delete  ?11 now  ?12 after id  ?13 up to id
+-- ?14 page size minus one
 SELECT id::text
   FROM ${saga_deadlines_table} AS d
- WHERE id > ?9::text::uuid AND id <= ?10::text::uuid
+ WHERE id > ?12::text::uuid AND id <= ?13::text::uuid
    AND (?1::text IS NULL OR id = ?1::text::uuid)
    AND (?2::text IS NULL OR saga_type = ?2::text)
    AND (?3::text IS NULL OR saga_id = ?3::text)
    AND (?4::text IS NULL OR name = ?4::text)
    AND (?5::text IS NULL OR status = ?5::text)
    AND (?6::timestamptz IS NULL OR due_at < ?6::timestamptz)
-   AND CASE ?7::bigint
+   AND (?7::text IS NULL
+        OR @contains(saga_id, ?7) OR @contains(name, ?7) OR @contains(failure_reason, ?7))
+   AND (?8::timestamptz IS NULL OR due_at >= ?8::timestamptz)
+   AND (?9::timestamptz IS NULL OR due_at < ?9::timestamptz)
+   AND CASE ?10::bigint
        WHEN 0 THEN status <> 'DEAD_LETTER'
-                   AND (due_at > ?8::timestamptz OR next_retry_at > ?8::timestamptz)
+                   AND (due_at > ?11::timestamptz OR next_retry_at > ?11::timestamptz)
        WHEN 1 THEN status IN ('FAILED', 'DEAD_LETTER')
        ELSE substr(name, 1, 9) <> 'moontide:' END
  ORDER BY d.id
- LIMIT 1 OFFSET ?11::bigint
+ LIMIT 1 OFFSET ?14::bigint

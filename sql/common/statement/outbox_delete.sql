@@ -1,7 +1,13 @@
 -- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
--- ?4 status  ?5 after id  ?6 up to id
+-- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
+-- ?8 status  ?9 after id  ?10 up to id
 DELETE FROM ${outbox_table}
- WHERE id > ?5::text::uuid AND id <= ?6::text::uuid AND status = ?4::text
+ WHERE id > ?9::text::uuid AND id <= ?10::text::uuid AND status = ?8::text
    AND (?1::text IS NULL OR outbox_route = ?1::text)
    AND (?2::text IS NULL OR event_type = ?2::text)
    AND (?3::text IS NULL OR (id = ?3::text::uuid OR event_id = ?3::text::uuid))
+   AND (?4::text IS NULL OR ordering_key = ?4::text)
+   AND (?5::text IS NULL
+        OR @contains(ordering_key, ?5) OR @contains(event_type, ?5) OR @contains(last_error, ?5))
+   AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
+   AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)

@@ -1,15 +1,22 @@
 -- Messages of the outbox in the order of staging.
--- ?1 route, or NULL  ?2 status, or NULL  ?3 type, or NULL
--- ?4 id of the row or of the event, or NULL  ?5 whether payloads are wanted
--- ?6 limit
-SELECT id, outbox_route, event_id, event_type, tenant_id, execution_id,
-       correlation_id, causation_id, ordering_key, metadata,
-       CASE WHEN ?5 THEN payload END, status, attempts, last_error,
+-- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
+-- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
+-- ?8 status, or NULL  ?9 limit  ?10 after this id, or NULL
+-- ?11 whether payloads are wanted
+SELECT id::text, outbox_route, event_id::text, event_type, tenant_id::text, execution_id::text,
+       correlation_id::text, causation_id::text, ordering_key, metadata,
+       CASE WHEN ?11::boolean THEN payload END, status, attempts, last_error,
        occurred_at, created_at, available_at, published_at
-  FROM ${outbox_table}
- WHERE (?1 IS NULL OR outbox_route = ?1)
-   AND (?2 IS NULL OR status = ?2)
-   AND (?3 IS NULL OR event_type = ?3)
-   AND (?4 IS NULL OR (id = ?4 OR event_id = ?4))
- ORDER BY id
- LIMIT ?6
+  FROM ${outbox_table} AS o
+ WHERE (?1::text IS NULL OR outbox_route = ?1::text)
+   AND (?2::text IS NULL OR event_type = ?2::text)
+   AND (?3::text IS NULL OR (id = ?3::text::uuid OR event_id = ?3::text::uuid))
+   AND (?4::text IS NULL OR ordering_key = ?4::text)
+   AND (?5::text IS NULL
+        OR @contains(ordering_key, ?5) OR @contains(event_type, ?5) OR @contains(last_error, ?5))
+   AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
+   AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)
+   AND (?8::text IS NULL OR status = ?8::text)
+   AND (?10::text IS NULL OR o.id > ?10::text::uuid)
+ ORDER BY o.id
+ LIMIT ?9::bigint

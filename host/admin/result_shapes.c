@@ -1,0 +1,367 @@
+/*
+ * The results of all HTTP operations, in the notation of admin/shape.h.
+ * spec/http/openapi_spec.lua compares them with real responses.
+ */
+#include "admin/shape.h"
+
+/* clang-format off */
+#define SHAPE(name, ...) {name, #__VA_ARGS__}
+
+const struct admin_shape admin_named_shapes[] = {
+    SHAPE("Event", {
+        "position": "integer", "id": "string", "type": "string",
+        "revision": "integer", "key": "string|null", "partition": "integer",
+        "aggregate_type?": "string", "aggregate_id?": "string",
+        "sequence?": "integer", "payload": "any", "metadata": "any",
+        "occurred_at": "time", "error?": "string"}),
+    SHAPE("EventPage", {
+        "events": ["Event"], "next": "integer", "more": "boolean"}),
+    SHAPE("CommandResult", {
+        "outcome": "=accepted", "command_id": "string", "repeated": "boolean",
+        "events": [{
+            "position": "integer", "id": "string", "type": "string",
+            "revision": "integer", "aggregate_type": "string",
+            "aggregate_id": "string", "sequence": "integer", "payload": "any",
+            "metadata": "any", "occurred_at": "time"}],
+        "version": "integer|null", "loaded?": "integer",
+        "snapshot?": "integer|null"}),
+    SHAPE("ReadModel", {
+        "key": "string", "state": "any", "position": "integer"}),
+    SHAPE("Waited", {"projection": "string", "position": "integer"}),
+    SHAPE("Changed", {"changed": "integer"}),
+    SHAPE("Health", {"status": "=ok", "warning?": "string"}),
+
+    SHAPE("ConsumerChange", {
+        "consumer": "string", "type": "string", "changed": "boolean",
+        "state_before": "string", "halt_reason_before?": "string",
+        "state?": "string", "halt_reason?": "string", "gone": "boolean",
+        "retried": "integer", "undelivered_removed": "integer",
+        "skips": "integer", "checkpoints_removed": "integer",
+        "unread_topic?": "string", "declaration_accepted?": "boolean",
+        "incomplete_through?": "integer"}),
+    SHAPE("DeadLetterMessage", {
+        "id": "string", "type": "string|null", "revision": "integer",
+        "key": "string|null", "aggregate_type": "string|null",
+        "aggregate_id": "string|null", "sequence": "integer", "payload": "any",
+        "metadata": "any", "occurred_at": "time"}),
+    SHAPE("DeadLetter", {
+        "id": "string", "consumer": "string", "consumer_type": "string",
+        "topic": "string", "position": "integer", "key": "string|null",
+        "type": "string", "status": "string", "failures": "integer",
+        "next_retry_at?": "time", "recorded_at": "time",
+        "reason": "string|null", "unresolved": "boolean",
+        "partitions": ["integer"], "message?": "DeadLetterMessage|null"}),
+    SHAPE("DeadLetterPage", {
+        "messages": ["DeadLetter"], "total": "integer",
+        "cursor": "string|null"}),
+    SHAPE("DeadLetterConsumer", {
+        "consumer": "string", "type": "string", "state": "string",
+        "halt_reason?": "string", "retried?": "integer",
+        "deleted?": "integer"}),
+    SHAPE("Deadline", {
+        "id": "string", "saga_type": "string", "saga_id": "string",
+        "name": "string", "due_at": "time|null", "status": "string",
+        "attempts": "integer", "next_retry_at": "time|null",
+        "failure_reason": "string|null", "partition": "integer",
+        "instance_id?": "string", "payload?": "any", "metadata?": "any"}),
+    SHAPE("DeadlinePage", {
+        "deadlines": ["Deadline"], "total": "integer",
+        "cursor": "string|null"}),
+    SHAPE("DeadlineChange", {
+        "changed": "integer", "dead_letters": "integer", "of_host": "integer"}),
+    SHAPE("OutboxMessage", {
+        "id": "string", "publisher": "string|null", "event_id": "string|null",
+        "type": "string|null", "status": "string",
+        "ordering_key": "string|null", "tenant_id": "string|null",
+        "execution_id": "string|null", "correlation_id": "string|null",
+        "causation_id": "string|null", "metadata": "any", "payload?": "any",
+        "attempts": "integer", "last_error": "string|null",
+        "occurred_at": "time|null", "created_at": "time|null",
+        "available_at": "time|null", "published_at": "time|null"}),
+    SHAPE("OutboxPage", {
+        "messages": ["OutboxMessage"], "more": "boolean", "total?": "integer",
+        "cursor": "string|null"}),
+    SHAPE("Job", {
+        "id": "string", "listener": "string", "type": "string",
+        "event_id": "string", "key": "string|null", "status": "string",
+        "attempts": "integer", "last_error": "string|null",
+        "created_at": "time", "last_attempt_at": "time|null",
+        "next_attempt_at": "time|null", "completed_at": "time|null",
+        "failed_at": "time|null", "retried_at": "time|null",
+        "occurred_at?": "time|null", "metadata?": "any", "payload?": "any",
+        "payload_error?": "string|null", "priority": "integer",
+        "unique": "string|null",
+        "errors?": [{"attempt": "integer", "at": "time", "error": "string"}]}),
+    SHAPE("JobPage", {
+        "jobs": ["Job"], "more": "boolean", "total?": "integer",
+        "cursor": "string|null"}),
+    SHAPE("JobCount", {
+        "listener": "string", "pending": "integer", "running": "integer",
+        "failed": "integer", "blocked": "integer", "oldest_at": "time|null",
+        "scheduled": "integer", "paused": "boolean"}),
+    SHAPE("JobRequest", {
+        "id": "string", "type": "string", "status": "string",
+        "requested_at": "time", "last_error": "string|null",
+        "payload?": "string", "options?": "string|null"}),
+    SHAPE("Schedule", {
+        "name": "string", "state": "string", "timing": "string",
+        "emit": "string", "next_at": "time", "last_at": "time|null",
+        "paused_at": "time|null", "last_error": "string|null",
+        "next?": ["time"]}),
+    SHAPE("SagaStep", {
+        "step": "string", "round": "integer", "state": "string",
+        "command_id": "string", "compensation_id": "string|null",
+        "sends": "integer", "compensation_sends": "integer",
+        "failure_reason": "string|null", "deadline_at": "time|null",
+        "sent_at": "time|null", "answered_at": "time|null",
+        "compensation_sent_at": "time|null", "compensated_at": "time|null"}),
+    SHAPE("SagaRequest", {
+        "step": "string", "round": "integer", "compensation": "boolean"}),
+    SHAPE("Declaration", {
+        "name": "string", "kind": "string", "file": "string", "line": "integer",
+        "types?": ["string"], "commands?": ["string"], "target?": "string",
+        "source?": "string", "sources?": ["string"], "publisher?": "string",
+        "transport?": "string", "topic?": "boolean",
+        "fields?": [{"name": "string", "type": "string"}],
+        "steps?": [{
+            "name": "string", "aggregate?": "string", "publisher?": "string",
+            "command": "string", "pivot": "boolean", "compensation?": "string",
+            "compensation_aggregate?": "string",
+            "compensation_publisher?": "string"}]}),
+
+    SHAPE("Lag", {"messages": "integer", "seconds": "number"}),
+    SHAPE("Replay", {
+        "position": "integer", "through": "integer", "percent": "integer",
+        "seconds_left": "number|null"}),
+    SHAPE("Failure", {
+        "position": "integer", "key": "string|null", "type?": "string|null",
+        "status": "string", "attempts": "integer", "reason": "string|null",
+        "recorded_at?": "time"}),
+    SHAPE("DeadlineFailure", {
+        "saga_id": "string", "name": "string", "status": "string",
+        "attempts": "integer", "next_retry_at": "time|null",
+        "reason": "string|null"}),
+    SHAPE("CompactionHolder", {
+        "type": "string", "name": "string", "position": "integer"}),
+    SHAPE("ConsumerStatus", {
+        "type": "string", "name": "string", "source": "string|null",
+        "sources?": [{
+            "name": "string", "position": "integer", "lag": "integer|null"}],
+        "state": "string", "halt_reason?": "string", "state_since?": "time",
+        "declared": "boolean", "changed": ["string"], "rebuild_due": "boolean",
+        "owners": [{
+            "instance": "string", "host": "string|null", "live": "boolean",
+            "partitions": ["integer"]}],
+        "epoch": "integer", "position": "integer", "lag": "Lag|null",
+        "rate": "number|null", "replay": "Replay|null",
+        "side_by_side?": {
+            "phase": "string", "table": "string|null", "rollback": "boolean",
+            "percent": "integer", "awaits_snapshots": "boolean",
+            "kept_until": "time|null"},
+        "undelivered": {"*": "integer"},
+        "oldest": {"*": {"recorded_at": "time", "seconds": "number"}},
+        "next_retry_at": "time|null", "blocked_partitions": "integer",
+        "incomplete_through": "integer|null", "last_error": "Failure|null",
+        "failed_messages": "integer", "failed?": ["Failure"]}),
+    SHAPE("Status", {
+        "topics": [{
+            "name": "string", "mark": "integer", "end": "integer",
+            "start": "integer", "held?": "string", "rule?": "string|null",
+            "error?": "string|null"}],
+        "consumers": ["ConsumerStatus"],
+        "deadlines": [{
+            "saga_type": "string", "deadlines": "integer", "failed": "integer",
+            "dead_letters": "integer", "overdue": "integer",
+            "overdue_since": "time|null", "next_at": "time|null",
+            "last_error": "DeadlineFailure|null"}],
+        "outbox": [{
+            "publisher": "string", "pending": "integer",
+            "processing": "integer", "parked": "integer", "paused": "boolean",
+            "error": "string|null", "oldest_at": "time|null",
+            "seconds": "number", "scheduled": "integer"}],
+        "compaction": [{
+            "topic": "string", "through": "integer|null", "mark": "integer",
+            "behind_seconds": "number", "held_by": "CompactionHolder|null"}],
+        "inboxes": [{
+            "name": "string", "from": "string|null", "stored": "integer",
+            "duplicate": "integer", "expired": "integer", "ignored": "integer",
+            "refused": "integer",
+            "dead_letters": "integer", "received_at": "time|null",
+            "error": "string|null", "gaps": "integer", "paused": "boolean",
+            "lag": "integer|null", "lag_at": "time|null"}],
+        "jobs": ["JobCount"], "schedules": ["Schedule"],
+        "job_requests": {
+            "pending": "integer", "blocked": "integer", "failed": "integer",
+            "oldest_at": "time|null"},
+        "sagas": [{
+            "saga_type": "string", "state": "string", "steps": "integer",
+            "example": "string|null"}],
+        "scripts": [{
+            "host": "string", "version": "string", "since": "time",
+            "changes": "string", "refused_at": "time|null",
+            "error": "string|null"}],
+        "findings": [{
+            "kind": "string", "subject": "string|null", "count": "integer",
+            "error": "string|null"}],
+        "problems": ["string"], "notes": ["string"]}),
+    {NULL, NULL},
+};
+
+const struct admin_shape admin_result_shapes[] = {
+    SHAPE("events.append", {
+        "events": [{
+            "id": "string", "position": "integer", "sequence": "integer",
+            "repeated": "boolean"}],
+        "appended": "integer", "repeated": "integer",
+        "first_position": "integer|null", "last_position": "integer|null"}),
+    SHAPE("events.emit", {
+        "events": [{
+            "id": "string", "position": "integer|null", "repeated": "boolean"}],
+        "emitted": "integer", "repeated": "integer",
+        "first_position": "integer|null", "last_position": "integer|null"}),
+    SHAPE("events.list", "EventPage"),
+    SHAPE("events.search", "EventPage"),
+    SHAPE("events.ticket", {
+        "url": "string", "ticket": "string", "expires_at": "time"}),
+    SHAPE("commands.run", "CommandResult"),
+    SHAPE("read-models.show", "ReadModel"),
+    SHAPE("read-models.list", {
+        "read_models": ["ReadModel"], "cursor": "string|null"}),
+    SHAPE("projections.wait", "Waited"),
+    SHAPE("inbox.receive", {"outcome": "string", "event_id": "string|null"}),
+    SHAPE("session", {"caller": "string", "scopes": ["string"]}),
+    SHAPE("openapi", "object"),
+    SHAPE("livez", "Health"),
+    SHAPE("readyz", "Health"),
+
+    SHAPE("status", "Status"),
+    SHAPE("history", {
+        "now": "time",
+        "samples": [{
+            "at": "time", "topics": {"*": "integer"},
+            "positions": {"*": "integer"}, "lag": {"*": "integer"},
+            "failed_messages": {"*": "integer"}}]}),
+    SHAPE("consumers.show", "Status"),
+    SHAPE("consumers.checkpoints", {"checkpoints": ["integer"]}),
+    SHAPE("consumers.pause", "ConsumerChange"),
+    SHAPE("consumers.resume", "ConsumerChange"),
+    SHAPE("consumers.unsubscribe", "ConsumerChange"),
+    SHAPE("consumers.rebuild", {
+        "consumer": "string", "changed": "boolean", "phase?": "string",
+        "key?": "string", "messages?": "integer", "state_before?": "string",
+        "state?": "string", "epoch?": "integer", "replay_through?": "integer",
+        "table?": "string"}),
+    SHAPE("declarations.list", {"declarations": ["Declaration"]}),
+    SHAPE("connections.list", {
+        "connections": [{
+            "consumer": "string", "kind": "string", "target": "string",
+            "count": "integer"}]}),
+
+    SHAPE("dead-letters.list", "DeadLetterPage"),
+    SHAPE("dead-letters.show", "DeadLetterPage"),
+    SHAPE("dead-letters.groups", {
+        "groups": [{
+            "consumer": "string", "cause": "string", "count": "integer",
+            "reason": "string|null", "recorded_at": "time"}],
+        "grouped": "integer", "total": "integer"}),
+    SHAPE("dead-letters.retry", {
+        "retried": "integer", "due": "integer", "waiting": "integer",
+        "consumers": ["DeadLetterConsumer"]}),
+    SHAPE("dead-letters.delete", {
+        "deleted": "integer", "consumers": ["DeadLetterConsumer"]}),
+
+    SHAPE("deadlines.list", "DeadlinePage"),
+    SHAPE("deadlines.show", "DeadlinePage"),
+    SHAPE("deadlines.fire", "DeadlineChange"),
+    SHAPE("deadlines.retry", "DeadlineChange"),
+    SHAPE("deadlines.delete", "DeadlineChange"),
+
+    SHAPE("inbox.list", {
+        "dead_letters": [{
+            "id": "string", "inbox": "string", "reason": "string",
+            "size": "integer", "received_at": "time"}],
+        "more": "boolean", "total?": "integer", "cursor": "string|null"}),
+    SHAPE("inbox.show", {
+        "id": "string", "inbox": "string", "reason": "string",
+        "size": "integer", "received_at": "time",
+        "position?": "string|null", "position_base64?": "string",
+        "key?": "string|null", "key_base64?": "string",
+        "body?": "string|null", "body_base64?": "string",
+        "gap": "boolean", "tombstone": "boolean",
+        "headers": [{
+            "name?": "string", "name_base64?": "string",
+            "value?": "string|null", "value_base64?": "string"}]}),
+    SHAPE("inbox.retry", {"changed": "integer", "refused": "integer"}),
+    SHAPE("inbox.delete", "Changed"),
+    SHAPE("inbox.pause", "Changed"),
+    SHAPE("inbox.resume", "Changed"),
+
+    SHAPE("jobs.list", "JobPage"),
+    SHAPE("jobs.show", "JobPage"),
+    SHAPE("jobs.counts", {"jobs": ["JobCount"]}),
+    SHAPE("jobs.events", {
+        "events": [{
+            "id": "string", "type": "string", "key": "string|null",
+            "occurred_at": "time", "metadata": "any", "payload": "any",
+            "payload_error": "string|null"}],
+        "more": "boolean"}),
+    SHAPE("jobs.retry", "Changed"),
+    SHAPE("jobs.delete", "Changed"),
+    SHAPE("jobs.pause", "Changed"),
+    SHAPE("jobs.resume", "Changed"),
+    SHAPE("jobs.replay", "Changed"),
+    SHAPE("jobs.check", {"checked": "integer"}),
+    SHAPE("jobs.migration", {"sql": "string"}),
+
+    SHAPE("job-requests.list", {"requests": ["JobRequest"], "more": "boolean"}),
+    SHAPE("job-requests.show", "JobRequest"),
+    SHAPE("job-requests.retry", "Changed"),
+    SHAPE("job-requests.delete", "Changed"),
+
+    SHAPE("schedules.list", {"schedules": ["Schedule"]}),
+    SHAPE("schedules.pause", "Changed"),
+    SHAPE("schedules.resume", "Changed"),
+    SHAPE("schedules.delete", "Changed"),
+    SHAPE("schedules.run", {"id": "string", "type": "string"}),
+
+    SHAPE("outbox.list", "OutboxPage"),
+    SHAPE("outbox.show", "OutboxPage"),
+    SHAPE("outbox.retry", "Changed"),
+    SHAPE("outbox.delete", "Changed"),
+    SHAPE("outbox.pause", "Changed"),
+    SHAPE("outbox.resume", "Changed"),
+
+    SHAPE("sagas.list", {
+        "sagas": [{
+            "type": "string", "id": "string", "state": "string",
+            "begun_at": "time", "completed_at?": "time", "instance": "string",
+            "version": "string"}],
+        "total": "integer"}),
+    SHAPE("sagas.show", {
+        "type": "string", "id": "string", "state": "string", "begun_at": "time",
+        "completed_at?": "time", "instance": "string", "version": "string",
+        "data": "any", "steps": ["SagaStep"], "deadlines": ["Deadline"],
+        "total": "integer"}),
+    SHAPE("sagas.retry", "SagaRequest"),
+    SHAPE("sagas.confirm", "SagaRequest"),
+    SHAPE("sagas.delete", {
+        "type": "string", "id": "string", "state": "string",
+        "instance": "string", "deadlines": "integer", "steps": "integer",
+        "outbox": "integer|null"}),
+
+    SHAPE("scripts.list", {
+        "version": "string",
+        "files": [{"name": "string", "digest": "string"}]}),
+    SHAPE("scripts.source", {"source": "string"}),
+    SHAPE("scripts.reload", [{
+        "status": "string", "changed": "boolean", "version": "string|null",
+        "changes": "string|null", "message": "string|null"}]),
+
+    SHAPE("topics.list", [{
+        "topic": "string", "on_since": "time|null", "filled": "boolean",
+        "off_since": "time|null"}]),
+    SHAPE("topics.off", {
+        "topic": "string", "changed": "boolean", "deleted": "integer"}),
+    {NULL, NULL},
+};
+/* clang-format on */

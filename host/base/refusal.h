@@ -1,0 +1,26 @@
+/*
+ * Refusal -- marks the cause of a REFUSED status, for callers that report it to
+ * programs. The mark uses diag.constraint, and survives diag_wrap and
+ * diag_append.
+ */
+#ifndef HOST_BASE_REFUSAL_H
+#define HOST_BASE_REFUSAL_H
+
+#include "base/status.h"
+
+#include <stdio.h>
+
+#define REFUSAL_VERSION     "version-conflict"
+#define REFUSAL_ID          "id-reused"
+#define REFUSAL_HALTED      "projection-halted"
+#define REFUSAL_DEAD_LETTER "dead-letter"
+
+/** Call it after diag_set. `diag` may be NULL. Returns REFUSED. */
+static inline enum status refusal_mark(struct diag *diag, const char *cause)
+{
+    if (diag != NULL)
+        snprintf(diag->constraint, sizeof(diag->constraint), "%s", cause);
+    return STATUS_REFUSED;
+}
+
+#endif

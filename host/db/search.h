@@ -1,0 +1,28 @@
+/*
+ * Search -- the filters by text and time that all operator lists share.
+ */
+#ifndef HOST_DB_SEARCH_H
+#define HOST_DB_SEARCH_H
+
+#include "db/db.h"
+
+#define SEARCH_PARAMS 3
+
+/** A row must match every field that is set. */
+struct search {
+    const char *text; /* a substring; NULL: any */
+    int64_t since;    /* inclusive; 0: any */
+    int64_t until;    /* exclusive; 0: any */
+};
+
+bool search_narrows(const struct search *search);
+/** Whether `time` is in the range, and one of the `fields` has the text. A
+ * field may be TEXT_NONE. */
+bool search_matches(const struct search *search, int64_t time,
+                    const struct text *fields, size_t count);
+/** Fills the statement parameters: text, since and until, each NULL if unset.
+ */
+void search_bind(const struct search *search,
+                 struct db_value params[SEARCH_PARAMS]);
+
+#endif

@@ -1,0 +1,56 @@
+/*
+ * Operator lists -- the search arguments and the cursors that they share. A
+ * cursor holds the sort key of a page's last row, so rows that are added or
+ * deleted meanwhile do not shift later pages.
+ */
+#ifndef HOST_OPS_OP_LIST_H
+#define HOST_OPS_OP_LIST_H
+
+#include "db/search.h"
+#include "ops/ops.h"
+
+/* clang-format off */
+#define OP_PARAM_CURSOR                                                        \
+    {.name = "cursor", .argument = "C",                                        \
+     .doc = "continue after the page with this JSON cursor"}
+#define OP_PARAM_COUNT                                                         \
+    {.name = "count", .type = OP_FLAG,                                         \
+     .doc = "add the number of all matches to the JSON"}
+/** `fields` names the searched fields, and `time` is a verb such as "staged". */
+#define OP_PARAMS_SEARCH(fields, time)                                         \
+    {.name = "text", .argument = "TEXT",                                       \
+     .doc = "only with this text in " fields},                                 \
+    {.name = "since", .argument = "TIME",                                      \
+     .doc = "only " time " since this time or age, like 2h"},                  \
+    {.name = "until", .argument = "TIME",                                      \
+     .doc = "only " time " before this time or age"}
+/* clang-format on */
+
+/** USAGE for an invalid time or an empty text. */
+enum status op_search_check(struct op_call *call, struct diag *diag) MUST_CHECK;
+/** The search of a checked call. It borrows from the call. */
+struct search op_search_of(const struct op_call *call);
+
+/**
+ * Decodes the argument `cursor` into the call's arena. `kinds` has one letter
+ * per part: s for a string, i for an integer, t for a time, u for a UUID. All
+ * parts are NULL without a cursor. USAGE if the cursor is not from this
+ * operation.
+ */
+enum status op_cursor_read(struct op_call *call, const char *kinds,
+                           const char **parts, struct diag *diag) MUST_CHECK;
+/** Adds the member `cursor` to the object in call->json. `parts` is NULL on the
+ * last page. */
+void op_cursor_write(struct op_call *call, const char *const *parts,
+                     size_t count);
+
+/** Convert the parts of a cursor. An absent part gives zero. */
+const char *op_cursor_from_integer(struct op_call *call, int64_t value);
+const char *op_cursor_from_id(struct op_call *call, const struct uuid *id);
+int64_t op_cursor_integer(const char *part);
+struct uuid op_cursor_id(const char *part);
+
+/** Adds the member `total` to the object in call->json. */
+void op_total_write(struct op_call *call, int64_t total);
+
+#endif

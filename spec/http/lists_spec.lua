@@ -1,0 +1,62 @@
+-- The operator lists: cursors, and searches by text and time.
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+local troubled = require "spec.support.troubled"
+
+local LISTS = {
+  { path = "/v1/dead-letters", member = "messages", query = "" },
+  { path = "/v1/deadlines", member = "deadlines", query = "" },
+  { path = "/v1/outbox", member = "messages", query = "&count=true", deletion = "&status=pending" },
+  { path = "/v1/inbox", member = "dead_letters", query = "&count=true" },
+  { path = "/v1/jobs", member = "jobs", query = "&count=true" },
+}
+
+dialect.each(function(database)
+  describe("an operator list", function()
+    local app, api
+
+    lazy_setup(function() app, api = troubled.serve(database) end)
+    lazy_teardown(function()
+      api:stop()
+      app:close()
+    end)
+
+    for _, list in ipairs(LISTS) do
+      it("is paged, searched and changed by the same filters: " .. list.path, function()
+        local function get(query) return api:get(list.path .. "?" .. query .. list.query).json end
+        local function ids(page, into)
+          for _, row in ipairs(page[list.member]) do into[#into + 1] = row.id end
+          return into
+        end
+        process.wait_until(function() return get("limit=1").total == 5 end, 30, "five rows")
+        local all, paged, page = ids(get "limit=5", {}), {}, get "limit=2"
+        local first = page.cursor
+        while type(page.cursor) == "string" do
+          ids(page, paged)
+          page = get("limit=2&cursor=" .. page.cursor)
+          assert.equal(5, page.total)
+        end
+        assert.same(all, ids(page, paged))
+        assert.is_not.string(get("limit=5").cursor)
+
+        for query, total in pairs { ["text=Key-3"] = 1, ["text=key-3"] = 0, ["text=%25"] = 0, ["text=ey-"] = 5,
+          ["since=1h"] = 5, ["until=1h"] = 0, ["since=2999-01-01T00:00:00Z"] = 0,
+          ["until=2999-01-01T00:00:00Z"] = 5, ["until=1960-01-01T00:00:00Z"] = 0 } do
+          assert.same({ total, total }, { get(query).total, #get(query)[list.member] }, query)
+        end
+        for _, query in ipairs { "text=", "since=soon", "cursor=x", "cursor=" .. first:sub(1, -5) } do
+          assert.equal(400, get(query).status, query)
+        end
+
+        local function delete(filter)
+          assert.equal(200, api:post(list.path .. "/delete?" .. filter .. (list.deletion or "")).code)
+        end
+        delete "until=1h"
+        assert.equal(5, get("limit=1").total)
+        delete "text=Key-3"
+        assert.same({ 4, 0 }, { get("limit=1").total, get("text=Key-3").total })
+        assert.equal(all[5], ids(get("cursor=" .. first), {})[#get("cursor=" .. first)[list.member]])
+      end)
+    end
+  end)
+end)

@@ -1,0 +1,10 @@
+-- Counts the letters that inbox_letter_list.sql selects.
+-- ?1 inbox  ?2 id  ?3 text  ?4 received since  ?5 received until (each NULL: any)
+SELECT count(*)
+  FROM ${inbox_letters_table}
+ WHERE (?1::text IS NULL OR inbox_name = ?1::text)
+   AND (?2::text IS NULL OR id = ?2::text::uuid)
+   AND (?3::text IS NULL
+        OR @contains(reason, ?3))
+   AND (?4::timestamptz IS NULL OR received_at >= ?4::timestamptz)
+   AND (?5::timestamptz IS NULL OR received_at < ?5::timestamptz)

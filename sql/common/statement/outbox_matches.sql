@@ -1,0 +1,15 @@
+-- Counts the messages that outbox_list.sql selects.
+-- ?1 route, or NULL  ?2 type, or NULL  ?3 id of the row or of the event, or NULL
+-- ?4 key  ?5 text  ?6 staged since  ?7 staged until (each NULL: any)
+-- ?8 status, or NULL
+SELECT count(*)
+  FROM ${outbox_table}
+ WHERE (?1::text IS NULL OR outbox_route = ?1::text)
+   AND (?2::text IS NULL OR event_type = ?2::text)
+   AND (?3::text IS NULL OR (id = ?3::text::uuid OR event_id = ?3::text::uuid))
+   AND (?4::text IS NULL OR ordering_key = ?4::text)
+   AND (?5::text IS NULL
+        OR @contains(ordering_key, ?5) OR @contains(event_type, ?5) OR @contains(last_error, ?5))
+   AND (?6::timestamptz IS NULL OR created_at >= ?6::timestamptz)
+   AND (?7::timestamptz IS NULL OR created_at < ?7::timestamptz)
+   AND (?8::text IS NULL OR status = ?8::text)
