@@ -159,11 +159,13 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
 {
     static const struct db_column columns[] = {
         {"arrival", DB_INT64, DB_KEY},
+        {"id", DB_UUID,
+         DB_GUARD}, /* SQLite reuses the arrival of a deleted row */
         {"status", DB_TEXT, DB_GUARD},
         {"status", DB_TEXT, DB_SET},
         {"last_error", DB_TEXT, DB_SET},
     };
-    const size_t width = how == DB_DELETE ? 2 : 4;
+    const size_t width = how == DB_DELETE ? 3 : 5;
     struct db_table *table = arena_alloc(env->arena, sizeof(*table));
     struct db_value *values = arena_alloc(
         env->arena, requests->count * width * sizeof(*values) + 1);
@@ -173,7 +175,7 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
     for (size_t i = 0; i < requests->count; i++) {
         const struct request *r = &requests->items[i];
         const struct db_value row[] = {
-            db_integer(r->arrival),
+            db_integer(r->arrival), db_uuid(r->id),
             db_string(request_store_statuses[r->read_as]),
             db_string(request_store_statuses[r->status]), db_string(r->error)};
 

@@ -127,7 +127,7 @@ static enum status run_show(struct op_call *call, struct diag *diag)
         status = request_store_page(&w.env, listed, 1, list, diag);
     if (status != STATUS_OK)
         return status;
-    if (list->count == 0 || list->items->arrival != listed->arrival)
+    if (list->count == 0 || !uuid_equal(&list->items->id, &listed->id))
         return missing(call, diag);
     write_request(&call->json, list->items);
     write_document(call, "payload", list->items->payload);

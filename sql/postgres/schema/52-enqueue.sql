@@ -2,7 +2,7 @@
 -- Requests a typed event and its jobs, in the caller's transaction:
 --
 --   SELECT moontide_enqueue('user.Registered', '{"email": "a@example.com"}',
---                           '{"after": "5m"}');
+--                           '{"after": "5m"}')
 --
 -- The options are the optional fields of `moontide emit`. A host validates the
 -- request later, and keeps an invalid one as a dead letter.

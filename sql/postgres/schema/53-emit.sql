@@ -2,7 +2,7 @@
 -- Writes one captured event in the caller's transaction, under the rules of
 -- `moontide emit`:
 --
---   SELECT * FROM moontide_emit('mail.Bounced', '{"to": "a@example.com"}', 'U-1');
+--   SELECT * FROM moontide_emit('mail.Bounced', '{"to": "a@example.com"}', 'U-1')
 --
 -- Payload and metadata are stored byte for byte. An id that is stored with the
 -- same content returns the first result and writes nothing. The SQLSTATEs and

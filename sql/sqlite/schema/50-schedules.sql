@@ -1,6 +1,6 @@
 -- One row per schedule. Only hosts whose declaration has the digest `definition`
 -- fire it, and they keep seen_at recent. `former` lists earlier digests. `wanted`
--- is an earlier digest that a host was started with; see docs/schedules.md.
+-- is an earlier digest that a host was started with. See docs/schedules.md.
 CREATE TABLE IF NOT EXISTS ${schedules_table} (
     schedule_name TEXT NOT NULL PRIMARY KEY,
     definition    TEXT NOT NULL,

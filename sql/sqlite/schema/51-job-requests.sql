@@ -2,7 +2,7 @@
 -- in the transaction that emits the event. status: pending, blocked (the type is
 -- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
 CREATE TABLE IF NOT EXISTS ${job_requests_table} (
-    arrival      INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
+    arrival      INTEGER NOT NULL PRIMARY KEY,
     id           TEXT NOT NULL DEFAULT (lower(
         hex(randomblob(4)) || '-' || hex(randomblob(2)) || '-4' ||
         substr(hex(randomblob(2)), 2) || '-a' || substr(hex(randomblob(2)), 2) ||
