@@ -2,8 +2,8 @@
 local process = require "spec.support.process"
 
 --- other_session(database, command, sql, quit): starts the client `command`, runs the statements and waits for them.
---- The result has release() and commit(), which end the transaction and the client, and said(), which returns the
---- client's output. `quit` is the client's exit command.
+--- The result has release() and commit(), which end the transaction and the client, send(sql), and said(), which
+--- returns the client's output. `quit` is the client's exit command.
 return function(database, command, sql, quit)
   database.holds = (database.holds or 0) + 1
   local output = ("%s/hold-%d"):format(database.folder.root, database.holds)
@@ -13,6 +13,8 @@ return function(database, command, sql, quit)
   local held = {}
 
   function held.said() return process.read_file(output) or "" end
+
+  function held.send(statements) pipe:write(statements, "\n") end
 
   -- Programs started later inherit the pipe, so closing it is not enough to end the client.
   local function finish(word)

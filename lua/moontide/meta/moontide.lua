@@ -213,7 +213,7 @@ function Ctx:reply(type, payload, options) end
 
 --- A topic: "event-store" (the default), "event-capture", or "read-model:NAME" for the
 -- read models of a projection, whose messages are "read-model.Changed" (payload: the
--- state) and "read-model.Deleted" (payload: the last state).
+-- state) and "read-model.Deleted" (payload: the last state). "table:NAME" reads a moontide.source.
 ---@alias moontide.Source "event-store" | "event-capture" | string
 
 ---@class moontide.ProjectionSpec
@@ -520,6 +520,38 @@ function moontide.route(name) end
 ---@param name string
 ---@return fun(spec: moontide.OutboxSpec): moontide.Declaration
 function moontide.outbox(name) end
+
+--- A row of a source, with its columns as stored.
+---@class moontide.SourceRow
+---@field position integer
+---@field id? string
+---@field key? string
+---@field type? string
+---@field payload? string
+---@field metadata? string
+---@field occurred_at? string
+---@field revision? string
+---@field aggregate_type? string
+---@field sequence? string
+---@field tenant? string
+
+---@class moontide.SourceSpec
+---@field database? string an entry of `databases`; default: the host's own database
+---@field layout? "moontide" | "message-db" | "emmett" | "eventsourcing" | "axon" | "marten"
+---@field table? string | string[] "TABLE" or "SCHEMA.TABLE", or several that share their positions
+---@field columns? table<string, string | false> the table's column for position, key, type, payload ...; false if absent
+---@field map? fun(row: moontide.SourceRow): table | false returns the fields to replace, or false to skip the row
+---@field sequence? string the PostgreSQL sequence that positions come from
+---@field settle? string | number a gap is final after this time, and a later row is a dead letter
+---@field ordered? true rows always commit in position order
+---@field counter? string a table whose column `val` has the highest committed position
+---@field marks? string with the moontide layout: its HIGH_WATER_MARK_STORE
+---@field topic? "event-store" | "event-capture" with the moontide layout: the topic to read
+
+--- Reads another program's event table as the topic "table:NAME".
+---@param name string
+---@return fun(spec: moontide.SourceSpec): moontide.Declaration
+function moontide.source(name) end
 
 --- Applied in this order; `default` fills in missing fields.
 ---@class moontide.UpcastTable

@@ -152,6 +152,12 @@ local Host = {} -- luacheck: ignore 241
 ---@return { id: string, sequence: integer, position: integer, repeated: boolean }[]
 function Host:append(aggregate, id, events, options) end
 
+---@param source string the name of a moontide.source
+---@param key string?
+---@param events table[]
+---@return { position: integer }[]
+function Host:insert(source, key, events) end
+
 ---@param event_type string
 ---@param payload any
 ---@param options? moontide.EmitOptions

@@ -1,0 +1,186 @@
+-- In each interleaving, one writer takes a position and another writer commits the next position first.
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+local source = require "spec.support.source"
+
+local LATE = "late: the row committed after the source's `settle` time, when its position had been passed; retry it to "
+  .. "apply it out of order"
+
+local app
+after_each(function() app:close() end)
+
+dialect.only("postgres", function(database)
+  describe("the mark of a source with a sequence", function()
+    local function waits_for(writer)
+      app:add { { "A", 3 } }
+      local host = app:start "run"
+      process.wait_until(function() return host:err():find "rows after a gap wait for the open transaction" end, 30)
+      assert.same({ A = "1" }, app:seen())
+      local topic = app:topic()
+      assert.same({ "holders", 1, 3 }, { topic.rule, topic.mark, topic["end"] })
+      assert.matches("process " .. writer.said():match "session (%d+)", topic.held)
+    end
+
+    before_each(function()
+      app = source.new(database)
+      app:add { { "A", 1 } }
+    end)
+
+    it("waits for an open INSERT", function()
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 } })
+      waits_for(writer)
+      writer.commit()
+      app:await("A", "1 2 3")
+    end)
+
+    it("waits for a transaction that has drawn a position and inserts it later", function()
+      local writer = app.shop:hold "BEGIN; SELECT nextval('events_seq_seq');"
+      waits_for(writer)
+      writer.send(source.insert { { "A", 2, at = 2 } })
+      writer.commit()
+      app:await("A", "1 2 3")
+    end)
+
+    it("passes the gap of a rollback, although later writers are still open #slow", function()
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 } })
+      waits_for(writer)
+      app.shop:hold("BEGIN;" .. source.insert { { "A", 4 } })
+      writer.release()
+      app:await("A", "1 3")
+    end)
+
+    it("makes a dead letter of a position from an earlier transaction, under settle", function()
+      app:declare(app.fields .. 'settle = "50ms"')
+      app.shop:execute "SELECT nextval('events_seq_seq')"
+      app:add { { "A", 3 } }
+      app:drain()
+      app:add { { "A", 2, at = 2 } }
+      app:moontide("run", "--until-idle")
+      assert.same({ "2 " .. LATE }, app:letters())
+      assert.same({ A = "1 3" }, app:seen())
+    end)
+
+    it("does not start a listener at the end before the mark is there #slow", function()
+      app:declare(app.fields, [[moontide.listener "new" { source = "table:shop", start = "now",
+        on = { Added = function(event, ctx) ctx:emit("heard", event.payload) end } }]])
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 } })
+      app:add { { "A", 3 } }
+      app:drain()
+      writer.release()
+      app:drain()
+      app:add { { "A", 4 } }
+      app:drain()
+      assert.same({ '{"n":4}' }, app:payloads("--topic", "event-capture"))
+    end)
+
+    it("refuses a sequence that hands out positions ahead, and a view without one #slow", function()
+      local function refused(sql, pattern)
+        app.shop:execute(sql)
+        assert.matches(pattern .. ".*settle", app:moontide("run", "--until-idle").err)
+      end
+      refused("ALTER SEQUENCE events_seq_seq CACHE 5", "has INCREMENT 1 CACHE 5")
+      refused("ALTER SEQUENCE events_seq_seq CACHE 1 INCREMENT 50", "has INCREMENT 50 CACHE 1")
+      refused([[ALTER SEQUENCE events_seq_seq INCREMENT 1; ALTER TABLE events RENAME TO stored;
+        CREATE VIEW events AS SELECT * FROM stored]], "has no sequence of its own")
+      app:declare(app.fields .. 'sequence = "events_seq_seq"')
+      app:drain()
+      assert.same({ A = "1" }, app:seen())
+    end)
+
+    it("needs only SELECT, for a role that cannot write #slow", function()
+      local role = app.shop.schema .. "_reader"
+      app.shop:execute((([[CREATE ROLE @ LOGIN PASSWORD 'only-reads'; ALTER ROLE @ SET default_transaction_read_only = on;
+        GRANT USAGE ON SCHEMA %s TO @; GRANT SELECT ON events TO @]]):format(app.shop.schema):gsub("@", role)))
+      app:on_close(function() app.shop:execute(("DROP OWNED BY %s; DROP ROLE %s"):format(role, role)) end)
+      app:configure(("databases = { shop = %q }"):format(app.shop.url .. "&password=only-reads&user=" .. role))
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 } })
+      app:add { { "A", 3 } }
+      app:drain()
+      assert.same({ A = "1" }, app:seen())
+      writer.commit()
+      app:drain()
+      assert.same({ A = "1 2 3" }, app:seen())
+      assert.not_matches("only%-reads", app:ok "check")
+    end)
+  end)
+end)
+
+dialect.only("mysql", function(database)
+  it("an auto-increment column needs settle", function()
+    app = source.new(database, { rule = "" })
+    assert.matches('set settle = "5s"', app:moontide("run", "--until-idle").err)
+  end)
+end)
+
+dialect.servers(function(database)
+  describe("a source with settle", function()
+    it("waits for a row that commits in time #slow", function()
+      app = source.new(database, { rule = 'settle = "1h"' })
+      app:add { { "A", 1 } }
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 } })
+      app:add { { "A", 3 } }
+      app:start "run"
+      app:await("A", "1")
+      writer.commit()
+      app:await("A", "1 2 3")
+    end)
+
+    it("records a late row once, for the consumers that missed it #slow", function()
+      local by_key = source.SEEN:format 'key = function(event) return event.key, "all" end,':gsub('"seen"', '"keyed"')
+      app = source.new(database, { host = database, rule = 'settle = "50ms"', config = "workers = 2",
+        others = source.SEEN:format "" .. "," .. by_key .. "," .. source.SEEN:format "":gsub('"seen"', '"paused"') })
+      app:add { { "A", 1 } }
+      app:drain()
+      app:ok("pause", "paused")
+      local writer = app.shop:hold("BEGIN;" .. source.insert { { "A", 2 }, { "A", 0, type = "'Other'" } })
+      app:add { { "B", 0, type = "'Other'" } }
+      app:moontide("run", "--until-idle")
+      writer.commit()
+      app:add { { "A", 5 } }
+      app:ok("resume", "paused")
+      app:start "run"
+      process.wait_until(function()
+        return #app:json("dead-letters", "--error", "late").dead_letters == 2 and app:count "MOONTIDE_SOURCE_GAPS" == 0
+      end, 30)
+      app:await("A", "1 5")
+      assert.same({ "2 " .. LATE }, app:letters())
+      app:ok("dead-letters", "retry", "--all")
+      process.wait_until(function() return #app:letters() == 0 and app:seen("paused").A ~= "1" end, 30)
+      assert.same({ A = "1 5 2" }, app:seen())
+      assert.same({ A = "1 5 2", all = "1 5 2" }, app:seen "keyed")
+      assert.same({ A = "1 2 5" }, app:seen "paused")
+    end)
+
+    it("has no dead letter for a late row that a rebuild has applied #slow", function()
+      app = source.new(database, { rule = 'settle = "50ms"' })
+      app:add { { "A", 1 }, { "A", 3, at = 3 } }
+      app:drain()
+      app:add { { "A", 2, at = 2 } }
+      app:ok("rebuild", "seen")
+      app:drain()
+      assert.same({ A = "1 2 3" }, app:seen())
+      assert.same({}, app:letters())
+    end)
+  end)
+
+  it("a source that hangs does not delay other consumers, or the host's exit #slow", function()
+    app = source.new(database, { others = source.SEEN:format "" .. [[,
+      moontide.projection "own" { on = { ["thing.Happened"] = function(state) state.n = { 1 } end } }]] })
+    local front = require("spec.support.proxy").start(setmetatable({ db = app.shop, configure = function() end },
+      { __index = app }), {})
+    app:configure(("databases = { shop = %q }"):format(front.url))
+    app:add { { "A", 1 } }
+    local host = app:start "run"
+    app:await("A", "1")
+    front.process:signal "STOP"
+    finally(function() front.process:signal "CONT" end)
+    app:add { { "A", 2 } }
+    assert.matches("does not answer", app:topic().error)
+    app:append { {} }
+    process.wait_until(function() return app:seen("own")["A-1"] end, 30)
+    assert.not_matches("stalled", host:err()) -- the read was still pending
+    assert.same({ A = "1" }, app:seen())
+    host:signal "TERM"
+    assert.equal(0, host:wait(30).code)
+  end)
+end)
