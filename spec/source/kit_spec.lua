@@ -11,7 +11,7 @@ describe("a source", function()
       ('local moontide = require "moontide"\nreturn { moontide.source "shop" { %s }, %s }'):format(fields,
         others or source.SEEN:format "") } }
     options = options or {}
-    options.app = app.root
+    options.app = app:file "."
     host = testing.host(options)
   end
 

@@ -1,6 +1,7 @@
 -- In each interleaving, one writer takes a position and another writer commits the next position first.
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
+local proxy = require "spec.support.proxy"
 local source = require "spec.support.source"
 
 local LATE = "late: the row committed after the source's `settle` time, when its position had been passed; retry it to "
@@ -166,8 +167,10 @@ dialect.servers(function(database)
   it("a source that hangs does not delay other consumers, or the host's exit #slow", function()
     app = source.new(database, { others = source.SEEN:format "" .. [[,
       moontide.projection "own" { on = { ["thing.Happened"] = function(state) state.n = { 1 } end } }]] })
-    local front = require("spec.support.proxy").start(setmetatable({ db = app.shop, configure = function() end },
-      { __index = app }), {})
+    local own = app.db
+    app.db = app.shop -- the proxy goes in front of app.db
+    local front = proxy.start(app, {})
+    app.db = own
     app:configure(("databases = { shop = %q }"):format(front.url))
     app:add { { "A", 1 } }
     local host = app:start "run"

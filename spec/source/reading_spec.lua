@@ -96,7 +96,7 @@ dialect.each(function(database)
       app:declare(app.fields:gsub('database = "shop",', "") .. app.rule, [[
         moontide.listener "new" { source = "table:shop", start = "now",
           on = { Added = function(event, ctx) ctx:emit("heard", event.payload) end } },
-        moontide.saga "each" { source = "table:shop", id = function(event) return event.key end, starts = "Added",
+        moontide.saga "each" { source = "table:shop", id = function(event) return event.key end, starts = { "Added" },
           on = { Added = function(saga, event, ctx) ctx:emit("began", event.payload); saga:complete() end } },
         moontide.publisher "out" { to = "stdout" },
         moontide.route "all" { source = "table:shop", to = "out", start = "beginning" }]])
