@@ -126,7 +126,7 @@ static size_t add_filter(const struct reading *r, struct buffer *sql,
     const struct source_request *q = r->request;
     const char *const *content = r->part->content;
 
-    if (r->declared->maps || r->declared->settle_us > 0)
+    if (r->declared->maps || (r->declared->settle_us > 0 && !q->counting))
         return count;
     if (q->key.data != NULL && content[SOURCE_KEY] != NULL &&
         content[SOURCE_TENANT] == NULL && r->part->plain_text[SOURCE_KEY]) {
@@ -154,6 +154,45 @@ static size_t rounded(size_t limit)
     while (power < limit)
         power *= 2;
     return power;
+}
+
+static enum status take_total(void *arg, const struct text *cells,
+                              struct diag *diag)
+{
+    struct source_chunk *chunk = arg;
+    int64_t count = 0;
+
+    (void)diag;
+    (void)source_reader_integer(cells[0], &count);
+    chunk->total += count;
+    return STATUS_OK;
+}
+
+static enum status count_part(struct source_table *table, struct reading *r,
+                              struct diag *diag)
+{
+    const char *position = r->part->content[SOURCE_POSITION];
+    const struct event_range *range = &r->request->range;
+    const size_t limit = rounded(range->limit);
+    struct db_value params[TYPES_MAX + 3] = {db_integer(range->after),
+                                             db_integer(range->upto)};
+    struct buffer rows;
+    size_t count;
+
+    source_table_select(table, limit);
+    buffer_printf(&table->sql, "%s FROM %s t WHERE %s > ?1 AND %s <= ?2",
+                  position, r->part->name, position, position);
+    count = add_filter(r, &table->sql, params, 2);
+    if (count == 2 && r->request->ntypes > 0) {
+        r->chunk->through = range->after;
+        return STATUS_OK;
+    }
+    source_table_order(table, r->part, limit);
+    rows = table->sql;
+    table->sql = BUFFER_EMPTY;
+    buffer_printf(&table->sql, "SELECT COUNT(*) FROM (%s) c", rows.data);
+    buffer_free(&rows);
+    return source_table_run(table, params, count, take_total, r->chunk, diag);
 }
 
 static enum status read_part(struct source_table *table, struct reading *r,
@@ -226,7 +265,8 @@ enum status source_chunk_read(struct source_table *table,
     chunk->through = request->range.upto;
     for (size_t i = 0; status == STATUS_OK && i < table->nparts; i++) {
         r.part = &table->parts[i];
-        status = read_part(table, &r, diag);
+        status = request->totals ? count_part(table, &r, diag)
+                                 : read_part(table, &r, diag);
     }
     if (status == STATUS_OK && table->nparts > 1 && chunk->count > 0)
         return merge(chunk, diag);

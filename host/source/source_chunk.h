@@ -17,6 +17,9 @@ struct source_request {
     size_t ntypes;
     struct text key; /* NULL data: all keys */
     bool counting;   /* payloads are not needed */
+    /* Only chunk.total is needed. If the database cannot filter the types,
+     * chunk.through stays at the start of the range. */
+    bool totals;
     /* If there are any, only positions in these holes are read. */
     const struct event_hole *holes;
     size_t nholes;
@@ -35,6 +38,7 @@ struct source_chunk {
     size_t count, capacity;
     int64_t through; /* the chunk has all wanted rows up to this position */
     int64_t start;   /* the source's start after the rows were read */
+    int64_t total; /* rows of the requested types, up to the limit per table */
 };
 
 /** Fills an empty chunk. CONFIG if two rows have the same position. */

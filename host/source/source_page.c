@@ -8,6 +8,10 @@
 /* Gaps further than this from the source's end are not checked again. */
 #define HOLE_WINDOW INT64_C(1000000)
 
+/* The source's database counts a longer range if it can. Its count includes
+ * archived rows, which does not matter for a large lag. */
+#define COUNT_EXACT INT64_C(50000)
+
 #define COUNT_ROWS  4096
 #define COUNT_BYTES ((size_t)4 << 20)
 
@@ -256,15 +260,47 @@ enum status source_page_read(void *self, const struct event_filter *filter,
     return read_alone(&c, false, patience(c.source), diag);
 }
 
+/* Sets *through to the end of the range if the database could count it. */
+static enum status count_there(struct source *source,
+                               const struct event_filter *filter,
+                               const struct event_range *range, int64_t *count,
+                               int64_t *through, struct diag *diag)
+{
+    struct source_job *job = source_cache_job(&(struct source_request){
+        .range = *range,
+        .types = filter->types,
+        .ntypes = filter->ntypes,
+        .counting = true,
+        .totals = true,
+    });
+    enum status status;
+
+    source_feed_submit(source->feed, job);
+    status = await(source, job, SOURCE_PATIENCE_US, diag);
+    if (status == STATUS_OK && job->chunk.through == range->upto) {
+        *through = range->upto;
+        *count = (size_t)job->chunk.total < range->limit
+                     ? job->chunk.total
+                     : (int64_t)range->limit;
+    }
+    source_feed_drop(source->feed, job);
+    return status;
+}
+
 enum status source_page_count(void *self, const struct event_filter *filter,
                               const struct event_range *range, int64_t *count,
                               struct diag *diag)
 {
+    struct source *source = self;
     struct event_page page = {.through = range->after};
     struct event_range rest = {.upto = range->upto, .byte_limit = COUNT_BYTES};
     enum status status = source_open(self, diag);
 
     *count = 0;
+    if (status == STATUS_OK && range->upto - range->after > COUNT_EXACT &&
+        range->limit > 1 && !source->declared.maps &&
+        filter->npartitions + filter->naggregates == 0)
+        status = count_there(source, filter, range, count, &page.through, diag);
     while (status == STATUS_OK && page.through < range->upto &&
            (size_t)*count < range->limit) {
         struct cutting c = {self, filter, &rest, &page, 0, false};

@@ -44,7 +44,8 @@ describe("a source", function()
     host:query [[INSERT INTO log VALUES (4, 'A', 'Added', '{"n":1}', 1700000000123)]]
     host:run()
     assert.same({ 1 }, host:read("seen", "A").n)
-    assert.equal("2023-11-14T22:13:20.123000Z", host:call("events.list", { topic = "table:shop" }).events[1].occurred_at)
+    assert.equal("2023-11-14T22:13:20.123000Z",
+      host:call("events.list", { topic = "table:shop" }).events[1].occurred_at)
   end)
 
   for fields, message in pairs {

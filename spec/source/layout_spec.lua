@@ -35,8 +35,8 @@ dialect.only("postgres", function(database)
     it("message-db has categories, and messages without data", function()
       store(database, [[CREATE TABLE messages (global_position bigserial PRIMARY KEY, position bigint, time timestamp,
           stream_name text, type text, data jsonb, metadata jsonb, id uuid);
-        INSERT INTO messages VALUES (DEFAULT, 0, '2024-05-06 07:08:09.123', 'account-1-a', 'Added', '{"n":1}', '{"m":2}',
-          '@ID'), (DEFAULT, 1, '2024-05-06 07:08:09.123', 'account', 'Other', NULL, NULL, '@ID')]],
+        INSERT INTO messages VALUES (DEFAULT, 0, '2024-05-06 07:08:09.123', 'account-1-a', 'Added', '{"n":1}',
+          '{"m":2}', '@ID'), (DEFAULT, 1, '2024-05-06 07:08:09.123', 'account', 'Other', NULL, NULL, '@ID')]],
         'layout = "message-db", table = "messages"')
       assert.same({ ('%s account account-1-a 0 %s {"n":1} {"m":2}'):format(ID, TIME),
         ("%s account account 1 %s {} null"):format(ID, TIME) },
@@ -76,8 +76,8 @@ dialect.only("postgres", function(database)
     end)
 
     it("eventsourcing has its state in bytes #slow", function()
-      store(database, [[CREATE TABLE dogs_events (originator_id uuid, originator_version bigint, topic text, state bytea,
-          notification_id bigserial UNIQUE);
+      store(database, [[CREATE TABLE dogs_events (originator_id uuid, originator_version bigint, topic text,
+          state bytea, notification_id bigserial UNIQUE);
         INSERT INTO dogs_events VALUES ('@ID', 1, 'Added', convert_to('{"n":1}', 'UTF8'))]],
         'layout = "eventsourcing", table = "dogs_events"')
       assert.same({ [ID] = "1" }, app:seen())
@@ -87,8 +87,8 @@ end)
 
 dialect.only("sqlite", function(database)
   it("the layout eventsourcing uses the rowid on SQLite", function()
-    store(database, [[CREATE TABLE stored_events (originator_id TEXT, originator_version INTEGER, topic TEXT, state BLOB,
-        PRIMARY KEY (originator_id, originator_version));
+    store(database, [[CREATE TABLE stored_events (originator_id TEXT, originator_version INTEGER, topic TEXT,
+        state BLOB, PRIMARY KEY (originator_id, originator_version));
       INSERT INTO stored_events VALUES ('B', 1, 'Added', CAST('{"n":1}' AS BLOB)), ('A', 1, 'Other', '{}')]],
       'layout = "eventsourcing"')
     assert.same({ "1 B 0", "2 A 0" }, events "position key sequence")
@@ -147,7 +147,8 @@ dialect.each(function(database)
       app:on_close(function() writer:close() end)
       local list = {}
       for n = 1, 200 do
-        list[n] = { type = "Added", aggregate_type = n % 3 == 0 and "order" or "cart", payload = ('{"n":%d}'):format(n) }
+        list[n] = { type = "Added", aggregate_type = n % 3 == 0 and "order" or "cart",
+          payload = ('{"n":%d}'):format(n) }
       end
       writer:append(list)
       app:declare([[database = "shop", layout = "moontide", table = { "EVENT_STORE", "ORDER_EVENTS" }]],
@@ -163,7 +164,8 @@ dialect.each(function(database)
       for n = 1, 200 do
         all[n], orders[#orders + 1] = n, n % 3 == 0 and n or nil
       end
-      assert.same({ table.concat(all, " "), table.concat(orders, " ") }, { app:seen()["A-1"], app:seen "orders"["A-1"] })
+      assert.same({ table.concat(all, " "), table.concat(orders, " ") },
+        { app:seen()["A-1"], app:seen "orders"["A-1"] })
     end)
 
     it("moontide honours the start of captured events #slow", function()

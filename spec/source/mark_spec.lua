@@ -71,7 +71,8 @@ dialect.only("postgres", function(database)
       app:drain()
       app:add { { "A", 4 } }
       app:drain()
-      assert.same({ '{"n":4}' }, app:payloads("--topic", "event-capture"))
+      local heard = app:events("--topic", "event-capture")
+      assert.same({ 1, 4 }, { #heard, heard[1].payload.n })
     end)
 
     it("refuses a sequence that hands out positions ahead, and a view without one #slow", function()
@@ -90,7 +91,8 @@ dialect.only("postgres", function(database)
 
     it("needs only SELECT, for a role that cannot write #slow", function()
       local role = app.shop.schema .. "_reader"
-      app.shop:execute((([[CREATE ROLE @ LOGIN PASSWORD 'only-reads'; ALTER ROLE @ SET default_transaction_read_only = on;
+      app.shop:execute((([[CREATE ROLE @ LOGIN PASSWORD 'only-reads';
+        ALTER ROLE @ SET default_transaction_read_only = on;
         GRANT USAGE ON SCHEMA %s TO @; GRANT SELECT ON events TO @]]):format(app.shop.schema):gsub("@", role)))
       app:on_close(function() app.shop:execute(("DROP OWNED BY %s; DROP ROLE %s"):format(role, role)) end)
       app:configure(("databases = { shop = %q }"):format(app.shop.url .. "&password=only-reads&user=" .. role))
@@ -141,12 +143,12 @@ dialect.servers(function(database)
       app:ok("resume", "paused")
       app:start "run"
       process.wait_until(function()
-        return #app:json("dead-letters", "--error", "late").dead_letters == 2 and app:count "MOONTIDE_SOURCE_GAPS" == 0
+        return app:count "MOONTIDE_SOURCE_GAPS" == 0 and app:seen("paused").A == "1 2 5"
       end, 30)
       app:await("A", "1 5")
       assert.same({ "2 " .. LATE }, app:letters())
       app:ok("dead-letters", "retry", "--all")
-      process.wait_until(function() return #app:letters() == 0 and app:seen("paused").A ~= "1" end, 30)
+      process.wait_until(function() return #app:letters() == 0 end, 30)
       assert.same({ A = "1 5 2" }, app:seen())
       assert.same({ A = "1 5 2", all = "1 5 2" }, app:seen "keyed")
       assert.same({ A = "1 2 5" }, app:seen "paused")

@@ -110,6 +110,46 @@ dialect.each(function(database)
       assert.matches('"n":1.*"n":2', out)
     end)
 
+    it("sends a corrected row without a key to a route #slow", function()
+      app = source.new(database, { config = "outbox = { relay = true }" })
+      local function declare(map)
+        app:declare(app.fields:gsub('"stream"', "false") .. app.rule .. ("map = function(row) %s end"):format(map), [[
+          moontide.publisher "out" { to = "stdout" },
+          moontide.route "all" { source = "table:shop", to = "out", start = "beginning" }]])
+      end
+      declare [[assert(row.position ~= 1); return row]]
+      app:add { { "A", 1 }, { "A", payload = "'<n/>'" }, { "A", 3 } }
+      assert.matches('^[^\n]*"n":3[^\n]*\n[^{]*$', app:moontide("run", "--until-idle").out)
+      assert.equal(2, #app:letters())
+      declare [[return { payload = { n = row.position } }]]
+      app:ok("dead-letters", "retry", "--all")
+      local out = app:drain()
+      assert.same({ 1, 1 }, { select(2, out:gsub('"n":1', "")), select(2, out:gsub('"n":2', "")) })
+    end)
+
+    it("counts a long backlog in its database #slow", function()
+      app = source.new(database)
+      app:drain()
+      app:add { { "A", 1 }, { "A", 2, type = "'Other'" }, { "A", 3, at = 500000 } }
+      assert.equal(2, select(2, app:topic()).consumers[1].lag.messages)
+    end)
+
+    it("counts the attempts of a row that kills its worker #slow", function()
+      app = source.new(database, { config = 'retry = { attempts = 2, delay = "10ms" }, grants = { "ffi" }', others = [[
+        moontide.projection "seen" { source = "table:shop", on_error = "dead_letter",
+          on = { Added = function(state, event)
+            if event.payload.n == 2 then require("ffi").cast("int *", 0)[0] = 1 end
+            state.n = { event.payload.n }
+          end } }]] })
+      app:add { { "A", 1 }, { "B", 2 }, { "A", 3 } }
+      app:start "run"
+      app:await("A", "3")
+      process.wait_until(function()
+        return app.db:value "SELECT status || failure_count FROM CONSUMER_UNDELIVERED_MESSAGES" == "DEAD_LETTER2"
+      end, 30)
+      assert.matches("^2 crash", app:letters()[1])
+    end)
+
     it("stalls only its own consumers while it cannot be read, without using attempts #slow", function()
       app = source.new(database, { others = source.SEEN:format "" .. [[,
         moontide.projection "own" { on = { ["thing.Happened"] = function(state) state.n = { 1 } end } }]] })
@@ -117,7 +157,7 @@ dialect.each(function(database)
       local host = app:start "run"
       app:await("A", "1")
       app.shop:execute "ALTER TABLE events RENAME TO moved"
-      process.wait_until(function() return host:err():find "is stalled: source 'shop': the database has no table" end, 30)
+      process.wait_until(function() return host:err():find "is stalled: source 'shop': .* no table" end, 30)
       local topic, report = app:topic()
       assert.matches("has no table events", topic.error)
       assert.matches("source_unreadable", application.json.encode(report))

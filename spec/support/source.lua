@@ -23,13 +23,13 @@ function App:declare(options, others)
     :format(options, others or source.SEEN:format ""))
 end
 
---- values(rows): the INSERT of rows like { "A", 1 }, which may also have `at`, `type` and `payload` as SQL.
+--- insert(rows): the INSERT of rows like { "A", 1 }, which may also have `at`, `type` and `payload` as SQL.
 function source.insert(rows)
   local statements = {}
   for i, row in ipairs(rows) do
-    statements[i] = ("INSERT INTO events (%sstream, kind, body) VALUES (%s%s, %s, %s);"):format(row.at and "seq, " or "",
-      row.at and row.at .. ", " or "", row[1] and "'" .. row[1] .. "'" or "NULL", row.type or "'Added'",
-      row.payload or ([['{"n":%d}']]):format(row[2]))
+    statements[i] = ("INSERT INTO events (%sstream, kind, body) VALUES (%s%s, %s, %s);"):format(
+      row.at and "seq, " or "", row.at and row.at .. ", " or "", row[1] and "'" .. row[1] .. "'" or "NULL",
+      row.type or "'Added'", row.payload or ([['{"n":%d}']]):format(row[2]))
   end
   return table.concat(statements, "\n")
 end

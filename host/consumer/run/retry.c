@@ -4,6 +4,7 @@
 #include "consumer/batch/entries.h"
 #include "consumer/batch/keyless.h"
 #include "consumer/batch/outcome.h"
+#include "consumer/batch/page_units.h"
 #include "consumer/batch/transaction.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/attempt_slot.h"
@@ -258,6 +259,12 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         }
         if (!row->unresolved) {
             add_unit(c, attempt, i, row->key);
+            continue;
+        }
+        /* A corrected row of a source may have no key, and then uses its id. */
+        if (!c->options.own_key && row->message.key.data == NULL &&
+            row->message.flaw.data == NULL && c->options.takes_keyless) {
+            take_key(&sink, page_units_key(c, &row->message));
             continue;
         }
         status = c->applier.ops->keys(c->applier.self, &row->message,

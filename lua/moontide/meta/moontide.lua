@@ -539,7 +539,7 @@ function moontide.outbox(name) end
 ---@field database? string an entry of `databases`; default: the host's own database
 ---@field layout? "moontide" | "message-db" | "emmett" | "eventsourcing" | "axon" | "marten"
 ---@field table? string | string[] "TABLE" or "SCHEMA.TABLE", or several that share their positions
----@field columns? table<string, string | false> the table's column for position, key, type, payload ...; false if absent
+---@field columns? table<string, string | false> the column for position, key, type, payload ...; false if absent
 ---@field map? fun(row: moontide.SourceRow): table | false returns the fields to replace, or false to skip the row
 ---@field sequence? string the PostgreSQL sequence that positions come from
 ---@field settle? string | number a gap is final after this time, and a later row is a dead letter
