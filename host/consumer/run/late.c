@@ -34,7 +34,9 @@ enum status late_note_holes(struct consumer *c, const struct poll *poll,
 
     if (c->page.nholes == 0)
         return STATUS_OK;
-    set = memset(arena_alloc_zero(&c->arena, width + 1), '0', width);
+    set = arena_alloc_zero(&c->arena, width + 1);
+    for (size_t p = 0; p < width; p++)
+        set[p] = '0';
     for (size_t i = 0; i < poll->npartitions; i++)
         set[poll->partitions[i]] = '1';
     holes = arena_alloc(&c->arena, c->page.nholes * sizeof(*holes));
