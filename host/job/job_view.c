@@ -209,8 +209,12 @@ static enum status read_range(const struct walk *w, const struct job *range,
     enum status status;
 
     search_bind(&w->filter->search, params + 4);
-    status = db_rows_each(env->db, catalog_sql(env->catalog, SQL_JOB_LIST),
-                          params, 10, take_id, &ids, diag);
+    status = db_rows_each(
+        env->db,
+        catalog_sql(env->catalog, range->status == JOB_SCHEDULED
+                                      ? SQL_JOB_LIST_SCHEDULED
+                                      : SQL_JOB_LIST),
+        params, 10, take_id, &ids, diag);
     if (status == STATUS_OK && page->counts)
         status = db_query_int64(env->db,
                                 catalog_sql(env->catalog, SQL_JOB_MATCHES),

@@ -152,7 +152,7 @@ dialect.each(function(database)
       text = (text .. (ending or "")):gsub("%${(.-)_table}", function(word)
         return ((word:find "^job" or word == "outbox_delays") and "MOONTIDE_" or "") .. word:upper()
       end)
-      return READ[database.name](app.db, (text:gsub("%?(%d)", function(n)
+      return READ[database.name](app.db, (text:gsub("%?(%d+)", function(n)
         return postgres and "$" .. n or values[tonumber(n)]
       end)), values)
     end
@@ -225,6 +225,8 @@ dialect.each(function(database)
         { "job_take", { "'a'", "'pending'", time(2 * ROWS), "1000" }, 100 },
         { "job_take", { "'a'", "'scheduled'", time(20), "1000" }, 100 },
         { "job_take", { "'a'", "'scheduled'", time(2 * ROWS), "1000" }, 3000 },
+        { "job_list_scheduled", { "'a'", "'scheduled'", "NULL", "NULL", "NULL", "NULL", "NULL", time(0), uuid(0), "9" },
+          100 },
         { "job_count", { "'a'", "'running'" }, 50 },
         { "job_running_keys", { "'a'" }, 50 },
         { "job_held", { ids }, 100 },
