@@ -111,7 +111,7 @@ dialect.each(function(database)
   describe("the layout", function()
     it("axon converts XML with map #slow", function()
       local types = ({ postgres = { "BIGSERIAL", "bytea" }, mysql = { "BIGINT AUTO_INCREMENT", "BLOB" },
-        sqlite = { "INTEGER", "BLOB" } })[database.sql_dialect]
+        sqlite = { "INTEGER", "BLOB" } })[source.kind(database)]
       local rows = {}
       for i, payload in ipairs { "<n>1</n>", "<skip/>", "<n>x</n>", "<n>4</n>" } do
         rows[i] = ("(%d, 'A', %d, NULL, '@ID', '<meta-data/>', '%s', '2.0', 'com.shop.Added', '%s')"):format(i, i - 1,
@@ -127,7 +127,7 @@ dialect.each(function(database)
         if row.payload == "<skip/>" then return false end
         return { type = row.type:match "%%w+$", payload = { n = %s } }
       end]]
-      local rule = database.sql_dialect == "mysql" and 'settle = "1s",' or ""
+      local rule = source.kind(database) == "mysql" and 'settle = "1s",' or ""
       app:declare(fields:format(rule, [[assert(tonumber(row.payload:match "%d"), "no number")]]))
       app:moontide("run", "--until-idle")
       assert.same({ A = "1 4" }, app:seen())
@@ -153,7 +153,7 @@ dialect.each(function(database)
       writer:append(list)
       app:declare([[database = "shop", layout = "moontide", table = { "EVENT_STORE", "ORDER_EVENTS" }]],
         source.SEEN:format "" .. "," .. source.SEEN:format 'aggregates = { "order" },':gsub('"seen"', '"orders"'))
-      if database.sql_dialect == "postgres" then
+      if source.kind(database) == "postgres" then
         assert.matches("until that host runs", app:moontide("run", "--until-idle").err)
         assert.same({}, app:seen())
         writer:ok("run", "--until-idle")

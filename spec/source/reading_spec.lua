@@ -59,7 +59,7 @@ dialect.each(function(database)
         sqlite = "UPDATE sqlite_sequence SET seq = 2",
         postgres = "SELECT setval('events_seq_seq', 2)",
         mysql = "ALTER TABLE events AUTO_INCREMENT = 3",
-      })[database.sql_dialect])
+      })[source.kind(database)])
       assert.matches("the checkpoint is 3, but the source ends at position 2: it was restored",
         app:moontide("run", "--until-idle").err)
       assert.matches("table:shop was restored from an older copy", app:moontide("status").out)
@@ -148,6 +148,27 @@ dialect.each(function(database)
         return app.db:value "SELECT status || failure_count FROM CONSUMER_UNDELIVERED_MESSAGES" == "DEAD_LETTER2"
       end, 30)
       assert.matches("^2 crash", app:letters()[1])
+    end)
+
+    it("follows a reload, and serves a side-by-side rebuild, a waiting read and an export #slow", function()
+      app = source.new(database)
+      app:add { { "A", 1 } }
+      app:start "run"
+      app:await("A", "1")
+      app:declare(app.fields .. app.rule .. "map = function(row) return { payload = { n = row.position * 10 } } end")
+      app:ok "reload"
+      app:add { { "A", 2 } }
+      assert.matches("%[1,20%]", app:ok("read", "seen", "A", "--json", "--wait", "table:shop:2"))
+      app:ok("rebuild", "seen", "--side-by-side", "--wait")
+      app:await("A", "10 20")
+      assert.matches("%[10,20%]", app:ok("read", "seen", "A", "--json", "--materialize"))
+      app:declare(app.fields .. app.rule, (source.SEEN:format 'on_error = "dead_letter",'
+        :gsub("event.payload.n end", "event.payload.n.x end")))
+      app:ok "reload"
+      app:add { { "B", 3 } }
+      process.wait_until(function() return app:letters()[1] end, 30)
+      app:write("spec/failure_spec.lua", app:ok("dead-letters", "export", "3"))
+      assert.matches("attempt to index field 'n'", app:moontide("test").out)
     end)
 
     it("stalls only its own consumers while it cannot be read, without using attempts #slow", function()

@@ -1,3 +1,4 @@
+local cluster = require "spec.support.cluster"
 local dialect = require "spec.support.dialect"
 local process = require "spec.support.process"
 local source = require "spec.support.source"
@@ -36,5 +37,33 @@ dialect.only("postgres", function(database)
       app:await(row.stream, row.numbers)
     end
     assert.same({}, app:letters())
+  end)
+
+  it("continues after a crash of the source, and reads its replica only with settle #slow", function()
+    local app = source.new(database)
+    finally(function() app:close() end)
+    local server = cluster.postgres(app)
+    app.shop = dialect.at("postgres", app, server.url)
+    app.shop:execute "CREATE TABLE events (seq BIGSERIAL PRIMARY KEY, stream TEXT, kind TEXT, body TEXT)"
+    app:configure(("databases = { shop = %q }"):format(server.url))
+    app:add { { "A", 1 } }
+    local host = app:start "run"
+    app:await("A", "1")
+    server:crash()
+    process.wait_until(function() return host:err():find "is stalled: source 'shop'" end, 30)
+    server:start()
+    app:add { { "A", 2 } }
+    app:await("A", "1 2")
+    host:signal "TERM"
+    assert.equal(0, host:wait(30).code)
+
+    app:add { { "A", 3 } }
+    local replica = server:standby()
+    replica:await(server)
+    app:configure(("databases = { shop = %q }"):format(replica.url))
+    assert.matches("the table is on a replica", app:moontide("run", "--until-idle").err)
+    app:declare(app.fields .. 'settle = "50ms"')
+    app:drain()
+    assert.same({ A = "1 2 3" }, app:seen())
   end)
 end)

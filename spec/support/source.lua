@@ -15,6 +15,11 @@ source.SEEN = [[moontide.projection "seen" { source = "table:shop", %s
   initial = function() return { n = moontide.array {} } end,
   on = { Added = function(state, event) state.n[#state.n + 1] = event.payload.n end } }]]
 
+--- kind(database): "sqlite", "postgres" or "mysql", which includes MariaDB.
+function source.kind(database)
+  return database.sql_dialect:match "%a+"
+end
+
 local App = {}
 
 --- declare(options[, others]): writes the script. `options` are fields of the source, `others` replaces the projection.
@@ -93,10 +98,10 @@ function source.new(database, options)
   options = options or {}
   local app = source.bare(database, options)
   app.shop:execute(("CREATE TABLE events (seq %s, stream VARCHAR(300), kind VARCHAR(50), body TEXT)"):format(
-    POSITION[database.sql_dialect]))
+    POSITION[source.kind(database)]))
   app.fields = [[database = "shop", table = "events",
     columns = { position = "seq", key = "stream", type = "kind", payload = "body" }, ]]
-  app.rule = options.rule or database.sql_dialect == "mysql" and 'settle = "50ms", ' or ""
+  app.rule = options.rule or source.kind(database) == "mysql" and 'settle = "50ms", ' or ""
   app:declare(app.fields .. app.rule, options.others)
   return app
 end

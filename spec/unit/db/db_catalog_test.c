@@ -137,6 +137,12 @@ static void every_statement_fits_the_tables_of_the_scripts(void **state)
     assert_int_equal(sqlite3_open(":memory:", &raw), SQLITE_OK);
     assert_int_equal(sqlite_head_register(raw), SQLITE_OK);
     apply_scripts(raw, all.names);
+    /* A source's table of this kind makes SQLite create sqlite_sequence. */
+    assert_int_equal(
+        sqlite3_exec(
+            raw, "CREATE TABLE events (n INTEGER PRIMARY KEY AUTOINCREMENT)",
+            NULL, NULL, NULL),
+        SQLITE_OK);
     assert_int_equal(catalog_open("sqlite", all.names, &catalog, &diag),
                      STATUS_OK);
     for (int i = 0; i < SQL_COUNT; i++) {
