@@ -527,6 +527,9 @@ enum status postgres_bulk_name(struct buffer *out, const char *name,
 
 /** Like postgres_bulk_name, for a name that was already checked. */
 void postgres_bulk_append(struct buffer *out, const char *name);
+/** For few `rows`, appends a WHERE clause on u.n that lets the server reuse its
+ * plan. */
+void postgres_bulk_expect(struct buffer *out, size_t rows);
 /** Fills `wants` with the database's definition of each column of `table`.
  * PERMANENT names a missing column. The definitions stay valid as long as the
  * result of postgres_columns_of. */

@@ -26,6 +26,7 @@ struct bulk {
     unsigned *elements; /* array element type of each column */
     const struct postgres_column **wants; /* the table's columns */
     struct buffer *out;
+    size_t rows;
 };
 
 static const struct postgres_column *
@@ -173,6 +174,17 @@ static void append_conflict(const struct bulk *bulk)
         buffer_append_string(bulk->out, "NOTHING");
 }
 
+/* The planner expects ten rows of a prepared statement. For fewer, it would
+ * plan each execution again, which costs more than running it. This condition
+ * is always true, but lowers the estimate to one row. */
+#define FEW_ROWS 9
+
+void postgres_bulk_expect(struct buffer *out, size_t rows)
+{
+    if (rows <= FEW_ROWS)
+        buffer_append_string(out, " WHERE abs(u.n) = u.n");
+}
+
 /* Appends the rows as a common table expression with row numbers. */
 static void append_numbered(const struct bulk *bulk)
 {
@@ -183,6 +195,7 @@ static void append_numbered(const struct bulk *bulk)
     }
     buffer_append_string(bulk->out, "u.n FROM ");
     append_rows(bulk, true);
+    postgres_bulk_expect(bulk->out, bulk->rows);
     buffer_append_string(bulk->out, "), w AS (");
 }
 
@@ -354,6 +367,7 @@ static enum status send_bulk(struct db_session *session,
         .elements = mem_grow(NULL, count + 1, sizeof(*bulk.elements)),
         .wants = mem_alloc((count + 1) * sizeof(void *)),
         .out = &session->text,
+        .rows = item->count,
     };
     enum status status = driver_bulk_check_roles(item->what, table, diag);
 

@@ -63,13 +63,15 @@ static enum status give_rows(struct db_rows *rows, size_t nkeys,
 
 static struct db_sql lookup_sql(struct db_session *session,
                                 const struct db_table *table,
-                                const struct postgres_column **wants)
+                                const struct postgres_column **wants,
+                                const struct db_value *keys)
 {
     size_t key = 0;
 
     while (table->columns[key].role != DB_KEY)
         key++;
     build_lookup(&session->text, table, wants, key);
+    postgres_bulk_expect(&session->text, keys->as.integers.count);
     /* A prepared statement fails once if its result types have changed. Putting
      * the types into the text makes it a new statement instead. */
     buffer_append_string(&session->text, " /*");
@@ -84,7 +86,7 @@ static enum status ask(struct db_session *session, const struct db_table *table,
                        const struct db_value *keys, struct db_rows **rows,
                        struct diag *diag)
 {
-    struct db_sql sql = lookup_sql(session, table, wants);
+    struct db_sql sql = lookup_sql(session, table, wants, keys);
 
     return postgres_rows_query(session, &sql, keys, 1, rows, diag);
 }
@@ -105,7 +107,7 @@ static enum status ask_behind(struct db_session *session,
         return status;
     /* Build the text only now, because sending the queue uses the same
      * buffer. */
-    sql = lookup_sql(session, table, wants);
+    sql = lookup_sql(session, table, wants, keys);
     status = postgres_statement_send(session, &sql, keys, 1, DB_ANY_ROWS,
                                      PG_NO_ITEM, diag);
     if (status == STATUS_OK)

@@ -3,21 +3,23 @@
 -- in this epoch with this topic setting, the lease has this generation, the
 -- presence of undelivered messages in the instance's partitions is as expected,
 -- none lies in the range, and nothing is skipped. It locks the leases.
--- The concatenation keeps the planner from reading all of the instance's leases.
+-- Each OFFSET 0 keeps its subquery a lookup, instead of a join of whole tables.
 -- ?1 the moves as JSON (consumer/store/checkpoint_moves.h)  ?2 source
 -- ?3 new position  ?4 instance
 SELECT 1
-  FROM @moves(?1) AS m
-  JOIN ${consumers_table} AS c ON c.id = m.id
-  JOIN ${partition_ownership_table} AS o
-    ON o.consumer_type = c.consumer_type AND o.consumer_name = c.consumer_name
-   AND o.partition_no = m.part
+  FROM @moves(?1) AS m,
+       LATERAL (SELECT * FROM ${consumers_table} WHERE id = m.id OFFSET 0) AS c,
+       LATERAL (SELECT instance_id, generation
+                  FROM ${partition_ownership_table}
+                 WHERE consumer_type = c.consumer_type
+                   AND consumer_name = c.consumer_name AND partition_no = m.part
+                OFFSET 0 FOR SHARE) AS o
  WHERE c.state IS NULL AND coalesce(c.epoch, 0) = m.epoch
-   AND o.instance_id || '' = ?4::text AND o.generation = m.generation
+   AND o.instance_id = ?4::text AND o.generation = m.generation
    AND EXISTS (SELECT 1 FROM ${read_model_topics_table} AS t
                 WHERE t.topic = c.consumer_name
                   AND c.consumer_type = 'projection'
-                  AND t.switched_off_at IS NULL) = (m.topic = 1)
+                  AND t.switched_off_at IS NULL OFFSET 0) = (m.topic = 1)
    AND EXISTS (SELECT 1
                  FROM ${consumer_undelivered_messages_table} AS u
                  JOIN ${partition_ownership_table} AS own
@@ -25,13 +27,12 @@ SELECT 1
                 WHERE u.consumer_id = c.id AND u.source_name = ?2::text
                   AND own.consumer_type = c.consumer_type
                   AND own.consumer_name = c.consumer_name
-                  AND own.instance_id = ?4::text) = (m.undelivered = 1)
+                  AND own.instance_id = ?4::text OFFSET 0) = (m.undelivered = 1)
    AND (m.undelivered = 0 OR NOT EXISTS (
            SELECT 1 FROM ${consumer_undelivered_messages_table} AS u
             WHERE u.consumer_id = c.id AND u.source_name = ?2::text
-              AND u.partition_no = m.part
-              AND u.message_position > m.former
-              AND u.message_position <= ?3::bigint))
+              AND u.partition_no = m.part AND u.message_position > m.former
+              AND u.message_position <= ?3::bigint OFFSET 0))
    AND NOT EXISTS (SELECT 1 FROM ${consumer_skipped_messages_table} AS s
-                    WHERE s.consumer_id = c.id AND s.source_name = ?2::text)
-   FOR SHARE OF o
+                    WHERE s.consumer_id = c.id AND s.source_name = ?2::text
+                   OFFSET 0)
