@@ -6,6 +6,7 @@ local source = require "spec.support.source"
 dialect.each(function(database)
   describe("a source", function()
     local app
+    local slow_on_servers = database.name == "sqlite" and "" or " #slow"
     after_each(function() app:close() end)
 
     it("is applied once and in order, and works with the tools", function()
@@ -29,7 +30,7 @@ dialect.each(function(database)
       assert.same({ A = "9 4", B = "9 5" }, app:seen())
     end)
 
-    it("makes a bad row a dead letter, and reads it again for a retry", function()
+    it("makes a bad row a dead letter, and reads it again for a retry" .. slow_on_servers, function()
       app = source.new(database)
       app:add { { "A", 1 }, { "A", payload = "'<n/>'" }, { nil, 3 }, { ("k"):rep(256), 4 }, { "A", 5, type = "NULL" },
         { "A", payload = "NULL" }, { "A", 7 } }
@@ -49,7 +50,7 @@ dialect.each(function(database)
         app:letters())
     end)
 
-    it("halts its consumers for good when it was restored, until they are rebuilt", function()
+    it("halts its consumers for good when it was restored, until they are rebuilt" .. slow_on_servers, function()
       app = source.new(database)
       app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
       app:drain()
