@@ -335,11 +335,14 @@ const struct admin_shape admin_result_shapes[] = {
         "sagas": [{
             "type": "string", "id": "string", "state": "string",
             "begun_at": "time", "completed_at?": "time", "instance": "string",
-            "version": "string"}],
-        "total": "integer"}),
+            "version": "string", "outcome": "string|null",
+            "step": "string|null", "step_state": "string|null"}],
+        "total": "integer", "cursor": "string|null"}),
     SHAPE("sagas.show", {
         "type": "string", "id": "string", "state": "string", "begun_at": "time",
         "completed_at?": "time", "instance": "string", "version": "string",
+        "outcome": "string|null", "step": "string|null",
+        "step_state": "string|null",
         "data": "any", "steps": ["SagaStep"], "deadlines": ["Deadline"],
         "total": "integer"}),
     SHAPE("sagas.retry", "SagaRequest"),

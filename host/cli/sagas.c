@@ -8,7 +8,8 @@
 static void print_list(struct cli *cli, const struct saga_list *list)
 {
     static const char *const headings[] = {
-        "saga", "id", "state", "started at", "completed at", NULL};
+        "saga",         "id",      "state",        "started at",
+        "completed at", "outcome", "pending step", NULL};
     struct buffer line = BUFFER_EMPTY;
     struct output_table table;
     char at[CLOCK_TEXT_SIZE];
@@ -20,9 +21,10 @@ static void print_list(struct cli *cli, const struct saga_list *list)
     }
     output_table_begin(&table, headings, cli->color_out);
     for (size_t i = 0; i < list->count; i++) {
-        const struct saga_instance *saga = &list->items[i].instance;
+        const struct saga_listed *item = &list->items[i];
+        const struct saga_instance *saga = &item->instance;
 
-        output_cell(&table, list->items[i].type);
+        output_cell(&table, item->type);
         output_cell(&table, saga->saga_id);
         output_cell_string(&table, saga->completed ? "completed" : "active");
         clock_format(saga_begun_at(&saga->id), at);
@@ -30,6 +32,12 @@ static void print_list(struct cli *cli, const struct saga_list *list)
         if (saga->completed)
             clock_format(saga->completed_at, at);
         output_cell_string(&table, saga->completed ? at : "");
+        output_cell_string(&table, saga->completed ? item->outcome.data : "");
+        if (item->step.data != NULL)
+            buffer_printf(&line, "%.*s (%.*s)", TEXT_ARGS(item->step),
+                          TEXT_ARGS(item->step_state));
+        output_cell(&table, buffer_text(&line));
+        buffer_clear(&line);
     }
     output_table_end(&table, cli->out);
     if (list->total > (int64_t)list->count && !cli->quiet) {
@@ -57,6 +65,9 @@ static void print_shown(struct cli *cli, const struct op_saga *shown)
     if (saga->completed)
         output_field_time(cli->out, OUTPUT_FIELD_WIDTH, "completed at",
                           saga->completed_at);
+    if (shown->listed.outcome.data != NULL)
+        output_field(cli->out, OUTPUT_FIELD_WIDTH, "outcome",
+                     shown->listed.outcome);
     for (size_t i = 0; i < shown->deadlines.count; i++) {
         const struct deadline_listed *item = &shown->deadlines.items[i];
 

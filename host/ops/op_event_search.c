@@ -2,11 +2,12 @@
 
 #include "base/json.h"
 #include "ops/op_events.h"
+#include "ops/op_list.h"
 
 #include <inttypes.h>
 
-/* Time limit of one search. Correlation ids have no index, so a long search
- * returns early with a cursor. */
+/* Time limit of one search. Correlation ids, texts and times have no index, so
+ * a long search returns early with a cursor. */
 #define SEARCH_US     (CLOCK_SECOND / 2)
 #define PAGE_MESSAGES 1000
 
@@ -16,6 +17,7 @@ static const struct op_param params[] = {
     {.name = "type", .repeated = true, .doc = "only events of this type"},
     {.name = "correlation",
      .doc = "only events with this correlation id, or with this id"},
+    OP_PARAMS_SEARCH("the key, type or payload", "occurred"),
     {.name = "before",
      .type = OP_INTEGER,
      .min = 1,
@@ -60,14 +62,19 @@ static void take(struct op_call *call, struct op_event_reader *reader,
                  const struct event_page *page, int64_t after)
 {
     const char *id = op_text(call, "correlation");
+    const struct search search = op_search_of(call);
 
     reader->upto = after <= page->start ? 0 : after;
     for (size_t i = page->count; i-- > 0 && reader->limit > 0;) {
-        if (id != NULL && !correlates(&page->messages[i], id))
+        const struct message *m = &page->messages[i];
+        const struct text fields[] = {m->key, m->type, m->payload};
+
+        if (!search_matches(&search, m->occurred_at, fields, 3) ||
+            (id != NULL && !correlates(m, id)))
             continue;
         if (reader->limit < op_integer(call, "limit"))
             buffer_append_string(&call->json, ",\n");
-        op_events_json(&call->json, &page->messages[i]);
+        op_events_json(&call->json, m);
         if (--reader->limit == 0 && i > 0)
             reader->upto = page->messages[i - 1].position;
     }
@@ -119,7 +126,10 @@ static enum status run_search(struct op_call *call, struct diag *diag)
 
 static enum status check_search(struct op_call *call, struct diag *diag)
 {
-    return op_find("events.list")->check(call, diag);
+    enum status status = op_search_check(call, diag);
+
+    return status == STATUS_OK ? op_find("events.list")->check(call, diag)
+                               : status;
 }
 
 const struct op op_event_search[] = {

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/json_member.h"
+#include "ops/op_list.h"
 
 #include <inttypes.h>
 
@@ -10,7 +11,10 @@
 #define TYPE OP_PARAM_REQUIRED("type", "the saga type")
 #define ID   OP_PARAM_REQUIRED("id", "the id of the saga")
 
-static const char *const states[] = {"active", "completed", NULL};
+static const char *const states[] = {"active",  "completed",  "stuck",
+                                     "overdue", "unanswered", NULL};
+static const char *const outcomes[] = {"completed", "compensated", "cancelled",
+                                       NULL};
 
 static const struct op_param list_params[] = {
     {.name = "type", .argument = "TYPE", .doc = "only this saga type"},
@@ -18,8 +22,14 @@ static const struct op_param list_params[] = {
     {.name = "state",
      .argument = "S",
      .choices = states,
-     .doc = "only this state"},
+     .doc = "only this state; unanswered means stuck or overdue"},
+    {.name = "outcome",
+     .argument = "O",
+     .choices = outcomes,
+     .doc = "only sagas that ended this way"},
+    OP_PARAMS_SEARCH("the id or state", "started"),
     OP_PARAM_LIMIT,
+    OP_PARAM_CURSOR,
     {.name = NULL},
 };
 
@@ -67,32 +77,60 @@ static void write_saga(struct buffer *out, bool *first, struct text type,
     json_member_string(out, first, "version", version);
 }
 
+static void write_progress(struct buffer *out, bool *first,
+                           const struct saga_listed *saga)
+{
+    json_member_text(out, first, "outcome", saga->outcome);
+    json_member_text(out, first, "step", saga->step);
+    json_member_text(out, first, "step_state", saga->step_state);
+}
+
+static bool asks_for(const struct op_call *call, const char *state)
+{
+    const char *given = op_text(call, "state");
+
+    return given != NULL && strcmp(given, state) == 0;
+}
+
 static enum status run_list(struct op_call *call, struct diag *diag)
 {
-    const char *state = op_text(call, "state");
+    const char *after[2];
+    enum status status = op_cursor_read(call, "ss", after, diag);
     const struct saga_filter filter = {
         .type = op_text(call, "type"),
         .saga_id = op_text(call, "id"),
-        .active = state != NULL && strcmp(state, "active") == 0,
-        .completed = state != NULL && strcmp(state, "completed") == 0,
+        .active = asks_for(call, "active"),
+        .completed = asks_for(call, "completed"),
+        .stuck = asks_for(call, "stuck") || asks_for(call, "unanswered"),
+        .overdue = asks_for(call, "overdue") || asks_for(call, "unanswered"),
+        .outcome = op_text(call, "outcome"),
+        .search = op_search_of(call),
+        .after_type = after[0],
+        .after_id = after[1],
     };
     struct saga_list *list = op_data(call, sizeof(*list));
     struct buffer *out = &call->json;
-    enum status status = saga_list_read(
-        call->env.db, call->env.catalog, &filter,
-        (size_t)op_integer(call, "limit"), &call->arena, list, diag);
 
+    if (status == STATUS_OK)
+        status = saga_list_read(call->env.db, call->env.catalog, &filter,
+                                (size_t)op_integer(call, "limit"), &call->arena,
+                                list, diag);
     if (status != STATUS_OK)
         return status;
     buffer_append_string(out, "{\"sagas\":[");
     for (size_t i = 0; i < list->count; i++) {
+        const struct saga_listed *saga = &list->items[i];
         bool first = true;
 
         buffer_append_string(out, i > 0 ? ",{" : "{");
-        write_saga(out, &first, list->items[i].type, &list->items[i].instance);
+        write_saga(out, &first, saga->type, &saga->instance);
+        write_progress(out, &first, saga);
         buffer_append_char(out, '}');
+        after[0] = saga->type.data;
+        after[1] = saga->instance.saga_id.data;
     }
     buffer_printf(out, "],\"total\":%" PRId64 "}", list->total);
+    op_cursor_write(call, list->more ? after : NULL, 2);
     return STATUS_OK;
 }
 
@@ -103,6 +141,7 @@ static void write_shown(struct buffer *out, const struct op_saga *shown)
 
     buffer_append_char(out, '{');
     write_saga(out, &first, text_of(shown->type), &shown->saga);
+    write_progress(out, &first, &shown->listed);
     json_member_raw(out, &first, "data", shown->saga.state);
     json_write_key(out, &first, "steps");
     saga_step_operate_json(out, &shown->steps);
@@ -121,6 +160,7 @@ static enum status run_show(struct op_call *call, struct diag *diag)
                                            .saga_id = subject.saga_id.data};
     struct op_saga *shown = op_data(call, sizeof(*shown));
     struct saga_instances instances;
+    struct saga_list list = {.count = 0};
     enum status status;
 
     shown->type = filter.type;
@@ -140,6 +180,14 @@ static enum status run_show(struct op_call *call, struct diag *diag)
     if (status == STATUS_OK)
         status = saga_step_operate_read(env, &subject, &call->arena,
                                         &shown->steps, diag);
+    if (status == STATUS_OK)
+        status = saga_list_read(
+            env->db, env->catalog,
+            &(struct saga_filter){.type = filter.type,
+                                  .saga_id = filter.saga_id},
+            1, &call->arena, &list, diag);
+    if (list.count > 0)
+        shown->listed = list.items[0];
     if (status == STATUS_OK)
         write_shown(&call->json, shown);
     return status;
@@ -198,6 +246,7 @@ const struct op op_sagas[] = {
     {.name = "sagas.list",
      .doc = "List sagas",
      .params = list_params,
+     .check = op_search_check,
      .run = run_list},
     {.name = "sagas.show",
      .doc = "Show a saga with its state, steps and deadlines",

@@ -17,6 +17,7 @@ extern const struct op op_sagas[];
 struct op_saga {
     const char *type;
     struct saga_instance saga;
+    struct saga_listed listed; /* has the outcome and the pending step */
     struct deadline_list deadlines;
     struct saga_steps steps; /* empty unless orchestrated */
 };

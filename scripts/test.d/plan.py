@@ -87,11 +87,13 @@ def example(preset: str, name: str, log: Log) -> Outcome:
     return count_tap(*busted(log, preset, f"examples/{name}", ["spec"]))
 
 
-def console(file: str, log: Log) -> Outcome:
+def console(file: str, dialect: str, log: Log) -> Outcome:
     installed = log.succeeds("scripts/lib/npm")
     if installed.failed:
         return installed
-    return count_tap(*log.run(["node", "--test-reporter=tap", f"spec/console/{file}"]))
+    urls = {} if dialect == "sqlite" else log.servers()
+    return count_tap(*log.run(["node", "--test-reporter=tap", f"spec/console/{file}"],
+                              env={**urls, "MOONTIDE_DIALECTS": dialect}))
 
 
 def c_test(preset: str, name: str, log: Log) -> Outcome:
@@ -176,7 +178,10 @@ def jobs(slow: bool) -> Iterator[Job]:
     yield Job("bench", "", steps.bench, quick=False)
     yield Job("servers", "", steps.servers, quick=False)
     for path in sorted(ROOT.glob("spec/console/*.test.js")):
-        yield Job("console", path.name, partial(console, path.name))
+        yield Job("console", path.name, partial(console, path.name, "sqlite"),
+                  quick=path.name not in ("lists.test.js", "unhealthy.test.js"))
+        yield Job("console-postgres", path.name, partial(console, path.name, "postgres"),
+                  quick=False)
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))

@@ -1,12 +1,6 @@
 import assert from "node:assert/strict";
-import { event, placed, redis, shop } from "./shop.js";
+import { event, placed, redis, reload, shop } from "./shop.js";
 import { browser, confirm, follow, press, region, scenario, see, until } from "./support.js";
-
-async function reload(page, host) {
-  await host.open("scripts");
-  await press(page, "Reload");
-  await see(page, "Reload: done");
-}
 
 await scenario("dead letters lead to their script line, and drain after a fix", async (t) => {
   const { page } = t, host = await shop(t);
@@ -16,14 +10,16 @@ await scenario("dead letters lead to their script line, and drain after a fix", 
   await follow(region(page, "Causes"), "3 messages");
   await region(page, "Messages").waitFor();
   await see(page.locator("mark"), "no tax rate for");
+  // The key is typed but not applied.
   await page.getByLabel("key").fill("drum");
-  await press(page, "Filter");
-  await see(page, /^1 message$/);
   await press(page, "Delete all");
+  await see(page.getByRole("dialog"), "1 message matches");
+  await see(page.getByRole("dialog"), "drum");
   await press(page, "Cancel");
   assert.equal((await host.get("dead-letters")).total, 3);
   await confirm(page, "Delete all");
   await see(page, "1 deleted");
+  await page.waitForURL(/key=drum/);
 
   host.edit("book = 7", "kite = 10, book = 7");
   await reload(page, host);
@@ -45,7 +41,9 @@ await scenario("a saga's timeline follows replies and compensations", async (t) 
   await host.append([placed("O-1", "tea"), placed("O-2", "tea")]);
   await host.open("flow");
   await page.locator("path", { hasText: "saga order-fulfilment → publisher payments" }).waitFor();
-  await page.getByRole("link", { name: "saga order-fulfilment" }).click();
+  await page.locator(".flow").getByRole("link", { name: "saga order-fulfilment" }).click();
+  await page.locator(".flow").getByRole("link", { name: "projection tax-by-item" }).waitFor({ state: "detached" });
+  await follow(page, "Open order-fulfilment");
   await follow(region(page, "Declaration"), "Sagas");
   await follow(page, "O-1");
   await see(step("payment"), "sent");
@@ -55,13 +53,20 @@ await scenario("a saga's timeline follows replies and compensations", async (t) 
   await see(step("payment"), "payment.Void");
   await confirm(page, "Confirm");
   await see(step("payment"), "compensated");
-  await see(page.locator("h1"), "completed");
+  await see(page.locator("h1"), "compensated");
   await follow(page, "Events with this key");
   await press(page, "order.Cancelled");
-  await page.getByRole("dialog").getByRole("link").click();
+  await page.getByRole("dialog").getByRole("link").last().click();
   await page.getByRole("button", { name: "payment.Authorized" }).waitFor({ state: "detached" });
   await see(page, "order.Cancelled");
   assert.equal(await page.getByText("O-2").count(), 0);
+  await region(page, "event-store").getByRole("link").filter({ hasText: /^\d+$/ }).first().click();
+  await page.reload();
+  await see(page.locator("h1"), "order.Cancelled");
+  await host.open("sagas", { outcome: "compensated" });
+  await see(page, /^1 saga$/);
+  await host.open("flow");
+  await see(region(page, "Observed connections"), "aggregate shop.order");
 });
 
 await scenario("a projection can be paused, resumed and rebuilt with visible progress", async (t) => {
@@ -128,7 +133,8 @@ await scenario("markup stays text, and numbers stay exact", async (t) => {
   await confirm(page, "Delete");
   await see(page, "No messages");
   await host.open("flow");
-  await page.getByRole("link", { name: "print-invoice: 0 pending · 1 failed" }).click();
+  await page.getByRole("link", { name: "print-invoice: 1 failed" }).click();
+  await follow(page, "Open print-invoice");
   await press(page, "Retry failed");
   await see(page, "Retry failed: 1 changed");
   await until(async () => (await host.get("jobs?status=failed")).jobs.length);
@@ -176,9 +182,9 @@ await scenario("a token is requested under a base path, and its scopes apply", a
   await press(page, "Sign in");
   await see(page, "did not accept");
   await page.keyboard.type("s3cret\n");
-  await press(page, "Pause");
-  await see(page.getByRole("dialog"), "lacks the scope 'operate'");
-  await page.keyboard.press("Escape");
+  await see(page, "read-only");
+  await see(page.locator("h1"), "running");
+  assert.deepEqual(await page.getByRole("main").getByRole("button").allInnerTexts(), []);
   await press(page, "Sign out");
   await page.getByLabel("Token").waitFor();
   assert.deepEqual(urls.filter((url) => !url.startsWith(`${host.url}/m`) || url.includes("s3cret")), []);

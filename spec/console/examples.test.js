@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { browser, press, PROGRAM, ROOT, scenario, see } from "./support.js";
 
-await scenario("the demo has live traffic, and every screen fits a phone", async ({ page, folder, start }) => {
-  const demo = await start("python3", [`${ROOT}scripts/demo.d/serve.py`, PROGRAM, folder, "0"]);
+await scenario("the demo has live traffic, and every screen fits a phone", async ({ page, folder, start, database }) => {
+  const demo = await start("python3", [`${ROOT}scripts/demo.d/serve.py`, PROGRAM, folder, "0", "--database", database]);
   await page.setViewportSize({ width: 390, height: 800 });
   await page.goto(demo.url);
   await see(page.locator(".tiles"), /^[1-9][\d.]*\/s$/);

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import fs from "node:fs";
 import net from "node:net";
 import path from "node:path";
-import { PROGRAM, ROOT } from "./support.js";
+import { press, PROGRAM, ROOT, see } from "./support.js";
 
 const SECRET = Buffer.alloc(32, "k");
 
@@ -13,12 +13,12 @@ export const event = (type, id, payload, metadata) =>
   ({ aggregate_type: `shop.${type.split(".")[0]}`, aggregate_id: id, type, payload: { order_id: id, ...payload }, metadata });
 export const placed = (id, item, more) => event("order.Placed", id, { item, total: 1000, customer: "C-1", ...more });
 
-export async function shop({ page, folder, start }, settings = "") {
+export async function shop({ page, folder, start, database }, settings = "") {
   fs.mkdirSync(`${folder}/handlers`);
   for (const file of ["scripts/demo.d/shop", "examples/orders/handlers/order", "examples/orders/handlers/order_fulfilment"]) {
     fs.copyFileSync(`${ROOT}${file}.lua`, `${folder}/handlers/${path.basename(file)}.lua`);
   }
-  fs.writeFileSync(`${folder}/moontide.conf.lua`, `return { database = "sqlite:shop.db", scripts = "handlers",
+  fs.writeFileSync(`${folder}/moontide.conf.lua`, `return { database = "${database}", scripts = "handlers",
     outbox = { relay = true }, secrets = { carrier = "whsec_${SECRET.toString("base64")}" }, ${settings} }`);
   const { url } = await start(PROGRAM, ["run", "--listen", "127.0.0.1:0"]);
   return {
@@ -37,6 +37,12 @@ export async function shop({ page, folder, start }, settings = "") {
       fs.writeFileSync(file, fs.readFileSync(file, "utf8").replace(from, to));
     },
   };
+}
+
+export async function reload(page, host) {
+  await host.open("scripts");
+  await press(page, "Reload");
+  await see(page, "Reload: done");
 }
 
 export async function redis({ start }) {

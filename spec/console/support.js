@@ -1,6 +1,7 @@
 // Real hosts on loopback ports, and Chromium. MOONTIDE and CHROMIUM name other programs.
+// With MOONTIDE_DIALECTS=postgres, each scenario gets a database on the server at POSTGRES_URL.
 import assert from "node:assert/strict";
-import { execSync, spawn } from "node:child_process";
+import { execFileSync, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import fs from "node:fs";
 import os from "node:os";
@@ -8,6 +9,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import axe from "axe-core";
 import { chromium } from "playwright-core";
 
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -38,12 +40,29 @@ export async function confirm(page, name) {
   await press(page.getByRole("dialog", { name: `${name}?` }), name);
 }
 
-/** A test with a folder, a page and `start`. It also fails on a script error or a policy violation. */
+/** The serious and critical findings of axe-core on the current screen. */
+export async function violations(page) {
+  if (!await page.evaluate(() => "axe" in window)) await page.evaluate(`${axe.source}; null`);
+  const { violations: found } = await page.evaluate(() => window.axe.run({ preload: false, resultTypes: ["violations"] }));
+  return found.filter(({ impact }) => ["serious", "critical"].includes(impact))
+    .map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
+}
+
+function createDatabase() {
+  if (process.env.MOONTIDE_DIALECTS !== "postgres") return { url: "sqlite:shop.db", drop() {} };
+  const name = `console_${crypto.randomUUID().replaceAll("-", "")}`, url = new URL(process.env.POSTGRES_URL);
+  const psql = (sql) => execFileSync("psql", [process.env.POSTGRES_URL, "-Xqc", sql]);
+  psql(`CREATE DATABASE ${name}`);
+  url.pathname = name;
+  return { url: url.href, drop: () => psql(`DROP DATABASE ${name} WITH (FORCE)`) };
+}
+
+/** A test with a folder, a database, a page and `start`. It also fails on a script error or a policy violation. */
 export const scenario = (name, body) => test(name, async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), "moontide-console-"));
   const context = await browser.newContext({ viewport: { width: 1360, height: 900 }, reducedMotion: "reduce" });
   context.setDefaultTimeout(PATIENCE_MS);
-  const page = await context.newPage(), errors = [], stops = [];
+  const page = await context.newPage(), errors = [], stops = [], database = createDatabase();
   page.on("pageerror", (error) => errors.push(error.stack));
   page.on("console", (line) => {
     if (line.type() === "error" && !line.text().startsWith("Failed to load resource")) errors.push(line.text());
@@ -64,7 +83,7 @@ export const scenario = (name, body) => test(name, async () => {
   }
 
   try {
-    await body({ page, folder, start });
+    await body({ page, folder, start, database: database.url });
     assert.deepEqual(errors, []);
   } catch (error) {
     const text = await page.locator("body").innerText();
@@ -72,6 +91,7 @@ export const scenario = (name, body) => test(name, async () => {
   } finally {
     await context.close();
     await Promise.all(stops.map((stop) => stop()));
+    database.drop();
     fs.rmSync(folder, { recursive: true });
   }
 });

@@ -44,6 +44,9 @@ dialect.each(function(database)
       assert.same({ 1601, 801, 1 }, search "key=k1&limit=1")
       assert.same({ 2007, 1007, 7 }, search "correlation=c%227&limit=2")
       assert.same({ 5 }, search("correlation=" .. written.events[5].id))
+      assert.same({ 2399, 1599, 799 }, search "text=k799&since=1h&limit=2")
+      assert.same({ 2399 }, search "text=2399")
+      assert.same({}, search "until=1h")
       assert.same({}, search "topic=event-capture")
       assert.equal(400, api:get("/v1/events/search?topic=other").code)
     end)
@@ -56,6 +59,11 @@ dialect.each(function(database)
         return result.total == 3 and result.groups
       end, 30, "three failures")
       assert.equal(2, #groups)
+      local status = api:get("/v1/consumers/totals?sample=false").json
+      assert.equal(3, status.consumers[1].failed_messages)
+      assert.equal(#status.problems, #status.findings)
+      assert.equal("totals", status.findings[1].subject)
+      assert.equal(status.consumers[1].last_error.reason, status.findings[1].error)
       for _, group in ipairs(groups) do
         assert.equal(group.count,
           api:get("/v1/dead-letters?consumer=totals&error=" .. http.escape(group.cause)).json.total)

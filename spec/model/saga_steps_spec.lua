@@ -444,6 +444,46 @@ dialect.each(function(database)
       assert.matches("`retry` fires them again, `delete` discards them", problem(), 1, true)
     end)
 
+    it("is listed by its outcome, its missing replies, its text and its start", function()
+      start()
+      local histories = {
+        done = { "payment.Authorized", "stock.Reserved", "shipment.Accepted" },
+        declined = { "payment.Declined" },
+        undone = { "payment.Authorized", "stock.Unavailable", "payment.Voided" },
+        stuck = { "payment.Authorized", "stock.Unavailable" },
+        overdue = { "payment.Authorized", "stock.Reserved" },
+      }
+      for id, types in pairs(histories) do
+        rig:append(id, "order.Placed", { order = id, total = id == "done" and 4711 or 1 })
+        for _, event_type in ipairs(types) do rig:append(id, event_type, { order = id }) end
+      end
+      rig:run()
+      for _ = 1, 3 do
+        rig.host:advance "61m"
+        rig:run()
+      end
+      local function ids(...)
+        local result, list = rig.app:json("sagas", ...), {}
+        for i, saga in ipairs(result.sagas) do list[i] = saga.id end
+        assert.equal(#list, result.total)
+        return list
+      end
+      assert.same({ "stuck" }, ids("--state", "stuck"))
+      assert.same({ "overdue" }, ids("--state", "overdue"))
+      assert.same({ "overdue", "stuck" }, ids("--state", "unanswered"))
+      assert.same({ "done" }, ids("--outcome", "completed"))
+      assert.same({ "undone" }, ids("--outcome", "compensated"))
+      assert.same({ "declined" }, ids("--outcome", "cancelled"))
+      assert.same({ "done", "undone" }, ids("--text", "done"))
+      assert.same({ "done" }, ids("--text", "4711"))
+      local stuck = rig.app:json("sagas", "show", "order", "stuck")
+      assert.same({ "payment", "STUCK" }, { stuck.step, stuck.step_state })
+      assert.same({ "stuck" }, ids("--text", "stuck", "--since", stuck.begun_at))
+      assert.same({}, ids("--text", "stuck", "--until", stuck.begun_at))
+      local second = rig.app:json("sagas", "--limit", "3", "--cursor", rig.app:json("sagas", "--limit", "3").cursor)
+      assert.same({ 2, "stuck", 5 }, { #second.sagas, second.sagas[1].id, second.total })
+    end)
+
     it("shows operators its steps, and follows their orders about the awaited one", function()
       start()
       tell("order.Placed", "payment.Authorized", "stock.Unavailable")

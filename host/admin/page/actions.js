@@ -1,9 +1,10 @@
 // Buttons that change something or open a dialog.
-import { messageOf, post } from "./api.js";
-import { byId, h } from "./dom.js";
+import { access, ApiError, messageOf, post } from "./api.js";
+import { byId, h, refreshScreen } from "./dom.js";
 import { buttons, muted, notice } from "./widgets.js";
 
 const TOAST_MS = 6000;
+const ERRORS_SHOWN = 3;
 /** Requests in progress, so that a double click sends only one. @type {Set<string>} */
 const running = new Set();
 
@@ -22,7 +23,7 @@ function openDialog(title, style, body) {
 
 /** @param {string} title @param {Child} text @param {Child[]} choices */
 const ask = (title, text, ...choices) => openDialog(title, "question",
-  [h("h2", {}, title), h("p", {}, text), h("form", { method: "dialog" }, buttons(choices))]);
+  [h("h2", {}, title), h("div", { class: "stack" }, text), h("form", { method: "dialog" }, buttons(choices))]);
 
 /** @param {string} text */
 function toast(text) {
@@ -31,36 +32,60 @@ function toast(text) {
   return message;
 }
 
-/** @param {Record<string, unknown>} result */
-function summarize(result) {
-  const counts = ["retried", "deleted", "changed", "refused"].filter((name) => typeof result[name] === "number");
-  return "state" in result || !counts.length ? "done" : counts.map((name) => `${result[name]} ${name}`).join(", ");
+/** @param {string} label @param {Child} text @param {boolean} destructive */
+export const confirm = (label, text, destructive) => ask(`${label}?`, text,
+  h("button", {}, "Cancel"), h("button", { class: destructive ? "destructive" : "primary", value: "yes" }, label));
+
+/** @param {string} title @param {Child} text */
+export const inform = (title, text) => ask(title, text, h("button", {}, "Close"));
+
+/** @param {Record<string, unknown>[]} results */
+function summarize(results) {
+  const counts = ["retried", "deleted", "changed", "refused"].filter((name) => typeof results[0][name] === "number");
+  if ("state" in results[0] || !counts.length) return results.length > 1 ? `${results.length} done` : "done";
+  return counts.map((name) => `${results.reduce((total, result) => total + Number(result[name]), 0)} ${name}`).join(", ");
 }
 
 /**
+ * Sends the requests in order, and reports the outcome. A refused request does not stop the others.
+ * @param {string} label @param {string} route @param {Api.Args[]} requests
+ */
+export async function send(label, route, requests) {
+  const id = route + JSON.stringify(requests), results = [], errors = [];
+  if (running.has(id)) return;
+  running.add(id);
+  const message = toast(`${label}…`);
+  for (const args of requests) {
+    try {
+      results.push(await post(route, args));
+    } catch (error) {
+      errors.push(messageOf(error));
+      if (!(error instanceof ApiError) || error.code === 0 || error.code >= 500) break;
+    }
+  }
+  running.delete(id);
+  if (errors.length) {
+    message.remove();
+    inform(`${label} failed`, [requests.length > 1 && h("p", {}, `${results.length} of ${requests.length} succeeded.`),
+      [...new Set(errors)].slice(0, ERRORS_SHOWN).map((error) => h("p", {}, error))]);
+  } else {
+    message.textContent = `${label}: ${summarize(results)}`;
+    setTimeout(() => message.remove(), TOAST_MS);
+    closeDialogs();
+  }
+  refreshScreen();
+}
+
+/**
+ * A button that sends one request. Returns null if the token cannot operate.
  * @param {string} label @param {string} route @param {Api.Args} args
  * @param {string} [warning] asks for confirmation with this text
  */
 export function action(label, route, args, warning) {
-  const request = route + JSON.stringify(args);
   async function run() {
-    if (running.has(request)) return;
-    if (warning && !await ask(`${label}?`, warning,
-      h("button", {}, "Cancel"), h("button", { class: "destructive", value: "yes" }, label))) return;
-    running.add(request);
-    const message = toast(`${label}…`);
-    try {
-      message.textContent = `${label}: ${summarize(await post(route, args))}`;
-      setTimeout(() => message.remove(), TOAST_MS);
-      closeDialogs();
-    } catch (error) {
-      message.remove();
-      ask(`${label} failed`, messageOf(error), h("button", {}, "Close"));
-    }
-    running.delete(request);
-    dispatchEvent(new Event("refresh"));
+    if (!warning || await confirm(label, h("p", {}, warning), true)) await send(label, route, [args]);
   }
-  return h("button", { class: warning && "careful", onclick: run }, label);
+  return access.operate ? h("button", { class: warning && "careful", onclick: run }, label) : null;
 }
 
 /** A button that opens details at the side. @param {string} label @param {() => Child | Promise<Child>} load */
@@ -68,7 +93,7 @@ export function details(label, load) {
   async function open() {
     const body = h("div", {}, muted("Loading…"));
     openDialog(label, "drawer",
-      [h("header", {}, h("h2", {}, label), h("form", { method: "dialog" }, h("button", {}, "Close"))), body]);
+      [h("div", { class: "bar" }, h("h2", {}, label), h("form", { method: "dialog" }, h("button", {}, "Close"))), body]);
     try {
       body.replaceWith(h("div", { class: "stack" }, await load()));
     } catch (error) {

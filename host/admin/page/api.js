@@ -10,6 +10,9 @@ export const token = {
   clear: () => sessionStorage.removeItem(TOKEN_KEY),
 };
 
+/** What the token allows. */
+export const access = { operate: false };
+
 export class ApiError extends Error {
   /** @param {number} code 0 without a response @param {string} message */
   constructor(code, message) {
@@ -47,6 +50,8 @@ export function queryString(args) {
 async function request(method, route, { ...args }) {
   const path = "v1/" + route.replace(/\{(\w+)\}/g, (_, name) => {
     const value = String(args[name] ?? "");
+    // Browsers remove a dot segment even if it is escaped. The segment "-" takes the value from the arguments.
+    if (["", ".", "..", "-"].includes(value)) return "-";
     delete args[name];
     return encodeURIComponent(value);
   });
@@ -73,6 +78,12 @@ export const post = (route, args) => request("POST", route, args);
 /** For `catch`: turns a 404 into null. @param {unknown} error */
 export function ifMissing(error) {
   if (error instanceof ApiError && error.code === 404) return null;
+  throw error;
+}
+
+/** For `catch`: returns the message of a refused argument. @param {unknown} error */
+export function ifInvalid(error) {
+  if (error instanceof ApiError && error.code === 400) return error.message;
   throw error;
 }
 

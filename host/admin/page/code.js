@@ -29,10 +29,10 @@ export const json = (value) => h("pre", { class: "json" }, highlight(JSON.string
 export const preview = (value) => h("code", { class: "preview" }, shorten(JSON.stringify(value ?? null), 160));
 
 /** @param {string | null | undefined} text */
-export const errorText = (text) => text ? h("code", { class: "error" }, shorten(text, 240)) : null;
+export const errorText = (text) => text ? h("code", { class: "error", title: shorten(text, 1000) }, shorten(text, 240)) : null;
 
 /** @param {string} text @param {number} marked a line number, or 0 @param {number} [context] */
-export const listing = (text, marked, context = Infinity) => h("pre", { class: "source" },
+export const listing = (text, marked, context = Infinity) => h("pre", { class: "source", tabindex: 0 },
   text.trimEnd().split(/\r\n?|\n/).map((line, index) => Math.abs(index + 1 - marked) <= context &&
     h(index + 1 === marked ? "mark" : "div", { "data-line": index + 1 }, highlight(line))));
 

@@ -2,19 +2,26 @@
 
 /** @typedef {Record<string, string | number | boolean | undefined | ((event: Event) => unknown)>} Attributes */
 
-const HANDLERS = ["onclick", "onchange", "onsubmit"];
+const HANDLERS = ["onclick", "onchange", "onsubmit", "onpointermove", "onwheel"];
+const TEXT_ATTRIBUTES = ["title", "aria-label"];
+
+/** Shows direction controls as escapes, because they would reorder the surrounding text. @param {string} text */
+const visible = (text) => text.replace(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g,
+  (mark) => `\\u${mark.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
 /** @param {Element} parent @param {Child} child */
 function append(parent, child) {
   if (Array.isArray(child)) child.forEach((item) => append(parent, item));
-  else if (child || child === 0) parent.append(child instanceof Node ? child : String(child));
+  else if (child || child === 0) parent.append(child instanceof Node ? child : visible(String(child)));
 }
 
 /** @template {Element} E @param {E} element @param {Attributes} attributes @param {Child} children */
 function fill(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (HANDLERS.includes(name)) Reflect.set(element, name, value);
-    else if (value !== undefined && value !== false) element.setAttribute(name, String(value));
+    else if (value !== undefined && value !== false) {
+      element.setAttribute(name, TEXT_ATTRIBUTES.includes(name) ? visible(String(value)) : String(value));
+    }
   }
   append(element, children);
   return element;
@@ -43,6 +50,8 @@ function patch(current, wanted) {
     return;
   }
   if (current instanceof HTMLCanvasElement) return; // Chart.js owns its attributes.
+  if (current instanceof HTMLDetailsElement) wanted.toggleAttribute("open", current.open);
+  if (current instanceof HTMLInputElement && current.type === "checkbox") current.checked = wanted.hasAttribute("checked");
   for (const name of current.getAttributeNames()) if (!wanted.hasAttribute(name)) current.removeAttribute(name);
   for (const { name, value } of wanted.attributes) {
     if (current.getAttribute(name) !== value) current.setAttribute(name, value);
@@ -72,3 +81,6 @@ function patchChildren(parent, wanted) {
  * @param {Element} parent @param {Child} children
  */
 export const render = (parent, children) => patchChildren(parent, [...h("div", {}, children).childNodes]);
+
+/** Draws the screen again with fresh data. */
+export const refreshScreen = () => dispatchEvent(new Event("refresh"));

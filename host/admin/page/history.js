@@ -1,15 +1,40 @@
-// Samples of the status since the page was opened. Rates and charts come from these.
+// Samples of the status, from the host's history and from the refreshes of this page. Rates and charts come from these.
+import { get } from "./api.js";
 
-const KEEP_MS = 10 * 60 * 1000;
-const RATE_SAMPLES = 3;
+/** @typedef {{at: number} & Record<Series, Map<string, number>>} Sample */
+
+const KEEP_MS = 60 * 60 * 1000;
+const RATE_SPAN_MS = 5000;
 const MIN_INTERVAL_MS = 500;
 
-/** @type {{at: number, topic: Map<string, number>, consumer: Map<string, number>, lag: Map<string, number>}[]} */
-export const samples = [];
+/** The host's samples, followed by newer ones of this page. Times are on the host's clock. @type {Sample[]} */
+export let samples = [];
+/** @type {Sample[]} */
+let stored = [];
+/** The time of the last stored sample, as the host wrote it. @type {string | undefined} */
+let after;
+let offset = 0; // How far the host's clock is ahead of the browser's.
+
+export const hostNow = () => Date.now() + offset;
+export const hostTime = () => new Date(hostNow()).toISOString();
+
+/** Fetches the samples that the host has taken since the last call. */
+export async function follow() {
+  const history = await get("history", { after });
+  offset = Date.parse(history.now) - Date.now();
+  /** @param {Record<string, number>} values */
+  const map = (values) => new Map(Object.entries(values));
+  const fresh = history.samples.map((s) => ({
+    at: Date.parse(s.at), topic: map(s.topics), consumer: map(s.positions), lag: map(s.lag), failed: map(s.failed_messages),
+  })).filter(({ at }) => at > (stored.at(-1)?.at ?? 0));
+  after = history.samples.at(-1)?.at ?? after;
+  stored = [...stored, ...fresh].filter(({ at }) => at > hostNow() - KEEP_MS);
+}
 
 /** @param {Api.Status} status */
 export function record({ topics, consumers }) {
-  const at = Date.now();
+  const at = hostNow(), last = stored.at(-1)?.at ?? at - KEEP_MS;
+  samples = [...stored, ...samples.filter((sample) => sample.at > last)];
   if (at - (samples.at(-1)?.at ?? 0) < MIN_INTERVAL_MS) return;
   samples.push({
     at,
@@ -18,15 +43,17 @@ export function record({ topics, consumers }) {
     consumer: new Map(consumers.map((c) =>
       [c.name, !c.sources && c.lag?.messages === 0 && c.state === "RUNNING"
         && topics.find((t) => t.name === c.source)?.mark || c.position])),
-    lag: new Map(consumers.flatMap((c) => c.lag ? [[c.name, c.lag.messages]] : [])),
+    lag: new Map(consumers.map((c) => [c.name, c.lag?.messages ?? 0])),
+    failed: new Map(consumers.map((c) => [c.name, c.failed_messages])),
   });
-  while (samples[0].at < at - KEEP_MS) samples.shift();
 }
 
 /** Positions per second. @param {"topic" | "consumer"} kind @param {string} name @param {number} [index] */
 export function rateOf(kind, name, index = samples.length - 1) {
   if (index < 1) return undefined;
-  const first = samples[Math.max(0, index - RATE_SAMPLES)], last = samples[index];
-  const from = first[kind].get(name), to = last[kind].get(name);
+  const last = samples[index];
+  let start = index - 1;
+  while (start > 0 && last.at - samples[start].at < RATE_SPAN_MS) start--;
+  const first = samples[start], from = first[kind].get(name), to = last[kind].get(name);
   return from === undefined || to === undefined ? undefined : Math.max(0, to - from) * 1000 / (last.at - first.at);
 }

@@ -1,12 +1,13 @@
 // Routing, refreshing and the frame around the screens.
 import { closeDialogs } from "./actions.js";
-import { ApiError, get, messageOf, token } from "./api.js";
+import { access, ApiError, get, messageOf, token } from "./api.js";
 import { drawCharts } from "./charts.js";
 import { byId, h, render, svg } from "./dom.js";
 import { count, sum } from "./format.js";
-import { record } from "./history.js";
-import { consumers, undelivered } from "./screen_consumers.js";
+import { follow, record } from "./history.js";
+import { consumers } from "./screen_consumers.js";
 import { deadLetters } from "./screen_dead_letters.js";
+import { deadlines } from "./screen_deadlines.js";
 import { events } from "./screen_events.js";
 import { flow } from "./screen_flow.js";
 import { hosts } from "./screen_hosts.js";
@@ -22,22 +23,33 @@ import { buttons, empty, heading, href, link, notice } from "./widgets.js";
 const REFRESH_MS = 2000;
 const IDLE_FACTOR = 2; // Slow screens refresh less often, to spare the database.
 
-/** @type {{path: string, title: string, view: View, icon: string, alerts?: (status: Api.Status) => number}[]} */
+/** @typedef {[total: number, query?: Query]} Alert a number for the badge, and the filter that lists exactly those rows */
+
+/** @param {Api.Status} status @param {string[]} kinds */
+const found = (status, ...kinds) => sum(status.findings.filter((f) => kinds.includes(f.kind)).map((f) => f.count));
+
+/** A screen's badge shows the first of its alerts that is not zero.
+ * @type {{path: string, title: string, view: View, icon: string, alerts?: (status: Api.Status) => Alert[]}[]} */
 const SCREENS = [
-  { path: "", title: "Overview", view: overview, icon: "M1 8h3l2-5 4 10 2-5h3", alerts: (s) => s.problems.length },
+  { path: "", title: "Overview", view: overview, icon: "M1 8h3l2-5 4 10 2-5h3", alerts: (s) => [[s.problems.length]] },
   { path: "flow", title: "Flow", view: flow, icon: "M1 6h4v4H1zM11 2h4v4h-4zM11 10h4v4h-4zM5 8h3M11 4H8v8h3" },
-  { path: "consumers", title: "Consumers", view: consumers, icon: "M2 3l5 5-5 5M9 3l5 5-5 5" },
+  { path: "consumers", title: "Consumers", view: consumers, icon: "M2 3l5 5-5 5M9 3l5 5-5 5",
+    alerts: (s) => [[s.consumers.filter((c) => c.state === "HALTED").length, { state: "HALTED" }]] },
   { path: "dead-letters", title: "Dead letters", view: deadLetters, icon: "M8 2l7 12H1zM8 7v2M8 11.5v.1",
-    alerts: (s) => sum(s.consumers.map(undelivered)) },
-  { path: "sagas", title: "Sagas", view: sagas, icon: "M2 3h5M5 8h6M9 13h5" },
+    alerts: (s) => [[sum(s.consumers.map((c) => c.failed_messages))]] },
+  { path: "sagas", title: "Sagas", view: sagas, icon: "M2 3h5M5 8h6M9 13h5",
+    alerts: (s) => [[found(s, "sagas_stuck", "sagas_overdue"), { state: "unanswered" }]] },
+  { path: "deadlines", title: "Deadlines", view: deadlines, icon: "M4 2h8L4 14h8z",
+    alerts: (s) => [[found(s, "deadlines_dead"), { status: "DEAD_LETTER" }]] },
   { path: "events", title: "Events", view: events, icon: "M9 1L3 9h5l-1 6 6-8H8z" },
   { path: "read-models", title: "Read models", view: readModels, icon: "M2 2h12v12H2zM2 6h12M6 6v8" },
   { path: "outbox", title: "Outbox", view: outbox, icon: "M2 10v4h12v-4M8 10V2M5 5l3-3 3 3",
-    alerts: (s) => sum(s.outbox.map((o) => o.parked)) },
+    alerts: (s) => [[found(s, "parked"), { status: "parked" }], ...s.findings.filter((f) => f.kind === "foreign_parked")
+      .map((f) => /** @type {Alert} */ ([f.count, { from: f.subject, status: "parked" }]))] },
   { path: "inbox", title: "Inbox", view: inbox, icon: "M2 10v4h12v-4M8 2v8M5 7l3 3 3-3",
-    alerts: (s) => sum(s.inboxes.map((i) => i.dead_letters)) },
+    alerts: (s) => [[found(s, "inbox_dead_letters", "inbox_gaps")]] },
   { path: "jobs", title: "Jobs", view: jobs, icon: "M2 5h12v9H2zM6 5V2h4v3",
-    alerts: (s) => sum(s.jobs.map((j) => j.failed + j.blocked)) },
+    alerts: (s) => [[found(s, "jobs_failed"), { status: "failed" }], [found(s, "jobs_blocked"), { status: "blocked" }]] },
   { path: "scripts", title: "Scripts", view: scripts, icon: "M5 4L1 8l4 4M11 4l4 4-4 4" },
   { path: "hosts", title: "Hosts", view: hosts, icon: "M2 2h12v5H2zM2 9h12v5H2z" },
 ];
@@ -58,12 +70,13 @@ function route() {
 
 function drawNavigation() {
   render(byId("navigation"), SCREENS.map((screen) => {
-    const alerts = status && screen.alerts?.(status);
-    return h("a", { href: href(screen.path), "aria-current": screen === route().screen && "page" },
+    const [alerts, query] = (status && screen.alerts?.(status))?.find(([total]) => total > 0) ?? [];
+    return h("a", { href: href(screen.path, query), "aria-current": screen === route().screen && "page" },
       svg("svg", { viewBox: "0 0 16 16", "aria-hidden": true }, svg("path", { d: screen.icon })),
       screen.title, !!alerts && h("span", { class: "badge bad" }, count(alerts)));
   }));
   byId("sign-out").hidden = !token.get();
+  byId("read-only").hidden = !status || access.operate;
 }
 
 function signIn() {
@@ -116,7 +129,9 @@ function showFailure(error) {
 /** @param {boolean} sample */
 async function load(sample) {
   const { screen, query } = route();
-  const [current, { declarations }] = await Promise.all([get("status", { sample }), get("declarations")]);
+  const [current, { declarations }, { scopes }] =
+    await Promise.all([get("status", { sample }), get("declarations"), get("session"), follow()]);
+  access.operate = scopes.includes("operate");
   status = current;
   record(status);
   return screen ? screen.view({ query, sample, status, declarations }) : empty("Not found", link("Go to the overview", ""));
@@ -170,9 +185,10 @@ byId("sign-out").onclick = () => {
   location.reload();
 };
 addEventListener("keydown", (event) => {
-  const field = main.querySelector("input");
-  if (event.key !== "/" || event.target instanceof HTMLInputElement || !field) return;
+  const field = main.querySelector("[role=search] input");
+  if (event.key !== "/" || event.target instanceof HTMLInputElement || !(field instanceof HTMLElement)) return;
   event.preventDefault();
+  field.closest("details")?.setAttribute("open", "");
   field.focus();
 });
 addEventListener("hashchange", navigate);

@@ -1,15 +1,28 @@
 import { action } from "./actions.js";
 import { get } from "./api.js";
 import { chart } from "./charts.js";
-import { failingLine, sourceLink } from "./code.js";
+import { errorText, failingLine, sourceLink } from "./code.js";
 import { h } from "./dom.js";
-import { count, duration, rate, sum, time, words } from "./format.js";
+import { filters } from "./filters.js";
+import { count, duration, plural, rate, sum, time, words } from "./format.js";
 import { rateOf } from "./history.js";
+import { problemRows, ranked } from "./problems.js";
 import { causes } from "./screen_dead_letters.js";
-import { badge, columns, empty, facts, filters, finding, heading, link, muted, notice, panel, table } from "./widgets.js";
+import { badge, columns, empty, facts, heading, link, muted, notice, panel, sentence, table } from "./widgets.js";
+
+/** Messages that wait for an earlier message of their key. @param {Api.Consumer} consumer */
+const waiting = (consumer) => sum(Object.values(consumer.undelivered)) - consumer.failed_messages;
 
 /** @param {Api.Consumer} consumer */
-export const undelivered = (consumer) => sum(Object.values(consumer.undelivered));
+const failedOf = (consumer) => [link(count(consumer.failed_messages), "dead-letters", { consumer: consumer.name }),
+  waiting(consumer) > 0 && muted(` + ${count(waiting(consumer))} waiting`)];
+
+/** Halted consumers come first. Lag is ignored, so that rows keep their place between refreshes. @param {Api.Consumer[]} list */
+export function byUrgency(list) {
+  /** @param {Api.Consumer} c */
+  const rank = (c) => c.state === "HALTED" ? 0 : c.failed_messages > 0 ? 1 : c.state !== "RUNNING" ? 2 : 3;
+  return list.toSorted((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name));
+}
 
 /** @param {Api.Consumer} consumer */
 const lagOf = ({ lag }) => lag && [count(lag.messages), lag.messages > 0 && muted(` · ${duration(lag.seconds)}`)];
@@ -22,10 +35,10 @@ export const consumerTable = (list) => table(list, (c) => `${c.type} ${c.name} $
   Consumer: (c) => link(c.name, "consumers", { name: c.name }),
   Kind: (c) => muted(words(c.type)),
   State: (c) => [badge(c.state), progress(c)],
-  Position: (c) => count(c.position),
   Lag: lagOf,
   Rate: (c) => rate(rateOf("consumer", c.name)),
-  Undelivered: (c) => undelivered(c) ? link(count(undelivered(c)), "dead-letters", { consumer: c.name }) : null,
+  Failed: (c) => c.failed_messages + waiting(c) > 0 ? failedOf(c) : null,
+  Error: (c) => errorText(c.last_error?.reason),
 }) ?? empty("No consumers", "Projections, listeners, sagas and routes appear here.");
 
 /** @param {Api.Consumer} c @param {boolean} projection */
@@ -56,26 +69,30 @@ async function partitions({ name, owners }) {
 
 /** @param {string} name @param {Api.Declaration | undefined} declared @param {boolean} sample */
 async function detail(name, declared, sample) {
-  const { consumers: found, problems, notes } = await get("consumers/{consumer}", { consumer: name, sample });
+  const status = await get("consumers/{consumer}", { consumer: name, sample });
+  const { consumers: found, problems, notes } = status;
   const c = found.find(({ source }) => source === declared?.source) ?? found[0];
   return [
     heading([name, badge(c.state)], [words(c.type), " of ", ...(c.sources?.map((s) => s.name) ?? [c.source])
       .flatMap((topic, i) => [i ? ", " : "", link(topic, "events", { topic })])],
       controls(c, !!declared?.kind.endsWith("projection"))),
-    problems.map((text) => notice("bad", finding(text))), notes.map((text) => notice("info", finding(text))),
+    problems.length > 0 && panel("Problems", await problemRows(ranked(status), status)),
+    notes.map((text) => notice("info", h("span", {}, sentence(text)))),
     c.replay && panel("Rebuild", h("div", { class: "padded" }, progress(c)),
       muted(`${c.replay.percent}% · position ${count(c.replay.position)} of ${count(c.replay.through)}`)),
     facts({
-      Position: count(c.position), Lag: lagOf(c) ?? "–", Rate: rate(rateOf("consumer", name)),
-      Undelivered: link(count(undelivered(c)), "dead-letters", { consumer: name }),
+      "Position": count(c.position), "Lag": lagOf(c) ?? "–", "Rate": rate(rateOf("consumer", name)),
+      "Failed messages": failedOf(c),
     }, "tiles"),
-    undelivered(c) > 0 && [await causes(name), await failingLine(c.last_error?.reason)],
-    columns(chart("Positions per second", "consumer", name), chart("Lag in messages", "lag", name)),
+    c.failed_messages > 0 && [await causes(name), await failingLine(c.last_error?.reason)],
+    columns(chart("Positions per second", "consumer", name), chart("Lag in messages", "lag", name),
+      chart("Failed messages", "failed", name)),
     declared && [await partitions(c), panel("Declaration", facts({
       "Script": sourceLink(declared),
       "Event types": declared.types?.join(", ") || "all",
       "Last state change": time(c.state_since),
-    }), declared.kind === "projection" && link("Read models", "read-models", { projection: name }),
+    }), link("Flow", "flow", { focus: `${declared.kind} ${name}` }),
+    declared.kind === "projection" && link("Read models", "read-models", { projection: name }),
     declared.kind === "saga" && link("Sagas", "sagas", { type: name }))],
   ];
 }
@@ -83,10 +100,10 @@ async function detail(name, declared, sample) {
 /** @param {Context} context */
 export function consumers({ query, sample, status, declarations }) {
   if (query.name) return detail(query.name, declarations.find((d) => d.source && d.name === query.name), sample);
+  const shown = status.consumers.filter((c) => c.name.includes(query.search ?? "") && c.state === (query.state ?? c.state));
   return [
     heading("Consumers", "Projections, listeners, sagas and routes"),
     filters("consumers", query, { search: "Part of a name", state: ["", "RUNNING", "PAUSED", "HALTED", "REBUILDING"] }),
-    panel("Consumers", consumerTable(status.consumers.filter((c) =>
-      c.name.includes(query.search ?? "") && c.state === (query.state ?? c.state)))),
+    panel("Consumers", consumerTable(byUrgency(shown)), muted(plural(shown.length, "consumer"))),
   ];
 }

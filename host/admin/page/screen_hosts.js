@@ -1,7 +1,10 @@
+import { details } from "./actions.js";
 import { errorText } from "./code.js";
 import { h } from "./dom.js";
 import { time } from "./format.js";
 import { badge, empty, heading, link, panel, table } from "./widgets.js";
+
+const CHANGES_SHOWN = 200; // characters
 
 /** @param {Context} context */
 export function hosts({ status }) {
@@ -12,14 +15,17 @@ export function hosts({ status }) {
       "Host": (s) => s.host,
       "Script version": (s) => h("code", {}, s.version.slice(0, 8)),
       "Loaded": (s) => time(s.since),
-      "Changes": (s) => h("span", { class: "wrap" }, s.changes),
+      "Changes": (s) => s.changes.length > CHANGES_SHOWN
+        ? details("Show changes", () => h("p", {}, s.changes)) : h("span", { class: "wrap" }, s.changes),
       "Refused reload": (s) => errorText(s.error),
     }) ?? empty("No hosts", "A host appears here after it has loaded its scripts.")),
-    [...Map.groupBy(leases, (lease) => lease.instance)].map(([instance, owned]) =>
-      panel(`Worker ${instance.slice(-8)} on ${owned[0].host ?? "an unknown host"}`, table(owned, (o) => o.name, {
-        Consumer: ({ name }) => link(name, "consumers", { name }),
-        Lease: (o) => badge(o.live ? "live" : "expired"),
-        Partitions: (o) => h("span", { class: "wrap" }, o.partitions.join(", ")),
-      }))),
+    leases.length > 0 && panel("Workers", table([...Map.groupBy(leases, (lease) => lease.instance)], ([instance]) => instance, {
+      Worker: ([instance]) => h("code", {}, instance.slice(-8)),
+      Host: ([, owned]) => owned[0].host,
+      Leases: ([, owned]) => badge(owned.every((o) => o.live) ? "live" : "expired"),
+      Partitions: ([, owned]) => [...Map.groupBy(owned, (o) => `${o.partitions.join(", ")}${o.live ? "" : " (expired)"}`)]
+        .map(([partitions, group]) => h("p", { class: "wrap" }, `${partitions} of `,
+          group.map(({ name }, i) => [i ? ", " : "", link(name, "consumers", { name })]))),
+    })),
   ];
 }

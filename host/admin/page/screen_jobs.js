@@ -1,10 +1,10 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
 import { errorText, failingLine, json } from "./code.js";
+import { filters, PERIOD } from "./filters.js";
 import { count, time } from "./format.js";
-import {
-  badge, buttons, empty, facts, filters, heading, limitOf, link, namesOf, notice, panel, showMore, table,
-} from "./widgets.js";
+import { pagedList } from "./list.js";
+import { badge, buttons, empty, facts, heading, link, namesOf, notice, panel, table } from "./widgets.js";
 
 const STATUSES = ["unfinished", "pending", "running", "failed", "blocked", "done"];
 
@@ -20,7 +20,8 @@ async function inspect(id) {
     buttons(job.status === "failed" && action("Retry", "jobs/retry", { id }),
       job.status !== "done" && action("Delete", "jobs/delete", { id, status: job.status }, "This job will never complete.")),
     facts({
-      "Id": id, "Status": badge(job.status), "Listener": job.listener, "Key": job.key, "Event": job.event_id,
+      "Id": id, "Status": badge(job.status), "Listener": job.listener, "Key": job.key,
+      "Event": link(job.event_id, "jobs", { event: job.event_id, status: job.status }),
       "Attempts": job.attempts, "Created": job.created_at, "Last attempt": time(job.last_attempt_at),
       "Next attempt": time(job.next_attempt_at),
     }),
@@ -29,36 +30,49 @@ async function inspect(id) {
   ];
 }
 
+/** @type {import("./list.js").List<Api.Job>} */
+export const jobList = {
+  screen: "jobs", title: "Jobs", noun: "job", status: "failed",
+  filter: ({ listener, status, type, key, event, text, since, until }) =>
+    ({ listener, status: status === "unfinished" ? undefined : status, type, key, event, text, since, until }),
+  read: (args) => get("jobs", { ...args, count: true }).then((page) => ({ ...page, rows: page.jobs })),
+  key: (j) => j.id,
+  cells: {
+    Event: (j) => details(j.type, () => inspect(j.id)),
+    Key: (j) => j.key,
+    Listener: (j) => j.listener,
+    Status: (j) => badge(j.status),
+    Attempts: (j) => j.attempts,
+    Error: (j) => errorText(j.last_error),
+    Created: (j) => time(j.created_at),
+  },
+  empty: () => empty("No jobs", "All jobs are done, or nothing matches the filter."),
+  operations: [
+    { verb: "Retry", route: "jobs/retry", one: ({ id, status }) => status === "failed" && { id } },
+    { verb: "Delete", route: "jobs/delete", one: ({ id, status }) => status !== "done" && { id, status },
+      warning: "Deleted jobs never run." },
+  ],
+};
+
 /** @param {Context} context */
 export async function jobs({ query, status, declarations }) {
   const names = [...new Set([...namesOf(declarations, "deferred_listener"), ...status.jobs.map((j) => j.listener)])];
-  const filter = { listener: query.listener, type: query.type, key: query.key };
-  const { jobs: list, more } = await get("jobs",
-    { ...filter, status: query.status === "unfinished" ? undefined : query.status, limit: limitOf(query) });
   /** @param {"pending" | "running" | "failed" | "blocked"} state @returns {(row: Api.Status["jobs"][0]) => Child} */
   const counter = (state) => (row) => link(count(row[state]), "jobs", { listener: row.listener, status: state });
   return [
     heading("Jobs", "The work of deferred listeners"),
     panel("Listeners", table(names.map((name) => jobCounts(status, name)), (j) => j.listener, {
       Listener: ({ listener }) => link(listener, "jobs", { listener }),
+      State: (j) => badge(j.paused ? "paused" : j.failed + j.blocked ? "failing" : "running"),
       Pending: counter("pending"), Running: counter("running"), Failed: counter("failed"), Blocked: counter("blocked"),
       Oldest: (j) => time(j.oldest_at),
       Actions: ({ listener, paused }) =>
         paused ? action("Resume", "jobs/resume", { listener }) : action("Pause", "jobs/pause", { listener }),
     }) ?? empty("No deferred listeners", 'Declare a listener with delivery = "deferred".')),
-    filters("jobs", query, { listener: ["", ...names], status: STATUSES, type: "", key: "" }),
-    panel("Jobs", [table(list, (j) => j.id, {
-      Event: (j) => details(j.type, () => inspect(j.id)),
-      Key: (j) => j.key,
-      Listener: (j) => j.listener,
-      Status: (j) => badge(j.status),
-      Attempts: (j) => j.attempts,
-      Error: (j) => errorText(j.last_error),
-      Created: (j) => time(j.created_at),
-    }) ?? empty("No jobs", "All jobs are done, or nothing matches the filter."), more && showMore("jobs", query)],
-    list.some((j) => j.status === "failed") && [
-      action("Retry failed", "jobs/retry", { ...filter, all: true }),
-      action("Delete failed", "jobs/delete", { ...filter, all: true }, "Failed jobs that match the filter will never run."),
-    ]),
+    filters("jobs", query, {
+      listener: ["", ...names], status: STATUSES, type: "", key: "", ...query.event && { event: "Event id" },
+      text: "Key, type, error", ...PERIOD,
+    }),
+    await pagedList(jobList, query),
   ];
 }

@@ -1,10 +1,12 @@
 import { action, details } from "./actions.js";
 import { get } from "./api.js";
 import { errorText, json } from "./code.js";
+import { filters, PERIOD } from "./filters.js";
 import { count, time } from "./format.js";
-import {
-  badge, buttons, empty, facts, filters, heading, limitOf, link, namesOf, notice, panel, showMore, table,
-} from "./widgets.js";
+import { pagedList } from "./list.js";
+import { badge, buttons, empty, facts, heading, link, namesOf, notice, panel, table } from "./widgets.js";
+
+/** @typedef {Api.Outgoing & {from?: string}} Row `from` names another program's outbox */
 
 const STATUSES = ["", "pending", "processing", "parked", "published", "cancelled"];
 
@@ -16,9 +18,12 @@ export function publisherStatus(status, publisher) {
   return { ...found, state: found.paused ? "paused" : found.error || found.parked ? "failing" : activity };
 }
 
-/** @param {Api.Outgoing} row @param {string | undefined} from another program's outbox */
-async function inspect(row, from) {
-  const selection = from ? { from, row: row.id } : { id: row.id };
+/** @param {Row} row */
+const selectionOf = ({ id, from }) => from ? { from, row: id } : { id };
+
+/** @param {Row} row */
+async function inspect(row) {
+  const { from } = row, selection = selectionOf(row);
   const message = from ? row : (await get("outbox/show", selection)).messages[0];
   return [
     message.last_error && notice("bad", message.last_error),
@@ -33,12 +38,39 @@ async function inspect(row, from) {
   ];
 }
 
+/** @param {Row} row */
+const one = (row) => row.status === "parked" && selectionOf(row);
+
+/** @type {import("./list.js").List<Row>} */
+export const outboxList = {
+  screen: "outbox", title: "Messages", noun: "message", status: "parked",
+  filter: ({ publisher, status, from, type, key, text, since, until }) =>
+    ({ publisher, status, text, ...from ? { from } : { type, key, since, until } }),
+  async read(args) {
+    // Counting every published message on each refresh would be slow.
+    const page = await get("outbox", { ...args, count: args.status !== undefined });
+    return { ...page, rows: page.messages.map((m) => ({ ...m, from: args.from?.toString() })) };
+  },
+  key: (m) => m.id,
+  cells: {
+    Message: (m) => details(m.type || m.id, () => inspect(m)),
+    Key: (m) => m.ordering_key,
+    Publisher: (m) => m.publisher,
+    Status: (m) => badge(m.status),
+    Error: (m) => errorText(m.last_error),
+    Staged: (m) => time(m.created_at),
+  },
+  empty: () => empty("No messages", "The outbox is empty, or nothing matches the filter."),
+  operations: [
+    { verb: "Retry", route: "outbox/retry", one },
+    { verb: "Delete", route: "outbox/delete", one, warning: "Deleted messages are never sent." },
+  ],
+};
+
 /** @param {Context} context */
 export async function outbox({ query, status, declarations }) {
   const names = [...new Set([...namesOf(declarations, "publisher"), ...status.outbox.map((o) => o.publisher)])];
   const foreign = namesOf(declarations, "outbox");
-  const filter = { publisher: query.publisher, type: query.type, from: query.from };
-  const { messages, more } = await get("outbox", { ...filter, status: query.status, limit: limitOf(query) });
   return [
     heading("Outbox", "Messages for other systems, in staging order"),
     panel("Publishers", table(names.map((name) => publisherStatus(status, name)), (p) => p.publisher, {
@@ -52,18 +84,10 @@ export async function outbox({ query, status, declarations }) {
         paused ? action("Resume", "outbox/resume", { publisher }) : action("Pause", "outbox/pause", { publisher }),
     }) ?? empty("No publishers", "Declare one with moontide.publisher."),
     foreign.map((from) => link(`Outbox ${from}`, "outbox", { from }))),
-    filters("outbox", query, { publisher: ["", ...names], status: STATUSES, ...query.from ? { from: foreign } : { type: "" } }),
-    panel("Messages", [table(messages, (m) => m.id, {
-      Message: (m) => details(m.type || m.id, () => inspect(m, query.from)),
-      Key: (m) => m.ordering_key,
-      Publisher: (m) => m.publisher,
-      Status: (m) => badge(m.status),
-      Error: (m) => errorText(m.last_error),
-      Staged: (m) => time(m.created_at),
-    }) ?? empty("No messages", "The outbox is empty, or nothing matches the filter."), more && showMore("outbox", query)],
-    messages.some((m) => m.status === "parked") && [
-      action("Retry parked", "outbox/retry", { ...filter, all: true }),
-      action("Delete parked", "outbox/delete", { ...filter, all: true }, "Parked messages that match the filter will never be sent."),
-    ]),
+    filters("outbox", query, {
+      publisher: ["", ...names], status: STATUSES,
+      ...query.from ? { from: foreign, text: "" } : { type: "", key: "", text: "Key, type, error", ...PERIOD },
+    }),
+    await pagedList(outboxList, query),
   ];
 }

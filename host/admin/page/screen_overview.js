@@ -1,41 +1,48 @@
 import { chart } from "./charts.js";
-import { count, rate, sum } from "./format.js";
+import { h } from "./dom.js";
+import { count, plural, rate, sum } from "./format.js";
 import { rateOf, samples } from "./history.js";
-import { consumerTable, undelivered } from "./screen_consumers.js";
-import { columns, facts, finding, heading, link, muted, namesOf, notice, panel, table } from "./widgets.js";
+import { problemRows, ranked } from "./problems.js";
+import { byUrgency, consumerTable } from "./screen_consumers.js";
+import { topicLink } from "./screen_events.js";
+import { columns, facts, heading, link, muted, panel, sentence, table } from "./widgets.js";
 
-/** Links the consumer or publisher that a problem names first. @param {string} text @param {Context} context */
-function linkSubject(text, { status, declarations }) {
-  for (const [name] of text.matchAll(/[\w.-]+/g)) {
-    if (status.consumers.some((c) => c.name === name)) return link("Inspect", "consumers", { name });
-    if (namesOf(declarations, "publisher").includes(name)) return link("Inspect", "outbox", { publisher: name });
-    if (namesOf(declarations, "inbox").includes(name)) return link("Inspect", "inbox", { inbox: name });
-    if (status.jobs.some((j) => j.listener === name)) return link("Inspect", "jobs", { listener: name });
-  }
-  return null;
+const PROBLEMS_SHOWN = 12;
+const CONSUMERS_SHOWN = 8;
+
+/** @param {Api.Status} status @param {boolean} all */
+async function problemPanel(status, all) {
+  const problems = ranked(status), shown = all ? problems : problems.slice(0, PROBLEMS_SHOWN);
+  return panel("Problems", problems.length ? [await problemRows(shown, status), shown.length < problems.length &&
+    h("div", { class: "bar pager" }, link(`Show all ${count(problems.length)} problems`, "", { problems: "all" }))]
+    : h("p", { class: "padded" }, "No problems."), problems.length > 1 && muted("The most urgent first"));
 }
 
 /** @param {Context} context */
-export function overview(context) {
-  const { problems, notes, consumers, topics, outbox } = context.status;
+export async function overview({ query, status }) {
+  const { problems, notes, consumers, topics, outbox, jobs } = status;
+  const running = consumers.filter((c) => c.state === "RUNNING").length;
+  const toProblems = () => document.querySelector("[aria-label=Problems]")?.scrollIntoView();
   return [
-    heading("Overview", `${consumers.filter((c) => c.state === "RUNNING").length} of ${consumers.length} consumers running`),
-    problems.map((text) => notice("bad", finding(text), linkSubject(text, context))),
-    !problems.length && notice("good", "No problems."),
+    heading("Overview", `${running} of ${plural(consumers.length, "consumer")} running`),
     facts({
+      "Problems": h("button", { class: `link figure ${problems.length ? "bad" : "good"}`, onclick: toProblems }, count(problems.length)),
       "Appended": rate(samples.length > 1 ? sum(topics.map((t) => rateOf("topic", t.name) ?? 0)) : undefined),
       "Largest lag": link(count(Math.max(0, ...consumers.map((c) => c.lag?.messages ?? 0))), "consumers"),
-      "Undelivered": link(count(sum(consumers.map(undelivered))), "dead-letters"),
-      "Outbox backlog": link(count(sum(outbox.map((o) => o.pending))), "outbox"),
+      "Failed messages": link(count(sum(consumers.map((c) => c.failed_messages))), "dead-letters"),
+      "Outbox pending": link(count(sum(outbox.map((o) => o.pending))), "outbox", { status: "pending" }),
+      "Jobs pending": link(count(sum(jobs.map((j) => j.pending))), "jobs", { status: "pending" }),
     }, "tiles"),
-    columns(chart("Appended per second", "topic"), chart("Lag in messages", "lag")),
-    panel("Consumers", consumerTable(consumers)),
+    columns(chart("Appended per second", "topic"), chart("Lag in messages", "lag"), chart("Failed messages", "failed")),
+    await problemPanel(status, !!query.problems),
+    panel("Consumers", consumerTable(byUrgency(consumers).slice(0, CONSUMERS_SHOWN)),
+      consumers.length > CONSUMERS_SHOWN && link(`All ${count(consumers.length)} consumers`, "consumers")),
     panel("Topics", table(topics, (t) => t.name, {
-      "Topic": (t) => link(t.name, "events", { topic: t.name }),
+      "Topic": (t) => topicLink(t.name),
       "Last position": (t) => count(t.end),
-      "Readable through": (t) => [count(t.mark), " ", muted(t.held)],
+      "Readable through": (t) => [count(t.mark), t.held && h("span", { class: "wrap muted" }, t.held)],
       "Rate": (t) => rate(rateOf("topic", t.name)),
     })),
-    notes.map((text) => notice("info", finding(text), linkSubject(text, context))),
+    notes.length > 0 && panel("Notes", h("ul", { class: "notes" }, notes.map((text) => h("li", {}, sentence(text))))),
   ];
 }

@@ -1,9 +1,10 @@
 import { action, details } from "./actions.js";
-import { ApiError, get, ifMissing } from "./api.js";
+import { get, ifInvalid, ifMissing } from "./api.js";
 import { json, preview } from "./code.js";
-import { h } from "./dom.js";
+import { filters } from "./filters.js";
 import { shorten } from "./format.js";
-import { buttons, empty, filters, heading, limitOf, link, namesOf, notice, panel, table } from "./widgets.js";
+import { limitOf, pager } from "./list.js";
+import { buttons, empty, heading, link, namesOf, notice, panel, table } from "./widgets.js";
 
 const SCREEN = "read-models";
 
@@ -29,7 +30,7 @@ async function results(projection, fields, query) {
       ...Object.fromEntries(fields.map((field) => [field, cell(field)])),
       State: (m) => preview(m.state),
     }) ?? empty("No read models", "The projection is empty, or nothing matches the filter."),
-    cursor && h("footer", {}, link("Next page", SCREEN, { ...query, cursor })),
+    pager(SCREEN, query, cursor),
   ], link("Consumer", "consumers", { name: projection }));
 }
 
@@ -44,10 +45,7 @@ export async function readModels({ query, declarations }) {
     filters(SCREEN, query, {
       projection: names, key: "", where: "field>=1 && field<9", order: ["key", ...fields].flatMap((f) => [f, `-${f}`]),
     }),
-    await results(projection, fields, query).catch((error) => {
-      // The form stays, so that the condition can be corrected.
-      if (error instanceof ApiError && error.code === 400) return notice("bad", error.message);
-      throw error;
-    }),
+    // After an invalid condition the form stays, so that the condition can be corrected.
+    await results(projection, fields, query).catch((error) => notice("bad", ifInvalid(error))),
   ];
 }

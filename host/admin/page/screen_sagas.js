@@ -2,27 +2,16 @@ import { action } from "./actions.js";
 import { get } from "./api.js";
 import { errorText, json } from "./code.js";
 import { h, svg } from "./dom.js";
-import { count, duration, plural, time } from "./format.js";
-import {
-  badge, buttons, empty, filters, heading, limitOf, link, muted, namesOf, panel, showMore, table, tone,
-} from "./widgets.js";
+import { filters, PERIOD } from "./filters.js";
+import { count, duration, time } from "./format.js";
+import { pagedList } from "./list.js";
+import { deadlineList } from "./screen_deadlines.js";
+import { badge, buttons, empty, heading, link, muted, namesOf, panel, table, tone } from "./widgets.js";
 
 const AWAITING = ["SENT", "OVERDUE", "COMPENSATING", "STUCK"];
 
-/** @param {string} type @param {string} id */
-const sagaLink = (type, id) => link(id, "sagas", { type, id });
-
-/** @param {Api.Deadline[]} list */
-const deadlineTable = (list) => table(list, (d) => d.id, {
-  Deadline: (d) => d.name,
-  Saga: (d) => sagaLink(d.saga_type, d.saga_id),
-  Status: (d) => badge(d.status),
-  Due: (d) => time(d.due_at),
-  Error: (d) => errorText(d.failure_reason),
-  Actions: ({ id, name, status }) => status === "PENDING"
-    ? action("Fire now", "deadlines/fire", { id }, `The saga continues as if ${name} were due.`)
-    : action("Retry", "deadlines/retry", { id }),
-});
+/** A pending compensation or a missing reply matters more than the outcome. @param {Api.Saga} saga */
+const sagaBadge = ({ state, outcome, step_state: step }) => badge(step && step !== "SENT" ? step : outcome ?? state);
 
 /** The command and compensation of a step as intervals. @param {Api.Step} step @param {Api.StepRule} [rule] */
 function spansOf(step, rule) {
@@ -71,40 +60,60 @@ function timeline({ type, id, steps }, rules) {
 async function detail(type, id, declared) {
   const saga = await get("sagas/{type}/{id}", { type, id });
   return [
-    heading([id, badge(saga.state)],
+    heading([id, sagaBadge(saga)],
       [link(type, "sagas", { type }), " · began ", time(saga.begun_at), saga.completed_at && [" · ended ", time(saga.completed_at)]],
       link("Events with this key", "events", { key: id }),
       action("Delete", "sagas/{type}/{id}/delete", { type, id, force: true },
         `The saga ${id} is deleted with its steps and deadlines. No compensations run.`)),
     saga.steps.length > 0 && panel("Steps", timeline(saga, declared?.steps ?? [])),
-    saga.deadlines.length > 0 && panel("Deadlines", deadlineTable(saga.deadlines)),
+    saga.deadlines.length > 0 && panel("Deadlines", table(saga.deadlines, deadlineList.key, deadlineList.cells)),
     panel("State", json(saga.data)),
   ];
 }
 
+/** @type {import("./list.js").List<Api.Saga>} */
+const sagaList = {
+  screen: "sagas", title: "Instances", noun: "saga",
+  filter: ({ type, state, outcome, id, text, since, until }) => ({ type, state, outcome, id, text, since, until }),
+  read: (args) => get("sagas", args).then((page) => ({ ...page, rows: page.sagas })),
+  key: (s) => JSON.stringify([s.type, s.id]),
+  cells: {
+    "Id": ({ type, id }) => link(id, "sagas", { type, id }),
+    "Type": (s) => s.type,
+    "State": sagaBadge,
+    "Pending step": (s) => s.step,
+    "Began": (s) => time(s.begun_at),
+    "Ended": (s) => time(s.completed_at),
+  },
+  empty: () => empty("No sagas", "No saga has started, or nothing matches the filter."),
+  operations: [
+    { verb: "Resend", route: "sagas/{type}/{id}/retry", one: ({ type, id, step }) => step !== null && { type, id } },
+    { verb: "Delete", route: "sagas/{type}/{id}/delete", one: ({ type, id }) => ({ type, id, force: true }),
+      warning: "Their steps and deadlines are deleted too. No compensations run." },
+  ],
+};
+
 /** @param {Context} context */
 export async function sagas({ query, status, declarations }) {
-  const { type, id, state } = query;
+  const { type, id } = query;
   if (type && id) return detail(type, id, declarations.find((d) => d.kind === "saga" && d.name === type));
-  const { sagas: list, total } = await get("sagas", { type, id, state, limit: limitOf(query) });
-  const { deadlines } = await get("deadlines", { type, status: "DEAD_LETTER" });
+  /** @param {string} state @returns {(name: string) => Child} */
+  const steps = (state) => (name) => link(
+    count(status.sagas.find((s) => s.saga_type === name && s.state === state.toUpperCase())?.steps ?? 0), "sagas", { type: name, state });
+  const names = [...new Set([...namesOf(declarations, "saga"), ...status.sagas.map((s) => s.saga_type)])];
   return [
     heading("Sagas", "Long-running processes with their steps and deadlines"),
-    filters("sagas", query, { type: ["", ...namesOf(declarations, "saga")], state: ["", "active", "completed"], id: "" }),
-    status.sagas.length > 0 && panel("Steps without a reply", table(status.sagas, (s) => s.saga_type + s.state, {
-      Type: (s) => s.saga_type,
-      State: (s) => badge(s.state),
-      Steps: (s) => count(s.steps),
-      Example: (s) => sagaLink(s.saga_type, s.example),
-    })),
-    deadlines.length > 0 && panel("Failed deadlines", deadlineTable(deadlines)),
-    panel("Instances", [table(list, (s) => `${s.type} ${s.id}`, {
-      Id: (s) => sagaLink(s.type, s.id),
-      Type: (s) => s.type,
-      State: (s) => badge(s.state),
-      Began: (s) => time(s.begun_at),
-      Ended: (s) => time(s.completed_at),
-    }) ?? empty("No sagas", "A saga appears here after one of its start events."),
-    total > list.length && showMore("sagas", query)], muted(plural(total, "saga"))),
+    names.length > 0 && panel("Types", table(names, (name) => name, {
+      "Type": (name) => link(name, "sagas", { type: name }),
+      "Stuck": steps("stuck"),
+      "Overdue": steps("overdue"),
+      "Dead deadlines": (name) => link(count(status.deadlines.find((d) => d.saga_type === name)?.dead_letters ?? 0),
+        "deadlines", { type: name, status: "DEAD_LETTER" }),
+    }), muted("Stuck: a compensation has no reply. Overdue: a command has none.")),
+    filters("sagas", query, {
+      type: ["", ...names], state: ["", "active", "stuck", "overdue", "unanswered", "completed"],
+      outcome: ["", "completed", "compensated", "cancelled"], id: "", text: "Id, state", ...PERIOD,
+    }),
+    await pagedList(sagaList, query),
   ];
 }

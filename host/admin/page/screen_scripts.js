@@ -12,7 +12,7 @@ export async function scripts({ query, status }) {
     heading("Scripts", ["This host runs version ", h("code", {}, version.slice(0, 8))], action("Reload", "scripts/reload", {})),
     status.scripts.map(({ host, error }) => error && notice("bad", `${host} refused a version: ${error}`)),
     file ? h("div", { class: "files" },
-      panel("Files", h("nav", {}, files.map(({ name }) =>
+      panel("Files", h("nav", { "aria-label": "Script files" }, files.map(({ name }) =>
         h("a", { href: href("scripts", { file: name }), "aria-current": name === file }, name)))),
       panel(file, listing((await get("scripts/source", { file })).source, Number(query.line) || 0)))
       : empty("No scripts", "Add a Lua file to the scripts folder."),

@@ -8,9 +8,16 @@ declare namespace Api {
     lag: { messages: number; seconds: number } | null;
     replay: { position: number; through: number; percent: number } | null;
     owners: { instance: string; host: string | null; live: boolean; partitions: number[] }[];
-    undelivered: Record<string, number>;
+    undelivered: Record<string, number>; failed_messages: number;
     last_error: { reason: string | null } | null;
   }
+  interface Finding { kind: string; subject: string | null; count: number; error: string | null }
+  interface Sample {
+    at: string; topics: Record<string, number>; positions: Record<string, number>; lag: Record<string, number>;
+    failed_messages: Record<string, number>;
+  }
+  interface Connection { consumer: string; kind: string; target: string; count: number }
+  interface Page { total: number; cursor: string | null }
   interface Status {
     topics: { name: string; mark: number; end: number; held?: string }[];
     consumers: Consumer[];
@@ -28,27 +35,32 @@ declare namespace Api {
     }[];
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
     scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
+    deadlines: { saga_type: string; dead_letters: number }[];
     problems: string[];
+    findings: Finding[];
     notes: string[];
   }
   interface StepRule {
     name: string; publisher: string; command: string; pivot: boolean;
-    compensation?: string; compensation_publisher?: string; aggregate?: string;
+    compensation?: string; compensation_publisher?: string; aggregate?: string; compensation_aggregate?: string;
   }
   interface Declaration {
     kind: string; name: string; file: string; line: number;
     sources?: string[]; source?: string; target?: string; publisher?: string; transport?: string;
-    types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
+    topic?: boolean; types?: string[]; fields?: { name: string }[]; steps?: StepRule[];
   }
   interface Event {
     position: number; id: string; type: string; revision: number; key: string | null; occurred_at: string;
     aggregate_type?: string; sequence?: number; payload: unknown; metadata: Record<string, unknown> | null;
   }
   interface Letter {
-    id: string; consumer: string; position: number; key: string | null; type: string; status: string;
+    id: string; consumer: string; topic: string; position: number; key: string | null; type: string; status: string;
     failures: number; recorded_at: string; next_retry_at?: string; reason: string | null; message?: Event | null;
   }
-  interface Saga { type: string; id: string; state: string; begun_at: string; completed_at?: string }
+  interface Saga {
+    type: string; id: string; state: string; outcome: string | null; step: string | null; step_state: string | null;
+    begun_at: string; completed_at?: string;
+  }
   interface Step {
     step: string; round: number; state: string; sends: number; compensation_sends: number;
     failure_reason: string | null; deadline_at: string | null; sent_at: string | null; answered_at: string | null;
@@ -71,26 +83,29 @@ declare namespace Api {
   }
   interface Results {
     "status": Status;
+    "session": { scopes: string[] };
+    "history": { now: string; samples: Sample[] };
+    "connections": { connections: Connection[] };
     "declarations": { declarations: Declaration[] };
     "consumers/{consumer}": Status;
     "consumers/{consumer}/checkpoints": { checkpoints: number[] };
-    "dead-letters": { messages: Letter[]; total: number };
+    "dead-letters": Page & { messages: Letter[] };
     "dead-letters/show": { messages: Letter[] };
     "dead-letters/groups": {
       groups: { consumer: string; cause: string; count: number; reason: string | null; recorded_at: string }[];
       grouped: number; total: number;
     };
-    "deadlines": { deadlines: Deadline[] };
+    "deadlines": Page & { deadlines: Deadline[] };
     "events/search": { events: Event[]; next: number; more: boolean };
-    "sagas": { sagas: Saga[]; total: number };
+    "sagas": Page & { sagas: Saga[] };
     "sagas/{type}/{id}": Saga & { data: unknown; steps: Step[]; deadlines: Deadline[] };
     "read-models/{projection}": { read_models: ReadModel[]; cursor: string | null };
     "read-models/{projection}/{key}": ReadModel;
-    "outbox": { messages: Outgoing[]; more: boolean };
+    "outbox": Page & { messages: Outgoing[] };
     "outbox/show": { messages: Outgoing[] };
-    "inbox": { dead_letters: Incoming[]; more: boolean };
+    "inbox": Page & { dead_letters: Incoming[] };
     "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown };
-    "jobs": { jobs: Job[]; more: boolean };
+    "jobs": Page & { jobs: Job[] };
     "jobs/show": { jobs: (Job & { payload: unknown; metadata: unknown; payload_error: string | null })[] };
     "scripts": { version: string; files: { name: string }[] };
     "scripts/source": { source: string };
@@ -98,6 +113,7 @@ declare namespace Api {
 }
 
 type Child = Node | string | number | false | null | undefined | Child[];
+type Series = "topic" | "consumer" | "lag" | "failed";
 type Query = Record<string, string | undefined>;
 interface Context { query: Query; sample: boolean; status: Api.Status; declarations: Api.Declaration[] }
 type View = (context: Context) => Child | Promise<Child>;

@@ -1,14 +1,12 @@
 // The building blocks of screens.
-import { queryString } from "./api.js";
+import { access, queryString } from "./api.js";
 import { h } from "./dom.js";
 import { words } from "./format.js";
 
-const PAGE_ROWS = 50;
-const MAX_ROWS = 1000;
 const TONES = {
   good: ["running", "succeeded", "completed", "done", "published", "live", "up to date"],
   info: ["active", "sent", "pending", "processing", "rebuilding", "replaying"],
-  warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "timed out"],
+  warn: ["paused", "waiting", "blocked", "overdue", "compensating", "compensated", "cancelled", "timed out", "retrying"],
   bad: ["halted", "failed", "failing", "stuck", "parked", "dead letter", "dead letter key", "expired"],
 };
 
@@ -36,7 +34,7 @@ export const heading = (title, subtitle, ...actions) =>
 
 /** @param {string} title @param {Child} body @param {Child[]} actions */
 export const panel = (title, body, ...actions) => h("section", { "data-key": title, "aria-label": title },
-  h("header", {}, h("h2", {}, title), buttons(actions)), body);
+  h("div", { class: "bar" }, h("h2", {}, title), buttons(actions)), body);
 
 /** @param {Child[]} panels */
 export const columns = (...panels) => h("div", { class: "columns", "data-key": "columns" }, panels);
@@ -47,63 +45,36 @@ export const empty = (title, ...hint) => h("div", { class: "empty" }, h("strong"
 /** @param {string} level @param {Child[]} text */
 export const notice = (level, ...text) => h("p", { class: `notice ${level}` }, text);
 
-/** A problem or note of the status: its first clause, then the details. @param {string} text */
-export function finding(text) {
-  const [title, rest = ""] = text.split(/[:;] (.*)/s);
-  /** @param {string} part */
-  const withCode = (part) => part.split(/`([^`]+)`/).map((piece, i) => i % 2 ? h("code", {}, piece) : piece);
-  return h("span", { class: "finding" }, h("strong", {}, withCode(title)), muted(withCode(rest)));
-}
+/** A sentence of the status, with its commands as code. @param {string} text */
+export const sentence = (text) => text.split(/`([^`]+)`/).map((piece, i) => i % 2 ? h("code", {}, piece) : piece);
+
+/** A block that can scroll, and therefore takes the keyboard focus. @param {Child[]} children */
+export const scroller = (...children) => h("div", { class: "scroll", tabindex: 0 }, children);
 
 /** @param {Record<string, Child>} items @param {string} [style] */
 export const facts = (items, style = "facts") => h("dl", { class: style }, Object.entries(items).map(([name, value]) =>
   value !== null && value !== undefined && h("div", {}, h("dt", {}, name), h("dd", {}, value))));
 
 /**
- * Returns null without rows, so that `?? empty(...)` can follow.
+ * Returns null without rows, so that `?? empty(...)` can follow. On a phone, each row becomes a card.
+ * The column "Actions" is left out if the token cannot operate.
  * @template Row
  * @param {Row[]} rows @param {(row: Row) => string} key @param {Record<string, (row: Row) => Child>} cells by title
+ * @param {{all: Child, one: (row: Row, index: number) => Child}} [select] the checkboxes
  */
-export function table(rows, key, cells) {
+export function table(rows, key, cells, select) {
   if (!rows.length) return null;
-  return h("div", { class: "scroll" }, h("table", {},
-    h("thead", {}, h("tr", {}, Object.keys(cells).map((title) => h("th", { scope: "col" }, title)))),
-    h("tbody", {}, rows.map((row) => h("tr", { "data-key": key(row) },
-      Object.values(cells).map((cell) => h("td", {}, cell(row) ?? muted("–"))))))));
+  const shown = Object.entries(cells).filter(([title]) => title !== "Actions" || access.operate);
+  /** @param {string} title @param {Child} content */
+  const cell = (title, content) => h("td", { "data-title": title, class: (content ?? null) === null && "none" },
+    h("div", {}, content ?? muted("–")));
+  return scroller(h("table", { class: select && "selectable" },
+    h("thead", {}, h("tr", {}, select && h("td", { class: "select" }, select.all),
+      shown.map(([title]) => h("th", { scope: "col" }, title)))),
+    h("tbody", {}, rows.map((row, index) => h("tr", { "data-key": key(row) },
+      select && h("td", { class: "select" }, select.one(row, index)),
+      shown.map(([title, content]) => cell(title, content(row))))))));
 }
-
-/**
- * A form that keeps its values in the URL.
- * @param {string} screen @param {Query} query
- * @param {Record<string, string | string[]>} fields a placeholder, or choices where "" means all
- */
-export function filters(screen, query, fields) {
-  /** @param {Event} event */
-  function apply(event) {
-    event.preventDefault();
-    const values = [...new FormData(/** @type {HTMLFormElement} */ (event.currentTarget))];
-    location.hash = href(screen, Object.fromEntries(values.map(([name, value]) => [name, String(value) || undefined])));
-  }
-  /** @param {string} name @param {string[]} choices */
-  const select = (name, choices) => h("select", { name, id: `filter-${name}` },
-    [...new Set([...choices, query[name] ?? choices[0]])].map((value) =>
-      h("option", { value, "data-key": value, selected: value === query[name] }, value || "All")));
-  return h("form", {
-    role: "search", onsubmit: apply, onchange: (event) => { if (event.target instanceof HTMLSelectElement) apply(event); },
-  },
-  Object.entries(fields).map(([name, field]) => h("div", {}, h("label", { for: `filter-${name}` }, name),
-    Array.isArray(field) ? select(name, field)
-      : h("input", { name, id: `filter-${name}`, value: query[name], placeholder: field, autocomplete: "off" }))),
-  h("button", {}, "Filter"), Object.keys(query).length > 0 && link("Clear", screen));
-}
-
-/** @param {Query} query */
-export const limitOf = (query) => Number(query.limit ?? PAGE_ROWS);
-
-/** @param {string} screen @param {Query} query */
-export const showMore = (screen, query) => h("footer", {}, limitOf(query) < MAX_ROWS
-  ? link("Show more", screen, { ...query, limit: Math.min(limitOf(query) * 4, MAX_ROWS) })
-  : muted("More rows match. Narrow the filter to see them."));
 
 /** @param {Api.Declaration[]} declarations @param {string} kind */
 export const namesOf = (declarations, kind) => [...new Set(declarations.filter((d) => d.kind === kind).map((d) => d.name))];

@@ -9,6 +9,36 @@ struct reading {
     struct saga_list *list;
 };
 
+#define FILTER_PARAMS 9
+
+static struct text copy_column(struct arena *arena, struct db_rows *row,
+                               size_t column)
+{
+    return db_is_null(row, column)
+               ? TEXT_NONE
+               : arena_copy(arena, db_get_text(row, column));
+}
+
+static struct db_value optional(const char *text)
+{
+    return text != NULL ? db_string(text) : db_null();
+}
+
+/* The lowest row id of a saga that began at `time`. NULL if `time` is 0. */
+static const char *first_id(int64_t time, struct arena *arena)
+{
+    struct uuid id = {{0}};
+    char text[UUID_TEXT_LEN + 1];
+    int64_t ms = (time + 999) / 1000;
+
+    if (time == 0)
+        return NULL;
+    for (int i = 5; i >= 0; i--, ms >>= 8)
+        id.bytes[i] = (unsigned char)(ms & 0xff);
+    uuid_format(&id, text);
+    return arena_string(arena, text_of(text));
+}
+
 static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     const struct reading *reading = arg;
@@ -25,6 +55,9 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
                      .version = db_get_int64(row, 3),
                      .completed = !db_is_null(row, 4)},
         .type = arena_copy(reading->arena, db_get_text(row, 1)),
+        .outcome = copy_column(reading->arena, row, 5),
+        .step = copy_column(reading->arena, row, 6),
+        .step_state = copy_column(reading->arena, row, 7),
     };
     item->instance.saga_id = arena_copy(reading->arena, db_get_text(row, 2));
     if (item->instance.completed)
@@ -47,12 +80,21 @@ enum status saga_list_read(struct db *db, const struct catalog *catalog,
                            struct arena *arena, struct saga_list *list,
                            struct diag *diag)
 {
+    const char *overdue = filter->overdue ? "OVERDUE" : NULL;
     const struct db_value params[] = {
-        filter->type != NULL ? db_string(filter->type) : db_null(),
-        filter->saga_id != NULL ? db_string(filter->saga_id) : db_null(),
+        optional(filter->type),
+        optional(filter->saga_id),
         filter->active != filter->completed ? db_boolean(filter->active)
                                             : db_null(),
-        db_integer((int64_t)limit),
+        optional(filter->stuck ? "STUCK" : overdue),
+        optional(overdue),
+        optional(filter->outcome),
+        optional(filter->search.text),
+        optional(first_id(filter->search.since, arena)),
+        optional(first_id(filter->search.until, arena)),
+        db_integer((int64_t)limit + 1),
+        optional(filter->after_type),
+        optional(filter->after_id),
     };
     struct reading reading = {arena, list};
     bool found;
@@ -64,15 +106,17 @@ enum status saga_list_read(struct db *db, const struct catalog *catalog,
         int64_t total = 0;
 
         status = db_query_int64(db, catalog_sql(catalog, SQL_SAGAS_COUNT),
-                                params, 3, &total, &found, diag);
+                                params, FILTER_PARAMS, &total, &found, diag);
         list->total += total;
         if (status == STATUS_OK)
             status = db_rows_each(db, catalog_sql(catalog, SQL_SAGAS_LIST),
-                                  params, 4, take_row, &reading, diag);
+                                  params, sizeof(params) / sizeof(*params),
+                                  take_row, &reading, diag);
     }
     if (list->count > 1)
         qsort(list->items, list->count, sizeof(*list->items), by_type_and_id);
-    if (list->count > limit)
+    list->more = list->count > limit;
+    if (list->more)
         list->count = limit;
     return status;
 }

@@ -5,6 +5,7 @@
 #ifndef HOST_MODEL_SAGA_SAGA_LIST_H
 #define HOST_MODEL_SAGA_SAGA_LIST_H
 
+#include "db/search.h"
 #include "model/saga/saga_instance.h"
 
 /** Selects sagas. Borrowed. */
@@ -12,18 +13,27 @@ struct saga_filter {
     const char *type;       /* NULL: any */
     const char *saga_id;    /* NULL: any */
     bool active, completed; /* if neither is set, all sagas match */
+    bool stuck, overdue;    /* has a step in one of the chosen states */
+    const char *outcome;    /* as in saga_listed; NULL: any */
+    struct search search;   /* in the id and the state; by start time */
+    const char *after_type, *after_id; /* end of the previous page, or NULL */
 };
 
 /** Slices live in the caller's arena. The state of `instance` is not read. */
 struct saga_listed {
     struct text type;
     struct saga_instance instance;
+    /* "completed", "compensated", or "cancelled" if no step needed a
+     * compensation; TEXT_NONE while the saga is active */
+    struct text outcome;
+    struct text step, step_state; /* awaits a reply, or TEXT_NONE */
 };
 
 struct saga_list {
     struct saga_listed *items;
     size_t count;
     int64_t total; /* number that match the filter */
+    bool more;     /* another page follows */
 };
 
 /** Reads the first `limit` sagas, ordered by type and id. */

@@ -31,12 +31,14 @@ enum status status_keys_add(struct application *app,
         if (!exists)
             continue;
         buffer_append_string(&sentence, missing.message);
-        if ((needed & TABLE_BIT(like)) != 0)
+        if ((needed & TABLE_BIT(like)) != 0) {
             status_word_keep(&report->arena, &report->problems,
                              &report->nproblems, &sentence);
-        else
+            status_word_classify(report, "missing_key", NULL, 0, NULL);
+        } else {
             status_word_keep(&report->arena, &report->notes, &report->nnotes,
                              &sentence);
+        }
     }
     db_rollback(app->db);
     buffer_free(&sentence);

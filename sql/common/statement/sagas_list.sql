@@ -1,10 +1,41 @@
--- Sagas for an operator.
--- ?1 saga type  ?2 saga id  ?3 whether it is active (each NULL: any)  ?4 limit
--- Gives: id, saga type, saga id, version, completed_at.
-SELECT id, saga_type, saga_id, version, completed_at
-  FROM ${saga_instances_table}
- WHERE (?1::text IS NULL OR saga_type = ?1::text)
-   AND (?2::text IS NULL OR saga_id = ?2::text)
-   AND (?3::boolean IS NULL OR (completed_at IS NULL) = ?3::boolean)
- ORDER BY saga_type, saga_id
- LIMIT ?4::bigint
+-- Sagas for an operator. The outcome is not stored; it follows from the first
+-- round of each step. At most one step awaits a reply.
+-- ?1 saga type  ?2 saga id  ?3 whether it is active  ?4, ?5 a step has one of
+-- these states  ?6 outcome  ?7 text  ?8 lowest row id  ?9 row id limit
+-- (each NULL: any)
+-- ?10 limit  ?11, ?12 after this saga type and id, or NULL
+-- Gives: id, saga type, saga id, version, completed_at, outcome, and the name
+-- and state of the pending step.
+SELECT i.id, i.saga_type, i.saga_id, i.version, i.completed_at,
+       CASE WHEN i.completed_at IS NOT NULL THEN
+         (SELECT CASE max(CASE WHEN o.state IN ('COMPENSATING', 'STUCK', 'COMPENSATED') THEN 2
+                               WHEN o.state IN ('FAILED', 'TIMED_OUT') THEN 1 ELSE 0 END)
+                 WHEN 2 THEN 'compensated' WHEN 1 THEN 'cancelled' ELSE 'completed' END
+            FROM ${saga_steps_table} AS o
+           WHERE o.instance_id = i.id AND o.round = 1) END,
+       (SELECT min(p.step_name) FROM ${saga_steps_table} AS p
+         WHERE p.instance_id = i.id
+           AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK')),
+       (SELECT min(p.state) FROM ${saga_steps_table} AS p
+         WHERE p.instance_id = i.id
+           AND p.state IN ('SENT', 'OVERDUE', 'COMPENSATING', 'STUCK'))
+  FROM ${saga_instances_table} AS i
+ WHERE (?1::text IS NULL OR i.saga_type = ?1::text)
+   AND (?2::text IS NULL OR i.saga_id = ?2::text)
+   AND (?3::boolean IS NULL OR (i.completed_at IS NULL) = ?3::boolean)
+   AND (?4::text IS NULL OR i.id IN (
+        SELECT s.instance_id FROM ${saga_steps_table} AS s
+         WHERE s.state IN ('OVERDUE', 'STUCK') AND s.state IN (?4::text, ?5::text)))
+   AND (?6::text IS NULL OR ?6::text = CASE WHEN i.completed_at IS NOT NULL THEN
+         (SELECT CASE max(CASE WHEN o.state IN ('COMPENSATING', 'STUCK', 'COMPENSATED') THEN 2
+                               WHEN o.state IN ('FAILED', 'TIMED_OUT') THEN 1 ELSE 0 END)
+                 WHEN 2 THEN 'compensated' WHEN 1 THEN 'cancelled' ELSE 'completed' END
+            FROM ${saga_steps_table} AS o
+           WHERE o.instance_id = i.id AND o.round = 1) END)
+   AND (?7::text IS NULL OR @contains(i.saga_id, ?7) OR @contains(i.state_json, ?7))
+   AND (?8::text IS NULL OR i.id >= ?8::text::uuid)
+   AND (?9::text IS NULL OR i.id < ?9::text::uuid)
+   AND (?11::text IS NULL OR i.saga_type > ?11::text
+        OR (i.saga_type = ?11::text AND i.saga_id > ?12::text))
+ ORDER BY i.saga_type, i.saga_id
+ LIMIT ?10::bigint

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { placed, reload, shop } from "./shop.js";
+import { browser, confirm, follow, press, region, scenario, see } from "./support.js";
+
+await scenario("a list has pages, and only the selected rows are changed", async (t) => {
+  const { page } = t, host = await shop(t), list = region(page, "Messages");
+  await host.append(Array.from({ length: 52 }, (_, i) => placed(`O-${i}`, `item-${i}`)));
+  await host.open("dead-letters");
+  await see(list, "52 messages");
+  await see(page.getByRole("link", { name: "Dead letters" }), "52");
+  await follow(list, "Next page");
+  await see(list, "First page");
+  assert.equal(await list.locator("tbody tr").count(), 2);
+  const key = await list.locator("[data-title=Key]").first().innerText();
+  await page.getByLabel("Select row 1").check();
+  await confirm(page, "Delete selected");
+  await see(list, "51 messages");
+  assert.equal((await host.get(`dead-letters?key=${key}`)).total, 0);
+  await page.getByLabel("until").fill("2020-01-31 12:00");
+  await press(page, "Filter");
+  await see(list, "No dead letters");
+  await page.getByLabel("until").fill("soon");
+  await press(page, "Filter");
+  await see(page, "RFC 3339");
+});
+
+await scenario("unusual ids and every topic can be opened", async (t) => {
+  const { page } = t, host = await shop(t);
+  host.edit("return {\n", `return {
+    moontide.listener "watch" { source = "read-model:tax-by-item", start = "beginning", on = { ["read-model.Changed"] = discard } },`);
+  await reload(page, host);
+  await host.append([...[".", "..", "-"].map((id) => placed(id, "tea")), placed("O-1", "a\u202Eb")]);
+  await host.open("events");
+  await see(region(page, "read-model:tax-by-item"), "tea");
+  await see(page, "a\\u202eb");
+  for (const id of [".", "..", "-"]) {
+    await host.open("sagas", { type: "order-fulfilment", id });
+    await page.getByRole("heading", { name: `${id} active`, exact: true }).waitFor();
+  }
+  await confirm(page, "Delete");
+  await see(page, "Not found");
+  assert.deepEqual((await host.get("sagas")).sagas.map(({ id }) => id), [".", "..", "O-1"]);
+});
+
+await browser.close();
