@@ -242,8 +242,13 @@ static void write_responses(struct buffer *out,
 
     while (result->name != NULL && strcmp(result->name, route->op->name) != 0)
         result++;
-    buffer_append_string(out,
-                         ",\"responses\":{\"200\":{\"description\":\"OK\",");
+    /* A generator would merge a second media type into the type of the JSON
+     * result, so only the description names it. */
+    buffer_append_string(out, ",\"responses\":{\"200\":{\"description\":\"OK");
+    if (result->name != NULL && route->produces != NULL)
+        buffer_printf(out, "; %s if the Accept header asks for it",
+                      route->produces);
+    buffer_append_string(out, "\",");
     if (route->scope == ADMIN_WRITE)
         buffer_append_string(out, "\"headers\":{\"Moontide-Position\":{"
                                   "\"schema\":{\"type\":\"string\"}}},");
@@ -257,8 +262,7 @@ static void write_responses(struct buffer *out,
         else
             admin_shape_write(out, result->shape);
         buffer_append_char(out, '}');
-    }
-    if (route->produces != NULL) {
+    } else if (route->produces != NULL) {
         json_write_key(out, &first, route->produces);
         buffer_append_string(out, "{\"schema\":{\"type\":\"string\"}}");
     }

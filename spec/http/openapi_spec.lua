@@ -14,7 +14,7 @@ end
 
 -- Returns the first difference between a value and its schema. Unlike in JSON Schema, an undescribed member counts.
 local function misfit(document, schema, value, path)
-  if schema["$ref"] then return misfit(document, document.components.schemas[schema["$ref"]:match "%w+$"], value, path) end
+  if schema["$ref"] then schema = document.components.schemas[schema["$ref"]:match "%w+$"] end
   if schema.anyOf then return value ~= moontide.null and misfit(document, schema.anyOf[1], value, path) or nil end
   if not schema.type then return nil end
   local kind, kinds = kind_of(value), type(schema.type) == "table" and table.concat(schema.type, " ") or schema.type
@@ -55,11 +55,11 @@ dialect.only("sqlite", function(database)
         local content = operation and operation.responses["200"].content
         if content and not next(content) then wrong[#wrong + 1] = operation.operationId .. " has no result" end
         if content and content["application/json"] then
-          local id, query, body = operation.operationId, nil, {}
+          local id, body = operation.operationId, {}
           local arguments = operation.requestBody and operation.requestBody.content["application/json"].schema or {}
           for _, name in ipairs(arguments.required or {}) do body[name] = required[name] end
           body.all = (arguments.properties or {}).all and true
-          query = queries[id] or id:find "%.wait$" and "position=0" or ""
+          local query = queries[id] or id:find "%.wait$" and "position=0" or ""
           local response = api:send(method:upper(), pattern:gsub("{(%w+)}", values) .. "?" .. query,
             method == "post" and (bodies[id] or body) or nil):response()
           checked = checked + (response.code == 200 and 1 or 0)

@@ -75,7 +75,8 @@ dialect.each(function(database)
 
     it("refuses an event that its declared aggregate cannot apply", function()
       local function event(type, revision)
-        return { aggregate_type = "counter", aggregate_id = "C", type = type, payload = { by = 1 }, revision = revision }
+        return { aggregate_type = "counter", aggregate_id = "C", type = type, payload = { by = 1 },
+          revision = revision }
       end
       for _, body in ipairs { event "Addd", { event "Added", event "Addd" }, event("Increased", 2) } do
         local response = api:post("/v1/events", body)

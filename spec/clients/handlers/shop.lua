@@ -11,7 +11,8 @@ return {
   moontide.event_type "cart.Added" { fields = item() },
   moontide.event_type "cart.Shipped" { fields = {
     day = t.date(), time = t.time(), at = t.timestamp(), parcel = t.uuid(), label = t.bytes(), weight = t.double(),
-    fragile = t.boolean(), tags = t.set(t.text()), stops = t.list(t.record { city = t.text() }, { optional = true }) } },
+    fragile = t.boolean(), tags = t.set(t.text()),
+    stops = t.list(t.record { city = t.text() }, { optional = true }) } },
   moontide.event_type "mail.Sent" { store = "typed", recorded = true, fields = { to = t.text() } },
 
   moontide.aggregate "shop.cart" {
