@@ -313,7 +313,8 @@ const struct admin_shape admin_result_shapes[] = {
     SHAPE("jobs.check", {"checked": "integer"}),
     SHAPE("jobs.migration", {"sql": "string"}),
 
-    SHAPE("job-requests.list", {"requests": ["JobRequest"], "more": "boolean"}),
+    SHAPE("job-requests.list", {
+        "requests": ["JobRequest"], "more": "boolean", "cursor": "string|null"}),
     SHAPE("job-requests.show", "JobRequest"),
     SHAPE("job-requests.retry", "Changed"),
     SHAPE("job-requests.delete", "Changed"),

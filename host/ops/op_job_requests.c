@@ -4,6 +4,7 @@
 #include "app/typed_events.h"
 #include "base/json_member.h"
 #include "model/typed/job_store.h"
+#include "ops/op_list.h"
 #include "schema/schema.h"
 
 #include <inttypes.h>
@@ -22,7 +23,7 @@
 /* clang-format on */
 
 static const struct op_param list_params[] = {
-    FILTER_PARAMS, OP_PARAM_LIMIT, {.name = NULL}};
+    FILTER_PARAMS, OP_PARAM_LIMIT, OP_PARAM_CURSOR, {.name = NULL}};
 static const struct op_param show_params[] = {ID_PARAM(true), {.name = NULL}};
 static const struct op_param change_params[] = {
     FILTER_PARAMS,
@@ -43,18 +44,21 @@ static enum status begin(struct walk *w, struct op_call *call, int64_t limit,
                          struct diag *diag)
 {
     bool exists = false;
-    enum status status;
+    const char *from;
+    enum status status = op_cursor_read(call, "i", &from, diag);
 
     w->env = typed_events_env(call->context.app, NULL, &call->adopted);
     w->filter = (struct request_filter){.id = op_text(call, "id"),
+                                        .from = op_cursor_integer(from),
                                         .limit = limit};
     if (op_param_find(call->op, "type") != NULL) {
         w->filter.type = op_text(call, "type");
         w->filter.status = op_text(call, "status");
     }
     w->result = op_data(call, sizeof(*w->result));
-    status = schema_has_table(w->env.db, w->env.names, TABLE_JOB_REQUESTS,
-                              &exists, diag);
+    if (status == STATUS_OK)
+        status = schema_has_table(w->env.db, w->env.names, TABLE_JOB_REQUESTS,
+                                  &exists, diag);
     if (status == STATUS_OK && exists)
         status = request_store_list(&w->env, &w->filter, &w->result->requests,
                                     diag);
@@ -90,6 +94,7 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     struct walk w;
     enum status status = begin(&w, call, limit + 1, diag);
     struct requests *list = &w.result->requests;
+    const char *next = NULL;
 
     w.result->more = (int64_t)list->count > limit;
     list->count -= w.result->more;
@@ -100,6 +105,9 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     }
     buffer_printf(&call->json, "],\"more\":%s}",
                   w.result->more ? "true" : "false");
+    if (w.result->more)
+        next = op_cursor_from_integer(call, list->items[limit - 1].arrival + 1);
+    op_cursor_write(call, w.result->more ? &next : NULL, 1);
     return status;
 }
 

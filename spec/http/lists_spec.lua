@@ -58,5 +58,18 @@ dialect.each(function(database)
         assert.equal(all[5], ids(get("cursor=" .. first), {})[#get("cursor=" .. first)[list.member]])
       end)
     end
+
+    it("pages from staged to delayed outbox messages", function()
+      for i = 1, 3 do assert.equal(200, api:post("/v1/emit", { type = "Later", payload = 4 - i }).code) end
+      process.wait_until(function() return api:get("/v1/outbox?type=Reminder&count=true").json.total == 6 end, 30)
+      local seen, cursor = {}, ""
+      while cursor do
+        local page = api:get("/v1/outbox?type=Reminder&payloads=true&limit=1" .. cursor).json
+        seen[#seen + 1] = page.messages[1].status .. page.messages[1].payload.days
+        cursor = page.more and "&cursor=" .. page.cursor
+      end
+      assert.equal("scheduled1 scheduled2 scheduled3", table.concat(seen, " ", 4))
+      assert.equal(0, api:post("/v1/outbox/delete?status=scheduled&text=other").json.changed)
+    end)
   end)
 end)

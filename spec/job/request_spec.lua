@@ -61,6 +61,8 @@ dialect.each(function(database)
     } do
       assert.matches(pattern, letters[index].status .. " " .. letters[index].last_error)
     end
+    local cursor = rig.host:call("job-requests.list", { limit = 2 }).cursor
+    assert.equal(letters[3].id, rig.host:call("job-requests.list", { cursor = cursor }).requests[1].id)
     assert.matches("5 job requests could not be emitted", rig.host:call("status").problems[1])
     assert.matches('payload +{"n": 1}', rig.app:ok("job-requests", "show", letters[1].id))
     assert.equal(1, rig.host:call("job-requests.delete", { id = letters[1].id }).changed)

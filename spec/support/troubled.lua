@@ -23,6 +23,10 @@ return {
       saga:deadline("overdue", "1d")
       ctx:publish("mail", "Thanks", {}, { ordering_key = event.key })
     end } },
+  moontide.listener "reminders" { source = "event-capture", start = "beginning", on = { Later = function(event, ctx)
+    ctx:publish("mail", "Reminder", { days = 0 })
+    ctx:publish("mail", "Reminder", { days = event.payload }, { after = event.payload .. "d" })
+  end } },
   moontide.event_type "Noted" { store = "typed", recorded = true, fields = { n = t.integer() } },
   moontide.listener "notes" { delivery = "deferred", retry = { attempts = 1 }, on = { Noted = fail } },
   moontide.inbox "hooks" { from = "http:", signature = "github", secret = "hooks" },
