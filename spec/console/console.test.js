@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import fs from "node:fs";
 import { event, placed, redis, reload, shop } from "./shop.js";
-import { browser, confirm, follow, press, region, scenario, see, until } from "./support.js";
+import { browser, confirm, follow, press, region, scenario, see, until, violations } from "./support.js";
 
 await scenario("dead letters lead to their script line, and drain after a fix", async (t) => {
   const { page } = t, host = await shop(t);
@@ -150,6 +152,35 @@ await scenario("markup stays text, and numbers stay exact", async (t) => {
   await shows(page.getByRole("alert"));
   await host.open("events");
   await see(page, "[9223372036854775807,1.10]");
+});
+
+await scenario("schedules are paused and run, and a failed job request is shown and deleted", async (t) => {
+  const { page, folder, database } = t, host = await shop(t);
+  fs.writeFileSync(`${folder}/handlers/nightly.lua`, `local moontide = require "moontide"
+    return { moontide.schedule "nightly" { cron = "0 0 29 2 *", emit = "report.Due" },
+      moontide.event_type "report.Mail" { store = "typed", fields = {} } }`);
+  await reload(page, host);
+  await host.open("schedules");
+  await press(page, "nightly");
+  await see(region(page, "Next due times"), "-02-29T00:00:00Z");
+  await press(page, "Close");
+  await press(page, "Run now");
+  await until(async () => (await host.get("events?topic=event-capture&type=report.Due")).events.length === 1);
+  await press(page, "Pause");
+  await see(region(page, "Schedules"), "paused");
+  await press(page, "Resume");
+  await see(region(page, "Schedules"), "active");
+
+  const insert = `INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload) VALUES ('report.Mail', '{"to": 1}')`;
+  if (database.startsWith("sqlite:")) execFileSync("sqlite3", ["-cmd", ".timeout 30000", database.slice(7), insert], { cwd: folder });
+  else execFileSync("psql", [database, "-Xc", insert]);
+  await see(region(page, "Job requests"), "payload has no field to");
+  assert.deepEqual(await violations(page), []);
+  await press(page, (await host.get("job-requests")).requests[0].id);
+  await see(region(page, "Payload"), '{"to": 1}');
+  await press(page, "Close");
+  await confirm(page, "Delete");
+  await see(page, "No job requests");
 });
 
 await scenario("filters live in the URL, and typing survives refreshes and outages", async (t) => {

@@ -3,7 +3,7 @@ import { browser, follow, press, PROGRAM, region, ROOT, scenario, see, until, vi
 
 const SCREENS = ["", "flow", "flow?focus=saga order-fulfilment", "consumers", "consumers?name=general-ledger", "dead-letters",
   "sagas", "sagas?type=refund&id=R-003", "deadlines", "events", "events?position=1", "read-models", "outbox?status=parked", "inbox",
-  "jobs?status=failed", "scripts", "hosts"];
+  "jobs?status=failed", "schedules", "scripts", "hosts"];
 const KINDS = ["halted", "dead_letters", "paused", "sagas_stuck", "sagas_overdue", "deadlines_dead", "parked", "jobs_failed"];
 
 await scenario("the unhealthy demo is usable on every screen", async ({ page, folder, start, database }) => {

@@ -17,6 +17,7 @@ import { outbox } from "./screen_outbox.js";
 import { overview } from "./screen_overview.js";
 import { readModels } from "./screen_read_models.js";
 import { sagas } from "./screen_sagas.js";
+import { schedules } from "./screen_schedules.js";
 import { scripts } from "./screen_scripts.js";
 import { buttons, empty, heading, href, link, notice } from "./widgets.js";
 
@@ -50,6 +51,8 @@ const SCREENS = [
     alerts: (s) => [[found(s, "inbox_dead_letters", "inbox_gaps")]] },
   { path: "jobs", title: "Jobs", view: jobs, icon: "M2 5h12v9H2zM6 5V2h4v3",
     alerts: (s) => [[found(s, "jobs_failed"), { status: "failed" }], [found(s, "jobs_blocked"), { status: "blocked" }]] },
+  { path: "schedules", title: "Schedules", view: schedules, icon: "M2 3h12v11H2zM2 7h12M5 1v3M11 1v3",
+    alerts: (s) => [[found(s, "job_requests_dead") + s.schedules.filter((one) => one.state === "failing").length]] },
   { path: "scripts", title: "Scripts", view: scripts, icon: "M5 4L1 8l4 4M11 4l4 4-4 4" },
   { path: "hosts", title: "Hosts", view: hosts, icon: "M2 2h12v5H2zM2 9h12v5H2z" },
 ];

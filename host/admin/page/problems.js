@@ -71,6 +71,9 @@ const KINDS = {
   inbox_dead_letters: { label: "dead letters", tone: "bad", href: (inbox) => href("inbox", { inbox }),
     text: (n) => `has ${plural(n, "dead letter")}`, button: (inbox) => retry(inboxList, { inbox }),
     error: async (inbox) => (await get("inbox", { inbox, limit: 1 })).dead_letters[0]?.reason },
+  schedule_failing: { label: "failing", tone: "bad", href: () => href("schedules"), text: () => "cannot emit its event" },
+  job_requests_dead: { label: "job requests", tone: "bad", href: () => href("schedules"),
+    button: () => action("Retry all", "job-requests/retry", { all: true }) },
   other: { label: "problem", tone: "bad" },
   jobs_blocked: { label: "blocked jobs", tone: "warn", href: (listener) => href("jobs", { listener, status: "blocked" }),
     text: (n) => `has ${plural(n, "job")} without a handler` },
@@ -87,6 +90,10 @@ const KINDS = {
   paused: { label: "paused", tone: "warn", href: consumer, text: () => "is paused", button: resume },
   jobs_paused: { label: "paused", tone: "warn", href: (listener) => href("jobs", { listener }), text: () => "is paused",
     button: (listener) => action("Resume", "jobs/resume", { listener }) },
+  schedule_overdue: { label: "overdue", tone: "warn", href: () => href("schedules"), text: () => "is not fired by any host" },
+  job_requests_overdue: { label: "overdue", tone: "warn", href: () => href("schedules") },
+  schedule_paused: { label: "paused", tone: "warn", href: () => href("schedules"), text: () => "is paused",
+    button: (name) => action("Resume", "schedules/resume", { name }) },
   undeclared: { label: "undeclared", tone: "warn", href: consumer, text: () => "is not declared by any script" },
 };
 const RANKS = Object.keys(KINDS);

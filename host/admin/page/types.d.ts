@@ -18,6 +18,11 @@ declare namespace Api {
   }
   interface Connection { consumer: string; kind: string; target: string; count: number }
   interface Page { total: number; cursor: string | null }
+  interface Schedule {
+    name: string; state: string; timing: string; emit: string; next_at: string; last_at: string | null;
+    paused_at: string | null; last_error: string | null;
+  }
+  interface JobRequest { id: string; type: string; status: string; requested_at: string; last_error: string | null }
   interface Status {
     topics: { name: string; mark: number; end: number; held?: string }[];
     consumers: Consumer[];
@@ -36,6 +41,8 @@ declare namespace Api {
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
     scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
     deadlines: { saga_type: string; dead_letters: number }[];
+    schedules: Schedule[];
+    job_requests: { pending: number; blocked: number; failed: number };
     problems: string[];
     findings: Finding[];
     notes: string[];
@@ -107,6 +114,9 @@ declare namespace Api {
     "inbox/show": Incoming & { body?: string; body_base64?: string; headers: unknown };
     "jobs": Page & { jobs: Job[] };
     "jobs/show": { jobs: (Job & { payload: unknown; metadata: unknown; payload_error: string | null })[] };
+    "job-requests": { requests: JobRequest[] };
+    "job-requests/show": JobRequest & { payload: string; options: string | null };
+    "schedules": { schedules: (Schedule & { next: string[] })[] };
     "scripts": { version: string; files: { name: string }[] };
     "scripts/source": { source: string };
   }
