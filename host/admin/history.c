@@ -40,13 +40,16 @@ struct admin_history {
 
 /* --- one sample ----------------------------------------------------------- */
 
-/* An idle consumer saves its checkpoint late, although it has read its whole
- * topic. */
+/* Checkpoints of partitions without messages are saved late, so the lag tells
+ * better how far a consumer has read. */
 static int64_t position_of(const struct status_report *report,
                            const struct status_consumer *consumer)
 {
-    if (consumer->lag != 0 || consumer->nsources > 1 ||
-        strcmp(consumer->state, "RUNNING") != 0)
+    if (consumer->nsources > 1 || strcmp(consumer->state, "RUNNING") != 0)
+        return consumer->position;
+    if (consumer->lag_position > 0)
+        return consumer->lag_position - 1;
+    if (consumer->lag != 0)
         return consumer->position;
     for (size_t i = 0; i < report->ntopics; i++)
         if (strcmp(report->topics[i].name, consumer->source) == 0)

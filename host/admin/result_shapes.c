@@ -129,7 +129,8 @@ const struct admin_shape admin_named_shapes[] = {
             "compensation_aggregate?": "string",
             "compensation_publisher?": "string"}]}),
 
-    SHAPE("Lag", {"messages": "integer", "seconds": "number"}),
+    SHAPE("Lag", {"messages": "integer", "seconds": "number",
+        "position?": "integer", "estimated?": "boolean"}),
     SHAPE("Replay", {
         "position": "integer", "through": "integer", "percent": "integer",
         "seconds_left": "number|null"}),

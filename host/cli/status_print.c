@@ -66,6 +66,8 @@ static void print_lag(struct output_table *table,
         output_cell_string(table, "?");
         return;
     }
+    if (consumer->lag_estimated && consumer->lag < STATUS_LAG_LIMIT)
+        buffer_append_char(&cell, '~');
     output_grouped(&cell, consumer->lag);
     if (consumer->lag >= STATUS_LAG_LIMIT)
         buffer_append_char(&cell, '+');

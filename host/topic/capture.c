@@ -32,6 +32,7 @@ static const struct topic_kind capture_kind = {
     .page_key = SQL_CAPTURE_PAGE_KEY,
     .count = SQL_CAPTURE_COUNT,
     .census = SQL_CAPTURE_CENSUS,
+    .census_rows = SQL_CAPTURE_CENSUS_ROWS,
 };
 
 enum status capture_open(const char *dialect, const struct names *names,

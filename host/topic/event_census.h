@@ -1,37 +1,50 @@
 /*
- * Event census -- counts the events of each type in a range of a topic. One
- * query serves every reader of that range.
+ * Event census -- counts the messages of a topic after given positions. The
+ * readers announce their positions first, so that one pass serves them all.
+ * The work is bounded: long ranges far from the end are sampled.
  */
 #ifndef HOST_TOPIC_EVENT_CENSUS_H
 #define HOST_TOPIC_EVENT_CENSUS_H
 
-#include "base/arena.h"
 #include "db/db.h"
 #include "topic/event_page.h"
 
-struct event_census_group {
-    struct text type;
-    struct text aggregate_type; /* NULL data outside of the event store */
+/** Counts are exact within this distance of the highest announced position. */
+#define EVENT_CENSUS_EXACT INT64_C(1000000)
+
+/** A position in each partition. Borrowed. */
+struct event_front {
+    const int64_t *positions;
+    size_t count;
+    int64_t rest; /* the position of all further partitions */
+};
+
+struct event_tally {
     int64_t count;
-    int64_t first; /* lowest position of these events */
+    int64_t first; /* the lowest position that was seen, or 0 */
+    bool estimated;
+    int64_t sampled; /* the matches that the estimate is based on */
 };
 
-struct event_census {
-    struct event_census_group *groups;
-    size_t ngroups;
-    bool whole; /* false: the limit was exceeded and there are no counts */
-};
+struct event_census;
 
-/** Counts (after, upto], up to `limit` events. Memory comes from `arena`. */
-enum status event_census_read(struct topic *topic, struct db *db, int64_t after,
-                              int64_t upto, int64_t limit, struct arena *arena,
-                              struct event_census *census,
-                              struct diag *diag) MUST_CHECK;
+int64_t event_front_at(const struct event_front *front, int partition);
 
-/** Sums the counts of the groups that match `filter`, which must have no
- * partitions or key. *first is the lowest matching position, or 0. */
-void event_census_match(const struct event_census *census,
-                        const struct event_filter *filter, int64_t *count,
-                        int64_t *first);
+/** The caller frees the census with event_census_free. */
+struct event_census *event_census_new(struct topic *topic, struct db *db);
+void event_census_free(struct event_census *census);
+
+/** Announces a front. All fronts must be announced before the first count. */
+void event_census_expect(struct event_census *census,
+                         const struct event_front *front);
+
+/** Counts the messages after `from` and up to `to` that match `filter`, which
+ * must have no partitions or key. */
+enum status event_census_count(struct event_census *census,
+                               const struct event_filter *filter,
+                               const struct event_front *from,
+                               const struct event_front *to,
+                               struct event_tally *tally,
+                               struct diag *diag) MUST_CHECK;
 
 #endif

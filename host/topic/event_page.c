@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "base/memory.h"
+#include "sql_statements.h"
 #include "topic/high_water_mark.h"
 #include "topic/topic_external.h"
 #include "topic/topic_parts.h"
@@ -11,6 +12,12 @@
 /* Maximum positions that one filtered statement scans, so that a long run of
  * other events cannot make it slow. */
 #define SCAN_WINDOW INT64_C(20000)
+
+/* A window with fewer matches than this suggests a shortlist. */
+#define SPARSE_MATCHES 1000
+
+/* Listed positions in one statement. */
+#define LISTED_MAX 1000
 
 #define FIRST_ROWS 64
 
@@ -33,10 +40,13 @@ enum page_column {
     PAGE_DEPTH = PAGE_START /* cascade depth, for a shared table */
 };
 
-static bool filters(const struct event_filter *filter)
+/* Whether a page's statement may scan many messages that do not match. */
+static bool scans(const struct topic *topic, const struct event_filter *filter)
 {
+    if (filter->key.data != NULL)
+        return topic->kind->streams;
     return filter->ntypes > 0 || filter->naggregates > 0 ||
-           filter->npartitions > 0 || filter->key.data != NULL;
+           filter->npartitions > 0;
 }
 
 /* Selects the tables that can hold matching events. */
@@ -67,8 +77,6 @@ static enum status build_page_sql(const struct topic *topic, bool can_merge,
                                   struct topic_page_sql *page,
                                   struct diag *diag)
 {
-    enum sql_statement statement = page->by_key ? topic->kind->page_key
-                                                : topic->kind->page;
     bool cut = !can_merge && count_wanted(topic, page->wanted) > 1;
     bool first = true;
 
@@ -81,7 +89,7 @@ static enum status build_page_sql(const struct topic *topic, bool can_merge,
             buffer_append_string(&page->text, "\nUNION ALL\n");
         first = false;
         buffer_append_string(&page->text, cut ? "(" : "");
-        status = topic_fill(topic, t, statement, &page->text, diag);
+        status = topic_fill(topic, t, page->statement, &page->text, diag);
         if (status != STATUS_OK)
             return status;
         buffer_append_string(&page->text, cut ? PAGE_END ")" : "");
@@ -94,24 +102,25 @@ static enum status build_page_sql(const struct topic *topic, bool can_merge,
 
 static enum status find_page_sql(struct topic *topic, struct db *db,
                                  const struct event_filter *filter,
+                                 enum sql_statement statement,
                                  const struct db_sql **sql, struct diag *diag)
 {
     size_t size = topic->ntables * sizeof(bool);
-    bool by_key = filter->key.data != NULL;
     bool *wanted = mem_alloc(size);
     struct topic_page_sql *page;
     enum status status;
 
     choose_tables(topic, filter, wanted);
     for (page = topic->pages; page != NULL; page = page->next) {
-        if (page->by_key == by_key && memcmp(page->wanted, wanted, size) == 0) {
+        if (page->statement == statement &&
+            memcmp(page->wanted, wanted, size) == 0) {
             mem_free(wanted);
             *sql = &page->sql;
             return STATUS_OK;
         }
     }
     page = mem_alloc(sizeof(*page));
-    page->by_key = by_key;
+    page->statement = statement;
     page->wanted = wanted;
     page->next = topic->pages;
     status = build_page_sql(topic, (db_abilities(db) & DB_CAN_MERGE) != 0, page,
@@ -310,11 +319,14 @@ static enum status prepare_query(struct topic *topic, struct db *db,
                                  const struct event_range *range, size_t limit,
                                  struct page_query *query, struct diag *diag)
 {
-    enum status status = find_page_sql(topic, db, filter, &query->sql, diag);
+    enum status status = find_page_sql(
+        topic, db, filter,
+        filter->key.data != NULL ? topic->kind->page_key : topic->kind->page,
+        &query->sql, diag);
 
     query->nparams = COUNT_PARAMS - 1;
     query->upto = range->upto;
-    if (filters(filter) && query->upto - range->after > SCAN_WINDOW)
+    if (scans(topic, filter) && query->upto - range->after > SCAN_WINDOW)
         query->upto = range->after + SCAN_WINDOW;
     if (status != STATUS_OK)
         return status;
@@ -326,6 +338,77 @@ static enum status prepare_query(struct topic *topic, struct db *db,
         query->nparams = PAGE_PARAMS;
     }
     return STATUS_OK;
+}
+
+/* Prepares a query for the next positions of the shortlist. */
+static enum status prepare_listed(struct topic *topic, struct db *db,
+                                  const struct event_filter *filter,
+                                  const struct event_range *range,
+                                  const struct event_shortlist *list,
+                                  struct page_query *query, struct diag *diag)
+{
+    static const int64_t none = 0;
+    size_t first = event_shortlist_above(list, range->after);
+    size_t count = event_shortlist_above(list, range->upto) - first;
+
+    query->upto = range->upto < list->upto ? range->upto : list->upto;
+    if (count > LISTED_MAX) {
+        count = LISTED_MAX;
+        query->upto = list->positions[first + count - 1];
+    }
+    fill_params(topic, filter, 0, 0, (int64_t)range->limit, query->params);
+    query->params[0] = db_integers(count > 0 ? list->positions + first : &none,
+                                   count);
+    query->params[1] = db_text_value(filter->key);
+    query->nparams = COUNT_PARAMS - 1;
+    return find_page_sql(topic, db, filter, SQL_EVENT_PAGE_LISTED, &query->sql,
+                         diag);
+}
+
+/* Whether the next read should look up a shortlist first. Readers of frequent
+ * events and readers near the mark never do. */
+static bool needs_shortlist(const struct topic *topic,
+                            const struct event_filter *filter,
+                            const struct event_range *range,
+                            const struct event_page *page)
+{
+    return page->sparse && range->upto - range->after > SCAN_WINDOW &&
+           event_shortlist_suits(topic, filter) &&
+           !event_shortlist_covers(&page->shortlist, filter, range->after);
+}
+
+static bool has_shortlist(const struct topic *topic,
+                          const struct event_filter *filter,
+                          const struct event_range *range,
+                          const struct event_page *page)
+{
+    return page->shortlist.complete && event_shortlist_suits(topic, filter) &&
+           event_shortlist_covers(&page->shortlist, filter, range->after);
+}
+
+static enum status prepare_read(struct topic *topic, struct db *db,
+                                const struct event_filter *filter,
+                                const struct event_range *range,
+                                struct event_page *page,
+                                struct page_query *query, struct diag *diag)
+{
+    if (needs_shortlist(topic, filter, range, page)) {
+        bool *wanted = mem_alloc(topic->ntables * sizeof(bool));
+        enum status status;
+
+        choose_tables(topic, filter, wanted);
+        status = event_shortlist_read(&page->shortlist, topic, db, filter,
+                                      wanted, range->after, range->upto, diag);
+        mem_free(wanted);
+        if (status != STATUS_OK)
+            return status;
+    }
+    if (has_shortlist(topic, filter, range, page))
+        return prepare_listed(topic, db, filter, range, &page->shortlist, query,
+                              diag);
+    if (range->after >= page->shortlist.upto)
+        event_shortlist_free(&page->shortlist);
+    return prepare_query(topic, db, filter, range, range->limit, query, diag);
 }
 
 /* Whether the announced or fetched range is for this filter's partitions. */
@@ -364,6 +447,10 @@ void event_page_announce(struct topic *topic, struct db *db,
 
     ahead.limit = rows_wanted(db, page, range);
     page->announced.limit = 0;
+    /* The shortlist may be freed before an announced statement is sent. */
+    if (needs_shortlist(topic, filter, range, page) ||
+        has_shortlist(topic, filter, range, page))
+        return;
     if (topic->external != NULL || range->upto <= range->after ||
         prepare_query(topic, db, filter, &ahead, ahead.limit, &query, NULL) !=
             STATUS_OK)
@@ -459,7 +546,7 @@ enum status event_page_read(struct topic *topic, struct db *db,
     page->start = 0;
     if (range->upto <= range->after)
         return STATUS_OK;
-    status = prepare_query(topic, db, filter, &own, own.limit, &query, diag);
+    status = prepare_read(topic, db, filter, &own, page, &query, diag);
     if (status != STATUS_OK)
         return status;
     status = db_query(db, query.sql, query.params, query.nparams, &rows, diag);
@@ -475,12 +562,21 @@ enum status event_page_read(struct topic *topic, struct db *db,
         status = read_start(topic, db, page, diag);
     note_fit(db, page, limit, cut);
     page->through = cut ? page->messages[page->count - 1].position : query.upto;
+    if (own.upto - own.after > SCAN_WINDOW)
+        page->sparse = !cut && page->count < SPARSE_MATCHES;
     return status;
+}
+
+void event_page_cancel(struct event_page *page)
+{
+    page->announced.limit = page->fetched.limit = 0;
 }
 
 void event_page_forget(struct event_page *page)
 {
-    page->announced.limit = page->fetched.limit = 0;
+    event_page_cancel(page);
+    event_shortlist_free(&page->shortlist);
+    page->sparse = false;
 }
 
 void event_page_trim(struct event_page *page)
@@ -496,6 +592,7 @@ void event_page_trim(struct event_page *page)
 void event_page_free(struct event_page *page)
 {
     arena_free(&page->arena);
+    event_shortlist_free(&page->shortlist);
     mem_free(page->ahead_partitions);
     mem_free(page->messages);
     *page = (struct event_page){.arena = ARENA_EMPTY};

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "db/db.h"
+#include "topic/event_shortlist.h"
 #include "topic/message.h"
 #include "topic/topic.h"
 
@@ -44,6 +45,8 @@ struct event_page {
     struct event_range fetched;   /* already read ahead; limit 0: none */
     int64_t *ahead_partitions;    /* of `announced` and `fetched`; empty: all */
     size_t nahead_partitions, ahead_capacity;
+    bool sparse; /* the last full scan window had few matches */
+    struct event_shortlist shortlist;
     /** Every matching message up to this position is in the page. The
      * checkpoint may advance to this position once the page is applied. */
     int64_t through;
@@ -79,6 +82,9 @@ void event_page_add(struct event_page *page, const struct message *message);
 /** Moves the message's texts into `arena`. */
 void event_page_keep(struct arena *arena, struct message *message);
 /** Discards the announced and the fetched range. */
+void event_page_cancel(struct event_page *page);
+/** Also discards the shortlist, because positions may be assigned again after a
+ * failover. */
 void event_page_forget(struct event_page *page);
 /** Frees the messages, unless they were fetched for the next read. */
 void event_page_trim(struct event_page *page);

@@ -26,10 +26,12 @@ static const struct topic_kind event_store_kind = {
     .positions = TABLE_EVENT_STORE_POSITION,
     .columns = event_columns,
     .ncolumns = EVENT_COLUMNS,
+    .streams = true,
     .page = SQL_EVENT_PAGE,
     .page_key = SQL_EVENT_PAGE_AGGREGATE,
     .count = SQL_EVENT_COUNT,
     .census = SQL_EVENT_CENSUS,
+    .census_rows = SQL_EVENT_CENSUS_ROWS,
 };
 
 /* Returns the index of the named table, adding it if needed. */

@@ -118,7 +118,7 @@ bool page_cache_read(const struct page_cache *cache, const struct topic *topic,
 
     if (from == NULL)
         return false;
-    event_page_forget(page);
+    event_page_cancel(page);
     arena_reset(&page->arena);
     page->count = 0;
     page->through = range->after;

@@ -28,6 +28,7 @@ static const struct topic_kind read_model_kind = {
     .page_key = SQL_READ_MODEL_PAGE_KEY,
     .count = SQL_READ_MODEL_COUNT,
     .census = SQL_READ_MODEL_CENSUS,
+    .census_rows = SQL_READ_MODEL_CENSUS_ROWS,
 };
 
 const char *read_model_topic_projection(const char *topic)

@@ -128,6 +128,10 @@ enum status topic_open(struct topic *topic, const struct topic_kind *kind,
         if (status == STATUS_OK)
             status = topic_statement(topic, t, kind->census,
                                      &table->census_text, &table->census, diag);
+        if (status == STATUS_OK)
+            status = topic_statement(topic, t, kind->census_rows,
+                                     &table->census_rows_text,
+                                     &table->census_rows, diag);
     }
     return status;
 }
@@ -145,6 +149,7 @@ void topic_close(struct topic *topic)
     for (size_t t = 0; t < topic->ntables; t++) {
         buffer_free(&topic->tables[t].count_text);
         buffer_free(&topic->tables[t].census_text);
+        buffer_free(&topic->tables[t].census_rows_text);
     }
     mem_free(topic->tables);
     buffer_free(&topic->positions_text);

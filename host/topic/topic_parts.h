@@ -22,8 +22,10 @@ struct topic_table {
     struct db_table rows; /* every column; the id is the key */
     struct db_sql count;
     struct db_sql census;
+    struct db_sql census_rows;
     struct buffer count_text;
     struct buffer census_text;
+    struct buffer census_rows_text;
     bool keys_checked; /* the first append checks the unique keys */
 };
 
@@ -51,7 +53,7 @@ enum topic_column {
  * until the topic closes. */
 struct topic_page_sql {
     struct topic_page_sql *next;
-    bool by_key;  /* the statement selects one key */
+    enum sql_statement statement;
     bool *wanted; /* by table index */
     struct buffer text;
     struct db_sql sql;
@@ -69,10 +71,13 @@ struct topic_kind {
     /* Several topics share the table: statements take a label, and pages
      * include the cascade depth. */
     bool shared;
+    /* Keys are indexed by aggregate type and sequence, not by position. */
+    bool streams;
     enum sql_statement page;
     enum sql_statement page_key;
     enum sql_statement count;
     enum sql_statement census;
+    enum sql_statement census_rows;
 };
 
 struct topic {

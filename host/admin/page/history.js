@@ -31,6 +31,16 @@ export async function follow() {
   stored = [...stored, ...fresh].filter(({ at }) => at > hostNow() - KEEP_MS);
 }
 
+/**
+ * Checkpoints of partitions without messages are saved late, so the lag tells better how far a consumer has read.
+ * @param {Api.Consumer} c @param {Api.Status["topics"]} topics
+ */
+function positionOf(c, topics) {
+  if (c.sources || c.state !== "RUNNING") return c.position;
+  if (c.lag?.position) return c.lag.position - 1;
+  return c.lag?.messages === 0 && topics.find((t) => t.name === c.source)?.mark || c.position;
+}
+
 /** @param {Api.Status} status */
 export function record({ topics, consumers }) {
   const at = hostNow(), last = stored.at(-1)?.at ?? at - KEEP_MS;
@@ -39,10 +49,7 @@ export function record({ topics, consumers }) {
   samples.push({
     at,
     topic: new Map(topics.map((t) => [t.name, t.end])),
-    // A consumer without lag has read its whole topic, although idle checkpoints are saved late.
-    consumer: new Map(consumers.map((c) =>
-      [c.name, !c.sources && c.lag?.messages === 0 && c.state === "RUNNING"
-        && topics.find((t) => t.name === c.source)?.mark || c.position])),
+    consumer: new Map(consumers.map((c) => [c.name, positionOf(c, topics)])),
     lag: new Map(consumers.map((c) => [c.name, c.lag?.messages ?? 0])),
     failed: new Map(consumers.map((c) => [c.name, c.failed_messages])),
   });

@@ -25,7 +25,7 @@ export function byUrgency(list) {
 }
 
 /** @param {Api.Consumer} consumer */
-const lagOf = ({ lag }) => lag && [count(lag.messages), lag.messages > 0 && muted(` · ${duration(lag.seconds)}`)];
+const lagOf = ({ lag }) => lag && [lag.estimated && "~", count(lag.messages), lag.messages > 0 && muted(` · ${duration(lag.seconds)}`)];
 
 /** @param {Api.Consumer} consumer */
 const progress = ({ replay }) => replay && h("progress", { max: 100, value: replay.percent, "aria-label": "Replay" });

@@ -5,7 +5,7 @@ declare namespace Api {
     name: string; type: string; source: string; state: string; halt_reason?: string; state_since?: string;
     sources?: { name: string }[];
     position: number; rebuild_due: boolean;
-    lag: { messages: number; seconds: number } | null;
+    lag: { messages: number; seconds: number; position?: number; estimated?: true } | null;
     replay: { position: number; through: number; percent: number } | null;
     owners: { instance: string; host: string | null; live: boolean; partitions: number[] }[];
     undelivered: Record<string, number>; failed_messages: number;

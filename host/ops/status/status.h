@@ -99,6 +99,9 @@ struct status_consumer {
     int64_t position;
     int64_t lag;    /* messages to apply; STATUS_UNKNOWN when undeclared */
     int64_t lag_us; /* age of the oldest message to apply, or 0 */
+    bool lag_estimated;
+    /* Position of the oldest message to apply, or 0; summed over sources. */
+    int64_t lag_position;
     int64_t replay_through; /* end of the running replay, or 0 */
     /* The history was incomplete up to this position; 0: it was complete. */
     int64_t incomplete_through;

@@ -470,40 +470,62 @@ static enum status read_stored(struct lookup *lookup, struct diag *diag)
 
 /* --- lag ------------------------------------------------------------------ */
 
+/* Fills the input of a source's lag. Returns the source's topic, or NULL if the
+ * consumer is undeclared or the topic is empty. */
+static const struct status_topic *
+prepare_lag(const struct status_reading *reading,
+            const struct status_consumer *consumer, size_t index,
+            struct status_lag *lag)
+{
+    const struct declaration *declaration = status_consumer_declaration(
+        reading->request, consumer);
+    const struct status_topic *topic;
+
+    if (declaration == NULL)
+        return NULL;
+    lag->declaration = declaration_source(declaration, index);
+    topic = status_topic_find(
+        reading->report,
+        high_water_mark_of(reading->app->db, lag->declaration->source));
+    lag->from = &consumer->sources[index];
+    lag->upto = topic != NULL ? topic->end : 0;
+    lag->now_us = reading->now_us;
+    return topic;
+}
+
+static void expect_lags(const struct status_reading *reading,
+                        struct status_lag_counts *counts)
+{
+    for (size_t i = 0; i < reading->report->nconsumers; i++) {
+        const struct status_consumer *consumer = &reading->report->consumers[i];
+        struct status_lag lag = {.counts = counts};
+
+        for (size_t s = 0; s < consumer->nsources; s++)
+            if (prepare_lag(reading, consumer, s, &lag) != NULL)
+                status_lag_expect(reading->app, &lag);
+    }
+}
+
 static enum status read_lag(const struct status_reading *reading,
                             struct status_lag_counts *counts,
                             struct status_consumer *consumer, size_t index,
                             struct diag *diag)
 {
     struct status_source *source = &consumer->sources[index];
-    const struct declaration *declaration = status_consumer_declaration(
-        reading->request, consumer);
-    const struct status_topic *topic;
-    struct status_lag lag;
+    struct status_lag lag = {.counts = counts};
+    const struct status_topic *topic = prepare_lag(reading, consumer, index,
+                                                   &lag);
     enum status status;
 
     consumer->position += source->position;
     consumer->replay_through += source->replay_through;
-    if (declaration == NULL)
+    if (lag.declaration == NULL)
         return STATUS_OK;
-    declaration = declaration_source(declaration, index);
     source->lag = 0;
     if (index == 0)
         consumer->lag = 0;
-    topic = status_topic_find(
-        reading->report,
-        high_water_mark_of(reading->app->db, declaration->source));
     if (topic == NULL)
         return STATUS_OK;
-    lag = (struct status_lag){
-        .counts = counts,
-        .declaration = declaration,
-        .positions = source->positions,
-        .count = source->npositions,
-        .lowest = source->position,
-        .upto = topic->end,
-        .now_us = reading->now_us,
-    };
     status = topic->error == NULL ? status_lag_read(reading->app, &lag, diag)
                                   : STATUS_OK;
     if (status != STATUS_OK && topic->rule != NULL)
@@ -515,6 +537,8 @@ static enum status read_lag(const struct status_reading *reading,
     }
     source->lag = lag.messages;
     consumer->lag += lag.messages;
+    consumer->lag_estimated = consumer->lag_estimated || lag.estimated;
+    consumer->lag_position += lag.oldest;
     if (lag.age_us > consumer->lag_us)
         consumer->lag_us = lag.age_us;
     return status;
@@ -530,7 +554,7 @@ enum status status_consumers_read(struct status_reading *reading,
         .by_id = MAP_EMPTY,
         .met = MAP_EMPTY,
     };
-    struct status_lag_counts counts = {.arena = &report->arena};
+    struct status_lag_counts counts = {.arena = ARENA_EMPTY};
     size_t registered;
     enum status status = read_all(&lookup, SQL_STATUS_CONSUMERS, NULL, 0,
                                   take_consumer, diag);
@@ -541,10 +565,12 @@ enum status status_consumers_read(struct status_reading *reading,
                                                       sizeof(*lookup.found));
     if (status == STATUS_OK && registered > 0)
         status = read_stored(&lookup, diag);
+    expect_lags(reading, &counts);
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++)
         for (size_t s = 0;
              status == STATUS_OK && s < report->consumers[i].nsources; s++)
             status = read_lag(reading, &counts, &report->consumers[i], s, diag);
+    status_lag_counts_free(&counts);
     map_free(&lookup.met);
     map_free(&lookup.by_id);
     return status;

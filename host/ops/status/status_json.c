@@ -149,6 +149,22 @@ static void write_sources(struct buffer *out,
     buffer_append_char(out, ']');
 }
 
+static void write_lag(struct buffer *out,
+                      const struct status_consumer *consumer)
+{
+    if (consumer->lag == STATUS_UNKNOWN) {
+        buffer_append_string(out, "null");
+        return;
+    }
+    buffer_printf(out, "{\"messages\":%" PRId64 ",\"seconds\":%.3f",
+                  consumer->lag,
+                  (double)consumer->lag_us / (double)CLOCK_SECOND);
+    if (consumer->lag_position > 0 && consumer->nsources == 1)
+        buffer_printf(out, ",\"position\":%" PRId64, consumer->lag_position);
+    buffer_append_string(out, consumer->lag_estimated ? ",\"estimated\":true}"
+                                                      : "}");
+}
+
 static void write_replay(struct buffer *out, bool *first,
                          const struct status_consumer *consumer)
 {
@@ -217,12 +233,7 @@ static void write_consumer(struct buffer *out,
     json_member_int64(out, &first, "epoch", consumer->epoch);
     json_member_int64(out, &first, "position", consumer->position);
     json_write_key(out, &first, "lag");
-    if (consumer->lag == STATUS_UNKNOWN)
-        buffer_append_string(out, "null");
-    else
-        buffer_printf(out, "{\"messages\":%" PRId64 ",\"seconds\":%.3f}",
-                      consumer->lag,
-                      (double)consumer->lag_us / (double)CLOCK_SECOND);
+    write_lag(out, consumer);
     write_amount(out, &first, "rate", consumer->rate);
     write_replay(out, &first, consumer);
     if (consumer->side_by_side != NULL)

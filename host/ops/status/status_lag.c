@@ -1,163 +1,167 @@
 #include "ops/status/status_lag.h"
 
-#include "base/memory.h"
-#include "ops/status/status.h"
 #include "topic/event_census.h"
 
-/* A range of at least this many positions is counted with a census. */
-#define LONG_STRETCH 1000
+/* An estimate from fewer matches is too rough, so the messages are read. */
+#define SAMPLED_MIN 30
 
-struct status_lag_stretch {
-    const char *source;
-    int64_t after, upto;
-    struct event_census census;
+/* Limits of the search that refines an estimate. */
+#define SEARCH_PAGES 12
+#define SEARCH_BYTES ((size_t)4 << 20)
+
+struct known_time {
+    int64_t position, occurred_at;
 };
 
-static enum status count_stretch(struct application *app,
-                                 const struct status_lag *lag,
-                                 const struct event_census **census,
-                                 struct diag *diag)
+struct status_lag_topic {
+    struct topic *topic;
+    struct event_census *census;
+    struct known_time *times; /* consumers often share their oldest message */
+    size_t ntimes;
+};
+
+static struct status_lag_topic *topic_of(struct application *app,
+                                         const struct status_lag *lag)
 {
     struct status_lag_counts *counts = lag->counts;
-    struct status_lag_stretch *stretch;
-    enum status status;
+    struct topic *topic = topics_find(&app->topics, lag->declaration->source);
 
-    for (size_t i = 0; i < counts->count; i++) {
-        stretch = &counts->list[i];
-        *census = &stretch->census;
-        if (strcmp(stretch->source, lag->declaration->source) == 0 &&
-            stretch->after == lag->lowest && stretch->upto == lag->upto)
-            return STATUS_OK;
-    }
-    counts->list = arena_grow(counts->arena, counts->list, counts->count,
-                              sizeof(*counts->list));
-    stretch = &counts->list[counts->count];
-    stretch->source = lag->declaration->source;
-    stretch->after = lag->lowest;
-    stretch->upto = lag->upto;
-    *census = &stretch->census;
-    status = event_census_read(
-        topics_find(&app->topics, lag->declaration->source), app->db,
-        lag->lowest, lag->upto, STATUS_LAG_LIMIT, counts->arena,
-        &stretch->census, diag);
-    if (status == STATUS_OK)
-        counts->count++;
-    return status;
+    for (size_t i = 0; i < counts->ntopics; i++)
+        if (counts->topics[i].topic == topic)
+            return &counts->topics[i];
+    counts->topics = arena_grow(&counts->arena, counts->topics, counts->ntopics,
+                                sizeof(*counts->topics));
+    counts->topics[counts->ntopics] = (struct status_lag_topic){
+        .topic = topic, .census = event_census_new(topic, app->db)};
+    return &counts->topics[counts->ntopics++];
 }
 
-static enum status add_age(struct application *app, struct status_lag *lag,
-                           const struct event_filter *filter, int64_t after,
-                           struct diag *diag)
+/* A consumer with a key function reads every partition of the topic, so its
+ * lowest checkpoint applies to all of them. */
+static struct event_front front_of(const struct status_lag *lag,
+                                   const struct status_source *source)
 {
-    struct event_page page = {.count = 0};
-    struct event_range range = {
-        .after = after, .upto = lag->upto, .limit = 1, .byte_limit = 1};
-    enum status status = event_page_read(
-        topics_find(&app->topics, lag->declaration->source), app->db, filter,
-        &range, &page, diag);
-
-    /* A source's rows may have no time. */
-    if (status == STATUS_OK && page.count > 0 &&
-        page.messages[0].occurred_at != 0) {
-        int64_t age = lag->now_us - page.messages[0].occurred_at;
-
-        if (age > lag->age_us)
-            lag->age_us = age;
-    }
-    event_page_free(&page);
-    return status;
+    if (source == NULL)
+        return (struct event_front){.rest = lag->upto};
+    return (struct event_front){
+        .positions = source->positions,
+        .count = lag->declaration->own_key ? 0 : source->npositions,
+        .rest = source->position,
+    };
 }
 
-/* Counts the messages after `after` in the filter's partitions. */
-static enum status add(struct application *app, struct status_lag *lag,
-                       const struct event_filter *filter, int64_t after,
-                       struct diag *diag)
+void status_lag_expect(struct application *app, const struct status_lag *lag)
 {
+    const struct event_front from = front_of(lag, lag->from);
+    const struct event_front to = front_of(lag, lag->to);
+    struct event_census *census = topic_of(app, lag)->census;
+
+    event_census_expect(census, &from);
+    event_census_expect(census, &to);
+}
+
+/* Samples miss the oldest message, and may miss rare messages altogether. This
+ * search finds the oldest, and replaces the estimate if it reaches the end. */
+static enum status search(struct application *app, struct status_lag *lag,
+                          const struct event_filter *filter,
+                          struct event_tally *tally, struct diag *diag)
+{
+    const struct event_front from = front_of(lag, lag->from);
+    const bool rare = tally->sampled < SAMPLED_MIN;
+    struct event_range range = {from.rest, lag->upto, rare ? 1000 : 100,
+                                SEARCH_BYTES};
+    struct event_page page = {.fits = range.limit};
     int64_t count = 0;
-    enum status status = event_page_count(
-        topics_find(&app->topics, lag->declaration->source), app->db, filter,
-        after, lag->upto, STATUS_LAG_LIMIT - lag->messages, &count, diag);
-
-    lag->messages += count;
-    if (status != STATUS_OK || count == 0)
-        return status;
-    return add_age(app, lag, filter, after, diag);
-}
-
-/* Counts all partitions from the lowest position. A long range uses a census,
- * which other consumers can share. */
-static enum status add_all(struct application *app, struct status_lag *lag,
-                           const struct event_filter *filter, struct diag *diag)
-{
-    const struct event_census *census;
-    int64_t first;
-    enum status status;
-
-    if (lag->lowest >= lag->upto)
-        return STATUS_OK;
-    if (lag->counts == NULL || lag->upto - lag->lowest < LONG_STRETCH ||
-        topic_table_source(lag->declaration->source) != NULL)
-        return add(app, lag, filter, lag->lowest, diag);
-    status = count_stretch(app, lag, &census, diag);
-    if (status != STATUS_OK)
-        return status;
-    if (!census->whole)
-        return add(app, lag, filter, lag->lowest, diag);
-    event_census_match(census, filter, &lag->messages, &first);
-    return first == 0 ? STATUS_OK : add_age(app, lag, filter, first - 1, diag);
-}
-
-static bool stands_together(const struct status_lag *lag)
-{
-    for (size_t i = 0; i < lag->count; i++)
-        if (lag->positions[i] != lag->lowest)
-            return false;
-    return true;
-}
-
-/* Counts partitions with equal positions together. A running consumer has only
- * one or two such groups. */
-static enum status add_groups(struct application *app, struct status_lag *lag,
-                              struct event_filter *filter, struct diag *diag)
-{
-    int64_t *group = mem_alloc(lag->count * sizeof(*group));
     enum status status = STATUS_OK;
 
-    filter->partitions = group;
-    for (size_t i = 0; status == STATUS_OK && i < lag->count; i++) {
-        bool seen = lag->positions[i] >= lag->upto ||
-                    lag->messages >= STATUS_LAG_LIMIT;
+    for (int n = 0; status == STATUS_OK && n < SEARCH_PAGES &&
+                    range.after < range.upto && (rare || count == 0);
+         n++) {
+        status = event_page_read(topic_of(app, lag)->topic, app->db, filter,
+                                 &range, &page, diag);
+        for (size_t i = 0; status == STATUS_OK && i < page.count; i++) {
+            const struct message *m = &page.messages[i];
 
-        for (size_t j = 0; j < i && !seen; j++)
-            seen = lag->positions[j] == lag->positions[i];
-        if (seen)
-            continue;
-        filter->npartitions = 0;
-        for (size_t j = i; j < lag->count; j++) {
-            if (lag->positions[j] == lag->positions[i])
-                group[filter->npartitions++] = (int64_t)j;
+            if (m->position > event_front_at(&from, m->partition) &&
+                count++ == 0)
+                tally->first = m->position;
         }
-        status = add(app, lag, filter, lag->positions[i], diag);
+        range.after = page.through;
     }
-    mem_free(group);
+    event_page_free(&page);
+    tally->estimated = range.after < range.upto;
+    if (!tally->estimated || count > tally->count)
+        tally->count = count;
+    /* Alerts must not miss a lag, so the next unread message counts. */
+    if (tally->estimated && count == 0) {
+        tally->first = range.after + 1;
+        tally->count += tally->count == 0;
+    }
     return status;
+}
+
+static enum status read_age(struct application *app, struct status_lag *lag,
+                            struct diag *diag)
+{
+    struct status_lag_topic *t = topic_of(app, lag);
+    const struct event_filter all = {.ntypes = 0};
+    const struct event_range range = {lag->oldest - 1, lag->upto, 1, 1};
+    size_t i = 0;
+
+    while (i < t->ntimes && t->times[i].position != lag->oldest)
+        i++;
+    if (i == t->ntimes) {
+        struct event_page page = {.count = 0};
+        enum status status = event_page_read(t->topic, app->db, &all, &range,
+                                             &page, diag);
+        struct known_time time = {lag->oldest, lag->now_us};
+
+        /* A source's rows may have no time. */
+        if (status == STATUS_OK && page.count > 0 &&
+            page.messages[0].occurred_at != 0)
+            time.occurred_at = page.messages[0].occurred_at;
+        event_page_free(&page);
+        if (status != STATUS_OK)
+            return status;
+        t->times = arena_grow(&lag->counts->arena, t->times, t->ntimes,
+                              sizeof(*t->times));
+        t->times[t->ntimes++] = time;
+    }
+    if (t->times[i].occurred_at < lag->now_us)
+        lag->age_us = lag->now_us - t->times[i].occurred_at;
+    return STATUS_OK;
 }
 
 enum status status_lag_read(struct application *app, struct status_lag *lag,
                             struct diag *diag)
 {
-    struct event_filter filter = {
+    const struct event_filter filter = {
         .types = lag->declaration->stored,
         .ntypes = declaration_filter_count(lag->declaration),
         .aggregates = lag->declaration->aggregates,
         .naggregates = lag->declaration->naggregates,
     };
+    const struct event_front from = front_of(lag, lag->from);
+    const struct event_front to = front_of(lag, lag->to);
+    struct event_tally tally;
+    enum status status = event_census_count(topic_of(app, lag)->census, &filter,
+                                            &from, &to, &tally, diag);
 
-    lag->messages = 0;
+    if (status == STATUS_OK && tally.estimated && lag->to == NULL)
+        status = search(app, lag, &filter, &tally, diag);
+    if (status != STATUS_OK)
+        return status;
+    lag->messages = tally.count < STATUS_LAG_LIMIT ? tally.count
+                                                   : STATUS_LAG_LIMIT;
+    lag->estimated = tally.estimated;
+    lag->oldest = lag->to == NULL ? tally.first : 0;
     lag->age_us = 0;
-    /* a consumer with a key function reads every partition of the topic, so its
-     * lowest checkpoint determines the lag */
-    if (lag->declaration->own_key || stands_together(lag))
-        return add_all(app, lag, &filter, diag);
-    return add_groups(app, lag, &filter, diag);
+    return lag->oldest > 0 ? read_age(app, lag, diag) : STATUS_OK;
+}
+
+void status_lag_counts_free(struct status_lag_counts *counts)
+{
+    for (size_t i = 0; i < counts->ntopics; i++)
+        event_census_free(counts->topics[i].census);
+    arena_free(&counts->arena);
 }

@@ -6,33 +6,36 @@
 #define HOST_OPS_STATUS_STATUS_LAG_H
 
 #include "app/application.h"
-#include "base/arena.h"
+#include "ops/status/status.h"
 
-/**
- * Cached counts of long ranges, reused for consumers at the same position.
- * Memory comes from the arena.
- */
+/** The counts that all consumers share. Starts as all zeros. */
 struct status_lag_counts {
-    struct arena *arena;
-    struct status_lag_stretch *list; /* ops/status/status_lag.c */
-    size_t count;
+    struct arena arena;
+    struct status_lag_topic *topics; /* ops/status/status_lag.c */
+    size_t ntopics;
 };
 
 struct status_lag {
     /* input */
-    struct status_lag_counts *counts; /* shared by consumers, or NULL */
+    struct status_lag_counts *counts;
     const struct declaration *declaration;
-    const int64_t *positions; /* by partition; count 0: nothing read yet */
-    size_t count;
-    int64_t lowest; /* lowest of the positions, or 0 */
-    int64_t upto;   /* end of the topic */
+    const struct status_source *from; /* count after these checkpoints */
+    const struct status_source *to;   /* up to these; NULL: up to `upto` */
+    int64_t upto;                     /* end of the topic */
     int64_t now_us;
     /* output */
     int64_t messages; /* STATUS_LAG_LIMIT: that many or more */
-    int64_t age_us;   /* 0 without lag */
+    bool estimated;
+    /* Position and age of the oldest message; 0 without lag, or with `to`. */
+    int64_t oldest, age_us;
 };
+
+/** Announces a read. Call it for every lag before the first status_lag_read. */
+void status_lag_expect(struct application *app, const struct status_lag *lag);
 
 enum status status_lag_read(struct application *app, struct status_lag *lag,
                             struct diag *diag) MUST_CHECK;
+
+void status_lag_counts_free(struct status_lag_counts *counts);
 
 #endif

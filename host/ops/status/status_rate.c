@@ -18,8 +18,24 @@ find_before(const struct status_report *before,
     return NULL;
 }
 
-/* Counts the consumer's messages processed since the earlier report. */
+/* Returns the consumer's earlier entry if their positions can be compared,
+ * which they cannot across a reset. */
+static const struct status_consumer *
+comparable(const struct status_report *before,
+           const struct status_consumer *now)
+{
+    const struct status_consumer *then = find_before(before, now);
+
+    if (then == NULL || !now->declared || !then->registered ||
+        now->epoch != then->epoch || now->position < then->position)
+        return NULL;
+    return then;
+}
+
+/* Counts the consumer's messages processed since the earlier report. With NULL
+ * for `passed`, it only announces the count. */
 static enum status count_passed(const struct status_reading *reading,
+                                struct status_lag_counts *counts,
                                 const struct status_consumer *then,
                                 const struct status_consumer *now,
                                 int64_t *passed, struct diag *diag)
@@ -32,15 +48,18 @@ static enum status count_passed(const struct status_reading *reading,
 
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         struct status_lag lag = {
+            .counts = counts,
             .declaration = declaration_source(d, i),
-            .lowest = then->sources[i].position,
-            .upto = now->sources[i].position,
-            .now_us = reading->now_us,
+            .from = &then->sources[i],
+            .to = &now->sources[i],
         };
 
-        if (lag.upto > lag.lowest)
+        if (passed == NULL) {
+            status_lag_expect(reading->app, &lag);
+        } else if (now->sources[i].lag != STATUS_UNKNOWN) {
             status = status_lag_read(reading->app, &lag, diag);
-        *passed += lag.messages;
+            *passed += lag.messages;
+        }
     }
     return status;
 }
@@ -58,30 +77,24 @@ static void judge_replay(struct status_consumer *now,
                                          (double)moved);
 }
 
-/* Whether the oldest unprocessed message is still the same. The position alone
- * does not show this, because an idle worker rarely saves its checkpoint. */
-static bool same_oldest(const struct status_consumer *now,
-                        const struct status_consumer *then, int64_t elapsed)
-{
-    return now->lag >= then->lag &&
-           (then->lag_us == 0 || now->lag_us - then->lag_us >= elapsed);
-}
-
 static void judge_lag(struct status_consumer *now,
                       const struct status_consumer *then,
-                      const struct status_report *before, int64_t now_us)
+                      const struct status_report *before)
 {
     bool runs = strcmp(now->state, consumer_state_word(CONSUMER_RUNNING)) == 0;
 
     if (!runs || now->lag <= 0 || then->lag < 0)
         return;
-    if (now->lag > then->lag && now->replay_through == 0) {
+    if (now->lag > then->lag && now->replay_through == 0 &&
+        !now->lag_estimated) {
         now->rising = then->rising + 1;
         now->rising_lag = then->rising > 0 ? then->rising_lag : then->lag;
         now->rising_us = then->rising > 0 ? then->rising_us : before->taken_us;
     }
+    /* The position alone does not show a stall, because the checkpoints of
+     * partitions without messages are saved late. */
     if (then->lag > 0 && now->position == then->position &&
-        same_oldest(now, then, now_us - before->now_us))
+        now->lag_position == then->lag_position)
         now->stalled_polls = then->stalled_polls + 1;
 }
 
@@ -91,23 +104,31 @@ enum status status_rate_read(struct status_reading *reading,
 {
     struct status_report *report = reading->report;
     int64_t elapsed = report->taken_us - before->taken_us;
+    struct status_lag_counts counts = {.arena = ARENA_EMPTY};
     enum status status = STATUS_OK;
 
+    if (elapsed <= 0)
+        return STATUS_OK;
+    for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
+        const struct status_consumer *now = &report->consumers[i];
+        const struct status_consumer *then = comparable(before, now);
+
+        if (then != NULL)
+            status = count_passed(reading, &counts, then, now, NULL, diag);
+    }
     for (size_t i = 0; status == STATUS_OK && i < report->nconsumers; i++) {
         struct status_consumer *now = &report->consumers[i];
-        const struct status_consumer *then = find_before(before, now);
+        const struct status_consumer *then = comparable(before, now);
         int64_t passed = 0;
 
-        /* positions cannot be compared across a reset */
-        if (then == NULL || elapsed <= 0 || !now->declared ||
-            !then->registered || now->epoch != then->epoch ||
-            now->position < then->position)
+        if (then == NULL)
             continue;
-        status = count_passed(reading, then, now, &passed, diag);
+        status = count_passed(reading, &counts, then, now, &passed, diag);
         now->rate = (double)passed * (double)CLOCK_SECOND / (double)elapsed;
         judge_replay(now, then, elapsed);
-        judge_lag(now, then, before, report->now_us);
+        judge_lag(now, then, before);
     }
+    status_lag_counts_free(&counts);
     return status;
 }
 

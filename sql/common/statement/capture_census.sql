@@ -1,11 +1,10 @@
--- Counts the messages of each type in a range of the capture topic, with the
--- first position of each. It examines at most ?3 messages.
+-- The same as event_census for the capture topic.
 -- ?1 after position  ?2 up to position  ?3 limit
-SELECT event_type, NULL::text, COUNT(*), MIN(global_position)
-  FROM (SELECT event_type, global_position
+SELECT event_type, '', partition_key, COUNT(*), MIN(global_position)
+  FROM (SELECT event_type, partition_key, global_position
           FROM ${event_capture_records_table}
          WHERE global_position > ?1::bigint
            AND global_position <= ?2::bigint
          ORDER BY global_position
          LIMIT ?3::bigint) AS ahead
- GROUP BY event_type
+ GROUP BY event_type, partition_key

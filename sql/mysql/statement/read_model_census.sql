@@ -1,10 +1,9 @@
--- Counts the changes and deletes in a range of one read model topic, with the
--- first position of each. It examines at most ?3 messages.
+-- The same as event_census for one read model topic.
 -- ?1 after position  ?2 up to position  ?3 limit  ?4 topic
 SELECT CASE WHEN deleted THEN 'read-model.Deleted'
             ELSE 'read-model.Changed' END,
-       CAST(NULL AS CHAR), COUNT(*), MIN(topic_position)
-  FROM (SELECT deleted, topic_position
+       '', partition_key, COUNT(*), MIN(topic_position)
+  FROM (SELECT deleted, partition_key, topic_position
           FROM ${read_model_capture_records_table}
                FORCE INDEX (uq_${read_model_capture_records_table}_position)
          WHERE topic = ?4
@@ -12,4 +11,4 @@ SELECT CASE WHEN deleted THEN 'read-model.Deleted'
            AND topic_position <= ?2
          ORDER BY topic_position
          LIMIT ?3) AS ahead
- GROUP BY deleted
+ GROUP BY deleted, partition_key
