@@ -179,7 +179,7 @@ def jobs(slow: bool) -> Iterator[Job]:
     yield Job("servers", "", steps.servers, quick=False)
     for path in sorted(ROOT.glob("spec/console/*.test.js")):
         yield Job("console", path.name, partial(console, path.name, "sqlite"),
-                  quick=path.name not in ("lists.test.js", "unhealthy.test.js"))
+                  quick=path.name not in ("delays.test.js", "lists.test.js", "unhealthy.test.js"))
         yield Job("console-postgres", path.name, partial(console, path.name, "postgres"),
                   quick=False)
     yield Job("tour", "", steps.tour)

@@ -6,11 +6,11 @@ import { count, time } from "./format.js";
 import { pagedList } from "./list.js";
 import { badge, buttons, empty, facts, heading, link, namesOf, notice, panel, table } from "./widgets.js";
 
-const STATUSES = ["unfinished", "pending", "running", "failed", "blocked", "done"];
+const STATUSES = ["unfinished", "pending", "scheduled", "running", "failed", "blocked", "done"];
 
 /** The status omits idle listeners. @param {Api.Status} status @param {string} listener */
 export const jobCounts = (status, listener) => status.jobs.find((j) => j.listener === listener) ??
-  { listener, pending: 0, running: 0, failed: 0, blocked: 0, oldest_at: null, paused: false };
+  { listener, pending: 0, scheduled: 0, running: 0, failed: 0, blocked: 0, oldest_at: null, paused: false };
 
 /** @param {string} id */
 async function inspect(id) {
@@ -18,13 +18,17 @@ async function inspect(id) {
   return [
     [job.last_error, job.payload_error].map((error) => error && notice("bad", error)),
     buttons(job.status === "failed" && action("Retry", "jobs/retry", { id }),
+      job.status === "scheduled" && action("Run now", "jobs/retry", { id, status: job.status }),
       job.status !== "done" && action("Delete", "jobs/delete", { id, status: job.status }, "This job will never complete.")),
     facts({
       "Id": id, "Status": badge(job.status), "Listener": job.listener, "Key": job.key,
       "Event": link(job.event_id, "jobs", { event: job.event_id, status: job.status }),
       "Attempts": job.attempts, "Created": job.created_at, "Last attempt": time(job.last_attempt_at),
-      "Next attempt": time(job.next_attempt_at),
+      "Next attempt": time(job.next_attempt_at), "Priority": job.priority || null, "Unique": job.unique,
     }),
+    job.errors?.length ? panel("Errors", table(job.errors, (e) => `${e.at} ${e.attempt}`, {
+      Attempt: (e) => e.attempt, Time: (e) => time(e.at), Error: (e) => errorText(e.error),
+    })) : null,
     await failingLine(job.last_error),
     panel("Payload", json(job.payload)), panel("Metadata", json(job.metadata)),
   ];
@@ -44,7 +48,8 @@ export const jobList = {
     Status: (j) => badge(j.status),
     Attempts: (j) => j.attempts,
     Error: (j) => errorText(j.last_error),
-    Created: (j) => time(j.created_at),
+    Created: (j) => j.status === "scheduled" ? null : time(j.created_at),
+    Due: (j) => time(j.next_attempt_at),
   },
   empty: () => empty("No jobs", "All jobs are done, or nothing matches the filter."),
   operations: [
@@ -57,7 +62,8 @@ export const jobList = {
 /** @param {Context} context */
 export async function jobs({ query, status, declarations }) {
   const names = [...new Set([...namesOf(declarations, "deferred_listener"), ...status.jobs.map((j) => j.listener)])];
-  /** @param {"pending" | "running" | "failed" | "blocked"} state @returns {(row: Api.Status["jobs"][0]) => Child} */
+  /** @param {"pending" | "scheduled" | "running" | "failed" | "blocked"} state
+   * @returns {(row: Api.Status["jobs"][0]) => Child} */
   const counter = (state) => (row) => link(count(row[state]), "jobs", { listener: row.listener, status: state });
   return [
     heading("Jobs", "The work of deferred listeners"),
@@ -65,7 +71,7 @@ export async function jobs({ query, status, declarations }) {
       Listener: ({ listener }) => link(listener, "jobs", { listener }),
       State: (j) => badge(j.paused ? "paused" : j.failed + j.blocked ? "failing" : "running"),
       Pending: counter("pending"), Running: counter("running"), Failed: counter("failed"), Blocked: counter("blocked"),
-      Oldest: (j) => time(j.oldest_at),
+      Scheduled: counter("scheduled"), Oldest: (j) => time(j.oldest_at),
       Actions: ({ listener, paused }) =>
         paused ? action("Resume", "jobs/resume", { listener }) : action("Pause", "jobs/pause", { listener }),
     }) ?? empty("No deferred listeners", 'Declare a listener with delivery = "deferred".')),

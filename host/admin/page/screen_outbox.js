@@ -8,12 +8,12 @@ import { badge, buttons, empty, facts, heading, link, namesOf, notice, panel, ta
 
 /** @typedef {Api.Outgoing & {from?: string}} Row `from` names another program's outbox */
 
-const STATUSES = ["", "pending", "processing", "parked", "published", "cancelled"];
+const STATUSES = ["", "pending", "scheduled", "processing", "parked", "published", "cancelled"];
 
 /** The status omits idle publishers. @param {Api.Status} status @param {string} publisher */
 export function publisherStatus(status, publisher) {
   const found = status.outbox.find((o) => o.publisher === publisher) ??
-    { publisher, pending: 0, processing: 0, parked: 0, paused: false, error: null, oldest_at: null };
+    { publisher, pending: 0, processing: 0, parked: 0, scheduled: 0, paused: false, error: null, oldest_at: null };
   const activity = found.pending + found.processing > 0 ? "pending" : "up to date";
   return { ...found, state: found.paused ? "paused" : found.error || found.parked ? "failing" : activity };
 }
@@ -29,9 +29,12 @@ async function inspect(row) {
     message.last_error && notice("bad", message.last_error),
     message.status === "parked" && buttons(action("Retry", "outbox/retry", selection),
       action("Delete", "outbox/delete", selection, "This message will never be sent.")),
+    message.status === "scheduled" && buttons(
+      action("Delete", "outbox/delete", { ...selection, status: message.status }, "This message will never be sent.")),
     facts({
       Id: message.id, Status: badge(message.status), Publisher: message.publisher, Key: message.ordering_key,
       Attempts: message.attempts, Staged: message.created_at,
+      Due: message.status === "scheduled" ? time(message.available_at) : null,
       Correlation: message.correlation_id && link(message.correlation_id, "events", { correlation: message.correlation_id }),
     }),
     !from && [panel("Payload", json(message.payload)), panel("Metadata", json(message.metadata))],
@@ -78,6 +81,7 @@ export async function outbox({ query, status, declarations }) {
       State: (p) => badge(p.state),
       Pending: ({ publisher, pending }) => link(count(pending), "outbox", { publisher, status: "pending" }),
       Parked: ({ publisher, parked }) => link(count(parked), "outbox", { publisher, status: "parked" }),
+      Scheduled: ({ publisher, scheduled }) => link(count(scheduled), "outbox", { publisher, status: "scheduled" }),
       Oldest: (p) => time(p.oldest_at),
       Error: (p) => errorText(p.error),
       Actions: ({ publisher, paused }) =>

@@ -27,7 +27,7 @@ declare namespace Api {
     topics: { name: string; mark: number; end: number; held?: string }[];
     consumers: Consumer[];
     outbox: {
-      publisher: string; pending: number; processing: number; parked: number; paused: boolean;
+      publisher: string; pending: number; processing: number; parked: number; scheduled: number; paused: boolean;
       error: string | null; oldest_at: string | null;
     }[];
     inboxes: {
@@ -36,7 +36,7 @@ declare namespace Api {
     }[];
     jobs: {
       listener: string; pending: number; running: number; failed: number; blocked: number; oldest_at: string | null;
-      paused: boolean;
+      scheduled: number; paused: boolean;
     }[];
     sagas: { saga_type: string; state: string; steps: number; example: string }[];
     scripts: { host: string; version: string; since: string; changes: string; error: string | null }[];
@@ -81,12 +81,13 @@ declare namespace Api {
   interface Outgoing {
     id: string; publisher: string; type: string; status: string; ordering_key: string | null; attempts: number;
     last_error: string | null; created_at: string | null; correlation_id: string | null;
-    payload?: unknown; metadata: unknown;
+    available_at: string | null; payload?: unknown; metadata: unknown;
   }
   interface Incoming { id: string; inbox: string; reason: string; size: number; received_at: string }
   interface Job {
     id: string; listener: string; type: string; event_id: string; key: string | null; status: string; attempts: number;
     last_error: string | null; created_at: string; last_attempt_at: string | null; next_attempt_at: string | null;
+    priority: number; unique: string | null; errors?: { attempt: number; at: string; error: string }[];
   }
   interface Results {
     "status": Status;
