@@ -144,17 +144,23 @@ function cron.parse(text)
   for _, index in ipairs { 3, 5 } do
     if words[index] == "?" then words[index] = "*" end
   end
-  local parsed = { either = words[3] ~= "*" and words[5] ~= "*" }
+  local sets = {}
   for index, field in ipairs(FIELDS) do
-    parsed[field.name] = {}
+    local set = {}
     for item in (words[index] .. ","):gmatch "([^,]*)," do
-      local problem = add_item(field, item, parsed[field.name])
+      local problem = add_item(field, item, set)
       if problem then return nil, ('the %s "%s" is invalid: %s'):format(field.name, item, problem) end
     end
+    sets[field.name] = set
   end
   local every_hour = true
-  for hour = 0, 23 do every_hour = every_hour and parsed.hour[hour] end
-  parsed.fixed = not (every_hour or words[1]:find "^%*" or words[2]:find "^%*")
+  for hour = 0, 23 do every_hour = every_hour and sets.hour[hour] end
+  ---@type moontide.Cron
+  local parsed = {
+    minute = sets.minute, hour = sets.hour, day = sets.day, month = sets.month, weekday = sets.weekday,
+    either = words[3] ~= "*" and words[5] ~= "*",
+    fixed = not (every_hour or words[1]:find "^%*" or words[2]:find "^%*"),
+  }
   if not next_local(parsed, 0) then return nil, "none of its months has that day" end
   return parsed
 end
