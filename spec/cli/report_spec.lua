@@ -497,8 +497,8 @@ return moontide.projection "doors" {
     it("gives topics, consumers and problems as JSON", function()
       fill()
       local found = app:json "status"
-      assert.same({ "compaction", "consumers", "deadlines", "inboxes", "jobs", "notes", "outbox", "problems",
-        "sagas", "scripts", "topics" }, keys(found))
+      assert.same({ "compaction", "consumers", "deadlines", "findings", "inboxes", "job_requests", "jobs", "notes",
+        "outbox", "problems", "sagas", "schedules", "scripts", "topics" }, keys(found))
       assert.same({ { name = "event-store", mark = 0, ["end"] = 7, start = 0 } }, found.topics)
       assert.equal(3, #found.consumers)
       for _, consumer in ipairs(found.consumers) do
@@ -512,9 +512,9 @@ return moontide.projection "doors" {
       found = app:json "status"
       assert.equal(7, found.topics[1].mark)
       for _, consumer in ipairs(found.consumers) do
-        assert.same({ "blocked_partitions", "changed", "declared", "epoch", "incomplete_through", "lag", "last_error",
-          "name", "next_retry_at", "oldest", "owners", "position", "rate", "rebuild_due", "replay", "source", "state",
-          "state_since", "type", "undelivered" }, keys(consumer))
+        assert.same({ "blocked_partitions", "changed", "declared", "epoch", "failed_messages", "incomplete_through",
+          "lag", "last_error", "name", "next_retry_at", "oldest", "owners", "position", "rate", "rebuild_due",
+          "replay", "source", "state", "state_since", "type", "undelivered" }, keys(consumer))
         assert.equal("RUNNING", consumer.state)
         assert.same({ messages = 0, seconds = 0 }, consumer.lag)
         assert.same({}, consumer.undelivered)
