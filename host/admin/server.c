@@ -416,7 +416,8 @@ static void sweep(struct server *server, int64_t now)
             (c->deadline < now ||
              (full && c->request == NULL && c->deadline < idle_deadline)))
             (void)shutdown(c->fd, SHUT_RDWR);
-        if (c->in_pool && c->class == ADMIN_CLASS_WAITING && has_left(c))
+        if (c->request != NULL && c->in_pool &&
+            c->class == ADMIN_CLASS_WAITING && has_left(c))
             c->request->abandoned = true;
     }
     admin_linger_run(&server->linger, now);
