@@ -67,12 +67,13 @@ describe("the HTTP server", function()
   end)
 
   it("does not start with an unusable configuration", function()
+    app:configure 'admin = { tokens = { a = { token = "t", scopes = { "metrics:x" } } } }'
+    assert.matches("'metrics:x' is not one of", app:fails(78, "run"), 1, true)
     for config, part in pairs {
       ['listen = "0.0.0.0:0"'] = "admin.token",
       ['listen = "127.0.0.1:0", cors_origins = { "https://a.example" }'] = "needs admin.token",
       ['listen = "127.0.0.1:0", token = "t", cors_origins = { "*" }'] = "without a path or wildcard",
       ['listen = "127.0.0.1:0", token = "t", cors_origins = { "https://a.example/" }'] = "without a path",
-      ['tokens = { a = { token = "t", scopes = { "metrics:x" } } }'] = "'metrics:x' is not one of",
       ['listen = "127.0.0.1:99999"'] = "expected an address",
       ['listen = "127.0.0.1:0", tokens = { a = { token = env "UNSET", scopes = { "read" } } }'] = "admin.tokens.a",
       ['listen = "127.0.0.1:0", tls = { certificate = "moontide.conf.lua", key = "moontide.conf.lua" }'] = "PEM",
