@@ -565,6 +565,7 @@ enum status fire_due(struct consumer *c, bool *worked, struct diag *diag)
 
     *worked = false;
     switch (t.outcome) {
+    case TRANSACTION_BLOCKED:
     case TRANSACTION_NONE:
         break;
     case TRANSACTION_EMPTY:

@@ -503,6 +503,7 @@ enum status retry_due(struct consumer *c, bool *worked, struct diag *diag)
 
     *worked = false;
     switch (t.outcome) {
+    case TRANSACTION_BLOCKED:
     case TRANSACTION_NONE:
         break;
     case TRANSACTION_EMPTY:
