@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "source/source_holders.h"
+#include "source/source_siblings.h"
 
 #include <stdio.h>
 
@@ -310,6 +311,8 @@ enum status source_mark_poll(struct source_mark *m, struct source_table *table,
         status = read_counter(table, &given, diag);
     else if (rule == RULE_STORED)
         status = read_stored(table, "high_water_mark", &given, diag);
+    if (status == STATUS_OK)
+        status = source_siblings_check(table, s->mark.mark, given, diag);
     if (status == STATUS_OK)
         status = read_bounds(table, &rows, diag);
     drawn = higher(given, rows.highest);

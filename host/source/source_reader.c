@@ -89,6 +89,7 @@ static struct text catalog(void *self, enum source_query which)
     static const enum sql_statement statements[] = {
         [SOURCE_QUERY_COLUMNS] = SQL_SOURCE_COLUMNS,
         [SOURCE_QUERY_DRAWN] = SQL_SOURCE_DRAWN,
+        [SOURCE_QUERY_SIBLINGS] = SQL_SOURCE_SIBLINGS,
         [SOURCE_QUERY_SEQUENCE] = SQL_SOURCE_SEQUENCE,
         [SOURCE_QUERY_HOLDERS] = SQL_SOURCE_HOLDERS,
     };

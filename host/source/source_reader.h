@@ -16,6 +16,7 @@
 enum source_query {
     SOURCE_QUERY_COLUMNS,
     SOURCE_QUERY_DRAWN,    /* optional */
+    SOURCE_QUERY_SIBLINGS, /* optional */
     SOURCE_QUERY_SEQUENCE, /* optional, together with HOLDERS */
     SOURCE_QUERY_HOLDERS,
 };

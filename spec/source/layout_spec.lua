@@ -1,6 +1,7 @@
 -- The tables here have the columns and types of each store's own schema.
 local application = require "spec.support.application"
 local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
 local source = require "spec.support.source"
 
 local ID = "7f1d3c52-9a44-4c0e-8b1a-2f6e5d4c3b2a"
@@ -166,6 +167,30 @@ dialect.each(function(database)
       end
       assert.same({ table.concat(all, " "), table.concat(orders, " ") },
         { app:seen()["A-1"], app:seen "orders"["A-1"] })
+    end)
+
+    it("moontide stalls at an aggregate table that is not listed, but ignores a copy #slow", function()
+      app = source.bare(database)
+      local handlers = { ["p.lua"] = [[return require("moontide").projection "p" { on = { Other = function() end } }]] }
+      local writer = application.new { handlers = handlers }
+      app:on_close(function() writer:close() end)
+      local function write(n, aggregate_type, schema)
+        writer:configure(("database = %q, schema = { %s }"):format(app.shop.url, schema or ""))
+        writer:append { { type = "Added", aggregate_type = aggregate_type, payload = ('{"n":%d}'):format(n) } }
+        writer:ok("run", "--until-idle")
+      end
+      write(1, "cart")
+      app.shop:execute "CREATE TABLE saved_events AS SELECT * FROM EVENT_STORE"
+      app:declare [[database = "shop", layout = "moontide"]]
+      local host = app:start "run"
+      app:await("A-1", "1")
+      write(2, "order", 'aggregates = { order = { events = "order_events" } }')
+      process.wait_until(function() return host:err():find "also has events in order_events" end, 30, "the stall")
+      host:stop()
+      assert.matches("also has events in order_events", app:moontide("run", "--until-idle").err)
+      app:declare [[database = "shop", layout = "moontide", table = { "EVENT_STORE", "order_events" }]]
+      app:drain()
+      assert.same({ ["A-1"] = "1 2" }, app:seen())
     end)
 
     it("moontide honours the start of captured events #slow", function()
