@@ -1,5 +1,5 @@
 #include "cli/cli.h"
-#include "cli/template.h"
+#include "cli/new_from.h"
 
 #include "base/json.h"
 
@@ -123,12 +123,14 @@ static enum status write_filled(const char *path, const char *text,
     return status;
 }
 
-static enum status write_files(const char *folder, struct diag *diag)
+static enum status write_files(const char *folder,
+                               const struct template_file *files,
+                               struct diag *diag)
 {
     char path[PATH_MAX];
     enum status status = STATUS_OK;
 
-    for (const struct template_file *file = template_files;
+    for (const struct template_file *file = files;
          status == STATUS_OK && file->path != NULL; file++) {
         int len = snprintf(path, sizeof(path), "%s/%s", folder, file->path);
 
@@ -138,59 +140,118 @@ static enum status write_files(const char *folder, struct diag *diag)
                             "long",
                             folder);
         status = make_parents(path, strlen(folder) + 1, diag);
+        /* Other files may quote a store's event types, which stay as they are.
+         */
         if (status == STATUS_OK)
-            status = write_filled(path, file->text, diag);
+            status = file->path[0] == '.' ? write_filled(path, file->text, diag)
+                                          : write_file(path, file->text, diag);
     }
     return status;
 }
 
-static void print_result(struct cli *cli, const char *folder)
+static void print_json(struct cli *cli, const char *folder,
+                       const struct new_plan *plan)
 {
     struct buffer out = BUFFER_EMPTY;
 
-    if (cli->json) {
-        buffer_append_string(&out, "{\"folder\":");
-        json_write_string(&out, text_of(folder));
-        buffer_append_string(&out, ",\"files\":[");
-        for (size_t i = 0; template_files[i].path != NULL; i++) {
-            if (i > 0)
-                buffer_append_char(&out, ',');
-            json_write_string(&out, text_of(template_files[i].path));
-        }
-        buffer_append_string(&out, "]}\n");
-        fwrite(out.data, 1, out.len, cli->out);
-        buffer_free(&out);
-        return;
+    buffer_append_string(&out, "{\"folder\":");
+    json_write_string(&out, text_of(folder));
+    buffer_append_string(&out, ",\"files\":[");
+    for (size_t i = 0; plan->files[i].path != NULL; i++) {
+        if (i > 0)
+            buffer_append_char(&out, ',');
+        json_write_string(&out, text_of(plan->files[i].path));
     }
-    for (size_t i = 0; template_files[i].path != NULL; i++)
-        fprintf(cli->out, "%s/%s\n", folder, template_files[i].path);
+    buffer_append_char(&out, ']');
+    if (plan->json != NULL)
+        buffer_printf(&out, ",\"source\":%s", plan->json);
+    buffer_append_string(&out, "}\n");
+    fwrite(out.data, 1, out.len, cli->out);
+    buffer_free(&out);
+}
+
+static void print_text(struct cli *cli, const char *folder,
+                       const struct new_plan *plan)
+{
     if (!cli->quiet)
-        fprintf(cli->err,
-                "\nNext:\n"
-                "  cd %s\n"
-                "  moontide test\n"
+        fputs(plan->summary, cli->out);
+    for (size_t i = 0; plan->files[i].path != NULL; i++)
+        fprintf(cli->out, "%s/%s\n", folder, plan->files[i].path);
+    fflush(cli->out);
+    fputs(plan->warnings, cli->err);
+    if (!cli->quiet)
+        fprintf(cli->err, "\nNext:\n  cd %s\n%s", folder, plan->next);
+}
+
+/* Adds the template's hidden files, which configure editors and tools. */
+static void add_tool_files(struct new_plan *plan, struct arena *arena)
+{
+    struct template_file *files = NULL;
+    size_t count = 0;
+
+    for (; plan->files[count].path != NULL; count++) {
+        files = arena_grow(arena, files, count, sizeof(*files));
+        files[count] = plan->files[count];
+    }
+    for (const struct template_file *file = template_files;; file++) {
+        if (file->path != NULL && file->path[0] != '.')
+            continue;
+        files = arena_grow(arena, files, count, sizeof(*files));
+        files[count++] = *file;
+        if (file->path == NULL)
+            break;
+    }
+    plan->files = files;
+}
+
+static enum status make_plan(struct cli *cli, struct arena *arena,
+                             struct new_plan *plan, struct diag *diag)
+{
+    const char *url = cli_value(cli, "from"), *table = cli_value(cli, "table");
+    enum status status;
+
+    *plan = (struct new_plan){
+        .files = template_files,
+        .summary = "",
+        .warnings = "",
+        .next = "  moontide test\n"
                 "  moontide append events.ndjson\n"
                 "  moontide run --until-idle\n"
                 "  moontide read orders\n",
-                folder);
+    };
+    if (url == NULL)
+        return table == NULL
+                   ? STATUS_OK
+                   : diag_set(diag, STATUS_USAGE, "--table requires --from");
+    status = new_from_plan(url, table, arena, plan, diag);
+    if (status == STATUS_OK)
+        add_tool_files(plan, arena);
+    return status;
 }
 
 enum status cli_new(struct cli *cli, struct diag *diag)
 {
     char *folder = cli->args[0];
     size_t len = strlen(folder);
+    struct arena arena = ARENA_EMPTY;
+    struct new_plan plan;
     enum status status;
 
     while (len > 1 && folder[len - 1] == '/')
         folder[--len] = '\0';
     if (len == 0)
         return diag_set(diag, STATUS_USAGE, "DIR must not be empty");
-    status = make_folder(folder, diag);
+    status = make_plan(cli, &arena, &plan, diag);
+    if (status == STATUS_OK)
+        status = make_folder(folder, diag);
     if (status == STATUS_OK)
         status = check_empty(folder, diag);
     if (status == STATUS_OK)
-        status = write_files(folder, diag);
-    if (status == STATUS_OK)
-        print_result(cli, folder);
+        status = write_files(folder, plan.files, diag);
+    if (status == STATUS_OK && cli->json)
+        print_json(cli, folder, &plan);
+    else if (status == STATUS_OK)
+        print_text(cli, folder, &plan);
+    arena_free(&arena);
     return status;
 }

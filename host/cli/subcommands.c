@@ -21,6 +21,16 @@ const struct cli_option cli_global_options[] = {
 
 static const struct cli_option no_options[] = {{.name = NULL}};
 
+static const struct cli_option new_options[] = {
+    {.name = "from",
+     .argument = "URL",
+     .doc = "project the event store that this database already has"},
+    {.name = "table",
+     .argument = "NAME",
+     .doc = "with --from: the store's table, as NAME or SCHEMA.NAME"},
+    {.name = NULL},
+};
+
 static const char *const schema_words[] = {"print", "names", "upgrade", NULL};
 
 static const struct cli_option schema_options[] = {
@@ -161,7 +171,7 @@ const struct cli_subcommand cli_subcommands[] = {
     {.name = "new",
      .arguments = "DIR",
      .doc = "create a small application with specs",
-     .options = no_options,
+     .options = new_options,
      .min_args = 1,
      .max_args = 1,
      .flags = CLI_PATHS,

@@ -1,6 +1,6 @@
 """Test programs that Debian does not package, cached in the user's cache folder.
 
-    downloads.py kafka|debezium|sdks
+    downloads.py NAME
 
 prints the folder of one, after downloading it if necessary.
 """
@@ -31,7 +31,21 @@ def pip(folder: Path, packages: list[str]) -> list[str]:
     return ["/usr/bin/python3", "-m", "pip", "install", "-q", "--target", str(folder), *packages]
 
 
+def npm(folder: Path, packages: list[str]) -> list[str]:
+    return ["npm", "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit",
+            "--no-fund", "--loglevel=error", *packages]
+
+
 DOWNLOADS = {
+    "axon": (maven, ["org.axonframework:axon-eventsourcing:4.10.3",
+                     "com.fasterxml.jackson.core:jackson-databind:2.18.2",
+                     "com.fasterxml.jackson.datatype:jackson-datatype-jsr310:2.18.2",
+                     "org.postgresql:postgresql:42.7.4",
+                     "org.mariadb.jdbc:mariadb-java-client:3.5.1", *LOGGING]),
+    "emmett": (npm, ["@event-driven-io/emmett-postgresql@0.42.0", "@event-driven-io/dumbo@0.12.7",
+                     "pg@8.23.1"]),
+    "eventsourcing": (pip, ["eventsourcing==9.4.6", "psycopg[binary,pool]==3.2.9"]),
+    "message-db": (npm, ["@eventide/message-db@1.3.1"]),
     "kafka": (maven, ["org.apache.kafka:kafka_2.13:4.4.0", *LOGGING]),
     "debezium": (maven, ["io.debezium:debezium-embedded:3.7.1.Final",
                          "io.debezium:debezium-connector-postgres:3.7.1.Final", *LOGGING]),
@@ -59,5 +73,5 @@ def fetch(name: str) -> Path:
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in DOWNLOADS:
-        sys.exit(__doc__)
+        sys.exit(f"{__doc__}The names are {', '.join(DOWNLOADS)}.")
     print(fetch(sys.argv[1]))

@@ -67,6 +67,9 @@ local function example_files(code, page)
   if code:find('"read-model:account-summary"', 1, true) then
     files["handlers/source.lua"] = blocks(read "docs/projections.md", "lua")()
   end
+  if code:find('"table:store"', 1, true) then
+    files["handlers/source.lua"] = PRELUDE .. 'return moontide.source "store" { layout = "eventsourcing" }'
+  end
   if code:find "collection =" then files["moontide.conf.lua"] = blocks(page, "lua")() end
   if code:find "moontide.inbox" then -- `check` requires these settings, but does not connect
     files["moontide.conf.lua"] = [[return { brokers = { kafka = { url = "kafka://127.0.0.1:1" } },
