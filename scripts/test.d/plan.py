@@ -167,6 +167,8 @@ def jobs(slow: bool) -> Iterator[Job]:
     for dialect in ("postgres", "mysql"):
         yield Job("faults", f"failover {dialect}", quick=False,
                   run=partial(script, f"scripts/faults --case failover --only {dialect}"))
+    for dialect in DIALECTS:
+        yield Job("faults", f"sources {dialect}", partial(faults, "sources", dialect), quick=False)
     yield Job("package", "", partial(script, "scripts/package --check"), quick=False)
     if not WITHOUT_CONDA:
         yield Job("compilers", "", lambda log: log.succeeds("scripts/compilers"), quick=False,
@@ -185,6 +187,7 @@ def jobs(slow: bool) -> Iterator[Job]:
     yield Job("tour", "", steps.tour)
     yield Job("demo", "", steps.demo)
     yield Job("demo", "orders", partial(script, "scripts/demo orders 80"))
+    yield Job("demo", "adopt", partial(script, "scripts/demo adopt 200"), quick=False)
     for preset in ("asan", "release"):
         for path in sorted(ROOT.glob("spec/unit/*/*_test.c")):
             yield Job(f"ctest-{preset}", path.stem, partial(c_test, preset, path.stem), preset,
