@@ -262,14 +262,21 @@ static enum status run_retry(struct op_call *call, struct diag *diag)
     return status;
 }
 
+struct deleting {
+    struct op_call *call;
+    int64_t *deleted;
+};
+
 static enum status delete_delayed(void *arg, struct diag *diag)
 {
-    struct op_call *call = arg;
+    const struct deleting *deleting = arg;
+    struct op_call *call = deleting->call;
     const struct outbox_filter filter = filter_of(call);
 
-    return has_delays(call) ? outbox_delay_delete(&call->context.app->outbox,
-                                                  &filter, call->data, diag)
-                            : STATUS_OK;
+    return has_delays(call)
+               ? outbox_delay_delete(&call->context.app->outbox, &filter,
+                                     deleting->deleted, diag)
+               : STATUS_OK;
 }
 
 static enum status run_delete(struct op_call *call, struct diag *diag)
@@ -277,7 +284,8 @@ static enum status run_delete(struct op_call *call, struct diag *diag)
     const struct outbox_filter filter = filter_of(call);
     int64_t *changed = op_data(call, sizeof(*changed));
     enum status status = has_status(call, "scheduled")
-                             ? tries_run(call->env.db, delete_delayed, call,
+                             ? tries_run(call->env.db, delete_delayed,
+                                         &(struct deleting){call, changed},
                                          diag)
                              : outbox_delete(&call->env, &filter, changed,
                                              diag);
