@@ -73,6 +73,7 @@ static enum status claim(const struct deployment *deployment,
     struct application *app = deployment->app;
     const struct consumer_name name = name_of(d);
     const char *version;
+    bool rekeys = false;
     struct owner owner;
     const struct key_change change = {app, deployment->script, d, &owner};
     enum status status = owner_read(app->db, app->catalog, &name, &owner, diag);
@@ -86,7 +87,9 @@ static enum status claim(const struct deployment *deployment,
     /* Checkpoints are locked before leases, as in a batch. */
     status = checkpoint_lock_all(app->db, app->catalog, owner.consumer_id,
                                  diag);
-    if (status == STATUS_OK && key_change_applies(&change))
+    if (status == STATUS_OK && strcmp(version, OWNER_ANY) != 0)
+        status = key_change_detect(&change, &rekeys, diag);
+    if (status == STATUS_OK && rekeys)
         status = key_change_prepare(&change, diag);
     if (status == STATUS_REFUSED && deployment->accept)
         status = STATUS_OK;
@@ -96,7 +99,7 @@ static enum status claim(const struct deployment *deployment,
     if (status != STATUS_OK || strcmp(version, OWNER_ANY) == 0)
         return status;
     /* Two key functions must never run at the same time. */
-    return fence(deployment, &name, key_change_applies(&change), diag);
+    return fence(deployment, &name, rekeys, diag);
 }
 
 enum status deployment_check(const struct deployment *deployment,
@@ -113,14 +116,15 @@ enum status deployment_check(const struct deployment *deployment,
     status = db_begin_read(app->db, diag);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         const struct consumer_name name = name_of(&list[i]);
+        bool rekeys = false;
         struct owner owner;
         const struct key_change change = {app, deployment->script, &list[i],
                                           &owner};
 
-        if (declaration_is_projection(&list[i]))
-            continue;
         status = owner_read(app->db, app->catalog, &name, &owner, diag);
-        if (status == STATUS_OK && key_change_applies(&change))
+        if (status == STATUS_OK)
+            status = key_change_detect(&change, &rekeys, diag);
+        if (status == STATUS_OK && rekeys)
             status = key_change_check(&change, diag);
     }
     db_rollback(app->db);

@@ -8,6 +8,9 @@
 #include "topic/high_water_mark.h"
 #include "topic/topic_mark.h"
 
+/* Number of positions on which two versions of a key function are compared. */
+#define SAMPLE 500
+
 /* The messages of one source between its lowest and highest checkpoint. */
 struct gap {
     const struct key_change *change;
@@ -88,6 +91,14 @@ static void inspect(struct gap *gap, const struct message *m)
     buffer_free(&now.joined);
 }
 
+static struct event_filter filter_of(const struct declaration *d)
+{
+    return (struct event_filter){.types = d->stored,
+                                 .ntypes = declaration_filter_count(d),
+                                 .aggregates = d->aggregates,
+                                 .naggregates = d->naggregates};
+}
+
 static enum status scan(struct gap *gap, struct diag *diag)
 {
     struct application *app = gap->change->app;
@@ -95,10 +106,7 @@ static enum status scan(struct gap *gap, struct diag *diag)
     const struct declaration *d = gap->former != NULL
                                       ? gap->former
                                       : gap->change->declaration;
-    const struct event_filter filter = {.types = d->stored,
-                                        .ntypes = declaration_filter_count(d),
-                                        .aggregates = d->aggregates,
-                                        .naggregates = d->naggregates};
+    const struct event_filter filter = filter_of(d);
     struct event_range range = {.after = gap->lowest,
                                 .upto = gap->highest,
                                 .limit = env.batch,
@@ -178,7 +186,7 @@ static enum status read_gap(struct gap *gap, bool locks, struct diag *diag)
         if (position > gap->highest)
             gap->highest = position;
     }
-    return gap->lowest < gap->highest ? scan(gap, diag) : STATUS_OK;
+    return STATUS_OK;
 }
 
 static bool has_owners_key(const struct owner *owner,
@@ -214,6 +222,8 @@ static enum status run(const struct key_change *change, bool writes,
 
         checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
         status = read_gap(&gap, writes, diag);
+        if (status == STATUS_OK && gap.lowest < gap.highest)
+            status = scan(&gap, diag);
         if (status == STATUS_OK && gap.moves && gap.pending)
             status = refuse(&gap, diag);
         else if (status == STATUS_OK && gap.moves && writes)
@@ -223,11 +233,88 @@ static enum status run(const struct key_change *change, bool writes,
     return status;
 }
 
-bool key_change_applies(const struct key_change *change)
+/* Sets *differs if the two versions give different keys to a message of the
+ * page that follows `after`. */
+static enum status compare(const struct gap *gap, int64_t after, bool *differs,
+                           struct diag *diag)
 {
-    return !declaration_is_projection(change->declaration) &&
-           strlen(change->owner->version) >= FINGERPRINT_VERSION_KEY &&
-           !has_owners_key(change->owner, change->declaration);
+    const struct key_change *change = gap->change;
+    struct application *app = change->app;
+    const struct event_filter filter = filter_of(gap->former);
+    const struct event_range range = {
+        .after = after,
+        .upto = gap->highest,
+        .limit = SAMPLE,
+        .byte_limit = declared_consumer_env(app).batch_bytes};
+    struct event_page page = {.count = 0};
+    enum status status = event_page_read(topics_find(&app->topics, gap->source),
+                                         app->db, &filter, &range, &page, diag);
+
+    for (size_t i = 0; status == STATUS_OK && !*differs && i < page.count;
+         i++) {
+        struct keys was, now = {.joined = BUFFER_EMPTY};
+
+        *differs = find_keys(gap, app->script, gap->former, &page.messages[i],
+                             &was) &&
+                   find_keys(gap, change->script, change->declaration,
+                             &page.messages[i], &now) &&
+                   !text_equal(buffer_text(&was.joined),
+                               buffer_text(&now.joined));
+        buffer_free(&was.joined);
+        buffer_free(&now.joined);
+    }
+    event_page_free(&page);
+    return status;
+}
+
+/* A key function with unchanged text may call code that has changed. Only its
+ * results show that, so it is tried on the latest and on the unfinished
+ * messages. */
+static enum status try_former(const struct key_change *change,
+                              const struct declaration *former, bool *differs,
+                              struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    enum status status = STATUS_OK;
+
+    for (size_t i = 0; status == STATUS_OK && !*differs && i < d->nsources;
+         i++) {
+        struct gap gap = {
+            .change = change, .source = d->sources[i], .former = former};
+        int64_t latest;
+
+        checkpoints_init(&gap.checkpoints, change->app->settings->partitions);
+        status = read_gap(&gap, false, diag);
+        latest = gap.highest > SAMPLE ? gap.highest - SAMPLE : 0;
+        if (status == STATUS_OK && gap.highest > 0)
+            status = compare(&gap, latest, differs, diag);
+        if (status == STATUS_OK && gap.lowest < latest)
+            status = compare(&gap, gap.lowest, differs, diag);
+        checkpoints_free(&gap.checkpoints);
+    }
+    /* Another program's database may be down, which must not prevent a reload.
+     */
+    return status == STATUS_BUSY || status == STATUS_UNAVAILABLE ? STATUS_OK
+                                                                 : status;
+}
+
+enum status key_change_detect(const struct key_change *change, bool *applies,
+                              struct diag *diag)
+{
+    const struct declaration *d = change->declaration;
+    const struct declaration *former = find_former(change);
+
+    *applies = false;
+    if (strlen(change->owner->version) < FINGERPRINT_VERSION_KEY)
+        return STATUS_OK;
+    if (!has_owners_key(change->owner, d)) {
+        *applies = !declaration_is_projection(d);
+        return STATUS_OK;
+    }
+    if (!d->own_key || former == NULL ||
+        strcmp(former->version, d->version) == 0)
+        return STATUS_OK;
+    return try_former(change, former, applies, diag);
 }
 
 enum status key_change_check(const struct key_change *change, struct diag *diag)

@@ -1,8 +1,8 @@
 /*
- * Key change -- guards a new key function of a consumer that is never rebuilt,
- * such as a listener or a saga. Its partitions can be at different positions. A
- * message between those positions would be skipped or applied twice if the new
- * function moved it to another partition.
+ * Key change -- guards a new key function that takes effect without a rebuild.
+ * A consumer's partitions can be at different positions. A message between
+ * those positions would be skipped or applied twice if the new function moved
+ * it to another partition.
  */
 #ifndef HOST_APP_KEY_CHANGE_H
 #define HOST_APP_KEY_CHANGE_H
@@ -19,9 +19,10 @@ struct key_change {
     const struct owner *owner;
 };
 
-/** Whether the declaration replaces the owner's key function without a
- * rebuild. */
-bool key_change_applies(const struct key_change *change);
+/** In the caller's transaction: sets *applies if the declaration replaces the
+ * owner's key function without a rebuild. */
+enum status key_change_detect(const struct key_change *change, bool *applies,
+                              struct diag *diag) MUST_CHECK;
 
 /** In the caller's transaction: REFUSED if the change could skip a message or
  * apply it twice. */

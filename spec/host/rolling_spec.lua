@@ -296,6 +296,21 @@ dialect.each(function(database)
         assert.equal(40, app:count "seen")
       end)
 
+      it("notices that a reload changes a function which the key function calls", function()
+        local function calling(key) return ("local function name() return %q end\n"):format(key) .. keyed "name()" end
+        write("one", calling "b")
+        append "Paid"
+        app:ok(on("one", "run", "--until-idle"))
+        app.db:execute "UPDATE CONSUMER_CHECKPOINTS SET position = 0 WHERE partition_no = 0"
+        start_paused()
+        write("one", calling "a")
+        app:ok(on("one", "reload"))
+        app:ok(on("one", "resume", "c"))
+        append "Paid"
+        wait(function() return number "SELECT min(position) FROM CONSUMER_CHECKPOINTS" == 40 end)
+        assert.equal(40, app:count "seen")
+      end)
+
       it("refuses a reload that would skip messages, but not one that keeps their keys #slow", function()
         lag_behind '"a"'
         start_paused()

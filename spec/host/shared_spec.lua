@@ -96,7 +96,9 @@ dialect.each(function(database)
       assert.matches('"n":', app:ok("--json", "read", "grouped", "k2!", "--wait", tostring(appended)))
       assert.matches('"n":', app:ok("--json", "read", "p1", "k2", "--wait", tostring(appended)))
       await_all()
-      for _, consumer in ipairs(app:json("status").consumers) do assert.equal(0, consumer.lag.messages, consumer.name) end
+      for _, consumer in ipairs(app:json("status").consumers) do
+        assert.equal(0, consumer.lag.messages, consumer.name)
+      end
       if WORKERS > 1 then app:ok("run", "--until-idle") end
       await_all()
     end)

@@ -343,8 +343,8 @@ static const char *stall_cause(const struct status_report *report,
     if (consumer->nowners > 0)
         return status_owner_missing(consumer)
                    ? "the lease of its host has expired; start `moontide run`"
-                   : "its host is stalled or has just stopped; see the host's "
-                     "log";
+                   : "its host is stalled or has just stopped, or it waits for "
+                     "a lock; see the host's log";
     return report->nscripts > 0 ? "no host has claimed it; see the hosts' logs"
                                 : "check that `moontide run` is running";
 }
