@@ -306,9 +306,9 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection,
                                   const char *version, const char *data,
                                   size_t *size, void **context)
 {
-    struct server *server = arg;
     struct client *client = *context;
 
+    (void)arg;
     (void)version;
     if (client == NULL) {
         client = MHD_get_connection_info(connection,
