@@ -82,7 +82,7 @@ dialect.each(function(database)
 
     if database.name ~= "sqlite" then return end
 
-    it("reads no more of the database with ten times the events, nor does /v1/status", function()
+    it("reads no more of the database with ten times the events, nor does /v1/status #slow", function()
       app = application.new { handlers = { ["spec.lua"] = http.HANDLERS } }
       local function bytes_read(events)
         local lines = {}
@@ -98,7 +98,8 @@ dialect.each(function(database)
         end
         for _, path in ipairs { "/metrics", "/v1/status" } do
           api = http.serve(app) -- a new server has an empty page cache
-          api:get "/livez"
+          -- The first sample of the history reads the database too.
+          process.wait_until(function() return api:get("/v1/history").json.samples[1] end, 30, "a sample")
           bytes = bytes - total()
           assert.equal(200, api:get(path).code)
           bytes = bytes + total()
