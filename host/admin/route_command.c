@@ -64,6 +64,13 @@ static void answer(void *arg, size_t index,
                              outcome->invalid ? PROBLEM_INVALID_ARGUMENTS
                                               : PROBLEM_SCRIPT,
                              "%s", diag->message);
+        /* The full text names another caller's command and aggregate. */
+        else if (admin_problem_of_diag(diag) == PROBLEM_ID_REUSED &&
+                 !admin_access_has(request, ADMIN_READ | ADMIN_EVENTS,
+                                   TEXT_NONE))
+            admin_problem_as(request, PROBLEM_ID_REUSED,
+                             "the Idempotency-Key was used for another command "
+                             "or aggregate; use a new key for each command");
         else
             admin_fail(request, diag);
         return;

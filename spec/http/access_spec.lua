@@ -79,6 +79,18 @@ describe("access to the HTTP server", function()
     assert.matches("^%d+$", narrow.start)
   end)
 
+  it("does not tell a writer whose command has a reused key", function()
+    local function send(id, scope)
+      local headers = as(scope)
+      headers["Idempotency-Key"] = "shared"
+      return api:post("/v1/commands/counter/" .. id .. "/nothing", {}, headers)
+    end
+    assert.equal(200, send("private", "write").code)
+    local refused = send("mine", "commands:counter").json
+    assert.equal("urn:moontide:problem:id-reused", refused.type)
+    assert.not_matches("private", refused.detail)
+  end)
+
   it("accepts a ticket only for its filters, and only until it expires", function()
     local issued = api:get("/v1/events/ticket?key=A&type=Added&type=a%26b+c", as "events").json
     assert.not_matches("token%-of", issued.url)
