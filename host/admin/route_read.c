@@ -1,6 +1,7 @@
 #include "admin/route_read.h"
 
 #include "admin/access.h"
+#include "admin/renamed.h"
 #include "base/map.h"
 #include "ops/op_read_models.h"
 
@@ -102,6 +103,9 @@ static void read_projection(struct application *app, const char *name,
                              diag.message);
         else if (status != STATUS_OK)
             admin_fail(request, &diag);
+        else if (request->waits && progress.consumer_id[0] == '\0' &&
+                 admin_renamed_refuse(app, request, name))
+            continue;
         else if (!is_ready(request, &progress))
             continue;
         else if (request->call.op == &op_read_models[OP_READ_SHOW])
@@ -114,6 +118,10 @@ static void read_projection(struct application *app, const char *name,
     }
     if (nkeyed > 0)
         read_keys(&progress, keyed, nkeyed, &arena);
+    /* A rename may have taken the table along. */
+    for (size_t i = 0; i < count; i++)
+        if (requests[i]->failure == STATUS_PERMANENT)
+            admin_renamed_refuse(app, requests[i], name);
     arena_free(&arena);
 }
 
@@ -133,7 +141,10 @@ static void run(const struct op_context *context,
 {
     for (size_t n; count > 0; requests += n, count -= n) {
         n = admin_gather(requests, count, same_projection);
-        read_projection(context->app, projection_of(requests[0]), requests, n);
+        read_projection(context->app,
+                        op_read_current_name(context->app->script,
+                                             projection_of(requests[0])),
+                        requests, n);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "admin/route_stream.h"
 
 #include "admin/access.h"
+#include "admin/renamed.h"
 #include "admin/ticket.h"
 #include "base/json_member.h"
 #include "base/memory.h"
@@ -14,6 +15,7 @@
 #define TTL_MAX_US   (3600 * CLOCK_SECOND)
 #define PAGE_BYTES   ((size_t)256 << 10)
 #define HEARTBEAT_US (5 * CLOCK_SECOND)
+#define RECHECK_US   CLOCK_SECOND
 
 /* The pause after a round grows with its work, so that streams leave the
  * processor to the consumers. */
@@ -33,7 +35,7 @@ struct stream {
     struct op_event_reader reader;
     bool opened;
     int64_t resume; /* Last-Event-ID, or -1 */
-    int64_t heartbeat_at;
+    int64_t heartbeat_at, recheck_at;
     struct shared_page *shared;
     size_t next; /* index of the next message in `shared` */
     struct text unsent;
@@ -179,12 +181,32 @@ static enum status read_page(struct application *app,
     return status;
 }
 
+/* Fails if the streams' topic was switched off or renamed. They would otherwise
+ * stay open and never receive another event. */
+static enum status recheck(struct application *app,
+                           struct admin_request **requests, size_t count,
+                           struct diag *diag)
+{
+    int64_t now = clock_monotonic();
+    bool due = false;
+
+    for (size_t i = 0; i < count; i++)
+        due |= now >= ((struct stream *)requests[i]->state)->recheck_at;
+    if (!due)
+        return STATUS_OK;
+    for (size_t i = 0; i < count; i++)
+        ((struct stream *)requests[i]->state)->recheck_at = now + RECHECK_US;
+    return op_events_recheck(reader_of(requests[0]), app, diag);
+}
+
 static void read_topic(struct application *app, struct admin_request **requests,
                        size_t count, int64_t *cost)
 {
     struct diag diag;
     enum status status = op_events_refresh(reader_of(requests[0]), app, &diag);
 
+    if (status == STATUS_OK)
+        status = recheck(app, requests, count, &diag);
     for (size_t i = 1; i < count; i++)
         reader_of(requests[i])->upto = reader_of(requests[0])->upto;
     for (size_t n; count > 0; requests += n, count -= n) {
@@ -222,6 +244,16 @@ static enum status open_reader(struct application *app,
     return status;
 }
 
+static void fail(struct application *app, struct admin_request *request,
+                 const char *topic, const struct diag *diag)
+{
+    const char *projection = read_model_topic_projection(topic);
+
+    if (diag->status != STATUS_USAGE || projection == NULL ||
+        !admin_renamed_refuse(app, request, projection))
+        admin_fail(request, diag);
+}
+
 static void run_page(const struct op_context *context,
                      struct admin_request **requests, size_t count)
 {
@@ -233,7 +265,10 @@ static void run_page(const struct op_context *context,
     if (status == STATUS_OK)
         status = op_events_page(&requests[0]->call, context->app, reader,
                                 &diag);
-    admin_finish(requests[0], status, &diag);
+    if (status == STATUS_OK)
+        admin_finish(requests[0], status, &diag);
+    else
+        fail(context->app, requests[0], reader.topic, &diag);
 }
 
 static void open_stream(struct application *app, struct admin_request *request)
@@ -246,7 +281,7 @@ static void open_stream(struct application *app, struct admin_request *request)
     stream->opened = open_reader(app, request, &stream->reader, &diag) ==
                      STATUS_OK;
     if (!stream->opened)
-        admin_fail(request, &diag);
+        fail(app, request, stream->reader.topic, &diag);
     if (stream->resume >= 0)
         stream->reader.after = stream->resume;
     /* Without an id, a browser that reconnects before the first event would

@@ -11,6 +11,7 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "cli/check_source.h"
+#include "cli/check_warnings.h"
 
 #include <inttypes.h>
 
@@ -262,12 +263,12 @@ static void write_inboxes(struct buffer *out,
 }
 
 static void write_json(const struct settings *settings,
-                       const struct script *script, struct buffer *out)
+                       const struct script *script, const char *const *warnings,
+                       struct buffer *out)
 {
     size_t count = 0;
     const struct declaration *declarations = script_declarations(script,
                                                                  &count);
-    const char *const *warnings = script_warnings(script);
     const struct event_types *types = script_event_types(script);
     const struct publishers *publishers = script_publishers(script);
     size_t naggregates;
@@ -313,7 +314,7 @@ static void write_json(const struct settings *settings,
     buffer_append_string(out, "],\"sources\":[");
     check_source_json(out, script_sources(script));
     buffer_append_string(out, "],\"warnings\":[");
-    for (size_t i = 0; warnings != NULL && warnings[i] != NULL; i++) {
+    for (size_t i = 0; warnings[i] != NULL; i++) {
         if (i > 0)
             buffer_append_char(out, ',');
         json_write_string(out, text_of(warnings[i]));
@@ -505,7 +506,7 @@ static void print_settings(const struct settings *settings, struct buffer *out)
 static void print_warnings(const char *const *warnings, const char *before,
                            struct buffer *out)
 {
-    for (size_t i = 0; warnings != NULL && warnings[i] != NULL; i++) {
+    for (size_t i = 0; warnings[i] != NULL; i++) {
         buffer_append_string(out, before);
         output_safe(out, text_of(warnings[i]));
         buffer_append_char(out, '\n');
@@ -513,12 +514,12 @@ static void print_warnings(const char *const *warnings, const char *before,
 }
 
 static void print_text(const struct settings *settings,
-                       const struct script *script, struct buffer *out)
+                       const struct script *script, const char *const *warnings,
+                       struct buffer *out)
 {
     size_t count = 0;
     const struct declaration *declarations = script_declarations(script,
                                                                  &count);
-    const char *const *warnings = script_warnings(script);
     const struct event_types *types = script_event_types(script);
     const struct publishers *publishers = script_publishers(script);
     size_t naggregates;
@@ -550,7 +551,7 @@ static void print_text(const struct settings *settings,
         script_sources(script)->count == 0 &&
         count + naggregates + types->count + publishers->count == 0)
         buffer_append_string(out, "  none\n");
-    if (warnings != NULL && warnings[0] != NULL)
+    if (warnings[0] != NULL)
         buffer_append_string(out, "\nWarnings\n");
     print_warnings(warnings, "  ", out);
     buffer_append_string(out, "\n"
@@ -560,7 +561,9 @@ static void print_text(const struct settings *settings,
 enum status cli_check(struct cli *cli, struct diag *diag)
 {
     struct application app;
+    struct arena arena = ARENA_EMPTY;
     struct buffer out = BUFFER_EMPTY;
+    const char *const *warnings;
     enum status status = cli_open(cli, APPLICATION_SCRIPTS, &app, diag);
 
     if (status != STATUS_OK)
@@ -576,14 +579,16 @@ enum status cli_check(struct cli *cli, struct diag *diag)
         application_close(&app);
         return status;
     }
+    warnings = check_warnings(&app, &arena);
     if (cli->json)
-        write_json(app.settings, app.script, &out);
+        write_json(app.settings, app.script, warnings, &out);
     else if (cli->quiet)
-        print_warnings(script_warnings(app.script), "", &out);
+        print_warnings(warnings, "", &out);
     else
-        print_text(app.settings, app.script, &out);
+        print_text(app.settings, app.script, warnings, &out);
     fwrite(buffer_text(&out).data, 1, out.len, cli->out);
     buffer_free(&out);
+    arena_free(&arena);
     application_close(&app);
     return STATUS_OK;
 }

@@ -3,6 +3,7 @@
 #include "app/table_sources.h"
 #include "base/json.h"
 #include "base/json_member.h"
+#include "ops/op_read_models.h"
 #include "topic/high_water_mark.h"
 #include "topic/read_model_switch.h"
 #include "topic/topic_mark.h"
@@ -131,6 +132,24 @@ static enum status check_topic(struct application *app, const char *topic,
                     topic);
 }
 
+/* The topic of a renamed projection keeps its positions, so a reader that uses
+ * the former name can continue. */
+static const char *current_topic(struct op_call *call,
+                                 const struct application *app)
+{
+    const char *topic = topic_of(call);
+    const char *projection = read_model_topic_projection(topic);
+    struct buffer name = BUFFER_EMPTY;
+
+    if (projection == NULL || app->script == NULL)
+        return topic;
+    buffer_printf(&name, TOPIC_READ_MODEL "%s",
+                  op_read_current_name(app->script, projection));
+    topic = arena_string(&call->arena, buffer_text(&name));
+    buffer_free(&name);
+    return topic;
+}
+
 enum status op_events_open(struct op_call *call, struct application *app,
                            struct op_event_reader *reader, struct diag *diag)
 {
@@ -141,7 +160,7 @@ enum status op_events_open(struct op_call *call, struct application *app,
     enum status status;
 
     *reader = (struct op_event_reader){
-        .topic = topic_of(call),
+        .topic = current_topic(call, app),
         .page_bytes = PAGE_BYTES,
         .filter.types = types,
         .filter.key = text_of(key != NULL ? key : op_text(call, "aggregate")),
@@ -156,6 +175,14 @@ enum status op_events_open(struct op_call *call, struct application *app,
     status = op_events_refresh(reader, app, diag);
     reader->after = reader->upto;
     return status;
+}
+
+enum status op_events_recheck(const struct op_event_reader *reader,
+                              struct application *app, struct diag *diag)
+{
+    return read_model_topic_projection(reader->topic) != NULL
+               ? check_topic(app, reader->topic, diag)
+               : STATUS_OK;
 }
 
 enum status op_events_refresh(struct op_event_reader *reader,
@@ -207,7 +234,8 @@ enum status op_events_page(struct op_call *call, struct application *app,
     buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
                   reader.after, reader.after < reader.upto ? "true" : "false");
     event_page_free(&page);
-    return status;
+    /* After a rename during the read, `next` would be past unread messages. */
+    return status == STATUS_OK ? op_events_recheck(&reader, app, diag) : status;
 }
 
 static enum status run_list(struct op_call *call, struct diag *diag)

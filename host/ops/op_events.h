@@ -40,6 +40,10 @@ struct op_event_reader {
 enum status op_events_open(struct op_call *call, struct application *app,
                            struct op_event_reader *reader,
                            struct diag *diag) MUST_CHECK;
+/** USAGE if the reader's topic has been switched off or renamed. */
+enum status op_events_recheck(const struct op_event_reader *reader,
+                              struct application *app,
+                              struct diag *diag) MUST_CHECK;
 enum status op_events_refresh(struct op_event_reader *reader,
                               struct application *app,
                               struct diag *diag) MUST_CHECK;

@@ -87,6 +87,22 @@ enum status op_read_projection(const struct script *script, const char *name,
                     near != NULL ? near : "", near != NULL ? "'?" : "");
 }
 
+const char *op_read_current_name(const struct script *script, const char *name)
+{
+    size_t count;
+    const struct declaration *list = script_declarations(script, &count);
+    const char *current = name;
+
+    for (const struct declaration *d = list; d < list + count; d++) {
+        if (strcmp(d->name, name) == 0)
+            return name;
+        for (size_t i = 0; i < d->nrenamed_from; i++)
+            if (text_equal(d->renamed_from[i], text_of(name)))
+                current = d->name;
+    }
+    return current;
+}
+
 static enum status parse_where(const char *given, struct arena *arena,
                                struct read_model_where *where,
                                struct diag *diag)

@@ -25,6 +25,9 @@ struct op_read {
 enum status op_read_projection(const struct script *script, const char *name,
                                const struct declaration **found,
                                struct diag *diag) MUST_CHECK;
+/** The name of the projection whose `renamed_from` lists `name`. Returns `name`
+ * if there is none, or if the scripts declare `name` itself. */
+const char *op_read_current_name(const struct script *script, const char *name);
 /** Whether the awaited position is applied. BUSY if it is not and `waited_us`
  * has reached the timeout; otherwise as read_progress_check. */
 enum status op_read_ready(const struct op_call *call,
