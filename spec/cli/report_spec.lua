@@ -86,7 +86,7 @@ dialect.each(function(database)
     it("gives configuration, declarations and warnings as JSON", function()
       local found = app:json "check"
       assert.same({ "aggregates", "configuration", "declarations", "event_types", "inboxes", "outboxes",
-        "publishers", "warnings" }, keys(found))
+        "publishers", "schedules", "sources", "warnings" }, keys(found))
       assert.same({}, found.warnings)
       local by_name = {}
       for _, declaration in ipairs(found.declarations) do by_name[declaration.name] = declaration end
