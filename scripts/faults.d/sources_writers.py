@@ -121,7 +121,8 @@ def eventsourcing(database: Any, folder: pathlib.Path) -> Callable[[], Writer]:
 
 
 def axon(database: Any, folder: pathlib.Path) -> Callable[[], Writer]:
-    path = f"{download('axon')}/*:{folder}/classes"
+    path = ":".join(map(str, [folder / "classes", *pathlib.Path(download("axon")).glob("*.jar")]))
+    # Debian's JRE has the compiler's module, but no javac.
     subprocess.run(["java", "-m", "jdk.compiler/com.sun.tools.javac.Main", "-proc:none",
                     "-cp", path, "-d", folder / "classes", PARTS / "AxonWriter.java"], check=True)
     scheme = "postgresql" if database.name == "postgres" else "mariadb"
