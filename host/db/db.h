@@ -41,8 +41,9 @@ struct db_options {
     /** With `read_only`: the database is another program's. It may be a
      * replica, and the session needs no default schema. */
     bool foreign;
-    /** The tables that scripts may read but not write. The list ends with a
-     * NULL value, and may be NULL. Borrowed until db_close. */
+    /** The tables that scripts may read but not write. The list ends with an
+     * entry whose value is NULL. The pointer may be NULL. Borrowed until
+     * db_close. */
     const struct catalog_name *host_tables;
     bool no_prepare; /* do not prepare statements; for poolers */
     /** Microseconds after which the server ends a session that is idle in a
@@ -273,7 +274,7 @@ bool db_is_null(const struct db_rows *rows, size_t column);
 int64_t db_get_int64(struct db_rows *rows, size_t column);
 double db_get_double(struct db_rows *rows, size_t column);
 bool db_get_bool(struct db_rows *rows, size_t column);
-/** Also reads BYTES. */
+/** Reads a TEXT or BYTES value. */
 struct text db_get_text(struct db_rows *rows, size_t column);
 int64_t db_get_timestamp(struct db_rows *rows, size_t column);
 struct uuid db_get_uuid(struct db_rows *rows, size_t column);
@@ -324,7 +325,8 @@ struct db_table {
 enum db_bulk {
     DB_INSERT,
     DB_UPSERT, /* insert, or update the row that has the same key */
-    /** Like DB_UPSERT, but tries the update first; rows in any order. */
+    /** Like DB_UPSERT, but tries the update first. The rows may be written in
+     * any order. */
     DB_MERGE,
     DB_UPDATE, /* each row must match key and guards, else CONFLICT */
     DB_DELETE, /* like DB_UPDATE, each row must match */
@@ -370,7 +372,7 @@ enum status db_lookup(struct db *db, const struct db_table *table,
                       const struct text *keys, size_t nkeys, db_lookup_fn fn,
                       void *arg, struct diag *diag) MUST_CHECK;
 
-/** The database's clock. */
+/** Queries the database's current time, in microseconds since 1970. */
 enum status db_now(struct db *db, int64_t *now_us,
                    struct diag *diag) MUST_CHECK;
 /** The database's clock, accurate to about one round trip. It queries the

@@ -17,7 +17,7 @@ struct db_pending_commit {
     enum status status;
     struct diag diag;
     int64_t failed_tag;
-    int64_t time;  /* limit of the wait in microseconds; 0: none */
+    int64_t time;  /* wait limit, a duration in microseconds; 0: none */
     int64_t *tags; /* tags of the statements that were sent */
     size_t ntags, capacity;
 };
@@ -36,7 +36,7 @@ struct db {
     bool broken; /* ending a savepoint failed; only db_rollback helps */
     enum db_wait lock_wait;
     enum db_wait yield; /* see db/db_yield.h */
-    int64_t deadline;   /* statement deadline; 0: none */
+    int64_t deadline;   /* statement deadline, a monotonic time; 0: none */
     int64_t asked_at;   /* monotonic time of db_clock's last query; 0: never */
     int64_t ahead_us;   /* database clock minus monotonic clock */
     struct diag failure;

@@ -37,7 +37,7 @@ enum status db_begin(struct db *db, struct diag *diag)
 
     if (status != STATUS_OK || db->yield == DB_WAIT_USUAL)
         return status;
-    db->lock_wait = DB_WAIT_USUAL; /* each transaction starts with this wait */
+    db->lock_wait = DB_WAIT_USUAL; /* the default for each transaction */
     status = db_lock_wait(db, db->yield, diag);
     if (status != STATUS_OK)
         db_rollback(db);
@@ -70,8 +70,8 @@ bool db_in_transaction(const struct db *db)
 
 /* --- savepoints ---------------------------------------------------------- */
 
-/* The deadline is for a script's statements and must not interrupt a savepoint
- * command. */
+/* The deadline applies to a script's statements and must not interrupt a
+ * savepoint command. */
 typedef enum status (*savepoint_fn)(struct db_session *session, int depth,
                                     struct diag *diag);
 
@@ -126,8 +126,8 @@ enum status db_rollback_to(struct db *db, struct diag *diag)
         (void)db_core_settle(db, status, diag);
         return was_doomed ? db_core_ready(db, diag) : status;
     }
-    /* A failed transaction cannot set savepoints, so the failure always came
-     * after the innermost one. */
+    /* A failed transaction cannot set savepoints, so the failure came after the
+     * innermost savepoint and is now undone. */
     db->doomed = false;
     db->failed_tag = -1;
     db->depth--;

@@ -222,7 +222,8 @@ static inline int64_t driver_probe_interval(int64_t deadline, int64_t silence,
     return share > DRIVER_PROBE_SOONEST_US ? share : DRIVER_PROBE_SOONEST_US;
 }
 
-/** How long a probe may take, given how long the session took to connect. */
+/** Returns the time limit of a probe, given how long the session took to
+ * connect. */
 static inline int64_t driver_probe_timeout(int64_t connect_us)
 {
     return 2 * DRIVER_PROBE_INTERVAL_US + 4 * connect_us;

@@ -1,10 +1,9 @@
 /*
- * Queue -- a transaction's unsent statements, in order.
- *
- * Marks count from the connection's first statement, so they stay comparable
- * after part of the queue was sent. Parameters are copied into an arena that is
- * reset with the queue. The rows of bulk statements are borrowed. Only the db
- * core uses the queue; drivers see its array of items.
+ * Queue -- a transaction's unsent statements, in order. A mark is a count of
+ * statements since the connection's first, so marks stay comparable after part
+ * of the queue was sent. Parameters are copied into an arena that is reset with
+ * the queue. The rows of bulk statements are borrowed. Only the db core uses
+ * the queue; drivers see its array of items.
  */
 #ifndef HOST_DB_QUEUE_H
 #define HOST_DB_QUEUE_H

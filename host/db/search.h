@@ -11,8 +11,8 @@
 /** A row must match every field that is set. */
 struct search {
     const char *text; /* a substring; NULL: any */
-    int64_t since;    /* inclusive; 0: any */
-    int64_t until;    /* exclusive; 0: any */
+    int64_t since;    /* earliest time, inclusive; 0: no limit */
+    int64_t until;    /* latest time, exclusive; 0: no limit */
 };
 
 bool search_narrows(const struct search *search);

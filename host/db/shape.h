@@ -32,7 +32,8 @@ enum db_kind {
 struct db_shape_column {
     const char *name;
     enum db_kind kind;
-    /** DECIMAL: total digits; TEXT read from the database: length or 0. */
+    /** For DECIMAL, the total number of digits. For TEXT read from the
+     * database, the length or 0. */
     int precision;
     int scale;
     bool not_null;
@@ -52,7 +53,7 @@ struct db_shape {
 
 /* The change to one column. A new or retyped column is NULL in every row. */
 struct db_column_change {
-    struct db_shape_column column; /* as it must be afterwards */
+    struct db_shape_column column; /* the column after the change */
     bool add, retype;
     bool clear;             /* sets every value to NULL */
     const char *drop_index; /* or NULL */

@@ -13,7 +13,7 @@
 struct traits_entry {
     struct traits_entry *next;
     char *table;
-    int64_t expires_at; /* clock_monotonic */
+    int64_t expires_at; /* a clock_monotonic time */
     struct arena arena;
     struct traits traits;
 };

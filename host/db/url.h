@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-/** Used when nothing is configured. */
+/** The URL that is used when no database is configured. */
 #define DB_URL_DEFAULT "sqlite:moontide.db"
 
 /** For internal use: a nameless file that disappears with its connection. */

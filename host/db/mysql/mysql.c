@@ -141,7 +141,7 @@ static enum status run_query_int(struct db_session *session, const char *text,
 }
 
 /* DDL commits implicitly, so a transaction cannot exclude another host that
- * creates tables. A lock named after the database does. */
+ * creates tables. A lock named after the database is used instead. */
 static enum status begin_schema(struct db_session *session, struct diag *diag)
 {
     int64_t seconds = session->busy_timeout / CLOCK_SECOND;

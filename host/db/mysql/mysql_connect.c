@@ -104,7 +104,7 @@ static void set_options(const struct db_session *session, bool tls)
 {
     const struct mysql_url *url = &session->url;
     MYSQL *handle = session->handle;
-    /* No watch guards a probe's connection. */
+    /* A probe's connection has no watch, so it needs a short timeout. */
     unsigned answer = session->is_probe ? url->connect_timeout
                                         : MYSQL_ANSWER_SECONDS;
     my_bool off = 0;
@@ -273,7 +273,7 @@ static enum status run_settings(struct db_session *session, struct diag *diag)
                   " lock_wait_timeout = %" PRId64 ","
                   " foreign_key_checks = 1, unique_checks = 1,"
                   " completion_type = NO_CHAIN, sql_auto_is_null = 0,"
-                  /* The driver parses some messages. */
+                  /* English, because the driver parses some messages. */
                   " lc_messages = 'en_US',"
                   " sql_safe_updates = 0, sql_big_selects = 1,"
                   " sql_select_limit = 18446744073709551615,"
@@ -369,7 +369,7 @@ static enum status start_watch(struct db_session *session, int64_t connect_us,
     if (status == STATUS_OK)
         status = mysql_statement_run(session, text, diag);
     /* Galera may refuse named locks. The lock is only needed to interrupt
-     * statements, which a server with its own timeouts does itself. */
+     * statements, and a server with its own timeouts interrupts them itself. */
     if (status != STATUS_PERMANENT || !session->server->has_timeouts)
         return status;
     mysql_watch_close(session->watch);

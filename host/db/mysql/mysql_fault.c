@@ -25,7 +25,8 @@ enum error_class {
     CLASS_PERMANENT,
     CLASS_UNIQUE,
     CLASS_CONFLICT, /* the server rolled everything back */
-    /* The server undid only the statement; the driver undoes the rest. */
+    /* The server undid only the statement; the driver rolls back the
+     * transaction. */
     CLASS_LOCK_WAIT,
     CLASS_STALE, /* the prepared statement is out of date */
     CLASS_LOST,

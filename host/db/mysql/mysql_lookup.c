@@ -3,8 +3,8 @@
 #include "base/map.h"
 #include "db/driver_bulk.h"
 
-/* Keys per statement. Few sizes mean few prepared statements. A shorter list is
- * padded with its last key. */
+/* The allowed numbers of keys per statement. Few sizes mean few prepared
+ * statements. A shorter list is padded with its last key. */
 static const size_t sizes[] = {1, 8, 64, 512};
 
 struct lookup {

@@ -25,7 +25,7 @@ struct sent {
     int64_t expect;                    /* rows, or DB_ANY_ROWS */
     /* The bulk statement's row if it has only one, or NULL. */
     const struct db_value *row;
-    bool *found; /* receives whether it matched a row; may be NULL */
+    bool *found; /* set to whether a row matched; may be NULL */
 };
 
 struct run {
@@ -35,7 +35,7 @@ struct run {
     size_t nsent;
     size_t failed;
     enum status status; /* the first failure */
-    int64_t failed_at;  /* clock_monotonic of that failure */
+    int64_t failed_at;  /* monotonic time of the first failure */
     struct diag *diag;
 };
 
@@ -136,7 +136,7 @@ static bool gives_up(const struct run *run)
 {
     if (run->status == STATUS_OK)
         return false;
-    /* MySQL keeps the connection after a time limit, because the watch
+    /* On MySQL the connection is kept after a time limit, because the watch
      * interrupts the remaining statements. */
     return (run->status == STATUS_FAILED &&
             run->session->server->has_timeouts) ||

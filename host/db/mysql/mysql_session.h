@@ -44,9 +44,9 @@
 #define MYSQL_CACHE_MAX  128 /* prepared statements kept per session */
 #define MYSQL_LISTED_MAX 256 /* rows per statement without array binding */
 
-/* Time limits in seconds: for a statement; for its answer, after which the
- * server is considered dead; and for a silent host, after which the server
- * releases its locks. */
+/* Time limits in seconds. STATEMENT limits a statement's run time. After ANSWER
+ * without a reply, the server is considered dead. After the host has been
+ * silent for SILENCE, the server releases the host's locks. */
 #define MYSQL_STATEMENT_SECONDS 60
 #define MYSQL_ANSWER_SECONDS    75
 #define MYSQL_SILENCE_SECONDS   120
@@ -88,7 +88,7 @@ struct db_session {
     MYSQL *handle; /* NULL after a failed reconnect */
     const struct mysql_server *server;
     struct mysql_watch *watch; /* NULL until the session is set up */
-    int64_t active_at; /* clock_monotonic of the last watched statement */
+    int64_t active_at; /* monotonic time of the last watched statement */
     struct mysql_url url;
     bool read_only;
     bool foreign;  /* see struct db_options */
@@ -113,7 +113,7 @@ struct db_session {
 
     enum db_wait script_wait; /* see db_lock_wait */
     enum db_wait server_wait; /* the wait currently set on the server */
-    int64_t deadline;         /* clock_monotonic; 0: none */
+    int64_t deadline;         /* a clock_monotonic time; 0: none */
     /* The server's current statement time limit in microseconds; 0: default. */
     int64_t time_limit;
 

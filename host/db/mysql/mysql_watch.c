@@ -23,7 +23,8 @@ struct mysql_watch {
     uint64_t changes; /* number of changes to `wait` */
     int64_t due;
     int64_t wakes_at;
-    /* The time when this wait's running probe shows a hang, or NEVER. */
+    /* The time after which the running probe indicates a hung server, or
+     * NEVER. */
     int64_t hung_at;
     bool fired;
     bool gave_up;
@@ -41,7 +42,8 @@ static bool send_query(MYSQL *handle, const char *text, int64_t timeout_us)
            mysql_read_query_result(handle) == 0;
 }
 
-/* A quick refusal, such as "too many connections", shows a live server. */
+/* A quick refusal, such as "too many connections", proves that the server is
+ * alive. */
 static enum finding probe(const struct mysql_watched *watched, MYSQL **handle)
 {
     struct mysql_url url = *watched->url;
@@ -85,8 +87,8 @@ static void give_up(struct mysql_watch *watch)
     (void)shutdown(watch->watched.socket, SHUT_RDWR);
 }
 
-/* The library's timeouts are whole seconds, so a shorter hang is noticed only
- * when it ends, by the thread that gets its answer first. */
+/* The library's timeouts are whole seconds. A shorter hang is therefore noticed
+ * only when it ends, by whichever thread gets its answer first. */
 static void notice_hang(struct mysql_watch *watch)
 {
     if (watch->hung_at != NEVER && clock_monotonic() >= watch->hung_at)

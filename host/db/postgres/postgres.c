@@ -127,7 +127,7 @@ static enum status run(struct db_session *session,
 {
     enum status status = STATUS_OK;
 
-    /* nothing was sent, so there is nothing to commit */
+    /* If the transaction has sent and queued nothing, no COMMIT is needed. */
     if (count > 0 || !session->begin_pending)
         status = postgres_bulk_run(session, queue, count, end, failed, diag);
     if (end != DB_END_NONE && status == STATUS_OK)

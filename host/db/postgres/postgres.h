@@ -86,7 +86,8 @@ struct postgres_statement {
     size_t nparams;
     bool on_server; /* the server has a statement with this slot's name */
     bool ready;     /* the server's statement has this text */
-    /** The last pipeline that used it; not evicted until that pipeline ends. */
+    /** The last pipeline that used the statement. The statement is not evicted
+     * until that pipeline ends. */
     uint64_t pipe;
     uint64_t used;  /* order of last use */
     uint64_t runs;  /* executions since it was cached */
@@ -185,9 +186,10 @@ struct db_session {
     enum db_origin origin; /* origin of the statement that an error refers to */
 
     char usual_wait[80]; /* the statement that restores lock_timeout */
-    int64_t deadline;    /* clock_monotonic; 0: none */
+    int64_t deadline;    /* a clock_monotonic time; 0: none */
     bool cancelled;      /* the deadline passed in this pipeline */
-    /** If `cancelled`: when to stop waiting for the answer. */
+    /** If `cancelled` is set, the time at which to stop waiting for the
+     * answer. */
     int64_t give_up_at;
 
     /* The commands of the current pipeline. */
@@ -242,7 +244,7 @@ const char *postgres_connect_settings(struct db_session *session);
 
 /* --- postgres_probe.c ---------------------------------------------------- */
 
-/* An expression that tells apart the servers that one address may lead to. */
+/* An SQL expression that distinguishes the servers behind one address. */
 #define PG_SERVER_IDENTITY                                                     \
     "extract(epoch FROM pg_catalog.pg_postmaster_start_time())::text"
 
@@ -256,7 +258,8 @@ enum postgres_finding {
 
 enum postgres_finding postgres_probe(const struct db_session *session,
                                      int64_t timeout_us);
-/** poll(2) for one descriptor until a clock_monotonic time, despite signals. */
+/** Calls poll(2) on one descriptor until the monotonic time `until`, and
+ * restarts it after signals. */
 int postgres_probe_poll(int fd, short events, int64_t until);
 
 /* --- postgres_wait.c ----------------------------------------------------- */
@@ -388,8 +391,8 @@ enum status postgres_param_columns(struct postgres_params *params,
                                    const unsigned *elements,
                                    struct diag *diag) MUST_CHECK;
 /** Returns the element type for sending a column's values to a column of type
- * `target`. It is their own type, or text if their types differ or a cast would
- * round them. */
+ * `target`. It is the values' own type, or text if the values differ in type or
+ * a cast would round them. */
 unsigned postgres_param_element(const struct db_table *table,
                                 const struct db_value *values, size_t nrows,
                                 size_t column, unsigned target);

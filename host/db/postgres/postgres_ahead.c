@@ -35,7 +35,8 @@ static struct postgres_ahead *oldest(struct db_session *session)
 }
 
 /* Copies an integer array parameter, because the caller may change it before
- * the comparison. Returns false if there is more than one. */
+ * the comparison. Returns false if the query has more than one such
+ * parameter. */
 static bool keep_integers(struct postgres_ahead *ahead)
 {
     for (size_t i = 0; i < ahead->nparams; i++) {

@@ -174,9 +174,9 @@ static void append_conflict(const struct bulk *bulk)
         buffer_append_string(bulk->out, "NOTHING");
 }
 
-/* The planner expects ten rows of a prepared statement. For fewer, it would
- * plan each execution again, which costs more than running it. This condition
- * is always true, but lowers the estimate to one row. */
+/* The planner assumes ten rows for a prepared statement's arrays. With fewer
+ * rows, it would plan each execution again, which costs more than running it.
+ * The appended condition is always true, but lowers the estimate to one row. */
 #define FEW_ROWS 9
 
 void postgres_bulk_expect(struct buffer *out, size_t rows)
@@ -210,7 +210,7 @@ static void append_where(const struct bulk *bulk)
             continue;
         buffer_printf(bulk->out, "%st.", between);
         append_column(bulk, i);
-        /* The type json has no equality. */
+        /* The type json has no equality operator, so compare it as text. */
         if (bulk->wants[i]->type == PG_JSON)
             buffer_printf(bulk->out, "::text = v.c%zu::text", i + 1);
         else

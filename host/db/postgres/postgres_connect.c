@@ -100,7 +100,8 @@ static void swallow(void *arg, const char *message)
 
 /* Later connection parameters override earlier ones, and all of them override
  * the service file and the environment. */
-/* The URL overrides the defaults before it, but not the parameters after it. */
+/* The URL overrides the defaults that are listed before it, but not the
+ * parameters listed after it. */
 static void choose_words(const char *url, const struct postgres_hosts *hosts,
                          bool foreign, struct words *words)
 {

@@ -230,13 +230,15 @@ enum status postgres_error(struct db_session *session, const PGresult *result,
                    sizeof(diag->constraint));
     if (session->read_only && strcmp(sqlstate, "42501") == 0)
         add_grant(session, result, diag);
-    /* a syntax error; an unknown table, column or conflict target */
+    /* Malformed means a syntax error, or an unknown table, column or conflict
+     * target. */
     if (status == STATUS_PERMANENT && diag != NULL)
         diag->malformed = postgres_error_is(result, "42601") ||
                           postgres_error_is(result, "42P01") ||
                           postgres_error_is(result, "42703") ||
                           postgres_error_is(result, "42P10");
-    /* 'relation "name" does not exist', in whatever language */
+    /* Takes the table name from 'relation "name" does not exist', in any
+     * language. */
     if (status == STATUS_PERMANENT && postgres_error_is(result, "42P01"))
         diag_name_quoted(diag, field(result, PG_DIAG_MESSAGE_PRIMARY), '"');
     return status;

@@ -33,7 +33,7 @@ struct postgres_ear {
     char *question; /* the query for the channel's name */
     char *channel;
     char *url;
-    int64_t due_at;     /* when to try the next host or repeat LISTEN */
+    int64_t due_at;     /* time to try the next host or repeat LISTEN */
     int64_t timeouts;   /* connection attempts that timed out so far */
     bool was_read_only; /* the server was read-only when it connected */
 };
@@ -152,8 +152,8 @@ static const char *rotate(const char *list, struct buffer *out)
     return out->data;
 }
 
-/* Starts again with the next host first. Each attempt gets more time, in case
- * the hosts are only slow. */
+/* Reconnects, with the next host first in the list. Each attempt gets more
+ * time, in case the hosts are only slow. */
 static void try_next_host(struct postgres_ear *ear)
 {
     PQconninfoOption *options = PQconninfo(ear->conn);

@@ -17,10 +17,11 @@
 struct postgres_rows {
     struct db_rows base;
     PGresult *result;
-    /* Set for a stream; NULL: all rows are in `result`. */
+    /* The session that streams the rows, or NULL if all rows are in
+     * `result`. */
     struct db_session *session;
     uint64_t stream; /* the session's stream number */
-    int row;         /* -1 before the first */
+    int row;         /* -1 before the first row */
     int nrows;
     size_t ncolumns;
     bool binary; /* libpq requests one format for all columns */
@@ -208,7 +209,7 @@ static bool whole_numeric(struct cell cell, int64_t *value)
         return false;
     count = wire_short(cell.data);
     weight = wire_short(cell.data + 2);
-    /* Also true for NaN and infinity. */
+    /* The sign field is also nonzero for NaN and infinity. */
     negative = wire_short(cell.data + 4) != 0;
     if (wire_short(cell.data + 4) != 0 && wire_short(cell.data + 4) != 0x4000)
         return false;

@@ -15,8 +15,8 @@
 /*
  * How long to wait for the error of a cancelled statement. The supervisor
  * blames a handler that waits 8 s past its limit. That must happen only if the
- * server is known to be running the statement, so the shorter wait applies
- * otherwise.
+ * server is known to be running the statement. Otherwise the shorter
+ * CANCEL_GRACE_BLIND applies.
  */
 #define CANCEL_GRACE       (10 * CLOCK_SECOND)
 #define CANCEL_GRACE_BLIND (3 * CLOCK_SECOND)
@@ -68,7 +68,8 @@ static enum status not_working(struct diag *diag)
         "the database does not answer and is not working on the request");
 }
 
-/* The answer may have arrived during the probe. */
+/* Returns LOST only if the server is still silent, because the answer may have
+ * arrived during the probe. */
 static enum status lost_if_silent(const struct db_session *session,
                                   short events, struct diag *diag)
 {

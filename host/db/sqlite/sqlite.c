@@ -140,7 +140,7 @@ static bool roll_back(struct db_session *session)
 {
     sqlite_rows_end_all(session);
     session->in_transaction = false;
-    /* some errors end the transaction by themselves */
+    /* SQLite has already ended the transaction after some errors. */
     if (!in_transaction(session))
         return true;
     session->origin = DB_HOST; /* a script's statement may have failed last */
@@ -330,7 +330,7 @@ static enum status rollback_to(struct db_session *session, int depth,
     return status == STATUS_OK ? release(session, depth, diag) : status;
 }
 
-/* The file is on this machine, so its clock is the database's. */
+/* SQLite runs on this machine, so the local clock is the database's clock. */
 static enum status now(struct db_session *session, int64_t *now_us,
                        struct diag *diag)
 {

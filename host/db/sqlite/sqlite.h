@@ -60,7 +60,7 @@ struct db_session {
     bool memory;
     bool read_only;
     int64_t busy_timeout;
-    int64_t busy_until; /* clock_monotonic at which the current wait ends */
+    int64_t busy_until; /* monotonic time at which the lock wait ends */
 
     bool in_transaction;   /* the core's view; SQLite may have ended it */
     bool writes;           /* begun with db_begin */
@@ -69,7 +69,7 @@ struct db_session {
     const struct catalog_name *host_tables; /* scripts may not write them */
     const char *denied; /* what the authorizer refused, or NULL */
 
-    int64_t deadline; /* clock_monotonic; 0: none */
+    int64_t deadline; /* a clock_monotonic time; 0: none */
 
     struct sqlite_identity identity;
 

@@ -7,7 +7,8 @@
 
 #include <sqlite3.h>
 
-/** SQLITE_DECIMAL_ADD(stored, text) returns the sum as text. NULL is 0. */
+/** SQLITE_DECIMAL_ADD(stored, text) returns the sum as text. A NULL is treated
+ * as 0. */
 #define SQLITE_DECIMAL_ADD "moontide_decimal_add"
 
 /** Returns SQLite's result code. */

@@ -48,7 +48,7 @@ static const char *file_error(int code)
     return NULL;
 }
 
-/* "UNIQUE constraint failed: t.a, t.b" or "...: index 'name'" */
+/* Parses "UNIQUE constraint failed: t.a, t.b" or "...: index 'name'". */
 static void name_constraint(const char *message, struct diag *diag)
 {
     const char *names = strstr(message, "failed: ");
@@ -69,7 +69,8 @@ static enum status unique(const char *message, struct diag *diag)
     return STATUS_UNIQUE;
 }
 
-/* SQLite has one code for all of these errors. */
+/* Recognizes a malformed statement by its message, because SQLite has one code
+ * for all such errors. */
 static bool is_malformed(const char *message)
 {
     static const char *const signs[] = {"syntax error",

@@ -245,7 +245,7 @@ void sqlite_file_wal_growth(struct db_session *session, struct buffer *out)
 
 /* --- settings ------------------------------------------------------------ */
 
-/* The first read of the schema detects a file that is not a database. */
+/* Reads the schema first, which detects a file that is not a database. */
 enum status sqlite_file_configure(struct db_session *session, struct diag *diag)
 {
     enum status status;

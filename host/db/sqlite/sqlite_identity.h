@@ -24,7 +24,7 @@ struct sqlite_known_file {
     ino_t inode;
 };
 
-/** All zero: no file is known, as for a database in memory. */
+/** If all fields are zero, no file is known, as for an in-memory database. */
 struct sqlite_identity {
     struct sqlite_known_file files[SQLITE_PARTS];
 };

@@ -1,6 +1,8 @@
-/* Watches the database file and its log. A commit writes the log before it
- * becomes visible, and no event marks that moment, so a signal is early by
- * about one fsync. */
+/*
+ * Watches the database file and its write-ahead log. A commit writes the log
+ * before the commit becomes visible, and no event marks that moment. A signal
+ * therefore comes about one fsync too early.
+ */
 #include "base/memory.h"
 #include "db/listener_kind.h"
 #include "db/sqlite/sqlite.h"
