@@ -18,13 +18,13 @@ enum append_expect { APPEND_ANY, APPEND_NONE, APPEND_AT };
 struct append_event {
     struct text aggregate_type; /* 1 to 255 characters, no NUL */
     struct text aggregate_id;   /* 1 to 255 characters, no NUL */
-    struct text key;            /* 1 to 255 characters, no NUL; or NULL data */
-    struct text type;           /* 1 to 255 characters, no NUL */
-    struct text payload;        /* any JSON value */
-    struct text metadata;       /* a JSON object, or NULL data */
-    bool checked;      /* payload and metadata already passed json_check */
-    int revision;      /* 0 unless given */
-    bool has_revision; /* false: use the newest declared revision, if any */
+    struct text key;      /* 1 to 255 characters, no NUL; .data may be NULL */
+    struct text type;     /* 1 to 255 characters, no NUL */
+    struct text payload;  /* any JSON value */
+    struct text metadata; /* a JSON object; .data may be NULL */
+    bool checked;         /* payload and metadata already passed json_check */
+    int revision;         /* 0 unless given */
+    bool has_revision;    /* false: use the newest declared revision, if any */
     bool has_id;
     struct uuid id; /* a UUIDv7 is generated unless has_id */
     bool has_occurred_at;

@@ -12,12 +12,12 @@
 
 #define APPEND_PRIORITY_MAX 100
 
-/** All zero: the jobs are due at once. */
+/** If all fields are zero, the jobs are due at once. */
 struct append_job {
-    int64_t after_us; /* from the time of storing */
+    int64_t after_us; /* delay after the event is stored */
     int64_t at;
     bool has_at;
-    struct text unique; /* or NULL data */
+    struct text unique; /* uniqueness key; .data is NULL if there is none */
     bool replace;       /* replace the waiting job instead of keeping it */
     int priority;       /* a lower number runs first */
 };
@@ -39,7 +39,7 @@ enum status append_job_check(const struct append_job *job,
 /** The name of an option that is set, or NULL. */
 const char *append_job_option(const struct append_job *job);
 
-/** The due time, which is never before `now`. */
+/** Returns the time at which the job is due, which is never before `now`. */
 int64_t append_job_due(const struct append_job *job, int64_t now);
 
 #endif

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-/* A looked-up row has the table's columns without the key. */
+/* Maps a table column to its index in a looked-up row, which omits the key. */
 #define STORED(column) ((column)-1)
 
 /* The distinct ids that the caller supplied. */

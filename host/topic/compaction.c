@@ -20,10 +20,10 @@ struct batch {
     int64_t through; /* position of the last row examined */
     int64_t expired; /* tombstones up to this position are deleted at any age */
     bool ended;      /* stopped at a row that must be kept */
-    int64_t began;   /* monotonic */
+    int64_t began;   /* monotonic start time */
     /* Microseconds spent waiting for the transaction to begin. */
     int64_t waited;
-    int64_t done; /* monotonic: just before the commit */
+    int64_t done; /* monotonic time just before the commit */
 };
 
 /* --- topics -------------------------------------------------------------- */
@@ -156,8 +156,8 @@ static enum status read_batch(struct db *db, const struct catalog *catalog,
     return status;
 }
 
-/* Notes the time before the commit, whose duration does not depend on the batch
- * size. */
+/* Records the time before committing, because the commit's duration does not
+ * depend on the batch size. */
 static enum status end(struct db *db, enum status status, struct batch *batch,
                        struct diag *diag)
 {

@@ -29,10 +29,11 @@ struct compaction {
 };
 
 struct compaction_policy {
-    /* Delete only messages superseded before this time, by the newer message's
-     * timestamp. INT64_MAX: all. */
+    /* Delete only messages that were superseded before this point in time,
+     * judged by the newer message's timestamp. INT64_MAX: no restriction. */
     int64_t before_us;
-    /* Delete tombstones from before this time. INT64_MIN: none. */
+    /* Delete tombstones written before this point in time. INT64_MIN: keep all
+     * tombstones. */
     int64_t tombstones_us;
     size_t messages; /* batch size */
 };

@@ -12,7 +12,8 @@
 /* A stretch of up to this many positions is never sampled. */
 #define SHORT 20000
 
-/* A sample is a run of positions. All stretches together get about SAMPLES. */
+/* A sample is a run of SAMPLE_WIDTH positions. All stretches together get about
+ * SAMPLES samples. */
 #define SAMPLE_WIDTH 1000
 #define SAMPLES      64
 #define SAMPLES_MIN  4
@@ -32,7 +33,7 @@ struct group {
  */
 struct stretch {
     int64_t after, upto;
-    bool listed; /* has announced positions inside; a group is one message */
+    bool listed; /* contains announced positions; one group per message */
     bool read, sampled;
     double weight; /* the messages that one counted message stands for */
     int64_t messages;
@@ -53,7 +54,7 @@ struct event_census {
     struct map kind_by_name;
     struct buffer name;
     struct stretch *filling;
-    int64_t spare; /* messages that may still be counted far from the end */
+    int64_t spare; /* remaining budget of messages for count_if_thin */
 };
 
 int64_t event_front_at(const struct event_front *front, int partition)

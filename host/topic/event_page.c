@@ -13,10 +13,10 @@
  * other events cannot make it slow. */
 #define SCAN_WINDOW INT64_C(20000)
 
-/* A window with fewer matches than this suggests a shortlist. */
+/* If a scan window has fewer matches than this, a shortlist may be faster. */
 #define SPARSE_MATCHES 1000
 
-/* Listed positions in one statement. */
+/* Maximum number of shortlist positions in one statement. */
 #define LISTED_MAX 1000
 
 #define FIRST_ROWS 64
@@ -158,7 +158,8 @@ static void fill_params(const struct topic *topic,
     params[6] = db_text_value(filter->key);
 }
 
-/* Copies `text` to *at and advances *at. NULL data stays NULL. */
+/* Copies `text` to *at and advances *at. If text.data is NULL, the copy's .data
+ * is NULL too. */
 static struct text put(char **at, struct text text)
 {
     struct text copy = {*at, text.len};
@@ -175,7 +176,7 @@ static struct text text_or_none(struct db_rows *rows, enum page_column column)
     return db_is_null(rows, column) ? TEXT_NONE : db_get_text(rows, column);
 }
 
-/* The id of a message's aggregate is its key. */
+/* The aggregate id equals the key, so both share one copy. */
 void event_page_keep(struct arena *arena, struct message *m)
 {
     char *at = arena_alloc(arena, m->aggregate_type.len + m->key.len +
@@ -477,7 +478,7 @@ static struct event_range range_to_read(struct db *db, struct event_page *page,
     return own;
 }
 
-/* Uses the fetched page if it is the beginning of the range. */
+/* Uses the fetched page if it covers the beginning of the requested range. */
 static bool take_fetched(struct event_page *page,
                          const struct event_filter *filter,
                          const struct event_range *range)

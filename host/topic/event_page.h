@@ -25,7 +25,7 @@ struct event_filter {
 struct event_range {
     int64_t after;     /* exclusive */
     int64_t upto;      /* inclusive: the high-water mark */
-    size_t limit;      /* messages */
+    size_t limit;      /* maximum number of messages */
     size_t byte_limit; /* payload bytes; one message is always read */
 };
 
@@ -41,9 +41,9 @@ struct event_page {
     size_t count;
     size_t capacity;
     size_t fits; /* estimated messages within the byte limit; 0: unknown */
-    struct event_range announced; /* sent with the next commit; limit 0: none */
-    struct event_range fetched;   /* already read ahead; limit 0: none */
-    int64_t *ahead_partitions;    /* of `announced` and `fetched`; empty: all */
+    struct event_range announced; /* sent with the next commit, if .limit > 0 */
+    struct event_range fetched;   /* already read ahead, if .limit > 0 */
+    int64_t *ahead_partitions;    /* partitions of both ranges; empty: all */
     size_t nahead_partitions, ahead_capacity;
     bool sparse; /* the last full scan window had few matches */
     struct event_shortlist shortlist;
@@ -65,8 +65,8 @@ enum status event_page_read(struct topic *topic, struct db *db,
                             struct event_page *page,
                             struct diag *diag) MUST_CHECK;
 /** Announces that this page will be read after the next commit; see
- * db_announce. If that read asks for a larger range, it gets the announced
- * one. */
+ * db_announce. If the later read asks for a larger range, it still gets only
+ * the announced range. */
 void event_page_announce(struct topic *topic, struct db *db,
                          const struct event_filter *filter,
                          const struct event_range *range,
@@ -83,8 +83,8 @@ void event_page_add(struct event_page *page, const struct message *message);
 void event_page_keep(struct arena *arena, struct message *message);
 /** Discards the announced and the fetched range. */
 void event_page_cancel(struct event_page *page);
-/** Also discards the shortlist, because positions may be assigned again after a
- * failover. */
+/** Like event_page_cancel, but also discards the shortlist, because positions
+ * may be assigned again after a failover. */
 void event_page_forget(struct event_page *page);
 /** Frees the messages, unless they were fetched for the next read. */
 void event_page_trim(struct event_page *page);

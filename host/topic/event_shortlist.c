@@ -11,7 +11,8 @@
 #define POSITIONS_MAX 100000
 #define TYPES_MAX     1000
 
-/* Reading a row through the index costs about as much as scanning this many. */
+/* Reading one row through the index costs about as much as scanning this many
+ * rows. */
 #define INDEX_COST 10
 
 struct lookup {

@@ -30,7 +30,7 @@ bool event_shortlist_covers(const struct event_shortlist *list,
                             const struct event_filter *filter, int64_t after);
 
 /** Lists the filter's events up to `upto`, unless scanning (after, upto] is
- * cheaper. `tables` selects the topic's tables. */
+ * cheaper. `tables` selects which of the topic's tables are searched. */
 enum status event_shortlist_read(struct event_shortlist *list,
                                  const struct topic *topic, struct db *db,
                                  const struct event_filter *filter,

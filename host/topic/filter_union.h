@@ -8,7 +8,7 @@
 #include "base/map.h"
 #include "topic/event_page.h"
 
-/** A list of a filter. Private to filter_union.c. */
+/** One merged list, such as the types. Private to filter_union.c. */
 struct filter_union_list {
     bool all;
     struct map seen;
@@ -17,7 +17,7 @@ struct filter_union_list {
 
 /** Zero-initialize. It borrows the texts of the filters. */
 struct filter_union {
-    size_t count; /* filters added */
+    size_t count; /* number of filters added */
     struct filter_union_list types, aggregates, partitions;
 };
 

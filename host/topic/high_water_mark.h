@@ -34,9 +34,9 @@ enum high_water_mark_kind {
 };
 #define HIGH_WATER_MARK_ALL ((1 << HIGH_WATER_MARK_KINDS) - 1)
 
-/** The name for the functions below. */
+/** Returns the topic name that the functions below take for this kind. */
 const char *high_water_mark_name(enum high_water_mark_kind kind);
-/** HIGH_WATER_MARK_KINDS if no supervisor advances the topic's mark. */
+/** Returns HIGH_WATER_MARK_KINDS if no supervisor advances the topic's mark. */
 enum high_water_mark_kind high_water_mark_kind_of(const char *topic);
 
 /** Reads the mark and end of all kinds in one cheap statement, where the
@@ -53,17 +53,16 @@ const char *high_water_mark_of(const struct db *db, const char *topic);
 /** State kept between detection cycles. Starts as all zeros. */
 struct mark_detector {
     bool may_repair; /* the host owns the schema (schema.create) */
-    /* The id under which this host leases the right to move the mark. With
-     * NULL, it moves the mark only while there is no lease. */
+    /* The id under which this host leases the right to move the mark. If NULL,
+     * the host moves the mark only while no other host has a lease. */
     const char *owner;
     int64_t lease_us; /* duration of that lease after each move */
     bool left;        /* result: another owner holds the lease */
-    bool repaired;    /* result: it reset a sequence to CACHE 1 */
-    int64_t asked_at; /* monotonic: last check of the locks */
+    bool repaired;    /* result: a sequence was reset to CACHE 1 */
+    int64_t asked_at; /* monotonic time of the last lock check */
     /* Optional input of one cycle: the result of high_water_mark_glance. */
     struct high_water_mark seen;
-    int64_t
-        free_at; /* monotonic: nothing held the mark back; 0: something did */
+    int64_t free_at; /* monotonic time when nothing blocked the mark, or 0 */
     /** Time of the last reset to CACHE 1 for which all older sessions are known
      * to have ended. */
     char outlived[MARK_MOMENT_SIZE];

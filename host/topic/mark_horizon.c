@@ -10,11 +10,12 @@
 #define ADVANCE_ROUNDS 10
 /* Minimum interval between checks of the locks. */
 #define ASK_PAUSE (CLOCK_SECOND / 4)
-/* How long a poll that found no obstacle replaces the next first poll. */
+/* For this long after a poll found nothing blocking the mark, a cycle may skip
+ * its first poll. */
 #define FREE_US CLOCK_SECOND
 /* Maximum number of lock holders named in a message. */
 #define NAMED_MAX 3
-/* Two names of 63 bytes, quoted, with a dot between them. */
+/* Room for two quoted names of 63 bytes, with a dot between them. */
 #define SEQUENCE_NAME_SIZE (2 * (2 * 63 + 2) + 2)
 
 #define NOTHING_PENDING INT64_C(-1)
@@ -217,7 +218,7 @@ static enum status blocked_by_sessions(struct db *db,
 
 /* --- moving -------------------------------------------------------------- */
 
-/* Commits, unless something has failed. */
+/* Commits if `status` is OK, and otherwise rolls back. */
 static enum status end(struct db *db, const struct catalog *catalog,
                        const char *topic, const struct mark_detector *detector,
                        enum status status, struct diag *diag)
@@ -367,9 +368,9 @@ static enum status round_once(struct db *db, const struct catalog *catalog,
     return pend(db, catalog, topic, detector, watch, diag);
 }
 
-/* Moves the mark straight to the end that the caller has seen, if nothing was
- * in the way a moment ago. The statement itself checks the mark, the lease and
- * the sequence. Sets *target if it has tried. */
+/* Moves the mark straight to the end that the caller has seen, if nothing
+ * blocked the mark within the last FREE_US. The statement itself checks the
+ * mark, the lease and the sequence. Sets *target if the move was attempted. */
 static enum status hurry(struct db *db, const struct catalog *catalog,
                          const char *topic, struct mark_detector *detector,
                          int64_t *target, struct diag *diag)

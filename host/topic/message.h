@@ -38,10 +38,11 @@ struct message {
     struct text type;
     int revision;
     struct text payload;  /* JSON, byte for byte */
-    struct text metadata; /* JSON, or NULL data */
-    int64_t occurred_at;  /* microseconds, UTC */
+    struct text metadata; /* JSON; .data is NULL if there is none */
+    int64_t occurred_at;  /* microseconds since 1970, UTC */
     int occurred_nanos;   /* typed events only */
-    /* event store only; NULL data and MESSAGE_NO_SEQUENCE elsewhere */
+    /* Set only in the event store. In other topics, .data is NULL and
+     * `sequence` is MESSAGE_NO_SEQUENCE. */
     struct text aggregate_type;
     struct text aggregate_id;
     int64_t sequence; /* from 0 within its stream */
@@ -49,8 +50,8 @@ struct message {
      * event. */
     int cascade_depth;
     const char *span; /* traceparent of the span that handles it, or NULL */
-    /* Why this row of a source cannot be applied; NULL data if it can. Its key
-     * and type may then be unknown. */
+    /* Why this row of a source cannot be applied; .data is NULL if the row is
+     * valid. The key and type of a flawed row may be unknown. */
     struct text flaw;
 };
 

@@ -8,7 +8,8 @@
 
 #include "db/catalog.h"
 
-/** The query for listener_open; "" where there are no channels. */
+/** Returns the query for listener_open, or "" if the database has no
+ * notification channels. */
 struct text notify_channel(const struct db *db, const struct catalog *catalog);
 
 /** Queues the notification in the current transaction. Repeating it has no

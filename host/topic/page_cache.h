@@ -26,7 +26,8 @@ void page_cache_put(struct page_cache *cache, const struct topic *topic,
                     const struct event_page *page);
 
 /** Reads the newest messages of any topic into the cache, which must not be
- * NULL. *any says whether there were some. Statuses as event_page_read. */
+ * NULL. *any is true if messages were found. Returns the statuses of
+ * event_page_read. */
 enum status page_cache_load(struct page_cache *cache, struct topic *topic,
                             struct db *db, const struct event_filter *filter,
                             const struct event_range *range, bool *any,

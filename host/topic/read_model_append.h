@@ -11,13 +11,13 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** One message. Borrowed until the queue was sent. */
+/** One message. Its texts are borrowed until the queue has been sent. */
 struct read_model_message {
     struct uuid id;  /* the message_id of the read model's row */
     struct text key; /* the read model's key */
     /* JSON after the apply; for a tombstone, the last state. */
     struct text state;
-    struct text metadata; /* copied from the applied message, or NULL data */
+    struct text metadata; /* the applied message's; .data may be NULL */
     int cascade_depth;    /* the applied message's depth plus one */
     bool deleted;         /* a tombstone */
 };

@@ -13,7 +13,7 @@
 struct read_model_switch {
     bool on;
     bool filled;         /* all earlier read models are in the topic */
-    struct text through; /* the last key that was filled in, or NULL data */
+    struct text through; /* last key filled in; .data is NULL if none */
 };
 
 /** Reads a topic's state. Bytes live in `arena`. */

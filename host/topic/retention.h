@@ -11,7 +11,7 @@
 #include "db/db.h"
 
 struct retention_policy {
-    int64_t max_age_us; /* by occurred_at; 0: no limit */
+    int64_t max_age_us; /* maximum age by occurred_at; 0: no limit */
     int64_t max_rows;   /* 0: no limit */
     bool force;         /* also delete messages that consumers have not read */
 };

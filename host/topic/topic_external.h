@@ -9,7 +9,8 @@
 #include "topic/high_water_mark.h"
 
 struct topic_external {
-    /** With `waits`, it may wait briefly for the mark to reach the end. */
+    /** Reads the mark. If `waits` is set, it may wait briefly for the mark to
+     * reach the end. */
     enum status (*mark)(void *self, bool waits, struct high_water_mark *mark,
                         struct diag *diag);
     /** As event_page_read. */
@@ -27,7 +28,8 @@ struct topic *topic_external_new(const char *name,
                                  const struct topic_external *ops, void *self);
 void topic_external_free(struct topic *topic);
 
-/** NULL unless the topic is external. */
+/** Returns the `self` given to topic_external_new, or NULL if the topic is not
+ * external. */
 void *topic_external_self(const struct topic *topic);
 
 #endif

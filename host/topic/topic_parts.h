@@ -88,7 +88,7 @@ struct topic {
     const struct catalog *catalog;
     int partitions;
     bool mark_checked;          /* the first append checks the mark */
-    struct topic_table *tables; /* [0] is the shared one */
+    struct topic_table *tables; /* [0] is the shared table */
     size_t ntables;
     struct map own; /* aggregate type -> index of its own table */
     struct buffer positions_text;
