@@ -190,7 +190,8 @@ enum column_fit column_type_compare(struct text wanted_text,
     case FAMILY_INTEGER:
         if (actual.family == FAMILY_NUMERIC)
             return COLUMN_FITS;
-        /* Columns of 32 bits hold partitions, revisions and small counts. */
+        /* The scripts' 32-bit columns hold only partitions, revisions and small
+         * counts, so 16 bits are enough. */
         return actual.family != FAMILY_INTEGER
                    ? COLUMN_WRONG
                    : holds(wanted.size == 32 ? 16 : wanted.size, actual);

@@ -96,7 +96,9 @@ static struct text take_until(struct text *rest, const char *mark)
     return before;
 }
 
-/* The block is a comment, so raw scripts need no additional placeholder. */
+/* Repeats the script's "for each other event table" block for every event table
+ * except `own`. The block is an SQL comment, so raw scripts need no additional
+ * placeholder. */
 static void repeat_for_others(struct text raw, const struct names *names,
                               const char *own, struct buffer *out)
 {

@@ -24,8 +24,8 @@ struct fill_names {
 /** Copies `tables`, and derives each routine's name from its table's name. */
 void fill_names(const struct catalog_name *tables, struct fill_names *out);
 
-/** `table` is the type's own table that the text was filled for, or NULL for
- * the shared tables. */
+/** Receives one filled text. `table` is the aggregate type's own table that the
+ * text was filled for, or NULL for the shared tables. */
 typedef enum status (*fill_fn)(void *arg, struct text filled, const char *table,
                                struct diag *diag);
 

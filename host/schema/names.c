@@ -371,7 +371,8 @@ enum status names_saga(struct names *names, const char *saga_type,
     own->saga_type = mem_copy_text(saga_type, strlen(saga_type));
     memcpy(own->name, table, strlen(table) + 1);
 
-    /* growing `sagas` may have moved the earlier names */
+    /* Rebuild the list, because growing `sagas` may have moved the earlier
+     * names. */
     mem_free(names->guarded);
     names->guarded = mem_alloc(sizeof(names->fill) +
                                names->nsagas * sizeof(*names->guarded));

@@ -8,7 +8,7 @@
 
 #include <strings.h>
 
-/* An index of one column. */
+/* A single-column index. */
 struct index {
     const char *name, *column;
     bool unique, hosts;

@@ -14,7 +14,7 @@ struct query_table_fit {
     struct db *db;
     const struct names *names;
     const struct query_table *table;
-    const struct db_shape *wanted; /* what the declaration asks for */
+    const struct db_shape *wanted; /* the declared shape */
     const struct db_shape *actual; /* the existing table */
     bool create;                   /* schema.create, which selects the advice */
     bool *wrong; /* set if it is a query table of another shape */

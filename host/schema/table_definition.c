@@ -216,7 +216,7 @@ static bool holds(const struct db_shape_column *actual,
 
     if (is_same_type(actual->declared, wanted->declared))
         return true;
-    if (wanted->kind == DB_KIND_OTHER) /* the smaller integers */
+    if (wanted->kind == DB_KIND_OTHER) /* an integer type below 64 bits */
         return actual->kind == DB_KIND_INTEGER &&
                strcasestr(wanted->declared, "int") != NULL;
     if (actual->kind != wanted->kind)

@@ -61,7 +61,7 @@ enum status table_swap_try(const struct table_swap *swap, struct diag *diag)
         return status;
     status = table_swap_run(swap, diag);
     /* Ignore a lock conflict, so that a long-running query does not delay the
-     * start. The switch repeats the checks. */
+     * start. The real swap repeats the checks. */
     return status == STATUS_OK || status == STATUS_CONFLICT
                ? db_rollback_to(swap->db, diag)
                : status;
