@@ -20,7 +20,7 @@ struct buffer {
 
 #define BUFFER_EMPTY ((struct buffer){NULL, 0, 0})
 
-/** Also reserves the NUL. */
+/** Makes room for `more` additional bytes and the NUL. */
 void buffer_reserve(struct buffer *buffer, size_t more);
 /* The appended data must not point into the buffer itself. */
 void buffer_append_string(struct buffer *buffer, const char *string);

@@ -21,8 +21,8 @@ struct digest {
 
 void digest_begin(struct digest *digest);
 
-/** Adds a text with its length, so that "ab", "c" differs from "a", "bc". NULL
- * data differs from an empty text. */
+/** Adds a text with its length, so that "ab", "c" differs from "a", "bc". A
+ * text whose .data is NULL differs from an empty text. */
 void digest_text(struct digest *digest, struct text text);
 
 void digest_integer(struct digest *digest, int64_t value);

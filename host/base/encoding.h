@@ -28,7 +28,8 @@ enum status encoding_convert(enum encoding encoding, struct text *bytes,
 enum status encoding_normalize(struct buffer *text, const char *name,
                                struct diag *diag) MUST_CHECK;
 
-/** buffer_read_file into an empty buffer, then encoding_normalize. */
+/** Reads a file into an empty buffer with buffer_read_file, then calls
+ * encoding_normalize. */
 enum status encoding_read_file(struct buffer *text, const char *path,
                                size_t limit, struct diag *diag) MUST_CHECK;
 

@@ -38,7 +38,8 @@ void json_member_time_or_null(struct buffer *out, bool *first, const char *key,
 void json_member_id(struct buffer *out, bool *first, const char *key,
                     const struct uuid *id);
 
-/** Copies `json`, which must be valid JSON. Writes null if its data is NULL. */
+/** Copies `json`, which must be valid JSON. Writes null if json.data is
+ * NULL. */
 void json_member_raw(struct buffer *out, bool *first, const char *key,
                      struct text json);
 

@@ -23,10 +23,11 @@ struct log_limit; /* base/log_limit.c */
 /** A suppressed line, kept so that it can be written later. */
 struct log_line {
     int level;
-    int64_t at;       /* when it happened */
+    int64_t at;       /* time of the logged event */
     int64_t position; /* 0: none */
     struct buffer message;
-    struct buffer consumer, topic, message_id, fields; /* data NULL: none */
+    /* The .data of an absent value is NULL. */
+    struct buffer consumer, topic, message_id, fields;
 };
 
 struct log_limit *log_limit_new(void);
@@ -50,7 +51,8 @@ void log_limit_keep(struct log_limit *limit, uint64_t id,
 bool log_limit_next(struct log_limit *limit, int64_t now, bool all,
                     struct log_line *line, int64_t *left_out);
 
-/** Resets the limit and drops the kept lines, so write those first. */
+/** Resets the limit and drops the kept lines. Write the kept lines before
+ * calling it. */
 void log_limit_forget(struct log_limit *limit);
 
 void log_line_free(struct log_line *line);

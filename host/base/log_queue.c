@@ -7,7 +7,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-/* Longest wait for one entry to be written. */
+/* Maximum duration that a caller waits for its entry to be written. */
 #define WAIT_US (CLOCK_SECOND / 20)
 /* At exit, give up after this long without progress. */
 #define STALLED_US (CLOCK_SECOND / 4)

@@ -27,8 +27,8 @@ void secrets_free(char **list);
 struct text secrets_mask(char *const *list, struct text text,
                          struct buffer *copy);
 
-/** The length of the start of `text` that can be masked without knowing the
- * text that follows. */
+/** Returns the length of the prefix of `text` that can be masked without
+ * knowing the text that follows. */
 size_t secrets_settled(char *const *list, struct text text);
 
 #endif
