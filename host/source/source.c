@@ -18,7 +18,8 @@
 #define SETTLE_WAIT_US  (11 * CLOCK_SECOND)
 #define GAP_PAUSE_NS    20000000
 
-/* The result of a search is dropped if its owner leaves it for this long. */
+/* The result of a search is dropped if its owner does not take it within this
+ * duration. */
 #define PROBE_KEEP_US (5 * CLOCK_SECOND)
 
 enum status source_fail(const struct source *source, const struct diag *error,
@@ -133,8 +134,8 @@ enum status source_poll(struct source *source, int64_t wait_us,
                : source_fail(source, &report->error, diag);
 }
 
-/* A host starts a source's consumers only once it has news, so it need not
- * wait here. */
+/* A host starts a source's consumers only after the source's first poll, so a
+ * host need not wait here. */
 enum status source_mark(void *self, bool waits, struct high_water_mark *mark,
                         struct diag *diag)
 {

@@ -18,7 +18,8 @@
     "no index starts with the position column, so every poll and page scans "  \
     "the whole table; ask its owner to create one"
 
-/** Follows the topic's name. */
+/** The text that follows the topic's name in the error about a restored
+ * source. */
 #define SOURCE_RESTORED                                                        \
     "was restored from an older copy, so its new rows would be skipped; "      \
     "restore the newer copy and resume the consumer, or rebuild or "           \
@@ -76,7 +77,7 @@ bool source_has_late_rows(const struct source *source);
 /* --- in a host ------------------------------------------------------------ */
 
 /** Makes the source poll in the background. Its thread calls `wake` when there
- * is news. NULL ends this and disconnects. */
+ * is news. A NULL `wake` stops the polling and disconnects. */
 void source_attach(struct source *source, void (*wake)(void *arg), void *arg);
 
 struct source_news {

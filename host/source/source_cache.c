@@ -6,7 +6,8 @@
 #define CACHE_BYTES ((size_t)16 << 20)
 #define CHUNK_BYTES ((size_t)3 << 20)
 
-/* Servers send unread rows too, so the first chunk is small. */
+/* The first chunk is small, because a server also sends the rows that the
+ * reader leaves unread. */
 #define FIRST_ROWS 64
 #define MOST_ROWS  4096
 
@@ -111,8 +112,8 @@ static size_t size_of(const struct source_cached *entry)
                : 0;
 }
 
-/* Drops the least recently used chunks until another one fits. The two newest
- * stay, because one row may be larger than the cache. */
+/* Drops the least recently used chunks until another chunk fits. The two newest
+ * chunks stay, because one row may be larger than the cache. */
 static void make_room(struct source_cache *cache, struct source_feed *feed)
 {
     for (;;) {

@@ -13,7 +13,7 @@
 struct source_cached {
     struct source_job *job;
     bool done;
-    int64_t used_at; /* monotonic */
+    int64_t used_at; /* monotonic time of the last use */
 };
 
 /** Starts as all zeros. */
@@ -47,7 +47,8 @@ struct source_cached *source_cache_fetch(struct source_cache *cache,
                                          struct source_feed *feed,
                                          const struct event_range *range);
 
-/** Drops the finished chunks that were last used before the monotonic time. */
+/** Drops the finished chunks that were last used before the given monotonic
+ * time. */
 void source_cache_expire(struct source_cache *cache, struct source_feed *feed,
                          int64_t before);
 void source_cache_remove(struct source_cache *cache, struct source_feed *feed,

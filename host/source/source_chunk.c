@@ -7,7 +7,7 @@
 /* The most positions that a filtered query scans in an indexed table. */
 #define SCAN_WINDOW INT64_C(100000)
 
-/* A longer list of types is not sent to the database. */
+/* A list with more types than this is not sent to the database. */
 #define TYPES_MAX 200
 
 #define HOLES_PER_QUERY 100
@@ -18,7 +18,7 @@ struct reading {
     const struct source_part *part;
     struct source_chunk *chunk;
     int partitions;
-    /* of the current table */
+    /* Progress in the table that is being read. */
     size_t rows, bytes;
     int64_t last;
 };
@@ -118,8 +118,9 @@ static enum status take_row(void *arg, const struct text *cells,
     return STATUS_OK;
 }
 
-/* Appends the conditions that the database can test. It cannot if `map` may
- * change the values, or if the page must reveal every gap. */
+/* Appends the filter conditions that the database can test. The database cannot
+ * filter if `map` may change the values, or if the page must reveal every
+ * gap. */
 static size_t add_filter(const struct reading *r, struct buffer *sql,
                          struct db_value *params, size_t count)
 {
@@ -283,7 +284,8 @@ static enum status take_position(void *arg, const struct text *cells,
     return status;
 }
 
-/* Repeats the last hole, so that every query has the same text. */
+/* Pads the list by repeating the last hole, so that every query has the same
+ * text. */
 static enum status probe_part(struct source_table *table,
                               const struct source_part *part,
                               const struct source_request *request, size_t from,

@@ -13,21 +13,22 @@
  * other rows too. */
 struct source_request {
     struct event_range range;
-    const struct text *types; /* none: all types */
+    const struct text *types; /* if empty, all types */
     size_t ntypes;
-    struct text key; /* NULL data: all keys */
+    struct text key; /* if .data is NULL, all keys */
     bool counting;   /* payloads are not needed */
     /* Only chunk.total is needed. If the database cannot filter the types,
      * chunk.through stays at the start of the range. */
     bool totals;
-    /* If there are any, only positions in these holes are read. */
+    /* If `nholes` is not 0, only positions in these holes are read. */
     const struct event_hole *holes;
     size_t nholes;
 };
 
 struct source_entry {
-    struct message message; /* only the position if `row` is set */
-    /* For a source with `map`, which runs when a page is cut. */
+    struct message message; /* has only its position if `row` is set */
+    /* The unmapped row, if the source has `map`. `map` runs when a page is
+     * built from the chunk. */
     const struct source_row *row;
     bool is_event;
 };

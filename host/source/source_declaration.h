@@ -41,13 +41,13 @@ enum source_text {
     SOURCE_TABLES,    /* separated by commas */
     SOURCE_POSITION_SEQUENCE,
     SOURCE_COUNTER, /* a table whose column `val` has the committed end */
-    SOURCE_MARKS,   /* a HIGH_WATER_MARK_STORE */
+    SOURCE_MARKS,   /* name of a HIGH_WATER_MARK_STORE table */
     SOURCE_MARKS_TOPIC,
     SOURCE_DEFAULT_TENANT, /* the tenant that does not prefix its keys */
     SOURCE_EVENT_KIND,     /* rows of another kind are not events */
     SOURCE_TOMBSTONE,      /* rows of this type are not events */
     SOURCE_NULL_PAYLOAD,   /* replaces a NULL payload */
-    SOURCE_CATEGORY_END,   /* ends the aggregate type within the key */
+    SOURCE_CATEGORY_END,   /* character that ends the key's aggregate type */
     SOURCE_TEXTS
 };
 
@@ -62,8 +62,8 @@ struct source_declaration {
     bool ordered;      /* positions become visible in order */
     bool optional_key; /* a row may have no key */
     int64_t settle_us; /* 0: gaps do not expire */
-    /* `settle_us` is the layout's default, which adds to the rule by lock
-     * holders instead of replacing it. */
+    /* If set, `settle_us` is the layout's default. It then applies in addition
+     * to waiting for lock holders, instead of replacing that rule. */
     bool settle_adds;
     int64_t first_sequence; /* the stored sequence of a stream's first event */
     bool maps;

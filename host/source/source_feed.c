@@ -35,7 +35,7 @@ struct source_feed {
     pthread_cond_t changed;
     struct source_job *jobs; /* the queue */
     struct source_report report;
-    int64_t poll_at;    /* monotonic */
+    int64_t poll_at;    /* monotonic time of the next poll */
     int64_t checkpoint; /* for the next poll */
     int64_t busy_since; /* monotonic start of the current I/O, or 0 */
     bool stops, stopped;
@@ -72,7 +72,7 @@ static enum status read_chunk(struct source_feed *f, struct source_job *job,
     return status;
 }
 
-/* Runs a job, or a poll if `job` is NULL. A new connection follows every error,
+/* Runs a job, or a poll if `job` is NULL. After any error the feed reconnects,
  * because the tables or the server may have changed. */
 static enum status attempt(struct source_feed *f, struct source_job *job,
                            int64_t checkpoint, struct diag *diag)
@@ -93,9 +93,10 @@ static enum status attempt(struct source_feed *f, struct source_job *job,
     return status;
 }
 
-/* An error on an old connection is tried once more, because the server may only
- * have closed an idle session. A job then needs a poll first: the new
- * connection may reach an older copy, which lacks rows below the mark. */
+/* After an error on an old connection, the work is retried once, because the
+ * server may only have closed an idle session. A job then needs a poll first:
+ * the new connection may reach an older copy, which lacks rows below the
+ * mark. */
 static enum status perform(struct source_feed *f, struct source_job *job,
                            int64_t checkpoint, struct diag *diag)
 {

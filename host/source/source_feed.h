@@ -21,7 +21,7 @@ struct source_job {
     struct diag error;
     struct source_chunk chunk;
 
-    /* Guarded by the feed. */
+    /* These fields are guarded by the feed's mutex. */
     struct source_job *next;
     bool done, abandoned;
 };
@@ -38,7 +38,7 @@ struct source_feed_options {
     const struct source_declaration *declared; /* copied */
     struct source_place place;                 /* copied */
     int partitions;
-    /* What earlier runs knew about the source. */
+    /* The mark and origin that earlier runs stored for the source. */
     int64_t mark, origin;
     /* With `wake`, the thread polls without being asked, and calls `wake` when
      * there is news. */

@@ -69,8 +69,8 @@ enum status source_holders_check(struct source_table *table,
 struct survey {
     const struct buffer *awaited;
     struct buffer all;      /* the current holders */
-    struct buffer left;     /* the awaited ones among them */
-    struct buffer prepared; /* the other ones that are prepared */
+    struct buffer left;     /* holders that are awaited */
+    struct buffer prepared; /* prepared holders that are not awaited */
     char oldest[MARK_BLOCKED_SIZE / 2];
 };
 
@@ -125,7 +125,7 @@ enum status source_holders_follow(struct source_mark *m,
         status = source_table_ask(table, SOURCE_QUERY_HOLDERS, &param, 1,
                                   take_holder, &survey, diag);
     /* An awaited transaction that is gone may have been prepared, which changes
-     * its id. */
+     * its id. The prepared holders are therefore awaited too. */
     if (survey.left.len < m->holders.len)
         buffer_append_text(&survey.left, buffer_text(&survey.prepared));
     if (status == STATUS_OK)

@@ -20,9 +20,9 @@ struct source_state {
     int restores;   /* how often the source was found below its mark */
     /* The mark has passed the rows that the first poll found. */
     bool complete;
-    bool settles; /* only time keeps the mark below the end */
+    bool settles; /* the mark only waits for gaps to expire */
     bool indexed;
-    const char *rule;                /* a static word, for `status` */
+    const char *rule; /* static name of the gap rule, for `status` */
     char blocked[MARK_BLOCKED_SIZE]; /* what keeps the mark below the end */
 };
 
@@ -39,11 +39,13 @@ struct source_mark {
     bool polled;
     int64_t first_end; /* the end at the first poll */
     int64_t lowest;    /* the lowest position at the last poll; 0: no rows */
-    /* Rule by lock holders: no transaction can add a row up to `released`.
-     * `awaited` is next, once the transactions in `holders` have ended. */
+    /* State of the lock-holder rule. No transaction can add a row up to
+     * position `released`. `released` rises to `awaited` once the transactions
+     * in `holders` have ended. */
     int64_t released, awaited;
     struct buffer holders;
-    /* Rule by time: gaps up to `settled` are old enough. */
+    /* State of the time rule. Gaps up to position `settled` are old enough to
+     * be final. */
     int64_t settled;
     struct source_sighting sightings[SOURCE_MARK_SIGHTINGS];
     size_t nsightings;

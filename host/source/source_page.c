@@ -1,4 +1,6 @@
-/* Cuts pages from a source's chunks. */
+/*
+ * Builds pages from a source's chunks.
+ */
 #include "source/source_parts.h"
 
 /* How long a host waits for the few reads that it cannot do in the background,
@@ -8,8 +10,8 @@
 /* Gaps further than this from the source's end are not checked again. */
 #define HOLE_WINDOW INT64_C(1000000)
 
-/* The source's database counts a longer range if it can. Its count includes
- * archived rows, which does not matter for a large lag. */
+/* A range longer than this is counted by the source's database, if possible.
+ * That count includes archived rows, which does not matter for a large lag. */
 #define COUNT_EXACT INT64_C(50000)
 
 #define COUNT_ROWS  4096
@@ -125,7 +127,7 @@ static size_t first_after(const struct source_chunk *chunk, int64_t position)
     return low;
 }
 
-/* Extends the page with the chunk, which continues it. */
+/* Extends the page with a chunk that starts where the page ends. */
 static void take_chunk(struct cutting *c, const struct source_chunk *chunk)
 {
     const int64_t upto = chunk->through < c->range->upto ? chunk->through
@@ -184,8 +186,8 @@ static enum status read_alone(struct cutting *c, bool counting, int64_t wait_us,
     return status;
 }
 
-/* Starts to read the rows after the finished chunks that follow the page, if
- * those hold less than the next two pages. */
+/* Starts a background read after the finished chunks that follow the page, if
+ * those chunks hold less than two pages. */
 static void read_ahead(struct cutting *c)
 {
     struct source *s = c->source;

@@ -16,13 +16,13 @@ struct source {
     struct source *next;
     struct topic *topic;
     struct arena arena;                 /* holds `declared` */
-    struct source_declaration declared; /* no name: it was never declared */
+    struct source_declaration declared; /* has no name if never declared */
 
     struct source_feed *feed; /* NULL until the source is used */
     bool borrows;             /* the feed uses the host's connection */
     void (*wake)(void *arg);  /* set in a host */
     void *wake_arg;
-    struct source_report report; /* the latest that was taken */
+    struct source_report report; /* the latest report from the feed */
 
     struct source_cache cache;
     bool awaited;
@@ -30,11 +30,11 @@ struct source {
 
     struct source_job *probe;
     struct buffer probe_owner;
-    int64_t probed_at; /* monotonic */
+    int64_t probed_at; /* monotonic time when the search last ran */
 };
 
-/** Creates the feed if there is none. An error that is not of the host's
- * database is also kept in source->report. */
+/** Creates the feed if there is none. Errors are also kept in source->report,
+ * except for errors of the host's database. */
 enum status source_open(struct source *source, struct diag *diag) MUST_CHECK;
 /** Disconnects, and forgets everything that was read. */
 void source_close(struct source *source);

@@ -28,9 +28,9 @@ enum source_limit {
     SOURCE_TOP,         /* SELECT TOP n ... */
 };
 
-/** Receives one row. A NULL value has NULL data, and binary values are raw
- * bytes. The cells are valid during the call. Any status but OK ends the query
- * and is its result. */
+/** Receives one row. For an SQL NULL, the cell's .data is NULL. Binary values
+ * are raw bytes. The cells are valid during the call. Any status but OK ends
+ * the query and becomes the query's result. */
 typedef enum status (*source_row_fn)(void *arg, const struct text *cells,
                                      struct diag *diag);
 

@@ -41,7 +41,7 @@ bool source_row_is_event(const struct source_declaration *d,
     return !is_true(row->cells[SOURCE_ARCHIVED]);
 }
 
-/* Keeps the first flaw. */
+/* Records a flaw in the message, unless the message already has one. */
 static void add_flaw(struct message *m, struct arena *arena, const char *what,
                      const char *problem)
 {
@@ -231,7 +231,8 @@ void source_row_message(const struct source_declaration *d,
         add_flaw(m, arena, "type", problem);
         m->type = MESSAGE_UNKNOWN_TYPE;
     }
-    /* `map` may have been meant to change the type. */
+    /* If `map` failed, the type is unknown, because `map` might have changed
+     * it. */
     if (row->error != NULL)
         m->type = MESSAGE_UNKNOWN_TYPE;
     /* Without a key, the message reaches every consumer and partition. */

@@ -11,7 +11,7 @@
 
 struct source_row {
     int64_t position;
-    struct text cells[SOURCE_ROLES]; /* by role; NULL data for NULL */
+    struct text cells[SOURCE_ROLES]; /* by role; .data is NULL for SQL NULL */
     /* The database has checked that these cells are JSON. */
     bool payload_checked, metadata_checked;
     const char *error; /* the failure of `map`, or NULL */

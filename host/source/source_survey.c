@@ -77,7 +77,8 @@ enum status source_survey_omitted(struct source_table *table,
     if (table->marks == NULL)
         return STATUS_OK;
     status = find_end(table, &end, diag);
-    /* The omitted table may hold only the newest events. */
+    /* Search beyond the known end, because the omitted table may hold only the
+     * newest events. */
     return status == STATUS_OK ? source_siblings_find(
                                      table, end + (end < INT64_MAX), name, diag)
                                : status;
