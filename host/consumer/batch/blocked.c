@@ -1,7 +1,8 @@
 #include "consumer/batch/blocked.h"
 
-/* A rest is this many times as long as the try before it, so that the other
- * consumers have the worker for most of the time. */
+/* After a lock wait times out, the consumer rests this many times as long as
+ * the attempt took. The other consumers then have the worker for most of the
+ * time. */
 #define REST_FACTOR 4
 
 #define LOG_AFTER_US (2 * CLOCK_SECOND)

@@ -15,7 +15,7 @@
 bool blocked_note(struct consumer *consumer, int64_t took_us,
                   const struct diag *why);
 
-/** Call it after a commit. */
+/** Ends the blocked state. Call it after a commit. */
 void blocked_end(struct consumer *consumer);
 
 /** Microseconds until the consumer may try again; 0 if it is not resting. */

@@ -60,7 +60,7 @@ struct outcome outcome_of(struct consumer *c, const struct unit *unit,
                 .message = unit->message,
                 .key = unit->key,
                 .partition = unit->partition,
-                /* Waiting does not use an attempt. */
+                /* A message that only waits does not use an attempt. */
                 .failure_count = failure->waits ? failures - 1 : failures,
                 .failure = entries_keep_failure(c, failure),
                 .unresolved = unresolved,

@@ -28,7 +28,7 @@ struct pending_commit {
     size_t messages;        /* messages that the batch applies */
     size_t page;            /* number of messages in the batch's page */
     int64_t backlog;        /* positions left to read after the batch */
-    int64_t sent_at;        /* monotonic */
+    int64_t sent_at;        /* clock_monotonic when COMMIT was sent */
 };
 
 /** Whether the page of `poll` may be applied without reading the checkpoints

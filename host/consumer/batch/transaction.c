@@ -108,7 +108,8 @@ static void refuse_after_conflicts(struct transaction *t, const char *why)
     t->pass.refused = &t->failure;
 }
 
-/* Whether the pass ended with a brief lock wait that is no conflict yet. */
+/* Whether the pass ended because a brief lock wait timed out, and the waits do
+ * not count as a conflict yet. */
 static bool is_blocked(struct consumer *c, struct transaction *t,
                        enum status status, const struct diag *diag)
 {

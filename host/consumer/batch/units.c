@@ -182,7 +182,7 @@ static enum status run_together(struct consumer *c, const struct units_run *run,
     if (status == STATUS_OK)
         status = ops->finish(self, c->env->db, &failure, diag);
     if (applier_is_fault(status)) {
-        *repeat = true; /* find the responsible unit */
+        *repeat = true; /* find the unit that failed */
         return STATUS_OK;
     }
     return status;
@@ -202,7 +202,8 @@ static enum status flush_in_time(struct consumer *c, int64_t *tag,
     return status;
 }
 
-/* Runs one unit under its own savepoint, so that any failure is its own. */
+/* Runs one unit under its own savepoint, so that any failure belongs to that
+ * unit. */
 static enum status run_alone(struct consumer *c, size_t unit,
                              enum apply_verdict *verdict,
                              struct failure *failure, struct diag *diag)

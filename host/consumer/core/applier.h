@@ -87,7 +87,7 @@ struct applier_ops {
     /** Optional. Whether no handler has waited for a statement of its own yet.
      * Only then may the consumer share a transaction with others. */
     bool (*shares)(void *self);
-    /** Returns whether the latest batch relied on the cache. */
+    /** Empties the cache. Returns whether the latest batch relied on it. */
     bool (*drop_cache)(void *self);
     /** Loads the states of the units in bulk. The units are borrowed until end.
      * `replay_epoch` is the epoch of a running replay, or 0. During a replay,

@@ -100,8 +100,8 @@ void attempt_slot_end(struct attempt_slot *slot);
 /** Marks the call as waiting for the database, which has its own time limit. */
 void attempt_slot_wait(struct attempt_slot *slot, bool waits);
 
-/** The monotonic time of the last tick, and of the start of the current call. 0
- * if there is none. */
+/** These return the monotonic time of the last tick and of the start of the
+ * current call, or 0 if there is no tick or call. */
 int64_t attempt_slot_ticked_at(const struct attempt_slot *slot);
 int64_t attempt_slot_started_at(const struct attempt_slot *slot);
 /** Whether the worker says that its call waits for the database. */

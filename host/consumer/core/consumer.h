@@ -49,11 +49,12 @@ struct consumer_env {
 
 /** The schedule of retries. Written by retry_turn.c, retry.c and entries.c. */
 struct consumer_retries {
-    bool any;           /* there may be undelivered messages */
-    bool yields;        /* the last step retried, so a page goes next */
+    bool any;    /* there may be undelivered messages */
+    bool yields; /* the last step retried, so the next step applies a page */
     int64_t next_at;    /* consumer_clock of the next retry, or INT64_MAX */
     int64_t polled_at;  /* consumer_time of the last poll */
-    int64_t not_before; /* consumer_time; limits the cost of empty polls */
+    int64_t not_before; /* no poll before this consumer_time; limits the cost of
+                           empty polls */
     int64_t gathers;    /* consumer_time until which pages take priority */
     bool doubtful; /* messages were queued behind a failure that an operator may
                       have resolved since */
@@ -67,9 +68,10 @@ struct consumer_fire {
     int64_t allowed_until; /* set by fire_allow; 0: every due deadline fires */
     int64_t next_at; /* deadline_clock of the next deadline; INT64_MAX: none is
                         known; INT64_MIN: poll now */
-    int64_t not_before; /* consumer_time; limits the cost of empty polls */
+    int64_t not_before; /* no poll before this consumer_time; limits the cost of
+                           empty polls */
     int64_t gathers;    /* consumer_time until which pages take priority */
-    bool yields;        /* the last step fired, so a page goes next */
+    bool yields; /* the last step fired, so the next step applies a page */
     /* Messages up to this position are applied before deadlines fire.
      * CHECKPOINT_NONE until a deadline is found due. */
     int64_t through;
@@ -79,8 +81,8 @@ struct consumer_fire {
     int conflicts;      /* number of consecutive conflicts */
     /* Number of due deadlines that are still suspect after a crash. */
     size_t recovering;
-    /* The deadline whose attempt was counted in advance, and its count (0:
-     * none). */
+    /* The id of the deadline whose attempt was counted in advance, and its
+     * number of attempts (0 if there is no such deadline). */
     struct uuid counted;
     int counted_attempts;
 };
@@ -98,7 +100,7 @@ struct recovery_partition {
 /** Identifies the row of the attempt that was counted in advance
  * (consumer/recovery/recovery.h). */
 struct consumer_counted {
-    int64_t position; /* 0: there is none */
+    int64_t position; /* 0 if no attempt is counted */
     int partition;
     struct buffer key;
     bool unresolved;
@@ -106,7 +108,7 @@ struct consumer_counted {
     int failures;         /* including this attempt */
     int64_t page_through; /* end of a page counted as a whole, or 0 */
 
-    /* The current step. */
+    /* The state of the current step. */
     int64_t began;              /* clock_monotonic when `through` was set */
     const struct message *next; /* the message after the current one, or NULL */
     bool rides; /* the open transaction also counts the attempt of `next` */
@@ -115,8 +117,9 @@ struct consumer_counted {
 /** Fixed after consumer_init. */
 struct consumer_options {
     struct failure_policy policy;
-    struct event_filter filter; /* the types and aggregates that it handles */
-    bool own_key;       /* has a key function, so it reads all partitions */
+    struct event_filter
+        filter;   /* the event types and aggregates that the consumer handles */
+    bool own_key; /* has a key function, so it reads all partitions */
     bool starts_now;    /* the first start begins at the end of the topic */
     bool takes_keyless; /* applies messages without a key independently */
     bool passes_gaps;   /* continues after missing history */
@@ -174,8 +177,8 @@ struct consumer_batch {
     size_t one_by_one; /* messages left to apply in a transaction each */
     int conflicts;     /* consecutive conflicts of the current page */
     int64_t began;     /* clock_monotonic before the first handler call */
-    /* The previous page met no skipped message and `retries.any` is known, so
-     * the next page need not read the checkpoints first. */
+    /* The previous page contained no skipped message and `retries.any` is
+     * known, so the next page need not read the checkpoints first. */
     bool may_pipeline;
     bool per_unit; /* the next page starts with one savepoint per unit */
 
@@ -202,7 +205,8 @@ struct consumer_live {
      * transactions of its own for a while. */
     int64_t alone_until;
     struct backoff alone;
-    bool wary; /* it may be blocked, so its next page waits briefly for locks */
+    bool wary; /* the projection may be blocked, so its next page waits only
+                  briefly for locks */
     int64_t blocked_at;  /* start of the current wait for a lock, or 0 */
     int64_t rests_until; /* no page is read before this time */
     bool block_logged;
@@ -297,7 +301,8 @@ bool consumer_follows(const struct consumer *consumer, int64_t position);
 /** Whether the consumer is running and has messages to read up to `mark`. */
 bool consumer_is_behind(const struct consumer *consumer, int64_t mark);
 
-/** Call it after each commit of messages. Notes the time, and logs a halt. */
+/** Call it after each commit of messages. Records the time, and logs a halt if
+ * there was one. */
 void consumer_committed(struct consumer *consumer);
 
 /** Whether this process's partitions have reached the end of the replay, so

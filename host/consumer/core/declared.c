@@ -213,7 +213,8 @@ enum status declared_check_again(struct consumer *c, struct diag *diag)
                           "a side-by-side rebuild replaced this version");
     if (status == STATUS_OK)
         status = declared_owns(c, diag);
-    /* If both refuse, this message is the more precise one. */
+    /* If both checks refuse, report the error of declared_overtaken, which is
+     * more precise. */
     if ((status == STATUS_OK || status == STATUS_REFUSED) &&
         declared_overtaken(c, &row, diag) != STATUS_OK)
         status = STATUS_REFUSED;

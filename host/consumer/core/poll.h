@@ -13,8 +13,9 @@ struct poll {
     size_t npartitions;
     int64_t after;
     int64_t upto; /* position of the next group of partitions */
-    int64_t mark; /* the limit that the caller gave */
-    bool waits;   /* no page was read, because its source is still reading it */
+    int64_t mark; /* the high-water mark that the caller passed */
+    bool waits;   /* no page yet, because the read from the source is still
+                     running */
 };
 
 bool poll_has(const struct poll *poll, int partition);

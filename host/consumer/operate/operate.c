@@ -105,10 +105,11 @@ struct place {
 struct resume {
     const struct operate_resume *how;
     struct operate_result *result;
-    struct place from, at;          /* before and after this transaction */
-    bool more;                      /* another transaction is needed */
-    int64_t messages, rows;         /* settled by this transaction */
-    int64_t all_messages, all_rows; /* settled by earlier transactions */
+    struct place from, at;  /* before and after this transaction */
+    bool more;              /* another transaction is needed */
+    int64_t messages, rows; /* retried or skipped by this transaction */
+    int64_t all_messages,
+        all_rows; /* retried or skipped by earlier transactions */
 };
 
 static enum status settle(struct operation *op, struct resume *resume,
@@ -127,7 +128,8 @@ static enum status settle(struct operation *op, struct resume *resume,
     return status;
 }
 
-/* Settles up to one transaction's worth of the current topic's messages. */
+/* Retries or skips as many halted messages of the current topic as fit into one
+ * transaction. */
 static enum status settle_page(struct operation *op, struct resume *resume,
                                struct diag *diag)
 {
@@ -170,9 +172,9 @@ static enum status settle_rest(struct operation *op, struct resume *resume,
     return status;
 }
 
-/* Settles as many halted messages as fit into one transaction. The consumer
- * stays halted until all are settled. The last of several transactions scans
- * again from the start, because the consumer may have run in between. */
+/* Retries or skips as many halted messages as fit into one transaction. The
+ * consumer stays halted until none is left. The last of several transactions
+ * scans again from the start, because the consumer may have run in between. */
 static enum status settle_halting(struct operation *op, struct resume *resume,
                                   struct diag *diag)
 {
@@ -184,8 +186,9 @@ static enum status settle_halting(struct operation *op, struct resume *resume,
     return settle_rest(op, resume, diag);
 }
 
-/* A source's start is the one that hosts have stored, so that an operator needs
- * neither the scripts nor the source's database. */
+/* Reads the topic's start. For a source, it uses the start that hosts have
+ * stored, so that an operator needs neither the scripts nor the source's
+ * database. */
 static enum status read_start(const struct operate_env *env, const char *topic,
                               struct high_water_mark *mark, struct diag *diag)
 {

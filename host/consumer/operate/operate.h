@@ -71,10 +71,11 @@ struct operate_unsubscribe {
 };
 
 /*
- * Besides database errors, these return USAGE for an unknown consumer
- * (suggesting the closest name) and REFUSED if the transition table forbids the
- * action. On failure there is no result to free and nothing has changed, except
- * that after LOST the whole change may have committed. Retrying is safe.
+ * Besides database errors, the actions below return USAGE for an unknown
+ * consumer (suggesting the closest name) and REFUSED if the transition table
+ * forbids the action. On failure there is no result to free and nothing has
+ * changed, except that after LOST the whole change may have committed. Retrying
+ * is safe.
  */
 enum status operate_pause(const struct operate_env *env, const char *consumer,
                           struct operate_result *result,

@@ -12,7 +12,7 @@ struct change_part {
 };
 
 struct change {
-    const char *consumer; /* NULL: any */
+    const char *consumer; /* NULL selects all consumers */
     struct dead_letter_filter filter;
     bool deletes;
     struct dead_letters_result *result;
@@ -229,7 +229,8 @@ static void add_page(struct dead_letters_result *result,
     result->waiting += page->counted.waiting;
 }
 
-/* Changes one part, with one transaction per page. */
+/* Changes the dead letters of one consumer and topic, with one transaction per
+ * page. */
 static enum status change_part(const struct operate_env *env,
                                struct change *change,
                                const struct change_part *part,

@@ -33,10 +33,9 @@ struct dead_letters_result {
     int64_t waiting;
 };
 
-/**
- * Reads dead letters into `arena`, in its own read-only transaction. A non-NULL
- * `consumer` overrides filter->consumer_id. USAGE as for operate_pause.
- */
+/** Reads dead letters into `arena`, in its own read-only transaction. A
+ * non-NULL `consumer` overrides filter->consumer_id. Returns USAGE for an
+ * unknown consumer. */
 enum status operate_list(const struct operate_env *env, const char *consumer,
                          const struct dead_letter_filter *filter, size_t limit,
                          enum dead_letter_detail detail, struct arena *arena,

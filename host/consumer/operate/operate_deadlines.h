@@ -19,7 +19,8 @@ struct deadline_filter {
     const char *name;
     const char *status;
     int64_t due_before;
-    struct search search; /* in the saga id, name and reason; by due time */
+    struct search search; /* text to find in the saga id, name and reason, and a
+                             range of due times */
     /* A list starts after this deadline, if `after_id` is set. */
     int64_t after_due;
     const char *after_id;

@@ -110,8 +110,8 @@ static enum status read_message(struct crash *crash,
     enum status status = STATUS_OK;
 
     *message = NULL;
-    /* The supervisor has no scripts to read a source with. A retry reads a
-     * flawed message again. */
+    /* The supervisor has no scripts, so it cannot read a source. It records the
+     * message as flawed, which makes the retry read it from the source. */
     if (topic_table_source(crash->attempt->source) != NULL) {
         event_page_add(&crash->page,
                        &(struct message){
@@ -169,8 +169,8 @@ static enum status check_owner(struct crash *crash, const char *instance_id,
 
 /* --- writing -------------------------------------------------------------- */
 
-/* A crash in on_error halts the consumer, as an error in it does. After any
- * other crash the message is retried, and the retry checks the attempts
+/* A crash in on_error halts the consumer, as an error in on_error does. After
+ * any other crash the message is retried, and the retry checks the attempts
  * left. */
 static struct undelivered_entry entry_of(const struct crash *crash,
                                          const struct message *message)

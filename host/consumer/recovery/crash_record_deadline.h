@@ -8,8 +8,9 @@
 
 #include "consumer/recovery/crash_record.h"
 
-/** As crash_record_attempt. *recorded is false if the deadline was fired,
- * deleted or set again, or if the attempt is already counted. */
+/** Works like crash_record_attempt, but for a deadline. *recorded is false if
+ * the deadline was fired, deleted or set again, or if the attempt is already
+ * counted. */
 enum status crash_record_deadline(const struct consumer_env *env,
                                   const struct attempt *attempt,
                                   const struct failure *failure, bool *recorded,

@@ -43,8 +43,8 @@ enum status recovery_begin_page(struct consumer *consumer,
                                 const struct poll *poll, bool *go,
                                 struct diag *diag) MUST_CHECK;
 
-/** If the last transaction counted the attempt of the next message, makes that
- * message the page and sets *go. */
+/** If the last transaction counted the attempt of the next message, reduces the
+ * page to that message and sets *go. */
 enum status recovery_next(struct consumer *consumer, const struct poll *poll,
                           bool *go, struct diag *diag) MUST_CHECK;
 

@@ -113,7 +113,8 @@ enum status checkpoint_cache_reload(struct consumer *c, struct diag *diag)
     enum status status;
     bool undone;
 
-    /* The result does not matter, because the checkpoints are read next. */
+    /* The result of the pending commit does not matter, because the checkpoints
+     * are read next. */
     if (pending_commit_is_of(c))
         (void)!pending_commit_wait(c->env->pending_commit, &undone, NULL);
     status = db_begin(c->env->db, diag);
@@ -144,7 +145,8 @@ enum status checkpoint_cache_read_holds(struct consumer *c, struct diag *diag)
     return status;
 }
 
-/* Whether a partition has unsaved progress and is stored below `position`. */
+/* Whether a partition has unsaved progress and a stored checkpoint below
+ * `position`. */
 static bool has_unsaved_below(const struct consumer *c, int64_t position)
 {
     for (int p = 0; p < c->checkpoints.reached.partitions; p++)
@@ -205,7 +207,7 @@ enum status checkpoint_cache_save(struct consumer *c, struct diag *diag)
     if (!has_unsaved(c) || !consumer_runs(c))
         return STATUS_OK;
     status = transaction_begin(c, &run, &lock, diag);
-    if (status == STATUS_FENCED) /* another instance owns them now */
+    if (status == STATUS_FENCED) /* another instance owns the partitions now */
         return checkpoint_cache_reload(c, diag);
     if (status != STATUS_OK || !run)
         return status;

@@ -16,14 +16,14 @@
 /* Maximum number of due deadlines to treat as suspect after a crash. */
 #define RECOVERY_MAX 500
 
-/* Maximum time that deadlines wait for a mark that is behind its topic's
- * end. */
+/* Maximum time that deadlines wait for the high-water mark to reach the end of
+ * the topic. */
 #define MARK_FOR_US (CLOCK_SECOND / 2)
 
-/* Postponement of a deadline whose saga has a blocked message. */
+/* How long a deadline is postponed if its saga has a blocked message. */
 #define HELD_US (5 * CLOCK_SECOND)
 
-/* After an empty poll, wait this many times its duration. */
+/* After an empty poll, wait this many times as long as the poll took. */
 #define POLL_SHARE 20
 
 /* Size of the first batch, before the cost of a deadline is known. */
@@ -530,7 +530,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
                                                   : f->one_by_one;
     f->recovering -= batch->count < f->recovering ? batch->count
                                                   : f->recovering;
-    f->next_at = INT64_MIN; /* more may be due */
+    f->next_at = INT64_MIN; /* more deadlines may be due */
     f->not_before = 0;
     if (batch->whole)
         f->through = CHECKPOINT_NONE;

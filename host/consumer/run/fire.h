@@ -12,8 +12,8 @@
 
 #include "consumer/core/consumer.h"
 
-/** Whether the consumer fires deadlines. With several sources, only the first
- * does. */
+/** Whether the consumer fires deadlines. With several sources, only the
+ * consumer of the first source fires them. */
 static inline bool fire_can(const struct consumer *consumer)
 {
     return consumer->applier.ops->earliest != NULL &&

@@ -7,7 +7,7 @@
 #include "consumer/store/hole.h"
 #include "source/source.h"
 
-/* The bounds that docs/sources.md states. */
+/* Limits on the number and age of stored holes; see docs/sources.md. */
 #define HOLES_MAX    10000
 #define HOLE_KEEP_US (24 * 3600 * CLOCK_SECOND)
 
@@ -47,7 +47,8 @@ enum status late_note_holes(struct consumer *c, const struct poll *poll,
     return holes_write(&owner, DB_UPSERT, holes, count, &c->arena, diag);
 }
 
-/* One process is enough, because dead letters need no lease. */
+/* Only one process searches for late rows, because writing dead letters needs
+ * no lease. */
 bool late_is_watched(const struct consumer *c)
 {
     const struct source *source = source_of(c->topic);
@@ -69,7 +70,8 @@ struct recording {
     struct late_row *rows; /* by position */
     size_t count;
     struct failure failure;
-    struct hole *gone, *rest; /* the holes to delete, and their remains */
+    struct hole *gone,
+        *rest; /* the holes to delete, and their parts that are still empty */
     size_t ngone, nrest;
 };
 
@@ -129,8 +131,8 @@ static void fill_hole(struct consumer *c, struct recording *r,
     add_hole(r->arena, &r->rest, &r->nrest, rest);
 }
 
-/* Deleting a hole fails if another process has done so, which prevents a second
- * dead letter. */
+/* Deleting a hole fails if another process has already deleted it. This
+ * prevents a second dead letter for the same row. */
 static enum status record(struct consumer *c, struct recording *r,
                           struct diag *diag)
 {

@@ -14,7 +14,8 @@ struct late_watch {
     int64_t due_at;     /* monotonic; 0: now */
     int64_t began;      /* monotonic start of the running search; 0: none */
     int64_t checked_at; /* `began` of the latest complete search */
-    int64_t expired;    /* holes up to here are searched for the last time */
+    int64_t
+        expired; /* holes up to this position are searched for the last time */
 };
 
 /** Queues the holes of the current page, up to `through`. */

@@ -359,7 +359,7 @@ enum status page_apply(struct consumer *c, const struct poll *poll,
     bool again;
     enum status status;
 
-    if (c->page.count == 0) /* only its holes are stored */
+    if (c->page.count == 0) /* only the page's holes are stored */
         return page_apply_locked(c, poll, false, diag);
     if (recovery_is_of(c, poll))
         return page_recover(c, poll, diag);
@@ -411,7 +411,8 @@ enum status page_share_apply(struct consumer *c, const struct poll *poll,
 
     units_set_slot(c, poll->after);
     status = apply_units(c, poll, &pass, diag);
-    /* The states of all projections use the same slots of the script. */
+    /* End the batch now, because all projections keep their states in the same
+     * slots of the script. */
     c->applier.ops->end(c->applier.self);
     if (status == STATUS_OK && (pass.repeat || c->batch.nunits < units))
         return cannot_share(diag);

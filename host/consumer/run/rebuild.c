@@ -153,8 +153,8 @@ static enum status end_of_replay(const struct consumer *c, const char *source,
         return STATUS_OK;
     status = topic_mark_read(&env->topics, env->db, env->catalog, source, &mark,
                              diag);
-    /* The mark will reach the end. A restored source may end below the
-     * checkpoints. */
+    /* The high-water mark must be able to reach the end of the replay. A source
+     * restored from a backup may end below the checkpoints. */
     if (status == STATUS_OK && (*end == CHECKPOINT_NONE || *end > mark.end))
         *end = mark.end > 0 ? mark.end : CHECKPOINT_NONE;
     return status;
@@ -445,7 +445,7 @@ static const char *needless(const struct consumer *c,
         return NULL;
     if (terms->only_if_changed)
         return "was just reset by another process";
-    /* A repeat must not discard the work of a long replay. */
+    /* A repeated rebuild request must not discard the work of a long replay. */
     if (terms->restart || terms->change_table != NULL ||
         lock->replay_through == CHECKPOINT_NONE)
         return NULL;

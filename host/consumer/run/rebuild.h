@@ -21,7 +21,7 @@ struct rebuild_result {
     /* why nothing changed; printed after the consumer's name */
     const char *unchanged;
     enum consumer_state was; /* state before the action */
-    enum halt_reason reason; /* halt reason of `was` */
+    enum halt_reason reason; /* halt reason before the action */
     int64_t epoch;           /* the consumer's current epoch */
     int64_t replay_through;  /* end of the replay, or CHECKPOINT_NONE */
 };

@@ -10,8 +10,8 @@
 #define FINISH_PAUSE_US (CLOCK_SECOND / 10)
 
 /* Sets *read if the stored checkpoints of all sources and partitions have
- * reached the end of this replay. If not, another process is still replaying,
- * has finished the replay, or has started a new one. */
+ * reached the end of this replay. Otherwise, another process is still
+ * replaying, has finished the replay, or has started a new one. */
 static enum status all_have_read(const struct consumer *c,
                                  const struct checkpoint_lock *lock,
                                  struct sources_replay *replay, bool *read,

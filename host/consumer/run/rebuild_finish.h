@@ -7,9 +7,9 @@
 
 #include "consumer/core/consumer.h"
 
-/** One step, once every owner has replayed its partitions. It deletes some old
- * read models, or ends the replay if none is left. *worked is false while other
- * owners still replay. */
+/** Runs one final step of a replay, once every owner has replayed its
+ * partitions. It deletes some old read models, or ends the replay if none is
+ * left. *worked is false while other owners still replay. */
 enum status rebuild_finish(struct consumer *consumer, bool *worked,
                            struct diag *diag) MUST_CHECK;
 

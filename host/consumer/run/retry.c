@@ -185,7 +185,7 @@ static bool is_same_message(const struct undelivered_row *a,
 }
 
 /* The rows of one keyless message share one failure and one retry time. The key
- * function is called only for the first. */
+ * function is called only for the first row. */
 static bool fails_as_before(struct batch *batch, size_t i)
 {
     struct retry *attempt = &batch->attempts[i];
@@ -261,7 +261,8 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             add_unit(c, attempt, i, row->key);
             continue;
         }
-        /* A corrected row of a source may have no key, and then uses its id. */
+        /* A corrected row of a source may have no key. The message id then
+         * serves as the key. */
         if (!c->options.own_key && row->message.key.data == NULL &&
             row->message.flaw.data == NULL && c->options.takes_keyless) {
             take_key(&sink, page_units_key(c, &row->message));
@@ -478,7 +479,7 @@ static void batch_committed(struct consumer *c, const struct batch *batch)
                                  : c->retries.one_by_one;
     let_go(c, batch);
     if (batch->count > 0)
-        c->retries.next_at = 0; /* more may be due */
+        c->retries.next_at = 0; /* more rows may be due */
     for (size_t i = 0; i < batch->count; i++) {
         const struct retry *a = &batch->attempts[i];
 

@@ -6,7 +6,7 @@
  * rows. */
 #define POLL_EVERY_US (2 * CLOCK_SECOND)
 
-/* After an empty poll, wait this many times its duration. */
+/* After an empty poll, wait this many times as long as the poll took. */
 #define POLL_SHARE 20
 
 /* While there are pages, due retries are collected so that they take at most
@@ -43,7 +43,8 @@ bool retry_turn_comes(const struct consumer *c)
            consumer_time(c->env) >= c->retries.gathers;
 }
 
-/* The time until which pages go first, after retries that took `took_us`. */
+/* Returns the time until which pages take priority, after retries that took
+ * `took_us`. */
 static int64_t gather_until(const struct consumer_retries *r, int64_t took_us)
 {
     int64_t pages = (GATHER_SHARE - 1) * took_us;
@@ -79,8 +80,9 @@ enum status retry_turn_take(struct consumer *c, bool *worked, struct diag *diag)
                         : r->polled_at + POLL_SHARE * (r->polled_at - began);
     if (blocked && !*worked)
         c->held_known = false;
-    /* A page goes next, unless a partition was blocked. That partition would
-     * fall behind the other partitions and need separate pages. */
+    /* The next step applies a page, unless a partition was blocked. That
+     * partition would fall behind the other partitions and need separate
+     * pages. */
     r->yields = *worked && !blocked;
     r->gathers = r->yields && !r->cut ? gather_until(r, r->polled_at - began)
                                       : 0;

@@ -8,10 +8,12 @@
 #include "consumer/run/retry_turn.h"
 #include "consumer/store/checkpoint_moves.h"
 
-/* A member whose handlers take longer than this delays the others too much. */
+/* A member whose handlers take longer than this delays the other members too
+ * much. */
 #define SLOW_US (CLOCK_SECOND / 20)
 
-/* Limits of the time for which a member stays alone. */
+/* Shortest and longest time for which a projection is excluded from shared
+ * transactions. */
 #define ALONE_FIRST_US (CLOCK_SECOND / 20)
 #define ALONE_CAP_US   (10 * CLOCK_SECOND)
 
@@ -33,7 +35,8 @@ static bool recovers(const struct consumer *c)
     return c->recovery.counted.position != 0;
 }
 
-/* Whether memory is believed to be right, and no failure is being isolated. */
+/* Whether the consumer's cached state is believed to be current, and no failure
+ * is being isolated. */
 static bool is_plain(const struct consumer *c)
 {
     return c->held_known && !c->leases.changed && !c->declaration.unchecked &&
@@ -112,8 +115,8 @@ void shared_offer(struct shared *shared, struct consumer *c)
 
     if (!may_share(shared, c) || !reaches_mark(shared, &member))
         return;
-    /* A page alone shows whether the handlers run queries, and whether the
-     * consumer has skipped messages. */
+    /* The consumer must first apply a page in its own transaction. That shows
+     * whether its handlers run queries, and whether it has skipped messages. */
     if (member.applies && !c->batch.may_pipeline)
         return;
     if (!member.applies) {
@@ -178,7 +181,7 @@ static enum status apply_member(struct shared_member *m, int64_t locked_at,
     int64_t began = clock_monotonic();
     enum status status;
 
-    /* All members together have the time of one batch. */
+    /* All members share the time limit of one batch. */
     c->batch.began = locked_at;
     status = page_share_apply(c, &m->poll, diag);
     m->slow = clock_monotonic() - began > SLOW_US;

@@ -17,7 +17,7 @@
 
 struct shared_member;
 
-/** Set the first three fields and zero the others. */
+/** The caller sets the first three fields and zeroes the remaining fields. */
 struct shared {
     const struct high_water_mark *mark;
     bool busy;  /* the worker has applied other new messages a moment ago */
@@ -34,7 +34,8 @@ bool shared_wants_save(const struct shared *shared,
                        const struct consumer *consumer);
 
 /** Makes the consumer a member if it has work that it can share, and reads its
- * page. No commit may be pending. Its own step reports any error. */
+ * page. No commit may be pending. Errors are left for the consumer's own step
+ * to report. */
 void shared_offer(struct shared *shared, struct consumer *consumer);
 
 /** Runs the transaction and frees the members. Sets *applied if it has

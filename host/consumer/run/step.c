@@ -80,7 +80,8 @@ static enum status handle_idle(struct consumer *c, int64_t topic_start,
         return retry_turn_take(c, worked, diag);
     if (checkpoint_cache_save_is_due(c, topic_start))
         return checkpoint_cache_save(c, diag);
-    /* Retries and deadlines that yielded to a page need not wait longer. */
+    /* There is no page to apply, so retries and deadlines need not wait any
+     * longer. */
     c->retries.gathers = 0;
     *worked = retry_turn_is_due(c) || fire_left(c) <= 0;
     return STATUS_OK;
@@ -103,8 +104,8 @@ static enum status apply_page(struct consumer *c, const struct poll *poll,
     int64_t began = clock_monotonic();
     enum status status;
 
-    /* With a backlog, reading the states again costs less than comparing them.
-     */
+    /* With a backlog, reading the states again costs less than verifying the
+     * cached states. */
     if (c->live.cache_aged && c->page.through < poll->mark) {
         applier_drop_cache(&c->applier);
         c->live.cache_aged = false;

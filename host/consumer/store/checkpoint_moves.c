@@ -44,7 +44,8 @@ static enum status verify(struct db *db, const struct catalog *catalog,
     size_t valid = 0;
     enum status status;
 
-    /* Only such a database can check a query's row count in the queue. */
+    /* Only a database with DB_SEES_EARLIER can check the row count of a queued
+     * query. */
     if ((db_abilities(db) & DB_SEES_EARLIER) != 0)
         return db_queue(db, sql, params, 4, (int64_t)count, -1, diag);
     status = db_rows_each(db, sql, params, 4, count_row, &valid, diag);

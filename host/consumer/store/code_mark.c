@@ -72,7 +72,8 @@ static bool is_other_code(enum fingerprint_verdict verdict)
            verdict == FINGERPRINT_REBUILD_DUE;
 }
 
-/* The sum 0 never matches the checkpoints of a projection that has data. */
+/* A mark with the checkpoint sum 0 is permanent, because it never matches the
+ * checkpoints of a projection that has data. */
 enum status code_mark_keep(struct db *db, const struct catalog *catalog,
                            struct consumer_row *row,
                            const struct fingerprint *declared,

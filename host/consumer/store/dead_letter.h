@@ -25,7 +25,8 @@ struct dead_letter_filter {
     const char *status;      /* FAILED, DEAD_LETTER ... */
     int64_t recorded_before; /* 0: any time */
     int64_t recorded_after;
-    struct search search; /* in the key, type and reason; by recording time */
+    struct search search; /* text to find in the key, type and reason, and a
+                             range of recording times */
     /* Lists only the dead letters that follow this one; may be NULL. */
     const struct letter *after;
 };
@@ -45,14 +46,16 @@ struct letter {
     bool unresolved;
     const char *status;
     int64_t failures;
-    int64_t next_retry_at; /* 0: at once, or never */
+    int64_t
+        next_retry_at; /* 0 if the retry is due at once or there is no retry */
     int64_t recorded_at;
     const char *reason; /* NULL: the message itself has not failed */
     const char *type;   /* message type; "" if unknown */
     /* The message, set only with DEAD_LETTER_WHOLE. Position 0 means that there
      * is no readable copy. */
     struct message message;
-    /* Several rows if the message's keys are unknown. */
+    /* The undelivered rows. There are several if the message's keys are
+     * unknown. */
     struct dead_letter_row *rows;
     size_t nrows;
 };

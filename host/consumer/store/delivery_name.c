@@ -32,7 +32,9 @@ enum status delivery_name_load(struct db *db, const struct catalog *catalog,
                           params, 3, take_row, &reading, diag);
     if (status != STATUS_OK || out->len > 0)
         return status;
-    /* With equal keys, a service would skip the calls of one consumer. */
+    /* If a renamed consumer still uses this name, use the id instead. With
+     * equal idempotency keys, a service would skip the calls of one
+     * consumer. */
     buffer_append_string(out, reading.taken ? consumer_id : name->name);
     params[1] = db_text_value(buffer_text(out));
     status = db_begin(db, diag);

@@ -9,8 +9,8 @@
 
 #include "consumer/store/registry.h"
 
-/** Sets `out` to the delivery name of a started consumer, and stores it if it
- * is the first. It runs its own transaction. */
+/** Sets `out` to the delivery name of a started consumer, and stores the name
+ * if none is stored yet. It runs its own transaction. */
 enum status delivery_name_load(struct db *db, const struct catalog *catalog,
                                const struct consumer_name *name,
                                const char *consumer_id, struct buffer *out,

@@ -25,7 +25,8 @@ const char *fingerprint_part_word(enum fingerprint_part part)
     return part_words[part];
 }
 
-/* Base 36, so that the largest revision leaves room for the digest. */
+/* The revision is written in base 36, so that the largest revision leaves room
+ * for the digest. */
 void fingerprint_set_code(struct fingerprint *fingerprint, int64_t revision,
                           const char *digest)
 {

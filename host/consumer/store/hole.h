@@ -12,7 +12,8 @@
 
 struct hole {
     struct event_hole range;
-    struct text partitions; /* character N is '1' if partition N passed it */
+    struct text
+        partitions; /* character N is '1' if partition N passed the hole */
     int64_t passed_at;
 };
 

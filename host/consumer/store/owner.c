@@ -3,7 +3,8 @@
 #include "base/clock.h"
 #include "sql_statements.h"
 
-/* A stalled host repeats owner_await at least every 4 seconds. */
+/* How long a record of owner_await stays valid. A stalled host renews it at
+ * least every 4 seconds. */
 #define AWAITED_US (15 * CLOCK_SECOND)
 
 static enum status take_owner(void *arg, struct db_rows *row, struct diag *diag)

@@ -14,7 +14,7 @@
 /** How often and when a failed message is tried again. */
 struct retry_policy {
     int attempts;         /* total, including the first; at least 1 */
-    int64_t delay_us;     /* before the second attempt */
+    int64_t delay_us;     /* delay before the second attempt */
     double factor;        /* multiplies the delay after each attempt */
     int64_t max_delay_us; /* upper limit of a delay */
     double jitter; /* 0 to 1: random variation, as a fraction of the delay */

@@ -10,7 +10,7 @@
 #include "db/catalog.h"
 #include "db/db.h"
 
-/** States as stored; RUNNING is NULL. */
+/** The states of a consumer. RUNNING is stored as NULL. */
 enum consumer_state {
     CONSUMER_RUNNING,
     CONSUMER_PAUSED,
@@ -90,10 +90,11 @@ enum status registry_subscribe(struct db *db, const struct catalog *catalog,
 struct text registry_fingerprint(const struct consumer_row *row);
 
 /**
- * These queue the write of the declared fingerprint, and make that declaration
- * the owner (consumer/store/owner.h). `accept` is for a first start or an
- * operator's --accept. `rebuild` belongs in the rebuild's reset transaction.
- * The commit returns CONFLICT if the stored value differs from `row`.
+ * These functions queue the write of the declared fingerprint, and make that
+ * declaration the owner (consumer/store/owner.h). `accept` is for a first start
+ * or an operator's --accept. `rebuild` belongs in the rebuild's reset
+ * transaction. The commit returns CONFLICT if the stored value differs from
+ * `row`.
  */
 enum status registry_fingerprint_accept(struct db *db,
                                         const struct catalog *catalog,

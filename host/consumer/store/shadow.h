@@ -15,7 +15,8 @@
 enum shadow_phase {
     SHADOW_NONE,
     SHADOW_BUILDING,
-    SHADOW_SWITCHING, /* the consumers are swapped; the tables may not be */
+    SHADOW_SWITCHING, /* the consumers are swapped; the tables may not be
+                         swapped yet */
     /* the topic and the epochs are being updated to match the new table */
     SHADOW_SYNCING,
     SHADOW_KEPT, /* the previous table is available for a rollback */
@@ -71,7 +72,8 @@ void shadow_free(struct shadow *shadow);
 bool shadow_matches(const struct shadow *shadow,
                     const struct fingerprint *declared);
 bool shadow_awaits_snapshots(const struct shadow *shadow);
-/** Whether only `behind` and old snapshots can still prevent the switch. */
+/** Whether only the lag (`behind`) and old snapshots can still prevent the
+ * switch to the shadow. */
 bool shadow_is_replayed(const struct shadow *shadow);
 /** An epoch above those of both consumers. */
 int64_t shadow_next_epoch(const struct shadow *shadow);

@@ -25,7 +25,8 @@ struct skip {
     int64_t position;
     struct text key; /* if .data is NULL, there is no key */
     bool every_key;  /* for all keys of the message */
-    /* For the log. NULL unless an error policy caused the skip. */
+    /* The message and its failure, for the log. NULL unless an error policy
+     * caused the skip. */
     const struct message *message;
     const struct failure *failure;
 };

@@ -14,7 +14,7 @@ enum operator_action {
     OPERATOR_RESUME,
     OPERATOR_RESUME_ACCEPT,
     OPERATOR_RESUME_PAST,
-    OPERATOR_UNSUBSCRIBE,       /* while a script declares it */
+    OPERATOR_UNSUBSCRIBE,       /* while a script declares the consumer */
     OPERATOR_UNSUBSCRIBE_FORCE, /* with --force, or if undeclared */
     OPERATOR_REBUILD,
     OPERATOR_REBUILD_CANCEL, /* before the checkpoints are reset */
@@ -22,8 +22,8 @@ enum operator_action {
 };
 
 enum transition_kind {
-    TRANSITION_TO,      /* to `state` */
-    TRANSITION_GONE,    /* its rows are removed */
+    TRANSITION_TO,      /* the consumer changes to `state` */
+    TRANSITION_GONE,    /* the consumer's rows are deleted */
     TRANSITION_NONE,    /* nothing changes; `text` says why */
     TRANSITION_REFUSED, /* `text` says why, and what to do */
 };

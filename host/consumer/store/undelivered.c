@@ -281,8 +281,9 @@ static enum status row_take(struct db_rows *rows, struct arena *arena,
     return STATUS_OK;
 }
 
-/* Whether the row, or an earlier one of its key, is not due. A message with
- * unknown keys is blocked only by another such message in its partition. */
+/* Whether the row must wait, because it or an earlier row of its key is not
+ * due. A message with unknown keys is blocked only by another such message in
+ * its partition. */
 static bool is_held(struct undelivered_keys *held,
                     const struct undelivered_row *row)
 {

@@ -19,7 +19,7 @@
 enum undelivered_status {
     UNDELIVERED_FAILED,          /* retried at next_retry_at */
     UNDELIVERED_WAITING,         /* waits for an earlier message of its key */
-    UNDELIVERED_HALTED,          /* it halted the consumer */
+    UNDELIVERED_HALTED,          /* the message halted the consumer */
     UNDELIVERED_DEAD_LETTER_KEY, /* blocks its key until an operator acts */
     UNDELIVERED_DEAD_LETTER,     /* blocks nothing */
 };
@@ -34,7 +34,7 @@ struct undelivered_entry {
     enum undelivered_status status;
     int failure_count;
     const struct failure *failure; /* NULL: the message itself has not failed */
-    int64_t next_retry_at;         /* for FAILED; 0: at once */
+    int64_t next_retry_at; /* retry time of a FAILED row; 0 means at once */
     bool unresolved;
 };
 
@@ -117,7 +117,7 @@ enum status undelivered_next(struct db *db, const struct catalog *catalog,
                              const struct leases *leases, int64_t *next_us,
                              struct diag *diag) MUST_CHECK;
 
-/** Queues the delete of rows that are settled, in one statement. */
+/** Queues the deletion of the rows with these ids, in one statement. */
 enum status undelivered_delete(struct db *db, const struct catalog *catalog,
                                const struct text *ids, size_t count,
                                struct diag *diag) MUST_CHECK;
