@@ -60,8 +60,9 @@ enum status host_close(struct host *host, struct diag *diag);
  * end when it is readable. Returns -1 if there is currently none. */
 int host_wakeup_fd(const struct host *host);
 
-/** Passes on the supervisor's news. `marks` has a bit for each enum
- * high_water_mark_kind. Without news, a worker reads a mark only rarely. */
+/** Tells the host which high-water marks the supervisor has seen move. `marks`
+ * has a bit for each enum high_water_mark_kind. Without this call, a worker
+ * reads a mark only rarely. */
 void host_marks_moved(struct host *host, unsigned marks);
 
 struct host_progress {

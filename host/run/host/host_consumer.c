@@ -207,7 +207,7 @@ enum status host_open_consumers(struct host *host, struct diag *diag)
 }
 
 /* Also checks the checkpoints of a consumer that a reload added. host_open has
- * checked the others. */
+ * checked those of all other consumers. */
 enum status host_start_late(struct host *host, struct host_consumer *hosted,
                             struct diag *diag)
 {

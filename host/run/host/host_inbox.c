@@ -95,7 +95,7 @@ static enum status expire(struct host *host, bool *worked, struct diag *diag)
     struct host_inbox *inbox = &host->inbox;
     int64_t now = clock_now(&host->app->clock);
     /* The limit exceeds the number of messages that one step can receive, so
-     * that expiry catches up. */
+     * that message ids expire faster than they arrive. */
     int64_t limit = EXPIRY_BATCH +
                     (int64_t)inbox->count * settings->inbox_batch;
     bool more = false;

@@ -28,7 +28,7 @@ struct host_jobs {
     struct job_heads heads;
     struct deferred *listeners; /* ordered by priority */
     size_t count;
-    struct typed_page *expiry; /* per event type; NULL: none is stored */
+    struct typed_page *expiry; /* per event type; NULL if no type is stored */
     int64_t poll_at, upkeep_at, due_at; /* monotonic */
 };
 
@@ -125,7 +125,7 @@ void host_jobs_close(struct host *host, int64_t timeout_us)
     while (drain(host) && clock_monotonic() < until)
         host_pause(host, DRAIN_POLL_US);
     for (size_t i = 0; i < jobs->count; i++) {
-        /* If this fails, the leases expire. */
+        /* If the release fails, the jobs' leases expire. */
         (void)!job_lane_release(jobs->listeners[i].lane, &ignored);
         job_lane_free(jobs->listeners[i].lane);
     }

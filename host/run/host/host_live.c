@@ -13,7 +13,8 @@
 /* Messages count as a steady stream while their gaps are shorter than this. */
 #define BUSY_US (CLOCK_SECOND / 2)
 
-/* Other projections keep their batches short for this long after a message. */
+/* For this duration after a consumer that has caught up gets a message,
+ * projections with a backlog keep their batches short. */
 #define HURRY_US (2 * CLOCK_SECOND)
 
 /* The consumers of one topic: `first` and those after it with the same topic.
@@ -30,8 +31,9 @@ static const struct consumer *consumer_of(const struct host_consumer *hosted)
     return &hosted->declared.consumer;
 }
 
-/* The next reader after `hosted`, or the first, that has applied everything up
- * to the previous round's mark. NULL at the end. */
+/* Returns the next reader after `hosted` (the first reader if `hosted` is NULL)
+ * that has applied everything up to the previous round's mark. Returns NULL at
+ * the end. */
 static struct host_consumer *next_follower(const struct readers *readers,
                                            struct host_consumer *hosted)
 {

@@ -16,7 +16,8 @@ struct host;
 
 /** Zero-initialize. Times are monotonic. */
 struct host_live {
-    int64_t followed_at; /* a consumer that had caught up got a message */
+    int64_t
+        followed_at; /* when a consumer that had caught up last got a message */
 };
 
 /** Does nothing unless the host runs until it is stopped. Returns only errors

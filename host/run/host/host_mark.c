@@ -2,7 +2,8 @@
 #include "consumer/run/fire.h"
 #include "run/host/host_parts.h"
 
-/* How old a mark may be while some consumers have a backlog and others wait. */
+/* Maximum age of a cached mark while some consumers have a backlog and other
+ * consumers wait for new messages. */
 #define MARK_PAUSE_US (CLOCK_SECOND / 50)
 
 static struct host_topic *add_topic(struct host *host, const char *name)
@@ -166,7 +167,7 @@ enum status host_advance_marks(struct host *host, struct diag *diag)
         status = host_wait_commit(host, NULL, diag);
         if (status != STATUS_OK)
             return status;
-        if (host->options.supervised) /* the supervisor advances it */
+        if (host->options.supervised) /* the supervisor advances the mark */
             status = high_water_mark_read(host->app->db, host->app->catalog,
                                           topic->watch.topic,
                                           &topic->watch.mark, diag);

@@ -74,7 +74,8 @@ static enum status step_relay(struct host *host, struct relay *relay,
     return status;
 }
 
-/* If this fails, the messages are sent again. */
+/* Stores the outcomes of the lane's sends. If that fails, the messages are sent
+ * again. */
 static void settle_lane(struct host *host, const struct publishing_lane *lane)
 {
     struct host_consumer *hosted;

@@ -15,8 +15,8 @@ struct host_outbox {
     bool open;
     uint64_t activity; /* changes when messages may have been staged */
     int64_t sent;
-    /* Monotonic times of the next poll for delayed messages, and of the first
-     * of them (0: none). */
+    /* Monotonic time of the next poll for delayed messages, and the time at
+     * which the first delayed message is due (0 if there is none). */
     int64_t delays_poll_at, delay_due_at;
 };
 

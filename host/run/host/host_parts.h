@@ -34,7 +34,8 @@ struct host_topic {
     char *name;
     int64_t marked_at; /* monotonic time of the last poll */
     int64_t served;    /* the mark of the previous round (host_live.c) */
-    bool announced;    /* the supervisor has seen it move since the last poll */
+    bool announced; /* the supervisor has seen the mark move since the last poll
+                     */
     struct host_table *table; /* set only for a source */
 };
 
@@ -51,7 +52,8 @@ struct host_consumer {
     /* stalled by `error`, which a quick retry cannot fix */
     bool stalled;
     bool stall_logged;
-    struct deployment_absence absence; /* of the owning version */
+    struct deployment_absence
+        absence; /* tracks the absence of hosts that run the owning version */
     /* failed during a rebuild, with no progress since */
     bool failed_in_rebuild;
     struct backoff stall_backoff; /* the wait before each retry */
@@ -69,7 +71,7 @@ struct host_fill {
     size_t count;
     bool known;   /* false: `lists` must be read again */
     bool logged;  /* an error was logged */
-    bool empties; /* this round met a topic that must be emptied */
+    bool empties; /* this round found a topic that must be emptied */
     bool left_logged;
     int64_t rests_until; /* monotonic end of the pause between deletions */
 };
@@ -195,7 +197,8 @@ bool host_wait(struct host *host, int64_t us);
 enum status host_wait_commit(struct host *host, bool *worked,
                              struct diag *diag) MUST_CHECK;
 
-/** Waits for `us`, ignoring notifications. A signal ends the wait early. */
+/** Waits for `us` microseconds, ignoring notifications. A signal ends the wait
+ * early. */
 void host_pause(struct host *host, int64_t us);
 
 /** Microseconds until the next timed work, at most `us`. */
@@ -226,8 +229,8 @@ enum status host_keep_source(struct host *host,
 enum status host_switch_own(struct host *host,
                             const struct declaration *declaration, bool *ready,
                             struct diag *diag) MUST_CHECK;
-/** Whether this round met a topic that must be emptied. With `rest`, also waits
- * until the next batch may be deleted, for 50 ms at most. */
+/** Whether this round found a topic that must be emptied. With `rest`, also
+ * waits until the next batch may be deleted, for 50 ms at most. */
 bool host_fill_empties(struct host *host, bool rest);
 /** Adds one batch of existing read models to a topic that was switched on
  * later. */

@@ -178,7 +178,8 @@ static enum status read_progress(struct host *host, int64_t now,
     return STATUS_OK;
 }
 
-/* Only a mark that was read after the progress includes the stored replies. */
+/* Whether the marks were read after the inbox progress. Only such marks include
+ * the stored replies. */
 static bool marks_are_newer(const struct host *host)
 {
     for (size_t i = 0; i < host->nconsumers; i++) {

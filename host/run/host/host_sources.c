@@ -70,8 +70,8 @@ bool host_sources_allow(struct host *host, struct host_consumer *hosted,
         }
         replaying |= o->replay.through != CHECKPOINT_NONE;
     }
-    /* The replay would discard the writes of a source that is not part of it.
-     */
+    /* During a replay, a source that is not part of the replay must wait,
+     * because the replay would discard its writes. */
     return !replaying || c->replay.through != CHECKPOINT_NONE ||
            !consumer_runs(c);
 }

@@ -7,13 +7,16 @@
 #include "source/source.h"
 #include "source/source_store.h"
 
-/* How long a starting host waits for a source before it runs without it. */
+/* How long a starting host waits for a source's first answer before it runs
+ * without that source. */
 #define FIRST_NEWS_US CLOCK_SECOND
 
-/* The stored mark only saves time after a start, so it may be this old. */
+/* Interval between saves of a source's mark. The stored mark may be outdated,
+ * because it only speeds up a start. */
 #define SAVE_PAUSE_US (5 * CLOCK_SECOND)
 
-/* A run until idle waits this long for the transactions that hold the mark. */
+/* A run until idle waits this long for the open transactions that hold back the
+ * mark. */
 #define HOLDERS_WAIT_US CLOCK_SECOND
 
 struct host_table {
@@ -22,7 +25,8 @@ struct host_table {
     struct source_stored saved;
     int64_t saved_at; /* monotonic */
     int64_t asked_at; /* monotonic time of host_tables_ask */
-    int64_t goal;     /* the end at the first poll after that; -1: unknown */
+    int64_t goal; /* the source's end at the first poll after `asked_at`; -1 if
+                     unknown */
     bool index_logged;
 };
 
@@ -50,8 +54,8 @@ static bool is_read(const struct host *host, const struct host_topic *topic)
     return false;
 }
 
-/* A new start is saved before any consumer sees it, because `resume --accept`
- * reads it from the host's database. */
+/* A new start position of the source is saved before any consumer sees it,
+ * because `resume --accept` reads it from the host's database. */
 static enum status save(struct host *host, struct host_topic *topic,
                         struct diag *diag)
 {
@@ -238,7 +242,8 @@ enum status host_table_step(struct host_consumer *hosted, bool *steps,
         reader->beyond_since = 0;
         return late_step(c, &reader->late, worked, diag);
     }
-    /* Another host may have read further since the last poll. */
+    /* Poll the source again, because another host may have read further since
+     * the last poll. */
     if (reader->beyond_since == 0) {
         reader->beyond_since = clock_monotonic();
         source_ask(t->source, checkpoint, 0);
@@ -274,7 +279,7 @@ static bool is_idle(const struct host_consumer *hosted)
     const struct source_state *state = &t->news.state;
     const struct consumer *c = &hosted->declared.consumer;
 
-    /* An error from before the request may be outdated. */
+    /* A source error from before host_tables_ask may be outdated. */
     if (t->news.status != STATUS_OK)
         return hosted->stalled &&
                (t->news.polled_at >= t->asked_at ||

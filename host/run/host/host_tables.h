@@ -23,7 +23,7 @@ struct host_table_reader {
 
 /** Returns NULL if the topic is not a source. */
 struct host_table *host_table_new(const char *topic);
-/** Ends the source's wakeups. NULL is allowed. */
+/** Frees the table and stops the source's wakeups. NULL is allowed. */
 void host_table_free(struct host_table *table);
 
 /** Takes the source's latest mark. Returns only errors of the host's
@@ -31,8 +31,8 @@ void host_table_free(struct host_table *table);
 enum status host_table_refresh(struct host *host, struct host_topic *topic,
                                struct diag *diag) MUST_CHECK;
 
-/** Clears *ready if the consumer's source is not known well enough to start
- * it. */
+/** Clears *ready if the consumer cannot start yet, because its source has not
+ * reported a usable mark. */
 enum status host_table_may_start(struct host *host,
                                  const struct host_consumer *hosted,
                                  bool *ready, struct diag *diag) MUST_CHECK;

@@ -61,7 +61,7 @@ struct states_seen {
     struct host *host;
     bool *changed; /* per consumer: whether its row has changed */
     bool *found;
-    uint64_t hash; /* of all ids and epochs */
+    uint64_t hash; /* hash of all consumers' ids and epochs */
 };
 
 /* Compares a stored row with each consumer's cached copy. */
@@ -100,7 +100,7 @@ static void first_seen(void *arg, size_t type, int64_t due_at)
 }
 
 /* Finds the deadlines that operators have fired or retried. The host already
- * knows those that it has set. */
+ * knows the deadlines that it has set itself. */
 static enum status see_deadlines(struct host *host, struct arena *arena,
                                  struct diag *diag)
 {

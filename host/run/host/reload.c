@@ -213,7 +213,7 @@ static enum status claim(struct host *host, const struct deployment *deployment,
 void host_contest(struct host *host, bool accept,
                   struct deployment_contest *contest)
 {
-    struct diag ignored; /* the next round meets the same error */
+    struct diag ignored; /* the next round gets the same error */
 
     if (host_wait_commit(host, NULL, &ignored) != STATUS_OK ||
         deployment_contest(host->app, accept, contest, &ignored) != STATUS_OK)

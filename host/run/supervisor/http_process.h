@@ -10,7 +10,8 @@
 #include "ipc/script_store.h"
 #include "run/worker/worker.h"
 
-/* The server inherits these in place of a worker's channel and slot. */
+/* The server inherits these descriptors in place of a worker's channel and
+ * slot. */
 #define HTTP_LISTEN_FD WORKER_CHANNEL_FD
 #define HTTP_SHARED_FD WORKER_SLOT_FD
 

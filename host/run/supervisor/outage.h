@@ -18,7 +18,8 @@
 /* Delay before a line is written, so that other workers can report too. */
 #define OUTAGE_GATHER_US INT64_C(300000)
 
-/* A shorter outage may be only a reconnection. */
+/* Minimum duration of a lasting outage. A shorter one may be only a
+ * reconnection. */
 #define OUTAGE_LASTING_US INT64_C(5000000)
 
 #define OUTAGE_KINDS     4 /* by status: lost, busy, conflicts, any other */

@@ -22,7 +22,8 @@ struct reload_trigger {
     void (*requested)(void *arg);
     void *arg;
     uv_poll_t hangup;
-    /* Keeps its symbolic links, which a deployment may switch. */
+    /* The application's folder. The path keeps its symbolic links, which a
+     * deployment may switch. */
     struct buffer app_dir;
     struct reload_folders folders;
     bool watch_failed; /* watching failed, and the failure was logged */

@@ -35,12 +35,12 @@ struct reloader {
     struct script_place live_place, next_place;
     struct script_place old_place; /* kept while a worker may read it */
     struct worker_process *first;  /* ordered to switch first, or NULL */
-    char note[DIAG_MESSAGE_SIZE];  /* from `first`, for the operator */
+    char note[DIAG_MESSAGE_SIZE];  /* note from `first`, for the operator */
     int tries;
     int64_t began; /* monotonic start of the current round */
     struct config_change config;
     int64_t minute_began; /* monotonic */
-    int reported;         /* lines logged in that minute */
+    int reported;         /* lines logged since `minute_began` */
 };
 
 static const struct log *log_of(const struct reloader *reloader)
@@ -216,8 +216,9 @@ static const struct script_place *ordered_place(const struct reloader *reloader)
                : &reloader->live_place;
 }
 
-/* Ends a round that found the running scripts on disk. The note says whether
- * they `took` consumers back from a later deployment, or why not. */
+/* Ends a round in which the scripts on disk equal the running scripts. `took`
+ * says whether they took consumers back from a later deployment; if not, the
+ * note gives the reason. */
 static void finish_unchanged(struct reloader *reloader, bool took)
 {
     struct log_about about = about_save(reloader);

@@ -19,7 +19,8 @@ struct script_queue {
     struct uuid host; /* id of this run of the host */
     bool logged;      /* the first record's undeclared consumers were logged */
     bool live;        /* a live version has been recorded */
-    int64_t seen_at;  /* monotonic time of its last refresh */
+    int64_t seen_at;  /* monotonic time at which the live version's row was last
+                         refreshed */
 };
 
 void script_queue_open(struct script_queue *queue);

@@ -275,7 +275,8 @@ void worker_process_notify(struct worker_process *worker,
 
     if (!worker_process_alive(worker))
         return;
-    /* the messages that are still queued will wake the worker */
+    /* skip the wakeup, because the messages that are still queued will wake the
+     * worker */
     if (type == CHANNEL_WAKE && uv_stream_get_write_queue_size(stream) > 0)
         return;
     write = mem_alloc(sizeof(*write));

@@ -30,7 +30,7 @@ struct worker_watch_limits {
 struct worker_watch {
     int64_t polled_at;             /* monotonic; 0: not yet */
     int64_t moved_at;              /* monotonic: when the slot last changed */
-    int64_t ticked_at, started_at; /* the slot's values at that time */
+    int64_t ticked_at, started_at; /* the slot's values at `moved_at` */
     int64_t called_at;             /* monotonic: when the call began */
     int64_t excused; /* microseconds in which that call could not run */
     int64_t stopped; /* microseconds for which the process has been stopped */

@@ -4,7 +4,7 @@
  *
  * A run visits all topics, batch by batch. It pauses between batches so that it
  * uses a tenth of the time and hardly slows the consumers. Time spent waiting
- * for them does not count as work. Failed work is left to the next run.
+ * for consumers does not count as work. Failed work is left to the next run.
  */
 #ifndef HOST_RUN_UPKEEP_COMPACTOR_H
 #define HOST_RUN_UPKEEP_COMPACTOR_H
@@ -27,8 +27,8 @@ struct compactor {
     enum compactor_phase phase;
     bool begun;      /* due_at is valid */
     bool at_once;    /* this run does not pause, and keeps recent messages */
-    int64_t due_at;  /* on the caller's clock */
-    int64_t run_at;  /* start of the run, on the same clock */
+    int64_t due_at;  /* time of the next step, on the caller's clock */
+    int64_t run_at;  /* start of the run, on the caller's clock */
     int64_t cost_us; /* time for which the last step blocked other work */
     size_t messages; /* batch size */
     struct compaction topic;

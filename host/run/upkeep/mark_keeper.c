@@ -1,7 +1,8 @@
 #include "run/upkeep/mark_keeper.h"
 
-/* The least time between two moves, per consumer and in all. A message that
- * follows a pause is never delayed. */
+/* The minimum interval between two moves of a mark is GATHER_EACH_US per
+ * consumer, up to GATHER_MAX_US. A message that follows a pause is never
+ * delayed. */
 #define GATHER_EACH_US 160
 #define GATHER_MAX_US  (8 * CLOCK_SECOND / 1000)
 
@@ -60,7 +61,8 @@ static void schedule(struct mark_keeper *keeper, bool moved, bool held)
 {
     if (moved)
         pace_begin(&keeper->pace);
-    /* The writers notify, so the first two polls would rarely find anything. */
+    /* The writers send notifications, so skip the two shortest waits: those
+     * polls would rarely find anything. */
     for (int i = 0; moved && !held && keeper->notified && i < 2; i++)
         (void)pace_next(&keeper->pace, false);
     keeper->notified = false;

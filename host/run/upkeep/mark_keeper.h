@@ -25,8 +25,9 @@ void mark_keeper_init(struct mark_keeper *keeper,
 /** Forgets the marks of a database that was replaced. */
 void mark_keeper_forget(struct mark_keeper *keeper);
 
-/** Each move makes the workers run a round, which costs more with more
- * consumers. Moves are spaced out accordingly. Safe on any thread. */
+/** Sets the number of consumers. Each move of a mark makes the workers run a
+ * round, so moves are spaced further apart with more consumers. Safe on any
+ * thread. */
 void mark_keeper_set_consumers(struct mark_keeper *keeper, size_t count);
 
 /** Call it when the database has announced new messages. */

@@ -6,7 +6,7 @@
 
 #include <poll.h>
 
-/* Longest poll interval while the listener is not working. */
+/* Longest poll interval while the notification listener is not working. */
 #define DEAF_US CLOCK_SECOND
 
 /* A listener that is not ready after this time is reopened. */

@@ -124,7 +124,8 @@ enum status worker_scripts_follow(struct worker_scripts *scripts,
         *diag = why;
         return status;
     }
-    /* New scripts own their consumers now, so this call only gets the note. */
+    /* The new scripts already own their consumers, so this call only gets the
+     * note for the operator. */
     if (status == STATUS_OK && !scripts->terms.again && !scripts->terms.checked)
         host_contest(host, false, &scripts->contest);
     scripts->ordered = false;
