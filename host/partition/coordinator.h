@@ -34,7 +34,8 @@ struct coordinator_consumer {
     const char *type, *name; /* borrowed */
     bool together;           /* distribution = "single-owner" */
     struct leases *leases;   /* borrowed; the coordinator fills it */
-    bool changing; /* the last poll chose partitions to take or hand over */
+    bool changing; /* the instance sends its own heartbeat; otherwise the
+                      supervisor sends it */
     bool busy;     /* a batch is in progress: hand nothing over */
     /** The last poll postponed a handover until the current batch ends. */
     bool deferred;
@@ -55,8 +56,8 @@ struct coordinator {
     bool joined;
     bool outdated;   /* an `away` flag changed since the last join */
     bool awaits;     /* an assigned partition is not held yet */
-    int64_t beat_at; /* monotonic: last heartbeat */
-    int64_t poll_at; /* monotonic: next poll */
+    int64_t beat_at; /* monotonic time of the last heartbeat */
+    int64_t poll_at; /* monotonic time of the next poll */
     struct arena arena;
     struct coordinator_change *changes; /* decided by the last poll */
     size_t nchanges;

@@ -9,7 +9,8 @@
 /* The width of the host name column, which exceeds any machine name. */
 #define HOST_NAME_MAX_LEN 255
 
-/* The version digit of an id's UUID. Releases before 0.3.0 use 7. */
+/* Offset of the version digit in an instance id, which is a UUID. Releases
+ * before 0.3.0 use version 7. */
 #define VERSION_AT       14
 #define ALIGNING_VERSION '8'
 

@@ -32,8 +32,9 @@ static uint64_t score(const struct scores *scores, int member, int partition)
 }
 
 /* Whether the consumer's name is left out of the scores. All members must
- * agree, so one member of an older version turns this off. With few partitions,
- * some members would get no work of any consumer. */
+ * agree, so one member of an older version turns this off. It is also off with
+ * few partitions, because some members would then get no work of any
+ * consumer. */
 static bool aligns(const struct rendezvous *r)
 {
     for (int m = 0; m < r->nmembers; m++)
