@@ -25,8 +25,9 @@ enum channel_type {
     CHANNEL_READY = 1,   /* running; consumer count, masked database URL */
     CHANNEL_FAILED = 2,  /* exiting; enum status, reason */
     CHANNEL_STOPPED = 3, /* released everything and is exiting */
-    /* runs the ordered scripts; 1 if unchanged ones took consumers back, the
-     * version followed by a note for the operator */
+    /* The worker runs the ordered scripts. The number is 1 if unchanged scripts
+     * took consumers back from a later deployment. The text is the version,
+     * followed by a note for the operator. */
     CHANNEL_SWITCHED = 4,
     CHANNEL_KEPT = 5,   /* kept the old scripts; enum status, reason */
     CHANNEL_LOADED = 6, /* a script check succeeded */

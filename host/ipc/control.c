@@ -80,8 +80,8 @@ static void hang_up(struct control_asker *asker)
     uv_close((uv_handle_t *)&asker->poll, asker_closed);
 }
 
-/* The send cannot block, because the answer is short and nothing precedes
- * it. */
+/* The send cannot block, because the answer is short and is the first data sent
+ * on the socket. */
 void control_answer(struct control_asker *asker, struct text line)
 {
     struct buffer out = BUFFER_EMPTY;

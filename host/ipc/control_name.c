@@ -50,8 +50,8 @@ void control_name_old(const char *real_dir, uid_t user, struct buffer *names)
     buffer_printf(names, "%c%s%c", OLD_MARK, hash, '\0');
 }
 
-/* An old name depends on the host's user, who is usually the caller or the
- * folder's owner. */
+/* A socket name of version 0.2.0 depends on the host's user, who is usually the
+ * caller or the folder's owner. */
 static void find_old(const char *app_dir, struct buffer *names)
 {
     char real[PATH_MAX];

@@ -18,7 +18,7 @@ enum status script_store_open(struct script_store *store, struct diag *diag)
     *store = SCRIPT_STORE_NONE;
     store->write_fd = memfd_create("moontide scripts", MFD_CLOEXEC);
     if (store->write_fd >= 0) {
-        /* Reopen it read-only, so that workers cannot write. */
+        /* Reopen the store read-only, so that workers cannot write to it. */
         (void)snprintf(path, sizeof(path), "/proc/self/fd/%d", store->write_fd);
         store->read_fd = open(path, O_RDONLY | O_CLOEXEC);
     }

@@ -18,7 +18,7 @@ struct script_place {
     char hash[DIGEST_LEN + 1];
 };
 
-/* "OFFSET LENGTH HASH" */
+/* Size of a place's text form, "OFFSET LENGTH HASH". */
 #define SCRIPT_PLACE_TEXT_SIZE (2 * 21 + DIGEST_LEN + 1)
 
 struct script_store {
@@ -45,8 +45,8 @@ void script_store_drop(struct script_store *store,
 enum status script_store_read(int fd, const struct script_place *place,
                               struct buffer *out, struct diag *diag) MUST_CHECK;
 
-/** These convert a place to text, for an argument or a message, and back.
- * INVALID for malformed text. */
+/** These functions convert a place to text, for an argument or a message, and
+ * back. Reading returns INVALID for malformed text. */
 void script_place_write(const struct script_place *place,
                         char out[SCRIPT_PLACE_TEXT_SIZE]);
 enum status script_place_read(const char *text, struct script_place *place,
