@@ -11,9 +11,11 @@
 #define HANDLERS_US (CLOCK_SECOND / 20)
 /* A step starts no further transaction after running this long. */
 #define STEP_US (CLOCK_SECOND / 2)
-/* A failed lock wait of this length counts as long. */
+/* A lock wait that fails after at least this duration is treated as a long
+ * wait. */
 #define LONG_WAIT_US (CLOCK_SECOND / 5)
-/* Lock waits are kept short for this time after a long wait. */
+/* For this duration after a long lock wait, further lock waits are kept
+ * short. */
 #define WARY_US      (2 * CLOCK_SECOND)
 #define LOSSES_ALONE 3
 #define LOSSES_MAX   13
@@ -28,7 +30,7 @@ struct pass {
     bool *done;
     size_t count;
     int64_t until; /* monotonic; the end of the step */
-    bool *decided; /* the step has settled some job */
+    bool *decided; /* set once the step has decided the outcome of a job */
     struct failure failure;
     bool explained; /* `failure` says why the transaction failed */
 };

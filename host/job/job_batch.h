@@ -35,9 +35,9 @@ struct task {
     bool permanent;
     bool started;
     int64_t
-        snooze_us; /* TASK_FAILED: retry after this time, without an attempt */
+        snooze_us; /* for TASK_FAILED: delay of a retry that uses no attempt */
     int losses;    /* how often the connection was lost */
-    int64_t resume_at; /* monotonic */
+    int64_t resume_at; /* monotonic time at which a TASK_LOCKED task resumes */
     struct journal journal;
     struct uuid hook_id; /* ctx.delivery_id in on_failed */
 };
@@ -53,7 +53,7 @@ struct job_batch {
     bool isolates;         /* a handler blocks: one transaction per job */
     /* Monotonic time until which lock waits are kept short. */
     int64_t *wary_until;
-    /* results */
+    /* Results of job_batch_run. */
     size_t started, completed;
     bool blocked; /* a handler has reached a blocking call */
 };

@@ -16,9 +16,9 @@
     "crash: the worker stopped responding during this attempt, and its lease " \
     "expired"
 
-/* A renamed listener keeps hosts that use its former name from claiming. It
- * stores an expiry time in that name's next start, plus this offset, which
- * distinguishes an expiry from a real start time. */
+/* A renamed listener prevents hosts that use its former name from claiming
+ * jobs. It stores an expiry time plus this offset as the former name's next
+ * start time. The offset distinguishes an expiry from a real start time. */
 #define SUPERSEDED_US (INT64_C(365000) * 86400 * CLOCK_SECOND)
 
 struct ordering {

@@ -11,10 +11,11 @@ struct job_claim {
     const struct declaration *listener;
     int64_t lease_us;
     int64_t limit;
-    /* results, in env->arena */
+    /* Results of the claim, allocated in env->arena. */
     struct jobs changed; /* the jobs with status running are the claimed ones */
-    int64_t rate_at;     /* the earliest next start */
-    bool superseded;     /* a host runs the listener under a newer name */
+    int64_t rate_at; /* earliest time at which the rate limit allows the next
+                        start */
+    bool superseded; /* a host runs the listener under a newer name */
 };
 
 /** Claims the oldest pending jobs that the listener's rules allow. */

@@ -1,6 +1,7 @@
 #include "job/job_failing.h"
 
-/* The share of the recorded error that describes on_failed. */
+/* Number of characters of the recorded error that describe the failure of
+ * on_failed. */
 #define HOOK_ERROR_CHARS 500
 
 void job_failing_begin(struct job *job, const struct declaration *listener,

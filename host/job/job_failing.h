@@ -12,7 +12,7 @@
 
 #include "model/typed/job_store.h"
 
-/** How often on_failed is started if its worker keeps dying. */
+/** Maximum number of starts of on_failed if its worker keeps dying. */
 #define JOB_HOOK_TRIES 3
 
 /** Gives up on a job because of job->error. */

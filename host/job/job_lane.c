@@ -15,16 +15,19 @@
 
 #define BATCH_MAX       1000
 #define WAITING_DEFAULT 10
-/* Lock waits before a warning is logged; about 1.5 seconds in total. */
+/* Number of lock waits before a warning is logged; about 1.5 seconds in
+ * total. */
 #define QUIET_WAITS 5
 
 /* A grace period for expired leases after an outage, during which no worker
  * could renew them. */
 struct lease_grace {
     int64_t polled_at, ends_at; /* monotonic */
-    int64_t starting_until;     /* monotonic; until then, all expiries wait */
+    int64_t starting_until; /* monotonic time before which no expired lease is
+                               recovered */
     int64_t polled_db_time;
-    int64_t horizon; /* database time; later expiries wait until `ends_at` */
+    int64_t horizon; /* database time; leases that expire later are not
+                        recovered before `ends_at` */
 };
 
 struct job_lane {
@@ -32,7 +35,8 @@ struct job_lane {
     const struct declaration *declaration;
     struct listener *listener;
     struct typed_env env;
-    struct arena arena, spare; /* the tasks move between them after each step */
+    struct arena arena,
+        spare; /* the tasks move from one arena to the other after each step */
     struct task *tasks;
     size_t count;
     int64_t limit; /* maximum jobs in the next claim */
@@ -137,7 +141,8 @@ static void report(struct job_lane *lane, const struct jobs *changed,
             report_lock(lane, job);
         if (job->status == JOB_PENDING || (!job->erred && !gives_up(job)))
             continue;
-        /* A job that ran on_failed was counted when it gave up. */
+        /* A job that ran on_failed was already counted as failed when it gave
+         * up. */
         progress->failed += job->status != JOB_FAILED || job->gave_up == NULL;
         failure_recorded(&failure,
                          text_of(job->error != NULL ? job->error : ""));
@@ -201,8 +206,8 @@ static struct job next_row(struct job_lane *lane, const struct task *task,
     return job;
 }
 
-/* Records failures, returns the jobs that did not start, and renews the others.
- */
+/* Records failures, returns the jobs that did not start to the queue, and
+ * renews the leases of the remaining jobs. */
 static enum status settle(struct job_lane *lane, struct job_progress *progress,
                           struct diag *diag)
 {
@@ -308,7 +313,8 @@ static enum status claim_jobs(struct job_lane *lane, enum job_status from,
         return STATUS_OK;
     status = from == JOB_FAILING ? job_claim_failing(&lane->env, &claim, diag)
                                  : job_claim(&lane->env, &claim, diag);
-    /* The commit may have succeeded. The tokens show whether it did. */
+    /* After a lost connection, the commit may have succeeded. The jobs' tokens
+     * show later whether it did. */
     if (status != STATUS_OK && status != STATUS_LOST)
         return status;
     lane->tasks = mem_grow(lane->tasks, lane->count + claim.changed.count + 1,
@@ -371,7 +377,7 @@ static enum status take_due(struct job_lane *lane, const struct job_head *head,
     if (status == STATUS_OK && head->due_at[JOB_FAILING] <= now) {
         size_t before = lane->count;
 
-        /* The handlers wait for the next step, so that a crash in on_failed
+        /* Ordinary jobs wait for the next step, so that a crash in on_failed
          * costs them no attempt. */
         status = claim_jobs(lane, JOB_FAILING, progress, diag);
         pending &= lane->count == before;

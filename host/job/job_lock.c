@@ -4,7 +4,7 @@
 
 #define PREFIX "conflict: postponed, wait "
 
-/* The waits add up to about a minute. */
+/* Maximum number of consecutive lock waits. They add up to about a minute. */
 #define WAITS_MAX     18
 #define WAIT_FIRST_US (CLOCK_SECOND / 20)
 #define WAIT_MAX_US   (5 * CLOCK_SECOND)

@@ -8,11 +8,11 @@
 
 #include "model/typed/job_store.h"
 
-/** How often in a row the job was postponed. */
+/** Returns how many times in a row the job was postponed. */
 int job_lock_waits(const struct job *job);
 
-/** Counts a wait and returns its microseconds, or 0 if the job has waited so
- * long that its attempt fails. */
+/** Counts a wait and returns its duration in microseconds, or 0 if the job has
+ * waited so long that its attempt fails. */
 int64_t job_lock_postpone(struct job *job, const char *cause,
                           struct arena *arena);
 

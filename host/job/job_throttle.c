@@ -1,6 +1,7 @@
 #include "job/job_throttle.h"
 
-/* Without Retry-After, the pause doubles from one second this many times. */
+/* Without Retry-After, the pause starts at one second and doubles at most this
+ * many times. */
 #define DOUBLINGS_MAX 6
 
 void job_throttle_judge(struct job_throttle *throttle, struct task *task,

@@ -11,7 +11,8 @@
 
 /** The state of one lane. It starts as zero. */
 struct job_throttle {
-    int64_t withheld; /* subtracted from the number of waiting jobs */
+    int64_t withheld; /* subtracted from the limit on jobs that wait for
+                         responses */
     int rounds;       /* pauses since the last success */
     int64_t until;    /* database time; the end of the pause */
     bool unsaved;     /* other workers do not know `until` yet */

@@ -14,7 +14,8 @@ const struct job_head *job_upkeep_head(const struct job_heads *heads,
 /** Whether the listener has a job that is not done. NULL is allowed. */
 bool job_upkeep_has_jobs(const struct job_head *head);
 
-/** `cursor` starts as zero and moves through the listener's held jobs. */
+/** Does the periodic work for one listener. `cursor` starts zeroed and moves
+ * through the listener's held jobs. */
 enum status job_upkeep_listener(const struct typed_env *env,
                                 const struct declaration *listener,
                                 const struct job_heads *heads,

@@ -142,7 +142,7 @@ enum status job_view_each(const struct typed_env *env,
         return status == STATUS_OK ? offer(&w, &jobs, diag) : status;
     }
     w.env.arena = &arena;
-    /* Pending comes last, because deleting a job can make its successor
+    /* Visit pending jobs last, because deleting a job can make its successor
      * pending. */
     for (size_t i = 0; i < heads.count; i++)
         for (int s = last; status == STATUS_OK && s >= JOB_PENDING; s--)

@@ -14,7 +14,8 @@ struct job_filter {
     const char *id, *event, *listener, *type, *key, *unique;
     /* NULL: any status, but done jobs only if `id` or `event` is set. */
     const char *status;
-    struct search search; /* in the key, type and error; by creation time */
+    struct search search; /* text to find in the key, type and error, and a
+                             range of creation times */
     /* Keeps a retry from selecting the jobs that it has already retried. */
     int64_t skip_retried_at;
 };
@@ -22,7 +23,8 @@ struct job_filter {
 struct job_count {
     const char *listener;
     int64_t pending, scheduled, running, failed, blocked;
-    int64_t oldest_at; /* creation of the oldest job that could run; 0: none */
+    int64_t
+        oldest_at; /* creation time of the oldest job that could run, or 0 */
     bool paused;
 };
 
@@ -58,7 +60,7 @@ struct job_page {
     struct uuid after_id;
     size_t limit;
     bool counts; /* whether `total` is wanted */
-    /* results */
+    /* Results of job_view_page. */
     struct jobs jobs;
     bool more;
     int64_t total;
@@ -69,7 +71,7 @@ enum status job_view_page(const struct typed_env *env,
                           const struct job_filter *filter,
                           struct job_page *page, struct diag *diag) MUST_CHECK;
 
-/** Counts for each listener that is declared or has unfinished jobs. */
+/** Counts the jobs of each listener that is declared or has unfinished jobs. */
 enum status job_view_counts(const struct typed_env *env,
                             struct job_counts *counts,
                             struct diag *diag) MUST_CHECK;
