@@ -6,7 +6,8 @@
 #include "outcall/journal.h"
 #include "outcall/rate.h"
 
-/* A message's responses are dropped if it is absent for this many batches. */
+/* The responses kept for a message are dropped if the message is absent from
+ * this many batches. */
 #define AGE_MAX 100
 
 /* After a blocking call, this many messages get a transaction each. */
@@ -18,7 +19,7 @@ struct entry {
     struct journal journal;
     int failed_attempt;
     int age;
-    bool used; /* in this step */
+    bool used; /* the entry was used in this step */
 };
 
 struct caller {
@@ -30,7 +31,7 @@ struct caller {
     struct journal fresh; /* journal of a handler run that has no entry yet */
     size_t admitted;      /* units admitted in this step */
     size_t messages;      /* messages that the admitted units belong to */
-    int64_t position;     /* of the last admitted unit */
+    int64_t position;     /* position of the last admitted unit */
     int isolated;         /* remaining messages that get a transaction each */
     bool needs_isolation; /* the last admitted unit needs its own transaction */
     bool closed;          /* the rest of the batch is left out */

@@ -17,14 +17,15 @@ struct caller *caller_new(struct listener *listener,
                           const struct declaration *declaration);
 void caller_free(struct caller *caller); /* NULL is allowed */
 
-/** Replaces step_consumer. */
+/** Runs one step of the listener. Call it instead of step_consumer. */
 enum status caller_step(struct caller *caller, struct consumer *consumer,
                         const struct high_water_mark *mark, bool *worked,
                         struct diag *diag) MUST_CHECK;
 
 /** Whether a batch is suspended. */
 bool caller_is_suspended(const struct caller *caller);
-/** Microseconds until the rate allows a waiting message; 0: none waits. */
+/** Microseconds until the rate limit lets a waiting message start, or 0 if no
+ * message waits. */
 int64_t caller_delay(const struct caller *caller);
 
 #endif

@@ -89,7 +89,8 @@ static size_t on_header(char *data, size_t size, size_t count, void *arg)
     return size * count;
 }
 
-/* Adds new transfers and hands over finished ones. False: the client stops. */
+/* Adds new transfers and hands over finished ones. Returns false if the client
+ * is stopping. */
 static bool exchange(struct http_client *client)
 {
     bool any = false, continues;

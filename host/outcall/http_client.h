@@ -60,10 +60,12 @@ enum status http_client_start(struct http_client *client,
                               struct http_transfer **transfer,
                               struct diag *diag) MUST_CHECK;
 
-/** NULL while the transfer runs, unless `wait` is set. */
+/** Returns the response. While the transfer runs, it returns NULL, or blocks if
+ * `wait` is set. */
 const struct http_response *
 http_transfer_response(struct http_transfer *transfer, bool wait);
-/** The microseconds that an error response asks to wait, or 0. */
+/** The delay in microseconds that an error response requests with Retry-After,
+ * or 0. */
 int64_t http_transfer_retry_after(struct http_transfer *transfer, int64_t now);
 /** "host:port", for messages. */
 const char *http_transfer_peer(const struct http_transfer *transfer);

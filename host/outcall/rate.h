@@ -7,7 +7,7 @@
 
 #include "base/clock.h"
 
-/* Starts that were missed during this time may be made together. */
+/* Starts that were missed within this duration may be made up in one burst. */
 #define RATE_BURST_US (CLOCK_SECOND / 20)
 
 /** Returns how many handlers may start now. For each start, the caller adds
