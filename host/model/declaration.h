@@ -46,7 +46,7 @@ enum field_type {
     FIELD_UUID,
     FIELD_ENUM,
     FIELD_BYTES,
-    /* payloads only; these have no column type */
+    /* The following types occur only in payloads and have no column type. */
     FIELD_LIST,
     FIELD_SET,
     FIELD_RECORD,
@@ -69,7 +69,7 @@ struct declaration_field {
 
 enum delivery_mode { DELIVERY_LOG, DELIVERY_SYNC, DELIVERY_DEFERRED };
 
-/** How a listener receives its events. A number that is 0 is not set. */
+/** How a listener receives its events. A numeric setting of 0 means unset. */
 struct delivery_rule {
     enum delivery_mode mode;
     bool ordered;
@@ -101,8 +101,8 @@ struct declaration {
     /* message filter: the types that have a handler, and any aggregate types */
     const struct text *types;
     size_t ntypes;
-    /* stored types to read: `types` first, then those that may split into one
-     * of them (model/event_types.h) */
+    /* Stored event types to read: `types` first, then the types that may split
+     * into one of `types` (model/event_types.h). */
     const struct text *stored;
     size_t nstored;
     const struct text *aggregates;
@@ -112,7 +112,8 @@ struct declaration {
     bool rebuild_on_change; /* on_change = "rebuild" */
     bool side_by_side;      /* on_change = "side-by-side" */
     bool own_key;           /* a key function replaces the message's key */
-    /* the configuration supplies what the declaration omits */
+    /* Failure policy; the configuration supplies the settings that the
+     * declaration omits. */
     struct failure_policy policy;
     const struct text *renamed_from; /* former names of a projection */
     size_t nrenamed_from;
@@ -127,7 +128,8 @@ struct declaration {
     const char *tables_file; /* path of the DDL for this dialect, or NULL */
     struct text tables_sql;  /* content of tables_file */
     bool resettable;         /* has a reset function */
-    /* aggregates: `types` are those of `apply` */
+    /* Fields for aggregates. Their `types` are the event types that `apply`
+     * handles. */
     const struct text *commands; /* sorted */
     size_t ncommands;
     /* the arguments of each command, as a record; the record's name is NULL if
@@ -138,10 +140,11 @@ struct declaration {
     /* listeners */
     struct delivery_rule delivery;
     bool starts_now; /* start = "now": skips earlier messages */
-    /* sagas: `id` is the key function; `starts_now` also applies */
+    /* Fields for sagas. Their key function is `id`; `starts_now` also
+     * applies. */
     const bool *starts; /* per type: whether it starts a saga */
     enum saga_unknown unknown;
-    const struct text *deadlines; /* names that have a handler, sorted */
+    const struct text *deadlines; /* sorted names of the deadline handlers */
     size_t ndeadlines;
     const struct saga_step_rule *steps; /* of an orchestrated saga */
     size_t nsteps;
@@ -151,7 +154,8 @@ struct declaration {
     bool maps;                      /* has a map function */
     struct fingerprint fingerprint; /* projections only */
     char version[DIGEST_LEN + 1];   /* see consumer/store/owner.h */
-    /* index in the script's list; identifies it in handler calls */
+    /* Index in the script's list; identifies the declaration in handler
+     * calls. */
     size_t index;
 };
 
@@ -163,7 +167,7 @@ declaration_source(const struct declaration *declaration, size_t index)
                                      : declaration;
 }
 
-/** Appends the JSON member "sources" if there are several. */
+/** Appends the JSON member "sources" if the declaration has several sources. */
 void declaration_write_sources(const struct declaration *declaration,
                                struct buffer *out);
 
@@ -177,7 +181,8 @@ bool declaration_reads(const struct declaration *declaration, struct text type);
  * reads every type. */
 size_t declaration_filter_count(const struct declaration *declaration);
 
-/** Word for messages: "projection", "sql_projection", "listener", "saga". */
+/** The kind's name in messages: "projection", "sql_projection", "listener" or
+ * "saga". */
 const char *declaration_kind_word(enum declaration_kind kind);
 
 /** The consumer type that the declaration runs as
@@ -193,10 +198,10 @@ declaration_is_projection(const struct declaration *declaration)
            declaration->kind == DECLARATION_SQL_PROJECTION;
 }
 
-/** "ignore", "dead_letter", "error". */
+/** Returns the setting's name: "ignore", "dead_letter" or "error". */
 const char *declaration_unknown_word(enum saga_unknown unknown);
 
-/** The name in moontide.types: "text", "integer" ... */
+/** Returns the type's name in moontide.types, such as "text" or "integer". */
 const char *declaration_field_word(enum field_type type);
 
 /** The column kind a field is stored in. */

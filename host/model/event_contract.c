@@ -115,7 +115,7 @@ static struct buffer *report(struct comparison *c)
 }
 
 /* Whether type `now` accepts every JSON value that type `before` accepts, and
- * more. */
+ * other values too. */
 static bool widens(enum field_type before, enum field_type now)
 {
     switch (before) {

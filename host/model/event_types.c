@@ -1,6 +1,7 @@
 #include "model/event_types.h"
 
-/* Maximum depth of nested splits. A deeper chain is taken to be a cycle. */
+/* Maximum depth of nested event splits. A deeper chain is treated as a
+ * cycle. */
 #define DEPTH_MAX 16
 
 const struct event_type *event_types_find(const struct event_types *types,

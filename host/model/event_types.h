@@ -18,7 +18,7 @@ struct event_type {
     const char *file; /* handlers/accounts.lua, relative to the app */
     int line;
     const char *returned_by; /* the file that the loader read */
-    int revision;            /* the newest; 0 if none is declared */
+    int revision;            /* newest revision; 0 if none is declared */
     int oldest;              /* lowest revision that has an upcast step */
     /* types that a step may split the event into; may be empty */
     const struct text *into;
@@ -61,11 +61,9 @@ enum event_age event_type_age(const struct event_type *type, int revision);
 enum status event_types_admit(const struct event_types *types, struct text name,
                               int revision, struct diag *diag) MUST_CHECK;
 
-/**
- * Fills *failure with the reason why this revision cannot be read. `how` says
- * where it came from, for example "is stored". A newer revision waits for a
- * script that declares it.
- */
+/** Fills *failure with the reason why this revision cannot be read. `how` says
+ * where the event came from, for example "is stored". An event with a newer
+ * revision waits for a script that declares that revision. */
 void event_type_refuse(const struct event_type *type, int revision,
                        const char *how, struct failure *failure);
 

@@ -110,7 +110,7 @@ const char *field_value_words(const struct declaration_field *field,
 /* Turns 12:00:00.500 into 12:00:00.5, so that equal times have equal text. */
 static struct text trim_time(struct text text)
 {
-    if (text.len > 15) /* servers would round the digits after the sixth */
+    if (text.len > 15) /* databases would round digits after the sixth */
         text.len = 15;
     if (text.len > 8) {
         while (text.data[text.len - 1] == '0')

@@ -27,9 +27,9 @@ struct handler_sql;  /* model/sql/handler_sql.h */
 struct handler_call {
     const struct declaration *declaration;
     const struct message *message;
-    struct text key; /* the unit's key; NULL data: none */
+    struct text key; /* the unit's key; .data is NULL if there is none */
     int partition;
-    int attempt; /* from 1 */
+    int attempt; /* attempt number, from 1 */
     bool replaying;
     struct handler_sql *sql;
     struct effects *effects; /* NULL if effects are not allowed */
@@ -44,7 +44,7 @@ struct handler_call {
 struct handler_command {
     struct text name;     /* one of the declaration's commands */
     struct text args;     /* JSON */
-    struct text metadata; /* a JSON object, or NULL data */
+    struct text metadata; /* a JSON object; .data is NULL if absent */
     struct text id;       /* UUID as text */
     struct text cause;    /* UUID of the causing message or command */
 };
@@ -54,7 +54,7 @@ struct handler_decision {
     bool invalid; /* the command's arguments are invalid */
     bool rejected;
     struct text reason;
-    struct text details; /* JSON, or NULL data */
+    struct text details; /* JSON; .data is NULL if absent */
     /**
      * The events have complete metadata, but no positions or expectations. An
      * event without an aggregate belongs to the deciding aggregate.
@@ -81,11 +81,11 @@ enum handler_saga_function {
 struct handler_deadline {
     size_t name; /* index in the declaration's deadlines */
     bool cancelled;
-    bool from_now;        /* `at_us` is relative to the time it is set */
-    int64_t at_us;        /* microseconds, UTC */
-    struct text payload;  /* JSON, or NULL data */
+    bool from_now;        /* `at_us` is a delay, not a point in time */
+    int64_t at_us;        /* microseconds: a UTC time, or a delay */
+    struct text payload;  /* JSON; .data is NULL if absent */
     struct text metadata; /* JSON: correlation and causation ids */
-    struct text request;  /* saga:request: deadline row name; else NULL data */
+    struct text request;  /* row name for saga:request, else TEXT_NONE */
     struct uuid request_id;
 };
 
@@ -96,11 +96,11 @@ struct handler_saga {
     bool of_deadline;    /* MESSAGE, END: caused by a deadline, not an event */
     size_t step;         /* MESSAGE: index of the step */
     bool compensation;   /* MESSAGE: build the compensation */
-    const char *outcome; /* END */
+    const char *outcome; /* END: the saga's outcome */
     const struct saga_steps *steps; /* step history; NULL without steps */
     size_t deadline;                /* DEADLINE: index of its name */
-    struct text payload;            /* DEADLINE: JSON, or NULL data */
-    int64_t due_at;                 /* DEADLINE */
+    struct text payload; /* DEADLINE: JSON; .data is NULL if absent */
+    int64_t due_at;      /* DEADLINE: due time in microseconds */
     bool held;           /* the slot holds the state; otherwise use `state` */
     struct text state;   /* JSON; if .data is NULL, `initial` is called */
     struct arena *arena; /* holds the results */
@@ -186,11 +186,13 @@ struct handler_ops {
     enum status (*saga)(void *code, const struct handler_call *call,
                         size_t slot, struct handler_saga *saga,
                         struct failure *failure, struct diag *diag);
-    /** Runs the handler of a projection without state (event, ctx). */
+    /** Runs the handler of a stateless projection with the arguments (event,
+     * ctx). */
     enum status (*apply)(void *code, const struct handler_call *call,
                          struct failure *failure, struct diag *diag);
-    /** Writes the slot's state as JSON (keys sorted) to `json` (appended)
-     * and its declared fields to `fields` (bytes from `arena`). */
+    /** Appends the slot's state to `json`, with sorted keys, and writes its
+     * declared fields to `fields`. The fields' bytes are allocated in
+     * `arena`. */
     enum status (*state_encode)(void *code, const struct handler_call *call,
                                 size_t slot, struct buffer *json,
                                 struct db_value *fields, struct arena *arena,
@@ -203,7 +205,8 @@ struct handler_ops {
     enum status (*on_error)(void *code, const struct handler_call *call,
                             int failures, const struct failure *failure,
                             enum error_policy *policy, struct failure *refused);
-    /** Runs the declared `reset` (ctx). call->message is a placeholder. */
+    /** Runs the declared `reset` function with the argument ctx. call->message
+     * is a placeholder. */
     enum status (*reset)(void *code, const struct handler_call *call,
                          struct failure *failure, struct diag *diag);
     /**

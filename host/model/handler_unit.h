@@ -8,14 +8,14 @@
 #include "consumer/core/applier.h"
 #include "model/handler.h"
 
-/** As applier_ops.keys. */
+/** Implements applier_ops.keys by calling the key function. */
 enum status handler_unit_keys(const struct handler *handler,
                               const struct declaration *declaration,
                               const struct message *message, int attempt,
                               applier_key_fn emit, void *arg,
                               struct failure *failure) MUST_CHECK;
 
-/** As applier_ops.on_error. */
+/** Implements applier_ops.on_error by calling the script's on_error. */
 enum status handler_unit_on_error(const struct handler *handler,
                                   const struct declaration *declaration,
                                   const struct unit *unit, int failures,

@@ -25,12 +25,12 @@ struct inbox_declaration {
     int map; /* script reference to the map function */
 };
 
-/** What `map` receives. */
+/** The input of an inbox's `map` function. */
 struct inbox_input {
     const struct wire_message *message;
     const struct cloudevent *decoded;
     struct text decompressed; /* TEXT_NONE unless the body is gzip */
-    const char *body_error;   /* why it cannot be decompressed, or NULL */
+    const char *body_error;   /* why decompression failed, or NULL */
 };
 
 struct inbox_declarations {
@@ -38,7 +38,7 @@ struct inbox_declarations {
     size_t count;
 };
 
-/** NULL if no inbox has this name. */
+/** Finds an inbox by name, or returns NULL. */
 const struct inbox_declaration *
 inbox_declaration_find(const struct inbox_declarations *inboxes,
                        const char *name);

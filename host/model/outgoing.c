@@ -101,7 +101,7 @@ struct outgoing_context outgoing_context(const struct message *cause,
         *field = arena_copy(arena, buffer_text(&scratch));
     }
     buffer_free(&scratch);
-    /* A broken trace must not stop the message. */
+    /* Drop an invalid traceparent, so that the message is still published. */
     if (check_text("", context.traceparent, true, NULL) != STATUS_OK)
         context.traceparent = TEXT_NONE;
     if (cause->span != NULL)

@@ -25,8 +25,8 @@ struct outgoing {
     struct uuid event_id;
     bool own_id; /* the caller chose the id, which may already be staged */
     /** Resend the message with this id. A published message is sent again, and
-     * a waiting one is unchanged. A deleted one is staged again from the other
-     * fields, or refused if there is no payload. */
+     * a waiting message is unchanged. A deleted message is staged again from
+     * the other fields, or refused if there is no payload. */
     bool again;
     int resend; /* with `again`: the number of earlier sends */
     /** The message compensates the saga command `command_id`. That command is
@@ -43,10 +43,10 @@ struct outgoing {
     struct text metadata;              /* a JSON object */
     struct text traceparent;
     int64_t occurred_at;
-    struct append_job delay; /* only `after_us` and `at` */
+    struct append_job delay; /* only `after_us` and `at` are used */
 };
 
-/** LIMIT: a field is empty or too long. */
+/** Validates a message. LIMIT if a field is empty or too long. */
 enum status outgoing_check(const struct outgoing *m,
                            struct diag *diag) MUST_CHECK;
 
@@ -65,11 +65,12 @@ struct outgoing_stage {
     void *self;
 };
 
-/** Appends the correlation id from the message's metadata. A message without
- * one starts a chain, so its own id is appended. */
+/** Appends the correlation id from the message's metadata. A message without a
+ * correlation id starts a chain, so its own id is appended. */
 void outgoing_correlation(const struct message *cause, struct buffer *out);
 
-/** The members of metadata; none if it is absent or not a JSON object. */
+/** Returns the members of `metadata`; none if it is absent or not a JSON
+ * object. */
 struct json_members outgoing_members(struct text metadata);
 
 /** Returns a string member of the metadata object `json`, in `arena`. The
@@ -80,18 +81,20 @@ struct text outgoing_member(struct arena *arena, struct text json,
 
 /** The metadata that a message passes on to the messages that it causes. */
 struct outgoing_context {
-    struct text correlation_id, causation_id, traceparent; /* or TEXT_NONE */
+    struct text correlation_id, causation_id,
+        traceparent; /* each may be TEXT_NONE */
     int64_t hlc;
 };
 
-/** The texts are allocated in `arena`. */
+/** Returns the context that `cause` passes on. The texts are allocated in
+ * `arena`. */
 struct outgoing_context outgoing_context(const struct message *cause,
                                          struct arena *arena);
 
 /** The valid trace context that a message passes on, or TEXT_NONE. */
 struct text outgoing_traceparent(const struct message *cause);
 
-/** The saga that publishes. */
+/** The saga that publishes a message. */
 struct outgoing_saga {
     const char *type;
     struct text id;

@@ -61,7 +61,7 @@ struct foreign_outbox {
     struct foreign_statuses statuses;
     struct text source;  /* CloudEvents source; TEXT_NONE: the publisher's */
     const char *sent_as; /* optional */
-    /* For MongoDB, used instead of `table`. `broker` and `checkpoint` are
+    /* For MongoDB, `collection` replaces `table`. `broker` and `checkpoint` are
      * optional. */
     const char *collection, *broker, *checkpoint;
 };

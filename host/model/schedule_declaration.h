@@ -6,7 +6,7 @@
 
 #include "base/digest.h"
 
-/** What happens to the due times that passed while no host fired them. */
+/** Policy for due times that passed while no host was firing the schedule. */
 enum schedule_missed { SCHEDULE_ONCE, SCHEDULE_ALL, SCHEDULE_SKIP };
 
 /** Owned by the script. */

@@ -210,7 +210,7 @@ static enum status place_events(struct dispatch *d,
     return STATUS_OK;
 }
 
-/* Turns a refused append into CONFLICT if another writer was faster. */
+/* Turns a refused append into CONFLICT if another writer appended first. */
 static enum status judge_refusal(struct dispatch *d, struct diag *diag)
 {
     struct diag refused = *diag;

@@ -19,7 +19,7 @@
 
 struct aggregates; /* model/aggregate/aggregate.c */
 
-/** Everything is borrowed and must outlive the aggregates. */
+/** All pointers are borrowed and must outlive the struct aggregates. */
 struct aggregates_options {
     const struct declaration *declarations; /* aggregates only */
     size_t count;
@@ -40,7 +40,7 @@ enum status aggregates_open(const struct aggregates_options *options,
                             struct diag *diag) MUST_CHECK;
 void aggregates_close(struct aggregates *aggregates); /* NULL is allowed */
 
-/** Finds an aggregate by name. USAGE suggests the nearest name. */
+/** Finds an aggregate by name. USAGE, suggesting the nearest name, if none. */
 enum status aggregate_find(const struct declaration *declarations, size_t count,
                            struct text name,
                            const struct declaration **declaration,
@@ -60,19 +60,17 @@ struct aggregate_command {
     struct text id;        /* aggregate id; 1 to 255 characters */
     struct text name;      /* command name */
     struct text args;      /* JSON; if .data is NULL, {} is used */
-    struct text metadata;  /* a JSON object, or NULL data */
-    /**
-     * A command with an id runs only once; see command_results.h. Without one,
-     * it gets a unique id.
-     */
+    struct text metadata;  /* a JSON object; .data is NULL if absent */
+    /** A command with an id runs only once; see command_results.h. A command
+     * without an id is given a unique one. */
     bool has_command_id;
     struct uuid command_id;
     bool has_cause; /* `cause` is the message being handled */
     struct uuid cause;
     bool fresh_id; /* command_id is known to have no result */
-    const struct event_stream *preloaded; /* or NULL */
+    const struct event_stream *preloaded; /* NULL if not preloaded */
     bool has_expected;
-    int64_t expected; /* sequence number of the last event; -1: none */
+    int64_t expected; /* expected last sequence number; -1: no events */
 };
 
 /** An event that a command produced. */
@@ -82,7 +80,7 @@ struct aggregate_event {
     struct text type;
     int revision;
     struct text payload;  /* JSON */
-    struct text metadata; /* JSON, or NULL data */
+    struct text metadata; /* JSON; .data is NULL if absent */
     int64_t occurred_at;
     int64_t sequence;
     int64_t position;
@@ -95,11 +93,11 @@ struct aggregate_outcome {
     bool rejected;
     bool invalid;        /* FAILED because the arguments are invalid */
     struct text reason;  /* rejected: readable text */
-    struct text details; /* rejected: JSON, or NULL data */
+    struct text details; /* if rejected: JSON; .data is NULL if absent */
     const struct aggregate_event *events;
     size_t nevents;
-    int64_t version;  /* last sequence number of the stream; -1: none */
-    int64_t loaded;   /* events read to decide; not set if `repeated` */
+    int64_t version;  /* last sequence number of the stream; -1: no events */
+    int64_t loaded;   /* number of events read; not set if `repeated` */
     int64_t snapshot; /* sequence number of the snapshot used; -1: none */
 };
 
@@ -118,10 +116,9 @@ enum status aggregate_dispatch(struct aggregates *aggregates, struct db *db,
                                struct failure *failure,
                                struct diag *diag) MUST_CHECK;
 
-/*
- * The two halves of aggregate_dispatch, for commands that share a transaction.
- * Dispatches and outcomes live until aggregates_reset.
- */
+/* aggregate_decide and aggregate_write are the two halves of
+ * aggregate_dispatch, for commands that share a transaction. Dispatches and
+ * outcomes live until aggregates_reset. */
 struct dispatch;
 
 /** Sets `fresh_id` and `preloaded` for commands of distinct aggregates, which

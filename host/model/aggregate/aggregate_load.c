@@ -38,8 +38,8 @@ static struct snapshot_of snapshot_of(const struct dispatch *d)
         .aggregate_type = text_of(d->declaration->name),
         .aggregate_id = d->command->id,
         .version = d->declaration->snapshot_version,
-        /* "???" matches no digest, so a snapshot derived from an outdated one
-         * is also outdated. */
+        /* "???" matches no code digest, so a snapshot derived from an outdated
+         * snapshot is also outdated. */
         .code = d->outdated
                     ? "???"
                     : d->declaration->fingerprint.part[FINGERPRINT_CODE],

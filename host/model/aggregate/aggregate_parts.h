@@ -17,7 +17,7 @@ struct aggregates {
     struct arena arena; /* reset for each dispatch */
     struct arena page;  /* reset for each page of a stream */
     struct buffer json;
-    int64_t now_us; /* shared by the dispatches since the last reset */
+    int64_t now_us; /* time of all dispatches since the last reset */
 };
 
 /* The state of a running command. */

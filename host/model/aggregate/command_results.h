@@ -20,7 +20,7 @@ struct command_result {
     struct text aggregate_type;
     struct text aggregate_id;
     struct text name;
-    struct text outcome; /* JSON; NULL data if the id is unknown */
+    struct text outcome; /* JSON; .data is NULL if the id is unknown */
 };
 
 /** Looks up result->id and fills the other fields. */
@@ -39,10 +39,8 @@ enum status command_result_write(struct db *db, const struct names *names,
                                  struct arena *arena,
                                  struct diag *diag) MUST_CHECK;
 
-/**
- * Deletes up to `limit` results older than `before_us`. `deleted` receives the
- * count and may be NULL.
- */
+/** Deletes up to `limit` results stored before the time `before_us`. `deleted`
+ * receives the number of deleted results and may be NULL. */
 enum status command_results_expire(struct db *db, const struct catalog *catalog,
                                    int64_t before_us, int64_t limit,
                                    int64_t *deleted,

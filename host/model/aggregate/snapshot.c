@@ -25,7 +25,7 @@ struct snapshot_table {
 };
 
 struct snapshots {
-    struct snapshot_table *tables; /* [0] is the shared one */
+    struct snapshot_table *tables; /* [0] is the shared table */
     size_t count;
 };
 

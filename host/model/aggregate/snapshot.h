@@ -1,7 +1,7 @@
 /*
  * Snapshot -- an aggregate's stored state as of one event, so that loading need
  * not start at the first event. Snapshots only save time and never change a
- * result. Only those of the declared version are read.
+ * result. Only snapshots of the declared version are read.
  */
 #ifndef HOST_MODEL_AGGREGATE_SNAPSHOT_H
 #define HOST_MODEL_AGGREGATE_SNAPSHOT_H
@@ -31,7 +31,7 @@ struct snapshot_of {
 struct snapshot {
     bool found;
     bool other_code;   /* known to be written by different code */
-    int64_t sequence;  /* of the last event included in the state */
+    int64_t sequence;  /* sequence number of the last event in the state */
     struct text state; /* JSON; lives in the arena */
 };
 

@@ -17,11 +17,11 @@ struct effects {
     struct arena arena; /* reset for each batch */
     struct append_event *events;
     size_t count, capacity;
-    size_t call; /* the first event of the running call */
+    size_t call; /* index of the running call's first event */
     struct outgoing *messages;
     size_t nmessages, messages_capacity;
-    size_t call_messages;          /* the first message of the running call */
-    int64_t staged_at;             /* timestamp of the last staged messages */
+    size_t call_messages; /* index of the running call's first message */
+    int64_t staged_at;    /* timestamp of the last staged messages */
     struct aggregates *aggregates; /* opened by the first command */
     struct typed_event *typed;
     size_t ntyped, typed_capacity, call_typed;

@@ -19,7 +19,8 @@
 struct effects; /* model/effect/effects.c */
 
 struct effects_options {
-    /* see consumer/store/delivery_name.h; NULL or empty: the declared name */
+    /* Name used in delivery ids (consumer/store/delivery_name.h). If it is NULL
+     * or empty, the declared name is used. */
     const struct buffer *delivery_name;
     struct capture *capture;
     struct uuid_source *ids;
@@ -29,7 +30,7 @@ struct effects_options {
     struct aggregates_options aggregates;
     struct outgoing_stage outgoing;
     struct db *db;
-    struct typed_env typed;   /* without an arena */
+    struct typed_env typed;   /* its arena is not set */
     struct http_client *http; /* outcall/http_client.h */
     struct metrics *metrics;  /* may be NULL */
 };
@@ -46,7 +47,7 @@ struct effects_scope {
 
 struct effects_scope *effects_scope(struct effects *effects);
 struct http_client *effects_http(const struct effects *effects);
-/** The name in delivery ids, for a handler that was declared as `declared`. */
+/** Returns the name to use in delivery ids for the handler named `declared`. */
 const char *effects_delivery_name(const struct effects *effects,
                                   const char *declared);
 
@@ -72,8 +73,8 @@ enum status effects_deliver(struct effects *effects, struct handler_sql *sql,
                             struct failure *failure,
                             struct diag *diag) MUST_CHECK;
 
-/** Buffers the cancellation of the waiting jobs with a unique text. INVALID as
- * for typed_emit_cancel. */
+/** Buffers the cancellation of the waiting jobs whose unique text is `unique`.
+ * INVALID as for typed_emit_cancel. */
 enum status effects_cancel_jobs(struct effects *effects, struct text unique,
                                 struct diag *diag) MUST_CHECK;
 
@@ -99,7 +100,7 @@ enum status effects_dispatch(struct effects *effects,
                              struct failure *failure,
                              struct diag *diag) MUST_CHECK;
 
-/** The host's clock, microseconds. */
+/** Returns the current time of the host's clock, in microseconds. */
 int64_t effects_now(const struct effects *effects);
 
 /** Everything in `options` is borrowed and must outlive the effects. */
@@ -111,7 +112,8 @@ void effects_call_begin(struct effects *effects);
 /** Names the consumer or listener that the following effects are counted for.
  * The name is borrowed. */
 void effects_set_source(struct effects *effects, const char *name);
-/** Counts the effects that were not undone. Call it after they are written. */
+/** Adds the effects that were not undone to the metrics. Call it after the
+ * effects are written. */
 void effects_count(struct effects *effects);
 void effects_call_undo(struct effects *effects);
 
@@ -128,7 +130,7 @@ void effects_undo_to(struct effects *effects, struct effects_mark mark);
 /** The events that the call emitted, for the caller to check and complete. */
 struct append_event *effects_call_events(struct effects *effects,
                                          size_t *count);
-/** Whether there is anything to write. */
+/** Whether any buffered effect is waiting to be written. */
 bool effects_any(const struct effects *effects);
 /**
  * Writes all buffered effects. FAILED with *failure if an event or message is

@@ -164,7 +164,8 @@ static enum status run_handler(struct projection *p, size_t unit,
     struct projection_slot *slot = &p->slots.slots[number];
     struct handler_call call = call_of(p, unit);
     bool publishes = p->topic.on && !p->retraces;
-    /* readers still see a row that the replay has not reached */
+    /* A stale row that the replay has not reached yet still exists for
+     * readers. */
     bool existed = slot->present ||
                    (slot->stale && slot->changed_by == PROJECTION_NO_UNIT);
     enum handler_outcome outcome;
@@ -486,7 +487,7 @@ static enum status projection_remove(void *self, struct db *db, struct text key,
     return projection_delete_keys(&delete, db, &key, 1, diag);
 }
 
-/* p->json still holds the state that the refused batch encoded last. */
+/* p->json still holds the last state that was encoded by the refused batch. */
 static enum status projection_resume(void *self, struct failure *failure)
 {
     struct projection *p = self;

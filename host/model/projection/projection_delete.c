@@ -26,8 +26,8 @@ static enum status row_found(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* Reads whether the topic is on. The caller holds the checkpoint locks, as a
- * batch does. */
+/* Reads whether the projection's topic is enabled. The caller holds the
+ * checkpoint locks, as a batch does. */
 static enum status ask_topic(const struct projection_delete *d, struct db *db,
                              struct diag *diag)
 {
@@ -54,8 +54,9 @@ static enum status take_published(void *arg, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* If the table was dropped, readers of the topic still have its read models.
- * Their last states are taken from the topic. */
+/* If the query table was dropped, readers of the topic still hold the read
+ * models of its rows. Takes the last states of those read models from the
+ * topic. */
 static enum status add_lost_rows(struct finding *finding, struct db *db,
                                  size_t count, struct diag *diag)
 {
@@ -115,9 +116,12 @@ static enum status row_exists(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* After lost history, stale read models are kept. This reduces `keys` to the
- * exceptions: keys with undelivered messages, and keys whose rows were dropped
- * with the table. Both lists of keys have the same order. */
+/*
+ * If part of the history was lost, stale read models are normally kept. Reduces
+ * `keys` to those that must still be deleted: keys with undelivered messages,
+ * and keys whose rows were dropped with the table. Both lists of keys have the
+ * same order.
+ */
 static enum status spare_rows(const struct projection_delete *d, struct db *db,
                               const struct applier_stale *stale,
                               struct text after, struct text *keys,

@@ -10,7 +10,7 @@
 #include "model/projection/projection_topic.h"
 #include "model/projection/read_model_table.h"
 
-/** Everything is borrowed. Each delete resets `topic`. */
+/** All pointers are borrowed. Each delete resets `topic`. */
 struct projection_delete {
     const struct declaration *declaration;
     const struct catalog *catalog;
@@ -29,10 +29,8 @@ enum status projection_delete_keys(const struct projection_delete *delete,
                                    struct db *db, const struct text *keys,
                                    size_t count, struct diag *diag) MUST_CHECK;
 
-/**
- * Deletes a batch of stale read models with keys after *after, and advances
- * *after. *more is false if there were none.
- */
+/** Deletes a batch of stale read models with keys after *after, and advances
+ * *after. *more is false if no stale read model was found. */
 enum status projection_delete_stale(const struct projection_delete *delete,
                                     struct db *db,
                                     const struct applier_stale *stale,

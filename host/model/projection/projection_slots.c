@@ -184,7 +184,8 @@ static enum status take_id(void *arg, size_t index, struct db_rows *row,
     return STATUS_OK;
 }
 
-/* A delete compares only the row's message_id. */
+/* Whether the slot's write also verifies its predicted row. A delete compares
+ * only the row's message_id, not its state. */
 static bool is_checked_by_write(const struct projection_slots *slots,
                                 const struct projection_slot *slot)
 {

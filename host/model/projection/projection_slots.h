@@ -45,8 +45,8 @@ struct projection_slots {
     struct rebuilt_keys made; /* keys rebuilt by the current replay */
     struct state_cache cache;
     bool any_predicted;
-    /* A manual edit keeps a row's message_id, so predicted states are compared
-     * too. */
+    /* Predicted states must be compared with the table too, because a manual
+     * edit keeps a row's message_id. */
     bool aged;
 
     /* private */

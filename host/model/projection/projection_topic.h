@@ -14,7 +14,7 @@
 #include "topic/message.h"
 #include "topic/read_model_append.h"
 
-/** Stands for no entry, or for no unit. */
+/** An index that means "no entry" or "no unit". */
 #define PROJECTION_TOPIC_NONE SIZE_MAX
 
 struct projection_topic_entry; /* model/projection/projection_topic.c */
@@ -54,7 +54,7 @@ size_t projection_topic_add(struct projection_topic *topic, size_t unit,
                             const struct message *message, struct uuid id,
                             struct text key, struct text state, bool deleted);
 
-/** The id and the state of an entry. */
+/** These two functions return the id and the state of an entry. */
 struct uuid projection_topic_id(const struct projection_topic *topic,
                                 size_t entry);
 struct text projection_topic_state(const struct projection_topic *topic,

@@ -26,8 +26,8 @@ enum status projection_unique_find(const struct projection_delete *of,
                                    struct diag *diag) MUST_CHECK;
 
 /** Deletes the read models among `keys` that predate the rebuild of `epoch`.
- * Their values come from later in the history, and the replay recreates them.
- */
+ * Their unique values come from later in the history, and the replay recreates
+ * these read models. */
 enum status projection_unique_evict(const struct projection_delete *of,
                                     struct db *db, const struct text *keys,
                                     size_t count, int64_t epoch,

@@ -196,8 +196,8 @@ static enum status run(struct db *db, struct text sql,
     if (status == STATUS_OK)
         status = db_rows_each(db, &statement, params, nparams, take_row, &taker,
                               diag);
-    /* Class 22 means that the database cannot represent a caller's value, such
-     * as a date in the year 0000. */
+    /* SQLSTATE class 22 means that the database cannot represent a caller's
+     * value, such as a date in the year 0000. */
     if (status == STATUS_PERMANENT && diag != NULL &&
         strstr(diag->message, "(SQLSTATE 22") != NULL)
         status = diag->status = STATUS_USAGE;

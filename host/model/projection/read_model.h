@@ -10,8 +10,8 @@
 
 struct read_model_where {
     const char *field; /* a declared field */
-    /* Converted to the field's type. "" and "null" also match an absent
-     * field. */
+    /* The value to compare, converted to the field's type. "" and "null" also
+     * match an absent field. */
     const char *value;
     const char *compare; /* "!=", "<", "<=", ">" or ">="; NULL: "=" */
 };
@@ -29,14 +29,14 @@ struct read_model_request {
     const char *after_key, *after_value;
 };
 
-/** Slices are valid during the call. */
+/** Receives one read model. `key` and `state` are valid only during the
+ * call. */
 typedef enum status (*read_model_fn)(void *arg, struct text key,
                                      struct text state, struct diag *diag);
 
-/**
- * USAGE: an unknown field (the message suggests the nearest), a value of the
- * wrong type, or a projection without read models.
- */
+/** Calls `fn` for each matching read model. USAGE: an unknown field (the
+ * message suggests the nearest name), a value of the wrong type, or a
+ * projection without read models. */
 enum status read_model_read(struct db *db,
                             const struct read_model_request *request,
                             read_model_fn fn, void *arg,

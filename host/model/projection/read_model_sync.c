@@ -40,7 +40,7 @@ static enum status take_key(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* The next keys that occur in the table, the epochs or the topic. */
+/* Reads the next keys that occur in the table, the epoch rows or the topic. */
 static enum status read_keys(struct batch *b, struct diag *diag)
 {
     const struct shadow *s = b->shadow;
@@ -150,8 +150,8 @@ static enum status compare(struct batch *b, struct diag *diag)
     return db_rows_each(s->db, &sql, params, 3, take_latest, b, diag);
 }
 
-/* Writes the epoch rows. Without one, an in-place rebuild would replay events
- * on top of the row's existing state. */
+/* Writes the epoch rows. For a row without an epoch, an in-place rebuild would
+ * replay events on top of the existing state. */
 static enum status write_epochs(const struct batch *b, struct diag *diag)
 {
     static const struct db_column columns[] = {
@@ -189,7 +189,8 @@ static enum status write_epochs(const struct batch *b, struct diag *diag)
     return status == STATUS_OK ? db_flush(s->db, NULL, diag) : status;
 }
 
-/* A restored row needs a new id, because the topic may contain its old one. */
+/* Gives a restored row a new message_id, because the topic may already contain
+ * its old id. */
 static enum status publish(const struct batch *b,
                            const struct read_model_writer *writer,
                            struct uuid_source *ids, int64_t now_us,

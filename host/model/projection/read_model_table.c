@@ -179,7 +179,8 @@ struct some_rows {
     struct arena arena;
 };
 
-/* The columns are those of a lookup, followed by the key. */
+/* The row's columns are message_id, state and the declared fields, as in a
+ * lookup, followed by the key. */
 static enum status give_row(void *arg, struct db_rows *row, struct diag *diag)
 {
     struct some_rows *some = arg;

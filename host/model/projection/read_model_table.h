@@ -16,7 +16,7 @@ struct read_model_update; /* model/projection/read_model_table.c */
 /** A bit per declared field; fields beyond 63 share the last bit. */
 #define READ_MODEL_FIELD_BIT(i) (UINT64_C(1) << ((i) < 63 ? (i) : 63))
 
-/** The descriptions that db_lookup and db_queue_bulk need; built once. */
+/** The table descriptions that db_lookup and db_queue_bulk need; built once. */
 struct read_model_table {
     const struct declaration *declaration;
     struct arena arena; /* owns what the tables point to */
@@ -86,7 +86,8 @@ uint64_t read_model_table_changed(const struct read_model_table *table,
                                   const struct db_value *before,
                                   const struct db_value *after);
 
-/** Receives the epoch of keys[index]. Not called for a key without one. */
+/** Receives the epoch of keys[index]. Not called for a key without an epoch
+ * row. */
 typedef void (*read_model_epoch_fn)(void *arg, size_t index, int64_t epoch);
 
 /** Reads the rebuild epochs in which the read models were created. */
@@ -111,8 +112,8 @@ enum status read_model_table_forget(const struct read_model_table *table,
                                     struct db *db, const struct text *keys,
                                     size_t count, struct diag *diag) MUST_CHECK;
 
-/** Queues the rows; all bytes must live until they are sent. Memory for the
- * parameters comes from `arena`. */
+/** Queues the writes of the rows, whose bytes must live until the queue is
+ * sent. Memory for the parameters comes from `arena`. */
 enum status read_model_table_write(struct read_model_table *table,
                                    struct db *db, enum read_model_write what,
                                    const struct read_model_row *rows,

@@ -3,19 +3,20 @@
 #include "base/memory.h"
 
 #define WORKER_BYTES ((size_t)32 << 20)
-#define KEY_OVERHEAD 112 /* the map, the entry list and malloc's header */
+#define KEY_OVERHEAD 112 /* bytes per key: map, entry list, malloc header */
 
-/* A full cache is cleared once it has refused this many puts per cached key. It
- * then follows the active keys without tracking each use. */
+/* A full cache is cleared once it has refused this many puts per cached key.
+ * The cache thus adapts to the active keys without tracking each use. */
 #define REFUSALS_PER_KEY 4
 
-/* Limits of state_cache_warm. A projection that gets a rare message does not
- * need it. */
+/* Limits of state_cache_warm. It waits for several misses, because a projection
+ * that rarely gets a message does not need a warm cache. */
 #define WARM_MISSES 3
 #define WARM_ROWS   2048
 #define WARM_BYTES  ((size_t)1 << 20)
 
-/* The state and the text of the fields follow `fields`. */
+/* A cached row. Its state and the text of its fields are stored after
+ * `fields`. */
 struct state_cache_entry {
     struct uuid message_id;
     size_t size, state_len;
@@ -134,7 +135,8 @@ static void take_row(void *arg, const struct read_model_row *row)
 {
     const struct warming *warming = arg;
 
-    /* The other half is left to rows that are known to be in use. */
+    /* Warming fills only half of the cache, leaving room for rows that are
+     * known to be in use. */
     if (*warming->cache->used < WORKER_BYTES / 2)
         state_cache_put(warming->cache, row, warming->nfields);
 }

@@ -16,9 +16,9 @@ struct state_cache_entry;
 struct state_cache {
     size_t *used;  /* bytes in all caches of the worker; set before a put */
     bool complete; /* a key without an entry is expected to have no row */
-    size_t misses; /* keys that the caller had to look up */
+    size_t misses; /* number of keys that the caller had to look up */
 
-    /* for state_cache.c */
+    /* private to state_cache.c */
     bool warmed;
     struct map keys;
     struct arena arena; /* holds the keys */

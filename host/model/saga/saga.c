@@ -141,8 +141,8 @@ static enum status work_event(void *arg, struct saga_batch *batch, size_t slot,
 /* --- one deadline ----------------------------------------------------------
  */
 
-/* Whether an earlier deadline in this transaction has moved or cancelled this
- * one. Only a dirty saga can have changed its deadlines. */
+/* Whether the handler of an earlier deadline in this transaction has moved or
+ * cancelled this deadline. Only a dirty saga can have changed its deadlines. */
 static bool is_outdated(const struct saga_batch *batch,
                         const struct saga_slot *slot,
                         const struct deadline *deadline)

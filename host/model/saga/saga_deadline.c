@@ -30,11 +30,12 @@ struct saga_deadlines {
     struct arena arena; /* reset for each batch */
     struct change *changes;
     size_t count, capacity;
-    size_t call; /* the first change of the running call */
+    size_t call; /* index of the running call's first change */
     int64_t earliest;
-    /* while folding: the saga and name pairs that have a later change */
+    /* While changes are folded: the (saga id, name) pairs that have a later
+     * change. */
     struct map seen;
-    struct map cleared; /* saga ids */
+    struct map cleared; /* ids of the sagas with a later clear */
     struct buffer key;
 };
 
@@ -218,8 +219,8 @@ struct folded {
     size_t nfired, ncleared, ncancelled, nset;
 };
 
-/* Whether no later change supersedes this one. NUL can separate the saga id
- * from the name, because no text column stores it. */
+/* Whether this change is the last one for its deadline. NUL can separate the
+ * saga id from the name, because no text column stores NUL. */
 static bool is_last_word(struct saga_deadlines *d, const struct change *change)
 {
     bool added;

@@ -24,7 +24,7 @@
 
 struct saga_deadlines; /* model/saga/saga_deadline.c */
 
-/** Everything is borrowed. */
+/** All pointers are borrowed. */
 struct saga_deadlines_options {
     const char *saga_type; /* the consumer's name */
     struct db *db; /* supplies the clock; see consumer/store/deadline.h */
@@ -101,10 +101,8 @@ void saga_deadlines_call_undo(struct saga_deadlines *deadlines);
 enum status saga_deadlines_send(struct saga_deadlines *deadlines, struct db *db,
                                 struct diag *diag) MUST_CHECK;
 
-/**
- * The earliest due time set since the last call, even by batches that did not
- * commit, or INT64_MAX.
- */
+/** Returns the earliest due time that was set since this function was last
+ * called, even by batches that did not commit, or INT64_MAX if none was set. */
 int64_t saga_deadlines_earliest(struct saga_deadlines *deadlines);
 
 /**

@@ -11,11 +11,10 @@
 #include "model/declaration.h"
 #include "model/saga/saga_steps.h"
 
-/**
- * Looks for an undeclared step that awaits a reply or may need compensation, in
- * one round trip. `missing` gets a sentence about the first one. It is
- * unchanged if there is none, or if the declaration is not a saga.
- */
+/** Looks for an undeclared step that awaits a reply or may need compensation,
+ * in one round trip. `missing` receives a sentence about the first such step.
+ * `missing` is unchanged if there is none, or if the declaration is not a
+ * saga. */
 enum status saga_declared_inspect(struct db *db, const struct catalog *catalog,
                                   const struct declaration *declaration,
                                   struct buffer *missing,

@@ -17,7 +17,8 @@ static const struct db_column REMOVE[COLUMNS] = {
 /* --- rows -----------------------------------------------------------------
  */
 
-/* Uses one statement for each run of rows of the same type. */
+/* Uses one statement for each group of consecutive rows of the same saga
+ * type. */
 static enum status delete_deadlines(struct db *db,
                                     const struct catalog *catalog,
                                     const struct saga_deleted *rows,
@@ -138,7 +139,7 @@ static enum status refuse(const struct saga_step_subject *subject,
                     saga_step_state_word(awaited->state));
 }
 
-/* Locks the row first, like every writer of a saga. */
+/* Finds the saga and locks its row first, like every writer of a saga. */
 static enum status find(const struct operate_env *env,
                         const struct saga_step_subject *subject, bool force,
                         struct arena *arena, struct found *found,

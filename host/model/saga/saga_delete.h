@@ -28,7 +28,7 @@ enum status saga_delete_rows(struct db *db, const struct catalog *catalog,
                              size_t count, struct arena *arena,
                              struct diag *diag) MUST_CHECK;
 
-/** What the deletion of one saga removed. */
+/** The result of deleting one saga. */
 struct saga_deletion {
     struct uuid instance;
     bool completed;

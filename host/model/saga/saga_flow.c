@@ -475,7 +475,8 @@ enum status saga_flow_deadline(struct saga_batch *b, size_t slot,
     row = saga_steps_awaited(f.steps);
     if (row == NULL)
         return STATUS_OK;
-    /* the fired row is gone, but a reply is still awaited */
+    /* The row of the fired deadline is deleted, but a reply is still awaited,
+     * so set the deadline again. */
     slot_of(&f)->dirty = true;
     slot_of(&f)->steps = f.steps;
     return set_deadline(&f, false, row->deadline_at, diag);

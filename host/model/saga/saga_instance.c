@@ -90,7 +90,8 @@ enum status saga_instances_load(const struct saga_instances *instances,
                         2, take_row, &load, diag);
 }
 
-/* The top bits are cleared, so that incrementing cannot overflow. */
+/* The top bits are cleared, so that incrementing the version cannot
+ * overflow. */
 int64_t saga_instance_version(const struct uuid *id)
 {
     uint64_t version = 0;

@@ -14,7 +14,7 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/** Bytes are borrowed. */
+/** A saga's row. Its texts are borrowed. */
 struct saga_instance {
     struct text saga_id;
     bool stored; /* it has a row; otherwise the fields below are unset */
@@ -22,7 +22,7 @@ struct saga_instance {
     int64_t version;
     struct text state; /* JSON */
     bool completed;
-    int64_t completed_at; /* microseconds */
+    int64_t completed_at; /* time of completion, in microseconds */
     bool completes;       /* the next write completes it */
 };
 
@@ -51,10 +51,11 @@ enum status saga_instances_load(const struct saga_instances *instances,
 int64_t saga_instance_version(const struct uuid *id);
 
 /**
- * Queue new or stored rows. An insert fails with UNIQUE if the saga already has
- * a row. An update increments `version`, and fails with CONFLICT if the stored
- * version is not the one that was read. All bytes must live until they are
- * sent. Parameters are allocated from `arena`.
+ * These functions queue inserts of new rows and updates of stored rows. An
+ * insert fails with UNIQUE if the saga already has a row. An update increments
+ * `version`, and fails with CONFLICT if the stored version is not the one that
+ * was read. All bytes must live until they are sent. Parameters are allocated
+ * from `arena`.
  */
 enum status saga_instances_insert(const struct saga_instances *instances,
                                   struct db *db,

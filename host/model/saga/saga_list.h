@@ -15,24 +15,25 @@ struct saga_filter {
     bool active, completed; /* if neither is set, all sagas match */
     bool stuck, overdue;    /* has a step in one of the chosen states */
     const char *outcome;    /* as in saga_listed; NULL: any */
-    struct search search;   /* in the id and the state; by start time */
+    struct search search;   /* matches id and state; filters by start time */
     const char *after_type, *after_id; /* end of the previous page, or NULL */
 };
 
-/** Slices live in the caller's arena. The state of `instance` is not read. */
+/** A saga in a list. Its texts live in the caller's arena. The state of
+ * `instance` is not read. */
 struct saga_listed {
     struct text type;
     struct saga_instance instance;
     /* "completed", "compensated", or "cancelled" if no step needed a
      * compensation; TEXT_NONE while the saga is active */
     struct text outcome;
-    struct text step, step_state; /* awaits a reply, or TEXT_NONE */
+    struct text step, step_state; /* the awaited step, or TEXT_NONE */
 };
 
 struct saga_list {
     struct saga_listed *items;
     size_t count;
-    int64_t total; /* number that match the filter */
+    int64_t total; /* number of sagas that match the filter */
     bool more;     /* another page follows */
 };
 

@@ -22,7 +22,7 @@ enum status saga_local_run(struct saga_batch *batch,
                            struct text metadata, struct text *rejection,
                            struct failure *failure, struct diag *diag)
 {
-    /* The command gets no id, because every retry would return a stored
+    /* The command gets no id; with an id, every retry would return the stored
      * rejection. */
     const struct aggregate_command command = {
         .aggregate = message->aggregate,

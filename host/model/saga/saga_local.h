@@ -8,9 +8,9 @@
 #include "model/saga/saga_batch.h"
 #include "model/saga/saga_steps.h"
 
-/** `request` is {"id": ..., "args": ...}, as declare_steps.lua builds it.
- * *rejection is TEXT_NONE if the command was accepted, and lives until the next
- * command. FAILED comes with *failure. */
+/** Runs the command. `request` is {"id": ..., "args": ...}, as
+ * declare_steps.lua builds it. *rejection is TEXT_NONE if the command was
+ * accepted, and lives until the next command. On FAILED, *failure is set. */
 enum status saga_local_run(struct saga_batch *batch,
                            const struct saga_step_message *message,
                            struct text request, const struct message *cause,

@@ -32,8 +32,8 @@ enum status saga_request_load(struct saga_batch *batch, struct db *db,
                               const struct unit *units, size_t count,
                               struct diag *diag) MUST_CHECK;
 
-/** Ends the request that the unit replies to, if any. False: the unit is a late
- * or repeated reply, and must be ignored. */
+/** Ends the request that the unit replies to, if any. Returns false if the unit
+ * is a late or repeated reply, which must be ignored. */
 bool saga_request_admit(struct saga_batch *batch, size_t slot,
                         const struct unit *unit);
 

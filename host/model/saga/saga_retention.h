@@ -9,10 +9,9 @@
 #include "db/db.h"
 #include "schema/names.h"
 
-/**
- * Deletes up to `limit` sagas of any type that completed before `before_us`,
- * oldest first, and sets *count. CONFLICT if one is written concurrently.
- */
+/** Deletes up to `limit` sagas of any type that completed before the time
+ * `before_us`, oldest first, and sets *count. CONFLICT if one of these sagas is
+ * written concurrently. */
 enum status saga_retention_delete(struct db *db, const struct catalog *catalog,
                                   const struct names *names, int64_t before_us,
                                   size_t limit, size_t *count,

@@ -348,8 +348,8 @@ static struct saga_step_row *undone_row(const struct saga_steps *steps,
                                                     : newest(steps, step);
 }
 
-/* Whether any row has sent a message with this id. Sets *row if it was that
- * row's compensation. */
+/* Whether any step row has sent a message with this id. Sets *row if the
+ * message was that row's compensation. */
 static bool knows(const struct saga_steps *steps, const struct uuid *id,
                   struct saga_step_row **row)
 {

@@ -51,7 +51,7 @@ enum saga_step_state {
 
 #define SAGA_STEP_STATES 8
 
-/** The text stored in the column: "SENT" ... */
+/** Returns the state's name as stored in the column, such as "SENT". */
 const char *saga_step_state_word(enum saga_step_state state);
 /** Returns false for an unknown word. */
 bool saga_step_state_parse(struct text word, enum saga_step_state *state);
@@ -66,7 +66,8 @@ bool saga_step_state_parse(struct text word, enum saga_step_state *state);
 struct saga_step_row {
     struct uuid id;
     struct text name;
-    /* index in the rules; SAGA_STEP_GONE only if nothing is awaited */
+    /* Index in the rules. It can be SAGA_STEP_GONE only if the row awaits no
+     * reply. */
     size_t step;
     int round; /* from 1 */
     enum saga_step_state state;
@@ -125,7 +126,7 @@ enum saga_steps_end {
  * live in the arena.
  */
 struct saga_steps_turn {
-    bool taken; /* false: a duplicate or unexpected input changed nothing */
+    bool taken; /* false: the input was a duplicate or unexpected */
     struct saga_steps_send *sends; /* in this order */
     size_t nsends;
     struct saga_steps_alert *alerts;
@@ -144,9 +145,8 @@ struct saga_steps_reply {
     const struct uuid *cause;      /* may be a command or compensation id */
 };
 
-/**
- * Sends the first command. The turn is not taken if the saga already has steps.
- */
+/** Sends the first command. If the saga already has steps, nothing is sent and
+ * turn->taken is false. */
 void saga_steps_start(struct saga_steps *steps, struct saga_steps_turn *turn);
 
 /** Handles a success, a refusal or the confirmation of a compensation. */

@@ -33,8 +33,8 @@ struct handler_sql {
     bool ever_ran; /* an earlier call ran a statement immediately */
     /* the current call */
     size_t call_first; /* index of its first entry */
-    bool call_ran;     /* it ran a statement immediately */
-    bool call_wrote;   /* it ran a statement other than a plain query */
+    bool call_ran;     /* the call ran a statement immediately */
+    bool call_wrote;   /* the call ran more than a plain query */
     bool doomed;       /* the transaction has failed */
     bool timed;        /* the connection has a deadline */
     int tries;         /* open savepoints of ctx:try */
@@ -296,8 +296,9 @@ const char *handler_sql_where(const struct handler_sql *sql, int64_t tag)
     return sql->entries[tag].where;
 }
 
-/* Sends the queued statements first, to keep the order. If one fails, sets
- * `doomed`, because the next statement is not at fault. */
+/* Sends the queued statements before an immediate statement, to keep the order.
+ * If a queued statement fails, sets `doomed`, because the immediate statement
+ * is not at fault. */
 static enum status send_before(struct handler_sql *sql, struct diag *diag)
 {
     bool own = sql->count > sql->call_first && sql->sent < sql->count;

@@ -25,7 +25,7 @@ struct handler_value {
 void handler_sql_print_name(const struct handler_sql *sql, const char *name,
                             struct buffer *out);
 
-/** May the call write? Projections with state may only query. */
+/** Whether the call may write. Projections with state may only query. */
 bool handler_sql_may_write(const struct handler_sql *sql);
 
 /**
@@ -35,7 +35,8 @@ bool handler_sql_may_write(const struct handler_sql *sql);
  */
 void handler_sql_deadline(struct handler_sql *sql, int64_t at_us);
 
-/** `where` is "script:line" of the caller, for the error; copied. */
+/** Queues a statement. `where` is the caller's "script:line" for error
+ * messages, and is copied. */
 enum status handler_sql_execute(struct handler_sql *sql,
                                 const struct db_sql *statement,
                                 const struct db_value *params, size_t nparams,
@@ -71,7 +72,8 @@ enum status handler_sql_other(struct handler_sql *sql,
                               struct diag *diag) MUST_CHECK;
 enum status handler_sql_other_done(struct handler_sql *sql,
                                    enum status status) MUST_CHECK;
-/** ctx:try: savepoint, then release or roll back to it. */
+/** These functions implement ctx:try: they set a savepoint, and then release it
+ * or roll back to it. */
 enum status handler_sql_try(struct handler_sql *sql,
                             struct diag *diag) MUST_CHECK;
 enum status handler_sql_try_end(struct handler_sql *sql, bool keep,

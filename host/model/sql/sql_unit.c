@@ -35,6 +35,6 @@ enum status sql_unit_run(struct sql_unit *unit, struct db *db, sql_unit_fn call,
         *verdict = APPLY_FAILED;
     if (!applier_is_fault(status))
         return status;
-    *verdict = APPLY_STUCK; /* its statement aborted the transaction */
+    *verdict = APPLY_STUCK; /* a failed statement aborted the transaction */
     return STATUS_OK;
 }

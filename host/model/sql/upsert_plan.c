@@ -172,8 +172,9 @@ static bool needs_update_first(const struct call *call)
     return needs;
 }
 
-/* Whether the call can join the statement. All values of a column are sent as
- * one type, so mixed types would be converted. */
+/* Whether the call can join the statement. The value types must match, because
+ * all values of a column are sent as one type and would otherwise be
+ * converted. */
 static bool takes(const struct statement *statement, const struct call *call)
 {
     if (statement->form != call->form || statement->exact != call->exact ||
@@ -267,7 +268,7 @@ static bool merge(struct upsert_plan *plan, const struct call *call)
 
 /* --- adding a row to a statement ------------------------------------------ */
 
-/* The first statement that the call may join. */
+/* Returns the index of the first statement that the call may join. */
 static size_t earliest(const struct upsert_plan *plan, const struct call *call)
 {
     const struct target *target = call->form->target;
@@ -322,7 +323,7 @@ static void add_row(struct upsert_plan *plan, const struct call *call)
     target->newest = later(target->newest, at);
     if (target->traits->reach >= TRAITS_TABLES)
         plan->first_open = at;
-    if (!call->exact) /* may match any row, so no later call may precede it */
+    if (!call->exact) /* key may match any row: later calls must follow */
         target->first_open = at;
     else if (call->previous != NONE)
         map_set(&target->rows, key, (int64_t)plan->nrows);

@@ -24,8 +24,9 @@ static bool is_time(const struct db_value *value, int64_t *us)
            clock_parse(value->as.text, us, &unused) == STATUS_OK;
 }
 
-/* Whether the value is a UTC time that every column stores alike. A column may
- * ignore an offset, and may round digits that clock_parse truncates. */
+/* Whether the value is a UTC time that every column type stores the same way. A
+ * column may ignore an offset, and may round digits that clock_parse
+ * truncates. */
 static bool is_utc(const struct db_value *value, int64_t *us)
 {
     if (value->type == DB_TIMESTAMP) {
@@ -94,7 +95,7 @@ static bool identify_text(struct text text, struct buffer *out)
 {
     buffer_append_text(out, text);
     buffer_append_char(out, '\0');
-    /* trailing spaces may be cut or ignored */
+    /* The database may cut or ignore trailing spaces. */
     return text.len == 0 || text.data[text.len - 1] != ' ';
 }
 

@@ -12,8 +12,8 @@
 void upsert_value_convert(const struct traits_column *column,
                           struct db_value *value, struct arena *arena);
 
-/** Appends bytes that are equal exactly when the database finds the keys
- * equal. */
+/** Appends the key value's identity: bytes that are equal exactly when the
+ * database considers the keys equal. */
 bool upsert_value_identify(const struct traits_column *column,
                            const struct db_value *value, struct buffer *out);
 

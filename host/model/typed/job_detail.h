@@ -1,7 +1,8 @@
 /*
  * Job detail -- the facts that only some jobs have: a priority, a unique text,
  * past errors, and the state of on_failed. They have their own table, which an
- * older database may lack. Every function then does nothing.
+ * older database may lack. Without the table, the functions that read and write
+ * details do nothing.
  */
 #ifndef HOST_MODEL_TYPED_JOB_DETAIL_H
 #define HOST_MODEL_TYPED_JOB_DETAIL_H
@@ -11,7 +12,7 @@
 /** A job keeps this many of its latest errors. */
 #define JOB_ERRORS_MAX 20
 
-/** INVALID, naming `feature`, if the table cannot be used. */
+/** INVALID, naming `feature`, if the table of job details cannot be used. */
 enum status job_detail_require(const struct typed_env *env, const char *feature,
                                struct diag *diag) MUST_CHECK;
 

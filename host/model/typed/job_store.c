@@ -387,7 +387,8 @@ enum status job_store_set_paused(const struct typed_env *env,
     return queue(env, DB_UPSERT, TABLE_JOB_LISTENERS, &row, 1, diag);
 }
 
-/* The lock keeps a claim from holding a successor back at the same moment. */
+/* Locks the listener's row, so that a concurrent claim cannot put the next job
+ * of the same key on hold at the same moment. */
 enum status job_store_pass_keys(const struct typed_env *env,
                                 const struct jobs *jobs, struct diag *diag)
 {

@@ -21,12 +21,12 @@ enum job_status {
     JOB_DONE
 };
 
-/** Absent times are 0, and absent strings NULL. */
+/** A job. Absent times are 0, and absent strings are NULL. */
 struct job {
     struct uuid id;
     const char *listener, *type;
     struct uuid event_id;
-    int64_t size; /* bytes of the event */
+    int64_t size; /* size of the event in bytes */
     const char *key;
     int64_t created_at;
     enum job_status status;
@@ -40,7 +40,7 @@ struct job {
     int priority; /* also known for a job that was read from the queue */
     const char *unique;
     const char *gave_up; /* the final error, until on_failed has run */
-    int hook_tries;      /* the starts of on_failed */
+    int hook_tries;      /* number of times on_failed was started */
     const char *errors;  /* one JSON object per line */
     bool has_detail;     /* job_detail_load found a row */
     bool erred;          /* `error` is new, and belongs in `errors` */
@@ -54,7 +54,8 @@ struct jobs {
 #define JOB_NEVER INT64_MAX
 
 /* The queue is ordered by due_at. A queued job's due_at is its creation time
- * plus this much per level of priority, so one index serves all priorities. */
+ * plus this duration per level of priority, so one index serves all
+ * priorities. */
 #define JOB_PRIORITY_US (INT64_C(180) * 86400 * CLOCK_SECOND)
 /** A time before every due_at. */
 #define JOB_EARLIEST (-2 * JOB_PRIORITY_US * APPEND_PRIORITY_MAX)
@@ -90,8 +91,8 @@ void job_keep(struct job *job, struct arena *arena);
 struct job job_make(const struct typed_env *env, const char *listener,
                     const struct event_type *type,
                     const struct typed_entry *event, int64_t now);
-/** Sets status and due_at. `time` is used if the status has a time of its own.
- */
+/** Sets the job's status and due_at. `time` is used only for a status that has
+ * its own due time. */
 void job_set(struct job *job, enum job_status status, int64_t time);
 /** Whether the job has yet to start an attempt, and no worker has claimed it.
  */
@@ -108,8 +109,8 @@ enum status job_store_read(const struct typed_env *env,
                            enum sql_statement statement,
                            const struct db_value *params, size_t nparams,
                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
-/** Locks and appends the first jobs that are due by `until`, skipping locked
- * ones. */
+/** Locks the first jobs that are due by the time `until`, and appends them to
+ * the list. Skips jobs that another transaction has locked. */
 enum status job_store_take(const struct typed_env *env, const char *listener,
                            enum job_status status, int64_t until, int64_t limit,
                            struct jobs *jobs, struct diag *diag) MUST_CHECK;
@@ -150,7 +151,8 @@ enum status job_store_set_paused(const struct typed_env *env,
                                  const char *listener, int64_t paused_at,
                                  struct diag *diag) MUST_CHECK;
 
-/** Makes one held job pending for each of the jobs that has a key. */
+/** For each of `jobs` that has a key, makes one held job with that key
+ * pending. */
 enum status job_store_pass_keys(const struct typed_env *env,
                                 const struct jobs *jobs,
                                 struct diag *diag) MUST_CHECK;
@@ -158,7 +160,7 @@ enum status job_store_pass_keys(const struct typed_env *env,
 /** Locks the listener's row. */
 enum status job_store_lock(const struct typed_env *env, const char *listener,
                            int64_t *rate_at, struct diag *diag) MUST_CHECK;
-/** Commits if `status` is OK, and otherwise rolls back and returns it. */
+/** Commits if `status` is OK. Otherwise rolls back and returns `status`. */
 enum status job_store_end(const struct typed_env *env, enum status status,
                           struct diag *diag) MUST_CHECK;
 /** The database's time, plus any offset applied to the host's clock. */

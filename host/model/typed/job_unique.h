@@ -11,7 +11,8 @@
 
 #include "model/typed/job_store.h"
 
-/** Starts as zero. Its memory is in env->arena. */
+/** The opened unique texts and their jobs. Zero-initialize. Memory comes from
+ * env->arena. */
 struct job_uniques {
     struct text *texts;
     struct unique_list *lists; /* one per text */
@@ -19,7 +20,8 @@ struct job_uniques {
     struct jobs dropped; /* the stored jobs to delete */
 };
 
-/** Names a text before job_unique_open. Absent texts are ignored. */
+/** Adds a text to those that job_unique_open will open. An absent text is
+ * ignored. */
 void job_unique_want(const struct typed_env *env, struct job_uniques *uniques,
                      struct text text);
 enum status job_unique_open(const struct typed_env *env,
@@ -31,7 +33,7 @@ enum status job_unique_open(const struct typed_env *env,
 void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
                     const struct declaration *listener, const struct job *job,
                     bool replace);
-/** Drops the waiting jobs of all listeners. */
+/** Drops the waiting jobs with this unique text, for all listeners. */
 void job_unique_cancel(const struct typed_env *env, struct job_uniques *uniques,
                        struct text text);
 
@@ -40,7 +42,8 @@ enum status job_unique_close(const struct typed_env *env,
                              struct job_uniques *uniques, struct jobs *added,
                              struct diag *diag) MUST_CHECK;
 
-/** Deletes jobs with their details, and the texts that no other job has. */
+/** Deletes jobs with their details, and the unique texts that no other job
+ * uses. */
 enum status job_unique_delete(const struct typed_env *env, struct jobs *jobs,
                               struct diag *diag) MUST_CHECK;
 

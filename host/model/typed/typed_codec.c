@@ -43,7 +43,8 @@ struct db_value *typed_rows_add(struct typed_rows *rows,
 {
     size_t size = table->ncolumns * sizeof(*rows->values);
 
-    /* Unlike arena_grow, this starts with one row: most events need no more. */
+    /* Unlike arena_grow, start with room for one row, because most events need
+     * only one. */
     if ((rows->count & (rows->count - 1)) == 0) {
         void *grown = arena_alloc_zero(
             arena, (rows->count > 0 ? 2 * rows->count : 1) * size);

@@ -15,14 +15,14 @@ enum status typed_emit_make(const struct typed_env *env,
                             int64_t payload_limit, struct typed_event *event,
                             struct diag *diag) MUST_CHECK;
 
-/** Makes an entry that cancels the waiting jobs with a unique text. INVALID if
- * the text is invalid or the database lacks the tables. */
+/** Makes an entry that cancels the waiting jobs whose unique text is `unique`.
+ * INVALID if the text is invalid or the database lacks the tables. */
 enum status typed_emit_cancel(const struct typed_env *env, struct text unique,
                               struct typed_event *entry,
                               struct diag *diag) MUST_CHECK;
 
-/** Sets `repeated` for events[first] and later ones. REFUSED: the id of
- * events[*bad] is in use with other data. */
+/** Sets `repeated` on each event from events[first] on whose id is already in
+ * use. REFUSED if the id of events[*bad] is in use with different data. */
 enum status typed_emit_compare(const struct typed_env *env,
                                struct typed_event *events, size_t first,
                                size_t count, size_t *bad,

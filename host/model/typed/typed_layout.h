@@ -23,8 +23,9 @@ enum { TYPED_ITEM = 1, TYPED_PARENT };
 
 struct typed_node {
     const struct declaration_field *field;
-    size_t column; /* the value, or whether a record, list or set exists */
-    size_t items;  /* the table of a list or set */
+    size_t
+        column;   /* holds the value, or a record's, list's or set's presence */
+    size_t items; /* index of the item table of a list or set */
     struct typed_node *inner; /* one per field->inner */
 };
 
@@ -61,7 +62,7 @@ const char *typed_layout_clash(const struct event_type *types, size_t count);
 const struct event_type *typed_find(const struct event_types *types,
                                     struct text name);
 
-/** Whether a listener with this delivery handles the type. */
+/** Whether a listener with this delivery mode handles the type. */
 bool typed_has_listener(const struct event_types *types,
                         const struct event_type *type, enum delivery_mode mode);
 

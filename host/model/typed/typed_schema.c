@@ -2,7 +2,8 @@
 
 #include <strings.h>
 
-/* The name of the event table's index must fit, too. */
+/* Maximum length of an event table's name, leaving room for the name of its
+ * index. */
 #define EVENT_TABLE_MAX (TABLE_NAME_MAX - sizeof("idx__event_stored") + 1)
 
 struct comparison {
@@ -61,7 +62,7 @@ static const char *spare_name(const struct comparison *c,
     return name;
 }
 
-/* The kinds that a database may store like another kind. */
+/* Whether a database may store this kind of column as another kind. */
 static bool is_encoded(enum db_kind kind)
 {
     return kind == DB_KIND_DECIMAL || kind == DB_KIND_BOOLEAN ||
@@ -92,7 +93,8 @@ static enum status begin_comparison(struct comparison *c,
     enum status status;
 
     c->digest = type->layout->digest;
-    if (db_in_transaction(c->env->db)) /* a missing table would abort it */
+    /* Reading a missing table would abort the open transaction. */
+    if (db_in_transaction(c->env->db))
         return STATUS_OK;
     status = db_lookup(c->env->db, &table, &name, 1, take_digest, c, diag);
     return status == STATUS_PERMANENT ? STATUS_OK : status;

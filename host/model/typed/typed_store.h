@@ -32,10 +32,10 @@ struct typed_event {
     struct typed_rows *rows;
     const char *error;     /* why typed_store_load could not read it */
     bool own_id, own_time; /* the emitter supplied the id or the time */
-    bool repeated;         /* it is stored already, or earlier in its batch */
+    bool repeated;         /* already stored, or occurs earlier in its batch */
     struct append_job job;
-    /* The entry is no event, and cancels the waiting jobs of job.unique. It
-     * counts as `repeated`, so that nothing is stored for it. */
+    /* The entry is not an event: it cancels the waiting jobs with the text
+     * job.unique. It is marked `repeated`, so that nothing is stored for it. */
     bool cancels;
 };
 
@@ -60,8 +60,8 @@ struct db_shape typed_store_shape(const struct typed_env *env,
                                   const struct typed_table *table);
 struct text typed_store_id(struct arena *arena, const struct uuid *id);
 
-/** Fills the events from their `type` and message.id. An event that is missing
- * or invalid gets an `error`; one without a type is skipped. */
+/** Loads each event by its `type` and message.id. An event that is missing or
+ * invalid gets an `error`. An event without a type is skipped. */
 enum status typed_store_load(const struct typed_env *env,
                              struct typed_event *events, size_t count,
                              struct diag *diag) MUST_CHECK;
@@ -71,7 +71,8 @@ enum status typed_store_insert(const struct typed_env *env,
                                const struct typed_event *events, size_t count,
                                int64_t now, struct diag *diag) MUST_CHECK;
 
-/** Reads the next events that were stored by `until`, and moves the cursor. */
+/** Reads the next events that were stored by the time `until`, and advances the
+ * cursor. */
 enum status typed_store_page(const struct typed_env *env,
                              const struct event_type *type, int64_t until,
                              struct typed_page *page,
