@@ -10,8 +10,8 @@
 
 struct record_map; /* script/record_map.c */
 
-/** `options->scripts` may be NULL. CONFIG: the file does not load, or does not
- * return a function. */
+/** Loads the file. `options->scripts` may be NULL. CONFIG if the file does not
+ * load, or does not return a function. */
 enum status record_map_open(const char *path,
                             const struct script_options *options,
                             struct record_map **map,

@@ -25,15 +25,16 @@ struct attempt_slot; /* consumer/core/attempt_slot.h */
 struct script;       /* script/script.c */
 
 struct script_limits {
-    int64_t time_us; /* per handler call */
-    int64_t memory;  /* bytes per state */
-    int64_t payload; /* bytes per stored state */
+    int64_t time_us; /* time limit per handler call */
+    int64_t memory;  /* limit in bytes per Lua state */
+    int64_t payload; /* limit in bytes per stored state */
 };
 
 struct script_options {
     const char *app_dir; /* folder of moontide.conf.lua */
     const char *scripts; /* folder of declarations, relative to app_dir */
-    /* loaded instead of the files on disk, unless .data is NULL */
+    /* A source bundle to load instead of the files on disk; unused if .data is
+     * NULL. */
     struct text bundle;
     const char *dialect; /* picks SQL texts given per dialect */
     int partitions;
@@ -133,7 +134,7 @@ enum status script_source_map(struct script *script, const char *source,
                               struct source_row *row, struct arena *arena,
                               bool *keep, struct diag *diag) MUST_CHECK;
 
-/** User code for the models. */
+/** Returns the handler through which the models call this script's code. */
 struct handler script_handler(struct script *script);
 
 /** Records each later call of user code in the slot, which is borrowed. A NULL

@@ -10,7 +10,8 @@
 /** Creates the Lua objects that the calls need. Call from protected code. */
 void aggregate_call_register(struct handler_code *code, lua_State *L);
 
-/** The entry functions. */
+/** Entry functions for `apply` and for commands; see
+ * script/call/handler_run.h. */
 int aggregate_call_enter_apply(lua_State *L);
 int aggregate_call_enter_command(lua_State *L);
 

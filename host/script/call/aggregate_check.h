@@ -16,8 +16,9 @@
 const char *aggregate_check_event(lua_State *L, const struct handler_job *job,
                                   const struct append_event *event);
 
-/** The same check for an event that a client appends to the event store. Events
- * of undeclared aggregates pass. INVALID gives the reason. */
+/** Like aggregate_check_event, for an event that a client appends to the event
+ * store. Events of undeclared aggregates are accepted. INVALID gives the
+ * reason. */
 enum status aggregate_check_append(struct handler_code *code,
                                    const struct append_event *event,
                                    struct diag *diag) MUST_CHECK;

@@ -20,7 +20,7 @@ void ctx_register(struct handler_code *code, lua_State *L);
  */
 void ctx_push_shared(struct handler_code *code, lua_State *L);
 
-/** Pushes the ctx of the running call. From protected code. */
+/** Pushes the ctx of the running call. Call from protected code. */
 void ctx_push(struct handler_code *code, lua_State *L);
 
 #endif

@@ -26,7 +26,8 @@ static void push_correlation(struct handler_code *code, lua_State *L)
     lua_pushlstring(L, scratch->data, scratch->len);
 }
 
-/* Pops a value, and sets it as a metadata member unless the script gave one. */
+/* Pops a value and sets it as the metadata member `name`, unless the script has
+ * set that member. */
 static void complete(lua_State *L, int metadata, const char *name)
 {
     lua_getfield(L, metadata, name);
@@ -37,7 +38,7 @@ static void complete(lua_State *L, int metadata, const char *name)
     lua_pop(L, 2);
 }
 
-/* Adds the id and type of the emitting saga. */
+/* Adds the id and type of the emitting saga to the metadata. */
 static void complete_saga(const struct handler_call *call, lua_State *L,
                           int metadata)
 {

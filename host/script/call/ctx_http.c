@@ -80,7 +80,8 @@ static const char *secret(lua_State *L, const struct http_options *options,
     for (size_t i = 0; i < options->secrets->secret_count; i++)
         if (strcmp(options->secrets->secrets[i].name, name) == 0)
             return options->secrets->secrets[i].value;
-    /* The error omits the name, in case the script passed the secret itself. */
+    /* The error omits the given name, in case the script passed the secret
+     * itself. */
     luaL_error(L, "ctx:http: bearer and secret_headers take names from "
                   "`secrets` in moontide.conf.lua, and this name is not set");
     return "";
@@ -128,8 +129,8 @@ static int compare_pairs(const void *a, const void *b)
                   ((const struct connector_pair *)b)->name);
 }
 
-/* Percent-encodes the table at the top, sorted so that every run gives the same
- * text. */
+/* Percent-encodes the table on top of the stack, with sorted keys so that every
+ * run gives the same text. */
 static const char *push_encoded(struct handler_code *code, lua_State *L)
 {
     struct buffer *out = &code->scratch;
@@ -154,7 +155,7 @@ static const char *push_encoded(struct handler_code *code, lua_State *L)
     return lua_pushfstring(L, "%s", buffer_text(out).data);
 }
 
-/* Appends the list of segments at the top to the path of `url`. */
+/* Appends the list of segments on top of the stack to the path of `url`. */
 static const char *push_with_path(struct handler_code *code, lua_State *L,
                                   const char *url)
 {

@@ -1,5 +1,5 @@
 /*
- * Ctx internal -- what ctx.c and ctx_sql.c share.
+ * Ctx internal -- declarations shared by ctx.c and ctx_sql.c.
  */
 #ifndef HOST_SCRIPT_CALL_CTX_INTERNAL_H
 #define HOST_SCRIPT_CALL_CTX_INTERNAL_H

@@ -13,10 +13,8 @@
 struct effects *ctx_option_effects(struct handler_code *code, lua_State *L,
                                    const char *method);
 
-/**
- * Ensures that `index` holds a table of options, and refuses any that are not
- * in `names` (NULL-terminated).
- */
+/** Ensures that `index` holds a table of options, and refuses any option that
+ * is not in `names` (NULL-terminated). */
 void ctx_option_check(lua_State *L, int index, const char *method,
                       const char *const *names);
 

@@ -393,8 +393,8 @@ static void back_to(const struct handler_code *code, const struct asked *asked)
     }
 }
 
-/* Rolls back to the savepoint. Then the script continues, or the whole call
- * fails. */
+/* Rolls back to the savepoint of ctx:try. Depending on the failure, the script
+ * then continues or the whole call fails. */
 static int give_up(struct handler_code *code, lua_State *L,
                    const struct asked *asked, const struct lua_failure *failure)
 {
@@ -431,7 +431,7 @@ static enum status send_queue(struct handler_sql *sql, struct diag *diag)
     return status;
 }
 
-/* ctx:try(fn) -> true, what fn returns | false, why */
+/* ctx:try(fn) -> true and fn's results, or false and the reason */
 int ctx_sql_try(lua_State *L)
 {
     struct handler_code *code = ctx_check(L, "try");

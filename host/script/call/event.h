@@ -11,7 +11,7 @@
 /** Creates the metatable of events. Call from protected code. */
 void event_register(struct handler_code *code, lua_State *L);
 
-/** Pushes the event of the running call. From protected code. */
+/** Pushes the event of the running call. Call from protected code. */
 void event_push(struct handler_code *code, lua_State *L);
 
 #endif

@@ -154,8 +154,8 @@ static bool push_identity(lua_State *L, struct check *check)
     return true;
 }
 
-/* Checks that the top item differs from the earlier ones, whose identities are
- * keys of the table at `seen`. */
+/* Checks that the item on top of the stack differs from the set's earlier
+ * items, whose identities are keys of the table at `seen`. */
 static bool check_distinct(lua_State *L, struct check *check, int seen,
                            int item)
 {
@@ -208,7 +208,8 @@ static bool check_list(lua_State *L, struct check *check, int index,
     return true;
 }
 
-/* Without `max`, any length is allowed, because the field has no column. */
+/* Without `max`, text of any length is allowed, because the field has no
+ * column. */
 static bool check_text(lua_State *L, struct check *check, int index,
                        const struct declaration_field *field)
 {

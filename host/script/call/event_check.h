@@ -9,10 +9,9 @@
 #include "topic/append.h"
 
 /**
- * Gives an event without a revision the newest one of its type. If it has the
- * newest revision, checks its payload against the declared fields. An
- * undeclared type is accepted. See also script/call/event_renamed.h.
- *
+ * If the event has no revision, gives it the newest revision of its type. If
+ * the event has the newest revision, checks its payload against the declared
+ * fields. An undeclared type is accepted. See also script/call/event_renamed.h.
  * INVALID: "payload.items[3].price: expected ..., got ...". Must not be called
  * while a handler runs.
  */

@@ -20,8 +20,8 @@
 
 #include <assert.h>
 
-/* A returned error (nil, "why") or event would otherwise be silently
- * dropped. */
+/* The rule for error messages. Without this check, a returned error (nil,
+ * "why") or event would be silently dropped. */
 #define RETURNS_NOTHING                                                        \
     "it must return nothing: use ctx for effects and error(\"why\") to fail"
 

@@ -22,7 +22,7 @@ struct handler_call_options {
     void *owner;
 };
 
-/** LIMIT or CONFIG if Lua runs out of memory. */
+/** Creates the handler code. LIMIT or CONFIG if Lua runs out of memory. */
 enum status handler_call_open(const struct handler_call_options *options,
                               struct handler_code **code,
                               struct diag *diag) MUST_CHECK;
@@ -30,9 +30,9 @@ enum status handler_call_open(const struct handler_call_options *options,
  * allowed. */
 void handler_call_close(struct handler_code *code);
 
-/** Moves to another Lua state that has loaded the same scripts, and copies the
- * running batch's states to it. On failure, returns false and changes
- * nothing. */
+/** Switches the handler code to another Lua state that has loaded the same
+ * scripts, and copies the running batch's states there. On failure, returns
+ * false and changes nothing. */
 bool handler_call_move(struct handler_code *code, struct script_state *state,
                        const struct declare_set *set);
 

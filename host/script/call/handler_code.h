@@ -97,10 +97,8 @@ static inline int64_t handler_code_find(const struct handler_code *code,
     return at != MAP_ABSENT ? at : map_get(types, DECLARATION_ANY_TYPE);
 }
 
-/**
- * Closes any open result. Call it after every protected call, because an error
- * may have left one open.
- */
+/** Closes any open query result. Call it after every protected call, because an
+ * error may have left a result open. */
 static inline void handler_code_close_rows(struct handler_code *code)
 {
     db_rows_close(code->rows);

@@ -180,7 +180,7 @@ static int collect_keys(lua_State *L, struct handler_job *job)
     return 0;
 }
 
-/* No error can be raised after the first key is emitted. */
+/* This function must not raise an error after it has emitted the first key. */
 int handler_keys_enter(lua_State *L)
 {
     struct handler_job *job = lua_touserdata(L, 1);

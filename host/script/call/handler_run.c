@@ -31,7 +31,8 @@ static bool has_where(const char *message)
     return digits > 0 && colon[1 + digits] == ':';
 }
 
-/* Only the handler of a job can snooze. Elsewhere it is an ordinary error. */
+/* Only the handler of a job can snooze. In other handlers, a snooze is an
+ * ordinary error. */
 static enum status report_snooze(const struct handler_call *call,
                                  const struct lua_failure *from,
                                  struct failure *failure)
@@ -95,8 +96,8 @@ int handler_run_slots(const struct handler_job *job)
                : job->code->slots;
 }
 
-/* Index of the job's command, which model/aggregate/aggregate.c has
- * validated. */
+/* Returns the index of the job's command, whose name
+ * model/aggregate/aggregate.c has validated. */
 static size_t command_of(const struct handler_job *job)
 {
     const struct declaration *d = job->call->declaration;
@@ -275,8 +276,9 @@ static const char *where_of(const struct handler_job *job,
                                                    : (size_t)at];
 }
 
-/* Adds the function's location to a reason that has none. A message that waits
- * for a newer script gets none, because no function is at fault. */
+/* Adds the function's location to a failure reason that has no location. This
+ * is skipped for a message that waits for a newer script, because no function
+ * is at fault. */
 static void add_where(const struct handler_job *job, enum handler_entry entry)
 {
     char class[32];
@@ -292,7 +294,8 @@ static void add_where(const struct handler_job *job, enum handler_entry entry)
                 where_of(job, entry), text + 2);
 }
 
-/* A message always gets the same random numbers, whenever it is applied. */
+/* Derives the seed from the message, so that it gets the same random numbers
+ * whenever it is applied. */
 static uint64_t seed_of(const struct message *message)
 {
     uint64_t seed;

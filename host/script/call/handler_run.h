@@ -34,7 +34,7 @@ struct handler_job {
     struct failure *failure;
     /* the result was invalid (see `failure`); no error was raised */
     bool failed;
-    /* the message as the running function sees it (handler_parts.h) */
+    /* The message's type as the running function sees it (handler_parts.h). */
     struct text type;
     /* the script declares the message's type */
     bool declared;
@@ -68,10 +68,8 @@ struct handler_job {
 enum status handler_run(struct handler_code *code, enum handler_entry entry,
                         struct handler_job *job, struct diag *diag) MUST_CHECK;
 
-/**
- * Registry references of the table that holds the job's slot, and of the
- * function of the job's command.
- */
+/** These two functions return registry references: to the table that holds the
+ * job's slot, and to the function of the job's command. */
 int handler_run_slots(const struct handler_job *job);
 int handler_run_command(const struct handler_job *job);
 
@@ -103,8 +101,8 @@ void handler_run_where(lua_State *L, int index, char *out, size_t size);
 /** Records where each declared function starts. May raise a memory error. */
 void handler_run_note_wheres(struct handler_code *code, lua_State *L);
 
-/** Call after an event has changed the job's state; see json_tags_mark_lists.
- */
+/** Tags the lists in the job's state as arrays. Call it after an event has
+ * changed the state; see json_tags_mark_lists. */
 void handler_run_mark_lists(lua_State *L, const struct handler_job *job);
 
 #endif

@@ -74,7 +74,8 @@ bool handler_slots_copy(const struct handler_code *from,
     struct lua_failure failure;
     bool copied;
 
-    /* The old state may be at its memory limit, and sorting keys allocates. */
+    /* The old Lua state may be at its memory limit, and sorting keys allocates,
+     * so raise the limit during the copy. */
     limits->memory = 2 * memory;
     copied = lua_call_run(from->state, read_slots, &copy, &failure) ==
              LUA_CALL_OK;

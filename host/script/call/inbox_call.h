@@ -14,7 +14,8 @@ enum status inbox_call_map(struct handler_code *code, const char *inbox,
                            const struct inbox_input *input, struct buffer *out,
                            struct diag *diag) MUST_CHECK;
 
-/** INVALID: the event's aggregate is declared and cannot apply its type. */
+/** Checks an inbox's event. INVALID if the event's aggregate is declared and
+ * cannot apply its type. */
 enum status inbox_call_check(struct handler_code *code,
                              const struct append_event *event,
                              struct diag *diag) MUST_CHECK;

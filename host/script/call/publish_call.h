@@ -10,7 +10,8 @@
 /** Maps one part of the job's event and passes the result to call->mapped. */
 int publish_call_map(lua_State *L, struct handler_job *job);
 
-/** `function` is a registry reference. The error is allocated in `arena`. */
+/** Calls a publisher's function. `function` is a registry reference. The error
+ * text is allocated in `arena`. */
 struct connector_result publish_call_send(struct script_state *state,
                                           int function,
                                           const struct cloudevent *event,

@@ -22,7 +22,8 @@ bool returned_one(lua_State *L, int first, char *shown, size_t size)
     return one;
 }
 
-/* Fails the job for the value at `at`, or for several values. */
+/* Fails the job because the function returned the value at `at`, or several
+ * values. */
 static int fail_with(lua_State *L, struct handler_job *job, int function,
                      int at, bool several, const char *rule)
 {

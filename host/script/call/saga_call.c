@@ -15,7 +15,7 @@
 static const char *const NAMES[] = {"id",       "state",   "deadline", "cancel",
                                     "complete", "history", "request",  NULL};
 
-/* Upvalues of saga_index. Methods have only the first. */
+/* Upvalues of saga_index. The saga's methods have only UP_CODE. */
 enum { UP_CODE = 1, UP_METHODS };
 
 #define MICROSECONDS 1e6
@@ -440,7 +440,8 @@ static int function_of(const struct handler_job *job)
     return functions->handlers[saga->part.type];
 }
 
-/* The saga object is at `index`. */
+/* Calls the requested saga function. The saga object is at stack index
+ * `index`. */
 static int call_function(lua_State *L, struct handler_job *job, int index)
 {
     int top = lua_gettop(L);

@@ -15,7 +15,8 @@
 void saga_step_call_take_message(lua_State *L, struct handler_job *job,
                                  int function);
 
-/** Pushes a list of the steps so far, or nil. From protected code. */
+/** Pushes a list of the saga's steps so far, or nil. Call from protected
+ * code. */
 void saga_step_call_push_history(struct handler_code *code, lua_State *L);
 
 #endif

@@ -100,7 +100,8 @@ static int enter_map(lua_State *L)
             take_cell(L, m, role);
         lua_pop(L, 1);
     }
-    /* Metadata in the store's own format is optional for `map` to convert. */
+    /* `map` is not required to convert metadata that is in the store's own
+     * format. */
     if (metadata.data != NULL &&
         text_equal(metadata, m->row->cells[SOURCE_METADATA]) &&
         json_check(metadata, NULL, NULL) != STATUS_OK)

@@ -7,8 +7,9 @@
 #include "script/call/handler_code.h"
 #include "source/source_row.h"
 
-/** Replaces the cells that `map` returns with text in `arena`. Clears *keep if
- * it returns false. INVALID if it fails, or is no longer declared. */
+/** Calls `map`, and replaces the row's cells with those that it returns, as
+ * text in `arena`. Clears *keep if `map` returns false. INVALID if `map` fails
+ * or is no longer declared. */
 enum status source_call_map(struct handler_code *code, const char *source,
                             struct source_row *row, struct arena *arena,
                             bool *keep, struct diag *diag) MUST_CHECK;

@@ -81,7 +81,8 @@ static struct text quoted_name(const char *at, const char *end)
     return name;
 }
 
-/* Skips a comment or string that starts at `at`; otherwise returns `at`. */
+/* Returns the position after a comment or string that starts at `at`, or `at`
+ * if none starts there. */
 static const char *skip_quiet(const char *at, const char *end)
 {
     const char *close;
@@ -100,7 +101,7 @@ static const char *skip_quiet(const char *at, const char *end)
     return close != NULL ? close + 1 : end;
 }
 
-/* Skips the next name and stores it in *name. For other text, skips it and sets
+/* Skips the next token. If it is a name, stores it in *name; otherwise sets
  * name->data to NULL. */
 static const char *next_name(const char *at, const char *end, struct text *name)
 {

@@ -10,7 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Maximum depth of nested splits. A deeper chain is taken to be a cycle. */
+/* Maximum depth of nested event splits. A deeper chain is treated as a
+ * cycle. */
 #define DEPTH_MAX 16
 
 static int refuse(lua_State *L, const struct event_type *type, int revision,
@@ -187,7 +188,7 @@ static void refuse_revision(struct handler_code *code, lua_State *L,
     lua_call_raise_host(L, &diag);
 }
 
-/* Replaces the part at the top by its payload. */
+/* Replaces the part on top of the stack with its payload. */
 static struct part take_part(struct handler_code *code, lua_State *L,
                              const struct event_type *from, int reached)
 {

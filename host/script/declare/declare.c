@@ -238,7 +238,8 @@ static struct text normalize_tables(const struct declare_build *b)
     return text_equal(raw, d->tables_sql) ? TEXT_NONE : raw;
 }
 
-/* Some tests have no sources, and so no fingerprint. */
+/* Computes the fingerprint. Some tests have no source set, and get no
+ * fingerprint. */
 static void take_fingerprint(const struct declare_build *b,
                              struct text raw_tables)
 {
@@ -267,7 +268,7 @@ static enum declaration_kind kind_of(const struct declare_build *b)
     return DECLARATION_PROJECTION; /* declare.lua allows no other value */
 }
 
-/* Copies the fields that all kinds have. */
+/* Copies the fields that all kinds of declaration have. */
 static void take_common(struct declare_build *b, size_t index)
 {
     struct declaration *d = &b->set->items[index];

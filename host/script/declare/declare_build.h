@@ -12,7 +12,7 @@
 struct declare_build {
     lua_State *L;
     struct declare_set *set;
-    struct declaration *declaration; /* NULL: an event type */
+    struct declaration *declaration; /* NULL while reading an event type */
     struct declare_code *code;       /* the declaration's functions */
     int at;
 };

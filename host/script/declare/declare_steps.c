@@ -4,7 +4,7 @@
 
 #include <lauxlib.h>
 
-/* A reader for the step or message on top of the stack. */
+/* Returns a reader for the step or message on top of the stack. */
 static struct declare_build at_top(const struct declare_build *b)
 {
     struct declare_build inner = *b;

@@ -119,7 +119,8 @@ static bool is_known(lua_State *L, const struct use *use)
     return known;
 }
 
-/* Without a warning, these mistakes would show only when the function runs. */
+/* Warns about undeclared variables, which would otherwise be noticed only when
+ * the function runs. */
 static void warn_of_uses(lua_State *L, struct warnings *w)
 {
     for (size_t i = 0; i < w->nuses; i++) {

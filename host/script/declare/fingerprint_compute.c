@@ -20,7 +20,8 @@ static int compare_texts(const void *a, const void *b)
     return text_compare(*left, *right);
 }
 
-/* Adds a list whose order is irrelevant. */
+/* Adds a list of texts to the digest in sorted order, so that their order does
+ * not matter. */
 static void add_sorted(struct digest *digest, const struct text *texts,
                        size_t count)
 {
@@ -111,10 +112,9 @@ static void close_block(struct function_scan *scan,
     scan->nkey++;
 }
 
-/*
- * Finds the function that Lua reports on these lines. If there are several,
- * picks the one after "key =". Returns false if that is ambiguous.
- */
+/* Finds the function that Lua reports on these lines. If there are several,
+ * picks the function after "key =". Returns false if the choice is
+ * ambiguous. */
 static bool find_function(struct text source, int first, int last,
                           struct function *found)
 {
@@ -162,8 +162,8 @@ static size_t line_start(struct text source, int line)
     return token.from;
 }
 
-/* Adds the function's tokens, or all tokens on its lines if it cannot be
- * singled out. */
+/* Adds the function's tokens to the digest, or all tokens on its lines if the
+ * function cannot be identified. */
 static void add_function(lua_State *L, struct digest *digest, int reference)
 {
     const struct script_state *state = script_state_of(L);
@@ -312,7 +312,8 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
     compute_code(L, declaration, code->file, set);
 }
 
-/* Pops a value. A function is added once, with the functions it refers to. */
+/* Pops a value. If it is a function that was not seen yet, adds it to the
+ * digest, with the functions that it refers to. */
 static void add_closure(lua_State *L, struct digest *digest, int seen)
 {
     int at = lua_gettop(L), reference;

@@ -21,15 +21,16 @@ void fingerprint_compute(lua_State *L, struct declaration *declaration,
                          const struct fingerprint_code *code,
                          const struct declare_set *set);
 
-/** Fills only the sources part. */
+/** Fills only the sources part of the declaration's fingerprint. */
 void fingerprint_compute_sources(struct declaration *declaration);
 
 /** Computes the shape part of a keyed projection. */
 void fingerprint_compute_table(const struct declaration *declaration,
                                char shape[FINGERPRINT_PART_MAX + 1]);
 
-/** Fills only the code part: a digest of an aggregate's `initial` and `apply`
- * functions, and of the local functions that they call. */
+/** Fills only the code part of the fingerprint: a digest of an aggregate's
+ * `initial` and `apply` functions, and of the local functions that they
+ * call. */
 void fingerprint_compute_apply(lua_State *L, struct declaration *declaration,
                                const struct declare_code *code);
 

@@ -107,7 +107,8 @@ static int run_scan(lua_State *L)
     return 0;
 }
 
-/* Keeps the file loaded for the scan of its next function. */
+/* Loads a file's source, and keeps it for scans of other functions in that
+ * file. */
 static bool load_source(struct upvalue_scan *scan, const char *chunk)
 {
     char path[PATH_MAX];

@@ -19,7 +19,7 @@ struct upvalue_scan; /* script/declare/upvalue_scan.c */
 /** Where a function was defined. Strings are borrowed for the call. */
 struct upvalue_function {
     const char *chunk; /* "handlers/x.lua" */
-    int first, last;   /* lines */
+    int first, last;   /* line range */
 };
 
 typedef void (*upvalue_fn)(void *arg, const char *variable, int line);

@@ -16,7 +16,8 @@ static const char HELPERS[] =
     "return function(high, low) return high * 4294967296LL + low end,\n"
     "       function(value) return tostring(value) end\n";
 
-/* Stores the value at the top under a key that scripts cannot name. */
+/* Stores the value on top of the stack under a registry key that scripts cannot
+ * name. */
 static void keep(lua_State *L, const char *key)
 {
     lua_pushlightuserdata(L, (void *)key);
@@ -37,7 +38,8 @@ void int64_register(lua_State *L)
     lua_call(L, 0, 2);
     keep(L, &READER_KEY);
     keep(L, &MAKER_KEY);
-    /* The library must stay alive: LuaJIT keeps unguarded pointers to it. */
+    /* Keep a reference to the ffi library, because LuaJIT holds pointers to it
+     * that the collector does not see. */
     lua_getfield(L, -1, "ffi");
     keep(L, &FFI_KEY);
     if (!had_ffi) {

@@ -9,8 +9,9 @@
 
 #include <lua.h>
 
-/** Reads the options that the table at `index` has. The unique text belongs to
- * the table. Raises an error that starts with `caller` if one is invalid. */
+/** Reads the job options in the table at `index`. The unique text is borrowed
+ * from the table. If an option is invalid, raises an error that starts with
+ * `caller`. */
 struct append_job job_options_read(lua_State *L, int index, const char *caller);
 
 #endif

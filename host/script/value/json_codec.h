@@ -54,8 +54,9 @@ enum status json_codec_encode_tree(lua_State *L, int index, const char *root,
                                    struct buffer *out,
                                    struct diag *diag) MUST_CHECK;
 
-/** The last index of the list at the positive `index`, which may have holes;
- * -1 for any other value. An empty table is a list unless tagged otherwise. */
+/** Returns the last index of the list at the positive stack `index`, or -1 if
+ * the value is not a list. The list may have holes. An empty table is a list
+ * unless tagged otherwise. */
 int json_codec_list_length(lua_State *L, int index);
 
 /* Functions for Lua code. Each raises an error on bad input. */

@@ -58,7 +58,8 @@ static int hex_digit(char c)
     return -1;
 }
 
-/* Four hex digits at `at`, or -1. */
+/* Returns the value of the four hex digits at `at`, or -1 if they are
+ * invalid. */
 static long hex4(const char *at, const char *end)
 {
     long code = 0;
@@ -173,7 +174,7 @@ static enum status decode_long_string(struct decoder *d, const char *start,
     return STATUS_OK;
 }
 
-/* d->at points just after the opening quote. */
+/* Decodes a string. d->at points just after the opening quote. */
 static enum status decode_string(struct decoder *d,
                                  const struct json_place *place)
 {
@@ -216,7 +217,7 @@ struct number {
     bool negative;
     bool integer;      /* neither fraction nor exponent */
     int digits;        /* significant digits, capped */
-    uint64_t mantissa; /* of the first 19 digits */
+    uint64_t mantissa; /* value of the first 19 digits */
     int scale;         /* digits after the point */
     int exponent;
 };
@@ -375,7 +376,7 @@ static enum status decode_array(struct decoder *d, const struct json_place *up)
     }
 }
 
-/* A first guess at the number of members saves growing the table. */
+/* Estimates an object's number of members, to avoid growing its table. */
 static int guess_members(const struct decoder *d, const struct json_place *up)
 {
     size_t guess = (size_t)(d->end - d->at) / MEMBER_BYTES + 1;

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* The digits of an integer, written from the right. */
+/* Formats the integer's digits from right to left. */
 void json_number_write_integer(struct buffer *out, int64_t value)
 {
     char digits[24], *at = digits + sizeof(digits);

@@ -44,7 +44,7 @@ void json_place_path(const struct json_place *place, const char *root,
     size_t at = (size_t)snprintf(out, JSON_PLACE_SIZE, "%.100s", root);
     const struct json_place *written = NULL;
 
-    /* No recursion: the stack may be nearly full. */
+    /* This loop avoids recursion, because the C stack may be nearly full. */
     while (written != place && at + PATH_KEY_SIZE + 8 <= JSON_PLACE_SIZE) {
         const struct json_place *next = place;
 

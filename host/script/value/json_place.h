@@ -29,7 +29,7 @@ struct json_place {
 void json_place_path(const struct json_place *place, const char *root,
                      char out[JSON_PLACE_SIZE]);
 
-/** INVALID: "<path>: <message>". */
+/** Sets `diag` to "<path>: <message>" and returns INVALID. */
 enum status json_place_fail(const struct json_place *place, const char *root,
                             struct diag *diag, const char *format, ...)
     PRINTF_LIKE(4, 5);

@@ -94,7 +94,7 @@ void json_tags_push_object(lua_State *L)
 
 #define MARK_VALUES 1000
 
-/* Tags the table on top if it is an untagged list. */
+/* Tags the table on top of the stack as an array if it is an untagged list. */
 static void mark_list(lua_State *L)
 {
     if (lua_getmetatable(L, -1) != 0) {

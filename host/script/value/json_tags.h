@@ -35,7 +35,7 @@ void json_tags_mark_lists(lua_State *L, int index);
 /** Whether the empty table at the positive `index` was a list that a handler
  * has emptied. Needs three free stack slots, and can raise a memory error. */
 bool json_tags_was_list(lua_State *L, int index);
-/** Push the metatable of arrays or of objects. */
+/** These two functions push the metatable of arrays and of objects. */
 void json_tags_push_array(lua_State *L);
 void json_tags_push_object(lua_State *L);
 

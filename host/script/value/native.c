@@ -38,7 +38,8 @@ static void make_metatable(lua_State *L, const char *key, const char *name)
     lua_rawset(L, LUA_REGISTRYINDEX);
 }
 
-/* The function's upvalue is the metatable. */
+/* Pushes a marker table, whose metatable is the running C function's
+ * upvalue. */
 static void push_boxed(lua_State *L)
 {
     lua_createtable(L, 1, 0);

@@ -7,7 +7,8 @@
 
 enum format { FORMAT_HEX, FORMAT_BASE64, FORMAT_BASE64URL, FORMAT_RAW };
 
-/* A number is refused, because its text form may have lost digits. */
+/* Reads a string argument. A number is refused, because its text form may have
+ * lost digits. */
 static struct text check_text(lua_State *L, int index)
 {
     struct text text;

@@ -8,8 +8,8 @@
 #define FIRST_CAPACITY 128
 #define KEPT_CAPACITY  8192
 
-/* The table's slot, or the free slot where it belongs. Addresses are aligned,
- * so their low bits make a poor hash. */
+/* Returns the table's slot, or the free slot where it belongs. Addresses are
+ * aligned, so their low bits make a poor hash. */
 static const void **find_slot(const struct table_set *set, const void *table)
 {
     uint64_t hash = (uint64_t)(uintptr_t)table * UINT64_C(0x9e3779b97f4a7c15);

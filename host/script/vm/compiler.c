@@ -3,7 +3,8 @@
 #include <lauxlib.h>
 
 /*
- * No optimization flag avoids these two faults.
+ * These replacements avoid two compiler faults that no optimization flag
+ * avoids.
  *
  * Nested `pairs` loops can end early (LuaJIT issue 827). LuaJIT specializes a
  * loop only if its iterator is the built-in `next`, the upvalue of `pairs`.

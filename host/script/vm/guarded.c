@@ -159,7 +159,8 @@ int guarded_sort(lua_State *L)
 }
 
 /* No hook can run while the Lua stack is full, so a script that keeps catching
- * a stack overflow would never time out. pcall therefore checks too. */
+ * a stack overflow would never time out. pcall therefore checks the limits
+ * too. */
 static int check_limits(lua_State *L)
 {
     limits_check(L);

@@ -12,11 +12,11 @@ int guarded_rawget(lua_State *L); /* reads through locks */
 int guarded_rawset(lua_State *L); /* refuses locked tables */
 int guarded_random(lua_State *L); /* seeded by script_state_seed */
 int guarded_randomseed(lua_State *L);
-/** print. Its upvalue is the original globals table. */
+/** Replaces print. Its upvalue is the original globals table. */
 int guarded_print(lua_State *L);
-/** string.rep. Its upvalue is the original function. */
+/** Replaces string.rep. Its upvalue is the original function. */
 int guarded_rep(lua_State *L);
-/** table.sort. Its upvalue is the original function. */
+/** Replaces table.sort. Its upvalue is the original function. */
 int guarded_sort(lua_State *L);
 
 /** Pushes pcall and xpcall, built on the pcall of the globals at `hidden`. */

@@ -9,10 +9,12 @@
 
 #include "script/vm/state.h"
 
-/** Replaces the two globals and turns sorting on. May raise. */
+/** Replaces the globals `pairs` and `next`, and turns sorting on. May raise an
+ * error. */
 void key_order_install(lua_State *L);
 
-/** Turns sorting on or off, if it is installed. Never raises. */
+/** Turns sorting on or off, if key_order_install was called. Never raises an
+ * error. */
 void key_order_set(struct script_state *state, bool sorted);
 
 #endif

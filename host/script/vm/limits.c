@@ -52,8 +52,9 @@ static bool may_grow(const struct limits *limits, size_t by)
     return by <= limits->memory && limits->used + by <= most;
 }
 
-/* LuaJIT never collects because memory is short. Restarting the collector only
- * sets its threshold, so that it runs at the next safe point. */
+/* The counting allocator. LuaJIT does not collect garbage when memory is short,
+ * so this function triggers it. Restarting the collector only sets its
+ * threshold, so that it runs at the next safe point. */
 static void *counted(void *data, void *old, size_t had, size_t want)
 {
     struct limits *limits = data;
@@ -181,7 +182,7 @@ void limits_where(lua_State *L, char out[LIMITS_TEXT_SIZE])
     }
 }
 
-/* Makes every further instruction raise, in every coroutine. */
+/* Makes every further instruction raise an error, in every coroutine. */
 static void expire(lua_State *L, struct limits *limits)
 {
     limits->expired = true;
@@ -250,8 +251,8 @@ static void hook(lua_State *L, lua_Debug *at)
         limits_settle(L);
     if (limits_is_deep(limits)) {
         limits->deep = true;
-        /* check every instruction, so that catching the error cannot go
-         * deeper */
+        /* Check on every instruction, so that a script that catches the error
+         * cannot nest deeper. */
         lua_sethook(L, hook, LUA_MASKCOUNT, 1);
         luaL_error(L, DEEP_TEXT);
     } else if (limits->deep) {
@@ -260,8 +261,9 @@ static void hook(lua_State *L, lua_Debug *at)
     }
 }
 
-/* Uses at most half of the stack. The rest is for the callers, and for the code
- * that runs when the bound is reached. */
+/* Returns the C stack space that a call may use: at most half of the stack. The
+ * rest is for the callers, and for the code that runs when the bound is
+ * reached. */
 static uintptr_t stack_room(void)
 {
     struct rlimit stack;

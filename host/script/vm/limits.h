@@ -31,21 +31,22 @@ struct limits_caller {
     int levels;
 };
 
-/** One per Lua state. It is the first member of the allocator's user data. */
+/** The limits of one Lua state. This struct is the first member of the
+ * allocator's user data. */
 struct limits {
-    int64_t time_us;   /* per outermost call */
-    size_t memory;     /* bytes */
+    int64_t time_us;   /* time limit per outermost call */
+    size_t memory;     /* memory limit in bytes */
     size_t used;       /* bytes the state holds */
     size_t collect_at; /* bytes in use that start a collection */
     bool overdrawn;    /* `used` passed `memory`; see limits_settle */
     bool strict;       /* no overdraft, to test failing allocations */
     lua_State *main;
-    int64_t deadline; /* clock_monotonic; INT64_MAX: no call runs */
+    int64_t deadline; /* monotonic time; INT64_MAX between calls */
     bool expired;     /* the running call passed its deadline */
     bool refused;     /* an allocation was refused during the running call */
     bool loads;       /* script files are being loaded; no handler runs */
     bool deep;        /* the C stack is currently beyond its bound */
-    int64_t seen;     /* time of the last clock check */
+    int64_t seen;     /* monotonic time of the last clock check */
     int64_t cpu, cpu_seen;        /* CPU time, and when it was read */
     int stalls;                   /* gaps that extended this call's deadline */
     uintptr_t stack_room;         /* bytes of C stack that a call may take */
@@ -84,14 +85,13 @@ void limits_disarm(lua_State *L, struct limits *limits);
 
 /** Frees all garbage. A finalizer may raise. */
 void limits_collect(lua_State *L);
-/** Call it if `overdrawn` is set. Collects garbage, and raises an error if live
- * data exceeds the limit. The hook calls it; explicit calls cover compiled code
- * and the end of a call, where no hook runs. */
+/** Call if `overdrawn` is set. Collects garbage, and raises an error if live
+ * data exceeds the limit. The hook calls this function; explicit calls cover
+ * compiled code and the end of a call, where no hook runs. */
 void limits_settle(lua_State *L);
 
-/**
- * Raises an error after the deadline. C loops call it every few thousand steps.
- */
+/** Raises an error if the deadline has passed. C loops call it every few
+ * thousand steps. */
 void limits_check(lua_State *L);
 
 /**
@@ -116,10 +116,9 @@ void limits_check_stack(lua_State *L);
 /** Whether limits_check_stack would raise an error. */
 bool limits_is_deep(const struct limits *limits);
 
-/**
- * Messages such as "handler ran longer than limits.time = 5s". They say
- * "script" instead of "handler" while files are being loaded.
- */
+/** These functions write messages such as "handler ran longer than limits.time
+ * = 5s". They say "script" instead of "handler" while files are being
+ * loaded. */
 void limits_time_text(const struct limits *limits, char out[LIMITS_TEXT_SIZE]);
 void limits_memory_text(const struct limits *limits,
                         char out[LIMITS_TEXT_SIZE]);

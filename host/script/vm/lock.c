@@ -24,7 +24,8 @@ static int refuse_global(lua_State *L)
                       lua_tostring(L, 2));
 }
 
-/* Replaces (real, refuse) on top of the stack with the lock. */
+/* Replaces the two values on top of the stack, the real table and the function
+ * that refuses assignments, with the lock. */
 static void lock(lua_State *L)
 {
     lua_newtable(L); /* real, refuse, proxy */

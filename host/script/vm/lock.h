@@ -14,10 +14,11 @@
  */
 void lock_library(lua_State *L, const char *name);
 
-/** Locks each table inside the table on the top, except `config`. */
+/** Locks each table inside the table on top of the stack, except `config`. */
 void lock_members(lua_State *L, const char *name);
 
-/** lock_library for the globals: "assignment to global 'x' (...)". */
+/** Like lock_library, for the globals. The error reads "assignment to global
+ * 'x' (...)". */
 void lock_globals(lua_State *L);
 
 /**

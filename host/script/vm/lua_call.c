@@ -128,7 +128,8 @@ int lua_call_permanent(lua_State *L)
     return 1;
 }
 
-/* A snooze is a permanent value with a duration. */
+/* Raises a snooze, which is represented as a moontide.permanent value with a
+ * duration. */
 static int raise_snooze(lua_State *L, const char *where, struct text message,
                         int64_t us)
 {

@@ -24,7 +24,8 @@ enum lua_outcome {
     LUA_CALL_HOST, /* lua_call_raise_host; the original diag is in `host` */
 };
 
-/** Filled for every outcome but OK, untouched by OK. May live on the stack. */
+/** Describes a failed call; left unchanged if the call succeeds. May be
+ * allocated on the stack. */
 struct lua_failure {
     enum lua_outcome outcome;
     /** "handlers/x.lua:12: why": valid UTF-8 without NUL, at most
@@ -32,7 +33,7 @@ struct lua_failure {
     char message[FAILURE_REASON_SIZE];
     char trace[STATE_TRACE_SIZE]; /* "\n"-separated frames, may be "" */
     int64_t snooze_us; /* ERROR: the delay of moontide.snooze, or 0 */
-    struct diag host;  /* HOST only */
+    struct diag host;  /* set only for LUA_CALL_HOST */
 };
 
 /**
@@ -103,7 +104,8 @@ int lua_call_snooze(lua_State *L);
 enum status lua_call_load(lua_State *L, struct text source, const char *name,
                           struct diag *diag) MUST_CHECK;
 
-/** Class word for failure_set: "error", "timeout", "memory". */
+/** Returns the failure class for failure_set: "error", "timeout" or
+ * "memory". */
 const char *lua_call_class(enum lua_outcome outcome);
 
 /**

@@ -56,7 +56,8 @@ static void skip_line_end(struct lua_lexer *lexer)
 /* --- long brackets
  * ---------------------------------------------------------------- */
 
-/* The level of the long bracket that opens here, or -1. */
+/* Returns the level of the long bracket that opens at the current position, or
+ * -1 if none does. */
 static int long_level(const struct lua_lexer *lexer)
 {
     int level = 0;
@@ -149,8 +150,8 @@ static void skip_space(struct lua_lexer *lexer)
 /* --- strings
  * ---------------------------------------------------------------------- */
 
-/* These read \xXX, \u{...} and \ddd after the backslash. They return false if
- * the escape is malformed. */
+/* The next three functions read \xXX, \u{...} and \ddd after the backslash.
+ * They return false if the escape is malformed. */
 static bool read_hex(struct lua_lexer *lexer)
 {
     int high = hex_value(peek(lexer, 1));

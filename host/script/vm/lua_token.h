@@ -23,7 +23,7 @@ struct lua_token {
     enum lua_token_kind kind;
     /** The text, or a string's value. Valid until the next token is read. */
     struct text text;
-    int line;    /* where it begins */
+    int line;    /* line on which the token begins */
     size_t from; /* byte range in the source: from..to-1 */
     size_t to;
 };

@@ -6,7 +6,7 @@
 #include <lauxlib.h>
 #include <string.h>
 
-/* Pushes capture `index`; the whole match s..e when there are none. */
+/* Pushes capture `index`, or the whole match s..e if there are no captures. */
 static void push_capture(struct pattern_match *m, int index, const char *s,
                          const char *e)
 {
@@ -159,7 +159,7 @@ int pattern_gmatch(lua_State *L)
     return 1;
 }
 
-/* The replacement text at argument 3 with %0 to %9 filled in. */
+/* Appends the replacement text (argument 3), with %0 to %9 filled in. */
 static void add_text(struct pattern_match *m, luaL_Buffer *out, const char *s,
                      const char *e)
 {

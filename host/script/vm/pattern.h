@@ -1,10 +1,10 @@
 /*
- * Pattern -- Lua 5.1's find, match, gmatch and gsub with a deadline. A bad
- * pattern keeps the originals in C code, where no hook can stop them. These
- * versions check the clock every few thousand steps.
+ * Pattern -- Lua 5.1's find, match, gmatch and gsub with a deadline.
  *
- * Two differences: NUL is an ordinary byte in a pattern, and a '%' at the end
- * of a replacement is an error.
+ * With a slow pattern, the original functions stay in C code, where no hook can
+ * stop them. These versions check the clock every few thousand steps. They
+ * differ in two ways: NUL is an ordinary byte in a pattern, and a '%' at the
+ * end of a replacement is an error.
  */
 #ifndef HOST_SCRIPT_VM_PATTERN_H
 #define HOST_SCRIPT_VM_PATTERN_H

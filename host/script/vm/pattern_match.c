@@ -153,7 +153,7 @@ static bool item_matches(struct pattern_match *m, const char *s, const char *p,
     }
 }
 
-/* %bxy, with x and y at `p`. */
+/* Matches the balanced item %bxy, with x and y at `p`. */
 static const char *match_balance(struct pattern_match *m, const char *s,
                                  const char *p)
 {
@@ -175,7 +175,8 @@ static const char *match_balance(struct pattern_match *m, const char *s,
     return NULL;
 }
 
-/* item* and item+: greedy, then backtracking. */
+/* Matches item* or item+: takes as many repetitions as possible, then
+ * backtracks. */
 static const char *match_most(struct pattern_match *m, const char *s,
                               const char *p, const char *end)
 {
@@ -192,7 +193,7 @@ static const char *match_most(struct pattern_match *m, const char *s,
     return NULL;
 }
 
-/* item-: as few as possible. */
+/* Matches item-: takes as few repetitions as possible. */
 static const char *match_least(struct pattern_match *m, const char *s,
                                const char *p, const char *end)
 {
@@ -304,7 +305,8 @@ static const char *match_item(struct pattern_match *m, const char **s,
     return NULL;
 }
 
-/* The end of the match of the pattern from `p` at `s`, or NULL. */
+/* Matches the pattern from `p` against the subject at `s`. Returns the end of
+ * the match, or NULL. */
 static const char *match_pattern(struct pattern_match *m, const char *s,
                                  const char *p)
 {

@@ -23,7 +23,7 @@ struct pattern_match {
     const char *pattern_end;
     unsigned steps;
     int depth;
-    int count; /* captures, open ones included */
+    int count; /* number of captures, including open ones */
     struct {
         const char *start;
         ptrdiff_t len; /* length, or PATTERN_OPEN or PATTERN_POSITION */
@@ -41,7 +41,7 @@ void pattern_match_init(struct pattern_match *m, lua_State *L,
 const char *pattern_match_at(struct pattern_match *m, const char *s,
                              const char *p);
 
-/** Decimal digit of ASCII, in any locale. */
+/** Whether `c` is an ASCII decimal digit, regardless of the locale. */
 static inline bool pattern_match_is_digit(int c)
 {
     return c >= '0' && c <= '9';

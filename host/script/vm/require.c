@@ -17,7 +17,7 @@
 #define HERE_CPATH   "./?.so;"
 #define LOADER_OF_C  3 /* index of the C loader in package.loaders */
 
-/* its address marks a module that is being loaded */
+/* The address of this variable marks a module that is being loaded. */
 static const char LOADING_KEY;
 
 /* Standard libraries, which `require` returns if the script can see them. */
@@ -233,7 +233,8 @@ static void push_cjson(lua_State *L, const char *name)
     lock_library(L, name);
 }
 
-/* Runs the chunk on the top with (name, native) and leaves its result. */
+/* Runs the chunk on top of the stack with the arguments (name, native), and
+ * leaves its result on the stack. */
 static void run_module(lua_State *L, const char *name, bool native)
 {
     struct script_state *state = script_state_of(L);

@@ -32,7 +32,8 @@ static const char *const coroutine_names[] = {
     "create", "isyieldable", "resume", "running",
     "status", "wrap",        "yield",  NULL};
 
-/* What configuration can grant: a library, or globals of the base library. */
+/* The names that the configuration can grant: libraries, and globals of the
+ * base library. */
 static const char *const library_grants[] = {"os",  "io",      "debug",
                                              "jit", "package", NULL};
 static const char *const load_names[] = {"load", "loadstring", "loadfile",
@@ -83,7 +84,8 @@ enum status sandbox_check_grants(const char *const *grants, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Copies fields of the table at `from` to the one on the top. */
+/* Copies the named fields from the table at `from` to the table on top of the
+ * stack. */
 static void copy(lua_State *L, int from, const char *const *names)
 {
     for (; *names != NULL; names++) {

@@ -7,7 +7,8 @@
 
 #include "base/secrets.h"
 
-/** States borrow the members, and each may be NULL. Lists end with NULL. */
+/** Lua states borrow these members, each of which may be NULL. Lists end with
+ * NULL. */
 struct script_inputs {
     char **modules;      /* installed modules that scripts may require */
     char *config;        /* a Lua chunk that returns the `app` table */
@@ -25,7 +26,7 @@ struct lua_State;
 void script_inputs_push_config(struct lua_State *L,
                                const struct script_inputs *inputs);
 
-/** Adds `config` and `mock` to the table on the top of a script state. */
+/** Adds `config` and `mock` to the table on top of a script state's stack. */
 void script_inputs_register(struct lua_State *L);
 
 /** Like text_clean, with the secrets masked first. */

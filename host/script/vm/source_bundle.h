@@ -9,7 +9,7 @@
 #include "base/buffer.h"
 #include "script/vm/source_set.h"
 
-/** Appends a sealed set. */
+/** Appends the serialized form of a sealed source set. */
 void source_bundle_write(const struct source_set *set, struct buffer *out);
 
 /**

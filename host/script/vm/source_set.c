@@ -81,7 +81,7 @@ static void add_token(struct digest *digest, const struct lua_token *token)
     digest_text(digest, token->text);
 }
 
-/* Follows `require "x"` and `require("x")` through the tokens. */
+/* State of the token scan that detects `require "x"` and `require("x")`. */
 struct require_scan {
     enum { REQUIRE_NONE, REQUIRE_NAME, REQUIRE_OPEN } seen;
 };
@@ -328,7 +328,8 @@ void source_set_seal(struct source_set *set, const struct script_state *state)
 {
     const struct source_file *first, *done = NULL;
 
-    /* files read during a pass are prepended, so repeat for them */
+    /* Files read during a pass are prepended to the list, so repeat the pass
+     * for the new files. */
     do {
         first = set->files;
         for (const struct source_file *f = first; f != done; f = f->next)

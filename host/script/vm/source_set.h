@@ -51,10 +51,8 @@ struct text source_set_text(const struct source_set *set, const char *chunk);
  * then closes the set to additions.
  */
 void source_set_seal(struct source_set *set, const struct script_state *state);
-/**
- * Gets the nth file that sealing read; these are not compiled yet. Returns
- * false past the end.
- */
+/** Gets the nth file that source_set_seal read; such files are not compiled
+ * yet. Returns false past the end. */
 bool source_set_late(const struct source_set *set, size_t n, const char **chunk,
                      struct text *source);
 /** Gets the nth file of declarations, in sorted order. */
@@ -78,7 +76,8 @@ struct source_digest {
 const struct source_digest *source_set_files(struct source_set *set,
                                              size_t *count);
 
-/** The digest of all names and bytes: equal only for equal files. */
+/** Writes the digest of all file names and contents. Two sets have the same
+ * digest only if their files are equal. */
 void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1]);
 
 /**
@@ -90,7 +89,7 @@ void source_set_version(struct source_set *set, char out[DIGEST_LEN + 1]);
 void source_set_digest(struct source_set *set, const struct script_state *state,
                        const char *chunk, char out[DIGEST_LEN + 1]);
 
-/** Adds the tokens of the bytes from..to-1. */
+/** Adds the tokens in the bytes from..to-1 of `source` to the digest. */
 void source_set_tokens(struct digest *digest, struct text source, size_t from,
                        size_t to);
 

@@ -30,8 +30,8 @@ struct state_options {
     struct script_inputs inputs;
 };
 
-/** Files in this folder may read the fields. A comment names the file that
- * writes a field or a group of fields. */
+/** Files in this folder may read the fields. The comments on a field or group
+ * of fields name the file that writes it. */
 struct script_state {
     struct limits limits; /* must be first: the allocator's data (limits.c) */
     lua_State *L;         /* main thread */
@@ -60,10 +60,9 @@ struct script_state {
     char error_trace[STATE_TRACE_SIZE];
 };
 
-/**
- * CONFIG: an unknown grant (the message suggests the nearest) or a missing
- * folder. LIMIT: the memory limit is too small for an empty state.
- */
+/** Creates a state. CONFIG: an unknown grant (the message suggests the nearest
+ * name) or a missing folder. LIMIT: the memory limit is too small for an empty
+ * state. */
 enum status script_state_open(const struct state_options *options,
                               struct script_state **state_out,
                               struct diag *diag) MUST_CHECK;

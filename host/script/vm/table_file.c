@@ -68,7 +68,7 @@ static struct text take_string(lua_State *L, int index, struct flat *flat)
     return arena_copy(&flat->arena, text);
 }
 
-/* True for 1..n strings and for an empty table. */
+/* Whether the table is empty or a list of strings with the keys 1..n. */
 static bool is_list(lua_State *L, int index)
 {
     size_t n = lua_objlen(L, index), keys = 0;
@@ -212,7 +212,7 @@ struct file_run {
 };
 
 /* env(name[, default]) -> the variable's text, or the default. An empty
- * variable counts as unset, so that `NAME= moontide run` omits it. */
+ * variable is treated as unset, so that `NAME= moontide run` unsets it. */
 static int env_env(lua_State *L)
 {
     const char *value = getenv(luaL_checkstring(L, 1));

@@ -22,8 +22,8 @@ enum table_kind {
     TABLE_LIST, /* a list of strings, or an empty table */
 };
 
-/** The table `app` is one entry, with its Lua source in `string` and its
- * secrets in `items`. */
+/** One leaf of the table. The whole table `app` is a single entry, with its Lua
+ * source in `string` and its secrets in `items`. */
 struct table_entry {
     const char *key; /* dotted path */
     enum table_kind kind;
