@@ -23,7 +23,8 @@
 #define SCRATCH_TYPE "moontide.scratch"
 #define SEQUENCE_MAX 9007199254740992.0 /* 2^53, the limit of exact numbers */
 
-/* Closing clears the pointer, so that using a closed host raises an error. */
+/* The userdata of a host. Closing clears the pointer, so that using a closed
+ * host raises an error. */
 struct box {
     struct test_host *host;
 };
@@ -405,7 +406,8 @@ static int settings_gc(lua_State *L)
     return 0;
 }
 
-/* The settings stay on the stack for the rest of the call. */
+/* Reads the settings from the table at `index`. They stay on the stack for the
+ * rest of the call. */
 static const struct settings *settings_at(lua_State *L, int index)
 {
     struct settings *settings;

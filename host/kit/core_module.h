@@ -13,8 +13,8 @@
 /** Pushes the module's table. Lua's loader requires this name. */
 __attribute__((visibility("default"))) int luaopen_moontide_core(lua_State *L);
 
-/* Shared with kit/core_read.c, kit/core_operate.c and kit/core_command.c, which
- * add methods. */
+/* The functions below are shared with kit/core_read.c, kit/core_operate.c and
+ * kit/core_command.c, which add host methods. */
 
 struct append_event;
 struct buffer;

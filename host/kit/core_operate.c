@@ -7,8 +7,8 @@
 
 #include <lauxlib.h>
 
-/* Sets the value on top of the stack. Never raises, because the call owns
- * memory. */
+/* Sets the call's argument `name` to the value on top of the stack. Never
+ * raises an error, because the call owns memory. */
 static enum status set_value(lua_State *L, struct op_call *call,
                              const char *name, struct diag *diag)
 {

@@ -7,7 +7,7 @@
 
 #include <lua.h>
 
-/** Adds the methods to the table at the top. */
+/** Adds the methods to the table on top of the stack. */
 void core_reproduce_register(lua_State *L);
 
 #endif

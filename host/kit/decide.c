@@ -86,8 +86,8 @@ static enum status ask(struct deciding *d, struct handler_decision *decision)
                                    &d->arena, decision, &d->failure);
 }
 
-/* Refuses a command that changes the state, because the next command would see
- * that change only if the state were not reloaded. */
+/* Runs the command, and refuses it if it changes the state. The next command
+ * would see such a change only if the state were not reloaded. */
 static enum status decide(struct deciding *d, struct handler_decision *decision)
 {
     struct buffer before = BUFFER_EMPTY, after = BUFFER_EMPTY;

@@ -29,7 +29,8 @@ enum status test_host_open(struct lua_State *L, int index, const char *app_dir,
                            struct diag *diag) MUST_CHECK;
 void test_host_close(struct test_host *host); /* NULL is allowed */
 
-/** Appends in one transaction; `results` has one per event. */
+/** Appends the events in one transaction; `results` receives one entry per
+ * event. */
 enum status test_host_append(struct test_host *host,
                              struct append_event *events, size_t count,
                              struct append_result *results,
@@ -63,7 +64,7 @@ enum status test_host_reload(struct test_host *host, bool accept,
                              struct reload_report *report,
                              struct diag *diag) MUST_CHECK;
 
-/** Finds a declaration by name. USAGE suggests the nearest name. */
+/** Finds a declaration by name. USAGE, suggesting the nearest name, if none. */
 enum status test_host_declaration(struct test_host *host, const char *name,
                                   const struct declaration **declaration,
                                   struct diag *diag) MUST_CHECK;

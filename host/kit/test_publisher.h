@@ -18,11 +18,12 @@ struct test_publisher {
     size_t nfaults;
 };
 
-/** The publisher must not be moved in memory after this call. */
+/** Initializes the publisher, which must not be moved in memory afterwards. */
 void test_publisher_init(struct test_publisher *publisher);
 void test_publisher_free(struct test_publisher *publisher);
 
-/** Adds its methods to the table of host methods at the top of the stack. */
+/** Adds the publisher's methods to the table of host methods on top of the
+ * stack. */
 void test_publisher_register(struct lua_State *L);
 
 #endif

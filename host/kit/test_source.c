@@ -40,7 +40,8 @@ static bool is_real(struct application *app,
     return found;
 }
 
-/* The name is in hexadecimal, because a source's name may be any text. */
+/* Returns the name of the replacement table. The source's name is encoded in
+ * hexadecimal, because it may be any text. */
 static const char *table_name(const char *source, struct arena *arena)
 {
     struct buffer name = BUFFER_EMPTY;

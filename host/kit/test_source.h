@@ -1,5 +1,5 @@
 /*
- * Test source -- replaces a source that the test has no table for by a table in
+ * Test source -- if the test has no table for a source, substitutes a table in
  * the test's own database, which host:insert fills.
  */
 #ifndef HOST_KIT_TEST_SOURCE_H
