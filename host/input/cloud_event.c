@@ -6,12 +6,12 @@
 #include <sodium.h>
 
 enum attribute {
-    /* required */
+    /* required attributes */
     CE_SPECVERSION,
     CE_TYPE,
     CE_ID,
     CE_SOURCE,
-    /* optional */
+    /* optional attributes */
     CE_SUBJECT,
     CE_PARTITIONKEY,
     CE_CONTENT_TYPE,
@@ -43,7 +43,7 @@ static const struct {
 };
 
 struct envelope {
-    struct text json[CE_EXTENSION]; /* NULL data if absent or null */
+    struct text json[CE_EXTENSION]; /* .data is NULL if absent or null */
     struct buffer record;           /* the event as an event record */
     struct arena *arena;
     struct buffer *scratch;
@@ -62,7 +62,8 @@ bool cloud_event_detect(struct text json, struct buffer *scratch)
     return false;
 }
 
-/* A string or a number as NUL-terminated text; "" for any other value. */
+/* Returns a string or number attribute as NUL-terminated text, or "" for any
+ * other value. */
 static struct text text_value(struct envelope *e, enum attribute attribute)
 {
     struct json_value value = json_first(e->json[attribute]);
@@ -75,7 +76,8 @@ static struct text text_value(struct envelope *e, enum attribute attribute)
     return arena_copy(e->arena, buffer_text(e->scratch));
 }
 
-/* Also writes the metadata, the first member of the record. */
+/* Reads the attributes, and writes the metadata as the first member of the
+ * record. */
 static enum status read_attributes(struct envelope *e, struct text json,
                                    struct diag *diag)
 {
@@ -166,7 +168,8 @@ static void write_fields(struct envelope *e, enum input_kind kind)
     json_member_raw(out, &first, "occurred_at", json[CE_TIME]);
     json_member_raw(out, &first, "payload",
                     either(json[CE_DATA], TEXT_LITERAL("{}")));
-    /* The revision may be a string, as extensions sent in headers are. */
+    /* The revision may be a string, because extensions sent in headers are
+     * strings. */
     if (json[CE_REVISION].data != NULL)
         json_member_document(out, &first, "revision", revision);
     buffer_append_char(out, '}');

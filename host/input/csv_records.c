@@ -15,7 +15,7 @@ struct scan {
     size_t at;
     char delimiter; /* the first delimiter in the row */
     bool mixed;     /* the row also has a different delimiter */
-    size_t padded;  /* delimiters that a space follows */
+    size_t padded;  /* number of delimiters followed by a space */
 };
 
 static int peek(const struct scan *s)
@@ -126,7 +126,8 @@ static bool is_blank(const struct csv_row *row)
     return true;
 }
 
-/* The next row that is not blank; it has no cells at the end of the input. */
+/* Reads the next row that is not blank. At the end of the input, the row has no
+ * cells. */
 static enum status next_row(struct scan *s, struct csv_row *row,
                             struct diag *diag)
 {
@@ -174,7 +175,7 @@ static enum status read_header(struct scan *s, struct diag *diag)
     struct csv_records *csv = s->csv;
     enum status status;
 
-    /* Excel's way to state the delimiter */
+    /* Excel states the delimiter in a first line such as "sep=;". */
     if (text_stream_accept(s->stream, "sep=") && !is_row_end(peek(s))) {
         if (csv->delimiter == 0)
             csv->delimiter = (char)peek(s);
@@ -193,7 +194,7 @@ static enum status read_header(struct scan *s, struct diag *diag)
     return check_names(&csv->header, diag);
 }
 
-/* Concatenated exports repeat their header. */
+/* Whether the row repeats the header, as happens in concatenated exports. */
 static bool repeats_header(const struct csv_records *csv)
 {
     if (csv->header.count < 2 || csv->row.count < csv->header.count)

@@ -23,7 +23,8 @@ struct csv_records {
     struct buffer scratch;
 };
 
-/** Statuses: INVALID and those of text_stream_status. */
+/** Reads the next row as a JSON record. Fails with INVALID or a status of
+ * text_stream_status. */
 enum status csv_records_next(struct csv_records *csv,
                              struct text_stream *stream,
                              struct text_record *record,

@@ -177,7 +177,8 @@ static enum status read_revision(struct line_reader *r, struct json_value value)
     return status;
 }
 
-/* Git and Ruby write "10:15:00 -0400", and BigQuery writes "10:15:00 UTC". */
+/* Normalizes a time with a space before its zone: Git and Ruby write "10:15:00
+ * -0400", and BigQuery writes "10:15:00 UTC". */
 static struct text join_offset(struct arena *arena, struct text time)
 {
     const char *space = time.len > 0 ? memrchr(time.data, ' ', time.len) : NULL;
@@ -403,8 +404,9 @@ enum status event_record_read(enum input_kind kind, struct text json,
         &reader, (struct json_value){JSON_OBJECT, arena_copy(arena, json)});
 }
 
-/* Spreadsheets write "Aggregate ID" for aggregate_id. The options of jobs are
- * never columns, because their names are common in payloads. */
+/* Finds the event field that a CSV column names, accepting spellings such as
+ * "Aggregate ID" for aggregate_id. Job options never match, because their names
+ * are common in payloads. */
 static enum field find_column(enum input_kind kind, struct text name)
 {
     char plain[16];
@@ -475,7 +477,8 @@ static void write_member(struct buffer *object, struct text key,
     buffer_append_text(object, json);
 }
 
-/* Every cell is a string; this gives it the JSON type of its field. */
+/* Writes a CSV cell, which is always a string, with the JSON type of its
+ * field. */
 static enum status write_cell(struct line_reader *r, enum field field,
                               struct json_value cell, struct buffer *record)
 {

@@ -12,11 +12,9 @@
 /** The fields of a record: those of `append`, or those of `emit`. */
 enum input_kind { INPUT_APPEND, INPUT_EMIT };
 
-/**
- * `json` is one checked value without white space around it. The event points
- * into `arena`; `scratch` is overwritten. INVALID gives the cause, without a
- * file name or a line.
- */
+/** Converts a record to an event. `json` is one validated value without white
+ * space around it. The event points into `arena`; `scratch` is overwritten.
+ * INVALID gives the cause, without a file name or a line. */
 enum status event_record_read(enum input_kind kind, struct text json,
                               struct arena *arena, struct buffer *scratch,
                               struct append_event *event,
@@ -36,8 +34,9 @@ const char *event_record_resembles(enum input_kind kind,
                                    const struct text *header, size_t count,
                                    size_t index);
 
-/** `id` itself if it is a UUID; otherwise a UUIDv5 of it and of `source`, which
- * may be TEXT_NONE. Repeated imports rely on this result never changing. */
+/** Returns `id` itself if it is a UUID, and otherwise a UUIDv5 of `id` and
+ * `source`, which may be TEXT_NONE. Repeated imports rely on this result never
+ * changing. */
 struct uuid event_record_id(struct text source, struct text id);
 
 #endif

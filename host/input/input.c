@@ -131,8 +131,8 @@ static enum status read_event(struct input *input, struct text json,
     }
     status = event_record_read(options->kind, json, &input->arena,
                                &input->scratch, event, diag);
-    /* A CloudEvent is never a valid record, so test for one only after a
-     * failure. */
+    /* A CloudEvent is never a valid event record, so test for a CloudEvent only
+     * after reading the record has failed. */
     if (status != STATUS_OK && cloud_event_detect(json, &input->scratch))
         status = cloud_event_read(options->kind, json, &input->arena,
                                   &input->scratch, event, diag);

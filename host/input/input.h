@@ -33,7 +33,7 @@ struct input_options {
 /** The location of the last record that was read. */
 struct input_place {
     int64_t line, last_line;
-    int64_t record; /* from 1 */
+    int64_t record; /* record number, from 1 */
     bool by_line;   /* the input can be split after any record's last line */
 };
 

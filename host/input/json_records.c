@@ -16,7 +16,8 @@ static bool is_space(int c)
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
 }
 
-/* Returns the next byte. Concatenated files have byte order marks inside. */
+/* Skips white space and byte order marks, which occur inside concatenated
+ * files. Returns the next byte. */
 static int skip_space(struct text_stream *stream)
 {
     for (;;) {

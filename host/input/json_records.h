@@ -8,7 +8,7 @@
 
 #include "input/text_stream.h"
 
-/** Starts as all zero. */
+/** The reader's state. Zero-initialize. */
 struct json_records {
     int64_t array_line; /* line where the open array starts; 0: none is open */
     bool after_item;

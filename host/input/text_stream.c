@@ -39,7 +39,8 @@ struct text_decoder {
 void text_stream_open(struct text_stream *stream,
                       const struct text_source *source, size_t limit)
 {
-    /* Clearing full chunks would dominate the cost of a small HTTP request. */
+    /* Use small chunks for a small input, because clearing full-size chunks
+     * would dominate the cost of a small HTTP request. */
     bool small = source->bytes.data != NULL && source->bytes.len < CHUNK_SIZE;
     size_t chunk = small ? SMALL_CHUNK_SIZE : CHUNK_SIZE;
     struct text_decoder *d = mem_alloc(sizeof(*d) + 2 * chunk);
@@ -178,8 +179,9 @@ static void rewind_gzip(struct text_decoder *d, off_t start)
                  strerror(errno));
 }
 
-/* The checksum follows the data, and damaged data may still parse. Reading the
- * input twice prevents altered records from being committed. */
+/* Verifies the gzip checksum in a first pass over the input. The checksum
+ * follows the data, and damaged data may still parse, so altered records could
+ * otherwise be committed. */
 static void verify_gzip(struct text_decoder *d)
 {
     struct stat about;
@@ -260,7 +262,7 @@ int text_stream_fill(struct text_stream *stream, size_t offset)
         stream->window.data = d->text.data;
         have = d->text.len;
     }
-    /* One byte more than the limit, for the end of the line. */
+    /* Allow one byte more than the limit, for the line ending. */
     stream->window.len = have <= stream->limit ? have : stream->limit + 1;
     if (offset < stream->window.len)
         return (unsigned char)stream->window.data[offset];

@@ -15,18 +15,18 @@
 
 #define TEXT_STREAM_END (-1)
 
-/** Everything is borrowed. */
+/** The input of a text stream. All pointers are borrowed. */
 struct text_source {
     struct text bytes; /* the input; if .data is NULL, `fd` is read */
     int fd;
-    const char *name;  /* for errors */
+    const char *name;  /* the input's name in error messages */
     int64_t max_bytes; /* limit on the decompressed input; 0: no limit */
     const volatile sig_atomic_t *stop; /* may be NULL */
 };
 
 struct text_decoder; /* input/text_stream.c */
 
-/** Readers may read these fields. */
+/** Record readers may read these fields directly. */
 struct text_stream {
     struct text window; /* not yet consumed; text_stream_peek may move it */
     size_t limit;       /* maximum bytes in one record */
@@ -48,8 +48,9 @@ void text_stream_close(struct text_stream *stream);
 /** The slow path of text_stream_peek. */
 int text_stream_fill(struct text_stream *stream, size_t offset);
 
-/** The byte at `offset` of the window. TEXT_STREAM_END at the end of the input,
- * past the limit and after an error; text_stream_status says which. */
+/** Returns the byte at `offset` of the window. Returns TEXT_STREAM_END at the
+ * end of the input, past the limit and after an error; text_stream_status gives
+ * the reason. */
 static inline int text_stream_peek(struct text_stream *stream, size_t offset)
 {
     return offset < stream->window.len
