@@ -18,7 +18,8 @@ struct exposition {
     struct buffer labels;
 };
 
-/** Selects the metric. `name` is a literal, without "moontide_". */
+/** Selects the metric that the next samples belong to. `name` is a string
+ * literal, without the prefix "moontide_". */
 void exposition_metric(struct exposition *e, const char *name, const char *type,
                        const char *help);
 

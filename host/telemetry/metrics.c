@@ -50,10 +50,11 @@ struct series {
     _Atomic int64_t buckets[METRICS_BUCKETS];
 };
 
-/* A hash table. The keys are separate so that a scan touches no unused page. */
+/* A hash table of series. The keys have their own array, so that a scan touches
+ * no unused memory page. */
 struct metrics {
     _Atomic int64_t dropped;
-    _Atomic uint64_t keys[METRICS_SERIES_MAX]; /* 0: free */
+    _Atomic uint64_t keys[METRICS_SERIES_MAX]; /* 0 marks a free slot */
     struct series series[METRICS_SERIES_MAX];
 };
 
@@ -90,7 +91,7 @@ static struct series *find(struct metrics *metrics, enum metric metric,
         metrics->dropped++;
     } else if (!series->ready) {
         /* The process that claimed the slot may have died, so every process
-         * that finds it incomplete writes the same bytes. */
+         * that finds the slot incomplete writes the same bytes to it. */
         series->metric = metric;
         memcpy(series->name, name.data, name.len);
         memcpy(series->detail, detail.data, detail.len);

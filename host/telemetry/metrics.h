@@ -31,7 +31,8 @@ enum metric {
     METRIC_COUNT
 };
 
-/** Collects durations privately, so that a batch updates shared memory once. */
+/** Collects durations in local memory, so that a batch updates shared memory
+ * only once. */
 struct metrics_histogram {
     int64_t sum_us;
     int64_t buckets[METRICS_BUCKETS];
@@ -40,8 +41,8 @@ struct metrics_histogram {
 size_t metrics_size(void);
 void metrics_observe(struct metrics_histogram *histogram, int64_t us);
 
-/* `metrics` may be NULL. `name` and `detail` are the values of the metric's
- * first and second label, or "". */
+/* Adds `amount` to a metric. `metrics` may be NULL. `name` and `detail` are the
+ * values of the metric's first and second label, or "". */
 void metrics_add(struct metrics *metrics, enum metric metric, const char *name,
                  const char *detail, int64_t amount);
 void metrics_merge(struct metrics *metrics, enum metric metric,

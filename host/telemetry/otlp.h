@@ -8,11 +8,11 @@
 
 #include <stdint.h>
 
-/** Longer text is truncated and ends with "...". This bounds the size of a
- * span. */
+/** Maximum length of a text value, which bounds the size of a span. Longer text
+ * is truncated and ends with "...". */
 #define OTLP_TEXT_MAX 1024
 
-/** Appends `value` as a JSON string. It need not be valid UTF-8. */
+/** Appends `value`, which need not be valid UTF-8, as a JSON string. */
 void otlp_string(struct buffer *out, struct text value);
 
 /* Both functions append an attribute to the open JSON array at the end of

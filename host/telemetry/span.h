@@ -20,7 +20,7 @@ enum span_kind {
 struct span {
     struct tracer *tracer;                 /* NULL: the span is not recorded */
     char traceparent[TRACEPARENT_LEN + 1]; /* passed to child spans */
-    int64_t began_at;                      /* monotonic */
+    int64_t began_at; /* start time on the monotonic clock */
     struct buffer json;
 };
 
@@ -39,7 +39,7 @@ void span_integer(struct span *span, const char *key, int64_t value);
 
 struct span_message {
     const char *operation; /* send, receive or process */
-    /** Only its scheme is recorded; NULL for an internal message. */
+    /** Only the address's scheme is recorded. NULL for an internal message. */
     const char *address;
     const char *destination;
     struct text id, type;

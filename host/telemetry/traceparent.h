@@ -19,8 +19,9 @@ bool traceparent_valid(struct text value);
 /** The valid traceparent within `metadata`, or TEXT_NONE. */
 struct text traceparent_get(struct text metadata);
 
-/** Returns the metadata with this traceparent, or unchanged if either is
- * invalid or the result would exceed `limit` bytes. */
+/** Returns the metadata with its traceparent set to `value`. Returns it
+ * unchanged if the metadata or `value` is invalid, or if the result would
+ * exceed `limit` bytes. */
 struct text traceparent_set(struct text metadata, struct text value,
                             int64_t limit, struct arena *arena);
 
@@ -29,7 +30,8 @@ struct text traceparent_set(struct text metadata, struct text value,
 struct text traceparent_default(struct text metadata, struct text value,
                                 int64_t limit, struct arena *arena);
 
-/** Compares metadata but not its traceparent, which changes with each retry. */
+/** Compares two metadata objects, ignoring the traceparent, which changes with
+ * each retry. */
 bool traceparent_same_metadata(struct text a, struct text b);
 
 #endif

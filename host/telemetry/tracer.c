@@ -21,9 +21,11 @@
 struct tracer {
     struct tracer_settings settings;
     struct metrics *metrics;
-    /* In spans; reaching `threshold` starts a request early. */
+    /* Queue sizes, in spans. When the queue reaches `threshold`, the export
+     * request starts early. */
     int64_t capacity, threshold;
-    /* Monotonic deadline for closing; 0 while the tracer is open. */
+    /* Monotonic time by which closing must finish; 0 while the tracer is
+     * open. */
     _Atomic int64_t close_by;
     pthread_t thread;
     struct log log; /* used only by the export thread */
@@ -215,7 +217,8 @@ static size_t receive(char *data, size_t size, size_t count, void *arg)
     return size * count;
 }
 
-/* libcurl calls this at least once a second; a nonzero result aborts. */
+/* Aborts a request once the deadline for closing has passed. libcurl calls this
+ * at least once a second; a nonzero result aborts. */
 static int is_overdue(void *arg, curl_off_t a, curl_off_t b, curl_off_t c,
                       curl_off_t d)
 {

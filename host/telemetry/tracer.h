@@ -16,7 +16,8 @@ enum tracer_parent { TRACER_ROOT, TRACER_SAMPLED, TRACER_UNSAMPLED };
  * the OTEL_* variables may be meant for another program. `metrics` may be
  * NULL. */
 struct tracer *tracer_open(const struct log *log, struct metrics *metrics);
-/** Sends the remaining spans for about two seconds at most. NULL is allowed. */
+/** Closes the tracer, spending about two seconds at most on sending the
+ * remaining spans. NULL is allowed. */
 void tracer_close(struct tracer *tracer);
 
 /** Whether to sample a trace. `draw` is the trace's random number, from 0 to

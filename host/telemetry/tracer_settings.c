@@ -8,7 +8,8 @@
 #include <strings.h>
 #include <unistd.h>
 
-/* The name of an exporter's variable; the one for traces takes precedence. */
+/* The name of an exporter's environment variable. The variable specific to
+ * traces takes precedence over the general one. */
 #define EXPORTER(name)                                                         \
     (variable("OTEL_EXPORTER_OTLP_TRACES_" name, NULL) != NULL                 \
          ? "OTEL_EXPORTER_OTLP_TRACES_" name                                   \

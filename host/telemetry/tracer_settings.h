@@ -17,8 +17,8 @@ struct tracer_settings {
     bool follows_parent;
 };
 
-/** A CONFIG error names the variable, but never shows its value. Call
- * tracer_settings_free even after a failure. */
+/** Reads the settings. A CONFIG error names the variable, but never shows its
+ * value. Call tracer_settings_free even after a failure. */
 enum status tracer_settings_read(struct tracer_settings *settings,
                                  struct diag *diag) MUST_CHECK;
 void tracer_settings_free(struct tracer_settings *settings);
