@@ -118,9 +118,12 @@ static bool is_duplicate(const struct selection *s, struct text value)
     return false;
 }
 
-/* A value of the message or its state selects by any part of a key. Values of
- * other tables' rows must match a whole key, as foreign keys do; otherwise a
- * shared part, such as a month, would select most of the table. */
+/*
+ * A value from the message or its state selects a row if it matches any column
+ * of a key. Values from other tables' rows must match a whole key, as foreign
+ * keys do; otherwise a shared column, such as a month, would select most of the
+ * table.
+ */
 static bool is_wanted(const struct table *t, const struct db_value *row)
 {
     const struct selection *s = t->of;
@@ -165,7 +168,8 @@ static enum status take_row(void *arg, const struct db_value *row,
     for (size_t i = 0; i < t->shape.ncolumns; i++) {
         const char *name = t->shape.columns[i].name;
 
-        /* a saga that has completed since would ignore the message */
+        /* A saga that has completed since the failure would ignore the
+         * message. */
         if (t->choice == ROWS_OF_SAGA && t->of->declaration->nsteps == 0 &&
             strcmp(name, "completed_at") == 0)
             continue;

@@ -50,7 +50,7 @@ static struct db_value normalize(const struct declaration_field *field,
         (uint64_t)value.as.integer <= 1)
         return db_boolean(value.as.integer == 1);
     if (value.type == DB_DOUBLE && value.as.number == 0)
-        return db_number(0); /* some databases drop the sign */
+        return db_number(0); /* some databases drop the sign of zero */
     if (value.type == DB_INT64 && field->type == FIELD_DECIMAL) {
         struct buffer digits = BUFFER_EMPTY;
 

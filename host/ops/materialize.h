@@ -1,9 +1,8 @@
 /*
  * Materialize -- recomputes one read model of a keyed projection with the
- * current handlers, for comparison with the stored one. It writes nothing.
- *
- * Without a key function, an index finds the key's messages. With one, every
- * wanted message is read and its keys are computed.
+ * current handlers, for comparison with the stored read model. It writes
+ * nothing. Without a key function, an index finds the key's messages. With a
+ * key function, every wanted message is read and its keys are computed.
  */
 #ifndef HOST_OPS_MATERIALIZE_H
 #define HOST_OPS_MATERIALIZE_H
@@ -22,7 +21,7 @@ struct materialize_request {
     void *arg;
 };
 
-/** States are JSON; NULL data means that there is no read model. */
+/** States are JSON; if a state's .data is NULL, there is no read model. */
 struct materialized {
     struct arena arena;
     struct text state; /* computed from all messages up to `position` */

@@ -125,8 +125,8 @@ static enum status finish(struct op_call *call, enum status status)
 }
 
 /* Adds a hint about `moontide jobs` to the error if the name is a deferred
- * listener. These are not consumers, but operators try consumer commands on
- * them. */
+ * listener. Deferred listeners are not consumers, but operators try consumer
+ * commands on them. */
 static enum status hint_at_jobs(const struct op_call *call, const char *action,
                                 enum status status, struct diag *diag)
 {

@@ -1,5 +1,5 @@
 /*
- * Operations on consumers. The data of pause, resume and unsubscribe is a
+ * Operations on consumers. For pause, resume and unsubscribe, call->data is a
  * struct operate_result.
  */
 #ifndef HOST_OPS_OP_CONSUMERS_H

@@ -8,7 +8,8 @@
 
 #define LETTERS_MAX 10000
 
-/* The reason up to its script line; the rest often differs for each message. */
+/* Returns the failure reason up to the script line number; the rest often
+ * differs for each message. */
 static struct text cause_of(const struct letter *letter)
 {
     const char *reason = letter->reason != NULL ? letter->reason : "";

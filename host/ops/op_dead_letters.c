@@ -75,7 +75,8 @@ static enum status check_filter(struct op_call *call, struct diag *diag)
 {
     const struct dead_letter_filter filter = filter_of(call);
 
-    /* An unset shell variable must not select everything. */
+    /* Reject an empty value, so that an unset shell variable cannot select
+     * everything. */
     if (filter.error != NULL && filter.error[0] == '\0')
         return diag_set(
             diag, STATUS_USAGE,

@@ -1,6 +1,6 @@
 /*
- * Operations on undelivered messages. The data of list and show is a struct
- * letters, and that of retry and delete a struct dead_letters_result.
+ * Operations on undelivered messages. call->data is a struct letters for list
+ * and show, and a struct dead_letters_result for retry and delete.
  */
 #ifndef HOST_OPS_OP_DEAD_LETTERS_H
 #define HOST_OPS_OP_DEAD_LETTERS_H

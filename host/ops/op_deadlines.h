@@ -1,6 +1,6 @@
 /*
- * Operations on saga deadlines. The data of fire, retry and delete is a struct
- * deadline_changed.
+ * Operations on saga deadlines. For fire, retry and delete, call->data is a
+ * struct deadline_changed.
  */
 #ifndef HOST_OPS_OP_DEADLINES_H
 #define HOST_OPS_OP_DEADLINES_H

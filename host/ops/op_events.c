@@ -234,7 +234,8 @@ enum status op_events_page(struct op_call *call, struct application *app,
     buffer_printf(&call->json, "],\"next\":%" PRId64 ",\"more\":%s}",
                   reader.after, reader.after < reader.upto ? "true" : "false");
     event_page_free(&page);
-    /* After a rename during the read, `next` would be past unread messages. */
+    /* If the topic was renamed during the read, the `next` position would skip
+     * unread messages. */
     return status == STATUS_OK ? op_events_recheck(&reader, app, diag) : status;
 }
 

@@ -36,7 +36,7 @@ struct walk {
     struct request_filter filter;
     struct op_job_requests_result *result;
     enum db_bulk change;
-    size_t changed; /* in the current page */
+    size_t changed; /* requests changed in the current page */
 };
 
 /* Reads the first page of the requests that match the call's arguments. */
@@ -111,7 +111,8 @@ static enum status run_list(struct op_call *call, struct diag *diag)
     return status;
 }
 
-/* The text may be anything, because it may be why the request has failed. */
+/* The text may be invalid JSON, which may be the reason why the request
+ * failed. */
 static void write_document(struct op_call *call, const char *key,
                            struct text text)
 {

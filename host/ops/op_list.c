@@ -32,7 +32,8 @@ enum status op_search_check(struct op_call *call, struct diag *diag)
     const char *text = op_text(call, "text");
     int64_t time;
 
-    /* An unset shell variable must not select everything. */
+    /* Reject an empty value, so that an unset shell variable cannot select
+     * everything. */
     if (text != NULL && text[0] == '\0')
         return diag_set(diag, STATUS_USAGE, "--text is empty");
     for (size_t i = 0; i < 2; i++)

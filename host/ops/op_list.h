@@ -44,7 +44,8 @@ enum status op_cursor_read(struct op_call *call, const char *kinds,
 void op_cursor_write(struct op_call *call, const char *const *parts,
                      size_t count);
 
-/** Convert the parts of a cursor. An absent part gives zero. */
+/** These functions convert the parts of a cursor to and from text. An absent
+ * part converts to zero. */
 const char *op_cursor_from_integer(struct op_call *call, int64_t value);
 const char *op_cursor_from_id(struct op_call *call, const struct uuid *id);
 int64_t op_cursor_integer(const char *part);

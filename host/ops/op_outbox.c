@@ -109,8 +109,8 @@ static bool has_delays(const struct op_call *call)
     return optional_tables_can_read(call->context.app, TABLE_OUTBOX_DELAYS);
 }
 
-/* Delayed messages follow the others. A cursor holds the id, the status and the
- * due time of a row. */
+/* Delayed messages are listed after the outbox's rows. A cursor holds the id,
+ * the status and the due time of a row. */
 static enum status read_rows(struct op_call *call, bool whole,
                              struct outbox_rows *rows, int64_t *total,
                              struct diag *diag)

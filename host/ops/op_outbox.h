@@ -1,6 +1,6 @@
 /*
- * Operations on the outbox. The data of list and show is a struct outbox_rows,
- * and that of the others an int64_t count.
+ * Operations on the outbox. call->data is a struct outbox_rows for list and
+ * show, and otherwise an int64_t count.
  */
 #ifndef HOST_OPS_OP_OUTBOX_H
 #define HOST_OPS_OP_OUTBOX_H

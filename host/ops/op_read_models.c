@@ -107,7 +107,8 @@ static enum status parse_where(const char *given, struct arena *arena,
                                struct read_model_where *where,
                                struct diag *diag)
 {
-    /* Longer spellings come first. */
+    /* Comparison operators. Longer spellings come first, so that a prefix does
+     * not match instead. */
     static const struct {
         const char *spelling, *compare;
         bool refused;

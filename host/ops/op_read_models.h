@@ -28,8 +28,9 @@ enum status op_read_projection(const struct script *script, const char *name,
 /** The name of the projection whose `renamed_from` lists `name`. Returns `name`
  * if there is none, or if the scripts declare `name` itself. */
 const char *op_read_current_name(const struct script *script, const char *name);
-/** Whether the awaited position is applied. BUSY if it is not and `waited_us`
- * has reached the timeout; otherwise as read_progress_check. */
+/** Whether the awaited position is applied. BUSY if the position is not applied
+ * and `waited_us` has reached the timeout. Other statuses are those of
+ * read_progress_check. */
 enum status op_read_ready(const struct op_call *call,
                           struct read_progress *progress, int64_t waited_us,
                           bool *ready, struct diag *diag) MUST_CHECK;

@@ -1,7 +1,6 @@
 /*
- * Operations on sagas. The data of list is a struct saga_list, that of retry
- * and confirm a struct saga_step_row, and that of delete a struct
- * saga_deletion.
+ * Operations on sagas. call->data is a struct saga_list for list, a struct
+ * saga_step_row for retry and confirm, and a struct saga_deletion for delete.
  */
 #ifndef HOST_OPS_OP_SAGAS_H
 #define HOST_OPS_OP_SAGAS_H

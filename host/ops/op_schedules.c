@@ -58,7 +58,8 @@ static enum status read_list(struct op_call *call,
     return unknown(call, diag);
 }
 
-/* Times after the first need the stored definition in the scripts. */
+/* Due times after the first can be computed only if the scripts declare the
+ * stored definition. */
 static enum status write_times(struct op_call *call,
                                const struct status_schedule *schedule,
                                int64_t *times, size_t count, struct diag *diag)

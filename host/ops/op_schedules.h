@@ -13,7 +13,7 @@ struct op_schedules_result {
     int64_t *times;
     size_t count;
     bool changed;
-    struct uuid event_id; /* of schedules.run */
+    struct uuid event_id; /* the event that schedules.run emitted */
 };
 
 extern const struct op op_schedules[];

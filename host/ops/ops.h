@@ -85,7 +85,7 @@ struct op_call {
     struct op_arg *args;
     size_t nargs;
     struct arena arena; /* arguments and results */
-    /* Takes over the arena of a result that has its own. */
+    /* If a result has its own arena, the call takes that arena over here. */
     struct arena adopted;
     /* set by op_run */
     struct op_context context;

@@ -1,10 +1,11 @@
 /*
- * Read progress -- decides whether a projection has applied a position.
+ * Read progress -- determines whether a projection has applied a position.
  *
- * A checkpoint alone decides nothing: it passes undelivered messages, and it is
- * saved late on idle partitions. A position is applied when the topic has no
- * message for the projection between the checkpoint and that position, and no
- * message up to it is undelivered. This needs no help from the owning host.
+ * A checkpoint alone is not enough: it advances past undelivered messages, and
+ * it is saved late on idle partitions. A position is applied when the topic has
+ * no message for the projection between the checkpoint and that position, and
+ * no message up to that position is undelivered. The check needs no help from
+ * the owning host.
  */
 #ifndef HOST_OPS_READ_PROGRESS_H
 #define HOST_OPS_READ_PROGRESS_H
@@ -36,8 +37,8 @@ enum status read_progress_load(struct read_progress *progress,
                                struct diag *diag) MUST_CHECK;
 
 /** `key` is NULL for all keys. REFUSED if a halt or a dead letter prevents the
- * position from being applied. With `past_dead_letters`, only a dead letter at
- * the position itself does. */
+ * position from being applied. With `past_dead_letters`, a dead letter causes
+ * REFUSED only if it is at the position itself. */
 enum status read_progress_check(struct read_progress *progress, const char *key,
                                 int64_t position, bool past_dead_letters,
                                 bool *applied, struct diag *diag) MUST_CHECK;
@@ -45,8 +46,8 @@ enum status read_progress_check(struct read_progress *progress, const char *key,
 /** The position through which the key's messages were processed. */
 int64_t read_progress_of(const struct read_progress *progress, struct text key);
 
-/** The pause before the next check. It is a power of two that grows with the
- * wait, so that old waiters are checked together. */
+/** The pause before the next check, in microseconds. It is a power of two that
+ * grows with the wait, so that long-waiting requests are checked together. */
 int64_t read_progress_interval(int64_t waited_us);
 
 #endif

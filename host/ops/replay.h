@@ -12,7 +12,7 @@
 
 struct replay_source {
     const char *topic;
-    /* At the topic's end if the source has no stored checkpoints. */
+    /* If the source has no stored checkpoints, these are at the topic's end. */
     struct checkpoints checkpoints;
     int64_t lowest, highest, end;
     /* Messages up to this position may have been deleted; 0: none. */

@@ -28,11 +28,12 @@ void scratch_projection_select(struct scratch_projection *scratch,
 
 struct db *scratch_projection_db(const struct scratch_projection *scratch);
 
-/** The live tables that handlers needed a copy of, as "a, b"; or NULL. */
+/** Returns the live tables that were copied for the handlers, as "a, b", or
+ * NULL if there are none. */
 const char *scratch_projection_copied(const struct scratch_projection *scratch);
 
-/** Sets the reason of each unit that failed, or NULL. The application's
- * connection must be in a read transaction. */
+/** Applies the units. Sets each unit's reason to its failure, or to NULL on
+ * success. The application's connection must be in a read transaction. */
 enum status scratch_projection_apply(struct scratch_projection *scratch,
                                      const struct unit *units, size_t count,
                                      struct arena *arena, const char **reasons,

@@ -224,7 +224,8 @@ static void write_string(struct spec_text *s, struct buffer *out,
         } else if (c < ' ' || c == 127 || (c > 127 && !utf8)) {
             buffer_printf(out, "\\%03d", c);
         } else if (c == 0xC2 && (unsigned char)text.data[i + 1] < 0xA0) {
-            /* C1 controls would reach the terminal */
+            /* Escape C1 control characters, which would otherwise reach the
+             * terminal. */
             buffer_printf(out, "\\194\\%03d", (unsigned char)text.data[++i]);
         } else {
             buffer_append_char(out, (char)c);

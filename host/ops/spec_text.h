@@ -18,7 +18,8 @@ struct spec_text {
 void spec_text_add_secrets(struct spec_text *spec,
                            const struct settings *settings);
 
-/** Appends `name = value,` between `before` and `after`; nothing for NULL. */
+/** Appends `name = value,` between `before` and `after`. Appends nothing if the
+ * value is NULL. */
 void spec_text_member(struct spec_text *spec, struct buffer *out,
                       const char *before, const char *name,
                       struct db_value value, const char *after);

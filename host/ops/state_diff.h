@@ -6,20 +6,18 @@
 
 #include "base/text.h"
 
-/**
- * Receives one difference: a member's path ("lines.total", or "" for the whole)
- * and its JSON in each state, with NULL data if absent. Valid during the call.
- */
+/** Receives one difference: a member's path ("lines.total", or "" for the whole
+ * state) and its JSON in each state. If the member is absent, .data is NULL.
+ * The texts are valid during the call. */
 typedef void (*state_diff_fn)(void *arg, struct text path, struct text stored,
                               struct text computed);
 
 /** Whether the two texts are equal or both absent. */
 bool state_equal(struct text stored, struct text computed);
 
-/**
- * Calls `fn` for each difference. Objects are compared member by member, and
- * other values as a whole. Each state is valid JSON, or NULL data if absent.
- */
+/** Calls `fn` for each difference. Objects are compared member by member, and
+ * other values as a whole. Each state is valid JSON; if it is absent, .data is
+ * NULL. */
 void state_diff(struct text stored, struct text computed, state_diff_fn fn,
                 void *arg);
 
@@ -29,7 +27,7 @@ struct state_row {
 };
 
 /** Like state_diff. It also reports each stored column that differs although
- * its member of the state does not. */
+ * the corresponding member of the state is equal. */
 void state_diff_row(const struct state_row *stored,
                     const struct state_row *computed, state_diff_fn fn,
                     void *arg);

@@ -32,8 +32,9 @@ struct status_topic {
 struct status_undelivered {
     const char *status; /* FAILED, WAITING, HALTED ... */
     int64_t count;      /* messages */
-    int64_t failed;     /* messages that failed, rather than wait */
-    int64_t oldest_at;  /* when the oldest was recorded */
+    /* messages that failed, excluding those that only wait */
+    int64_t failed;
+    int64_t oldest_at; /* when the oldest message was recorded */
 };
 
 /** Maximum failed messages listed for a single consumer. */
@@ -62,9 +63,9 @@ struct status_owner {
 /** A consumer's progress in one topic. status_consumer has the totals. */
 struct status_source {
     const char *name;
-    int64_t *positions; /* by partition */
+    int64_t *positions; /* one per partition */
     size_t npositions;
-    int64_t position; /* the lowest */
+    int64_t position; /* lowest of `positions` */
     int64_t replay_through;
     int64_t lag;
 };
@@ -115,7 +116,8 @@ struct status_consumer {
     int64_t blocked_by; /* position of the first blocking message, or 0 */
     /* Failure reason of the first blocking message, or "". */
     const char *blocked_reason;
-    /* Set only if there is an earlier report; otherwise UNKNOWN and 0. */
+    /* The rate and the remaining time need an earlier report; without one they
+     * are UNKNOWN and 0. */
     double rate;           /* messages per second since the earlier report */
     int64_t left_us;       /* estimated time until the replay ends */
     int64_t rising;        /* consecutive polls in which the lag grew */
@@ -123,8 +125,9 @@ struct status_consumer {
     /* lag and monotonic time when the growth began */
     int64_t rising_lag, rising_us;
     struct status_failure failure;
-    struct status_failure *failed; /* by position; request->consumer only */
-    size_t nfailed;                /* at most STATUS_FAILED_LIMIT */
+    /* sorted by position; set only for request->consumer */
+    struct status_failure *failed;
+    size_t nfailed; /* at most STATUS_FAILED_LIMIT */
 };
 
 /** A deadline that failed to fire. */
@@ -140,10 +143,10 @@ struct status_deadline_failure {
 struct status_deadlines {
     const char *type;
     int64_t count;
-    int64_t failed;     /* will be retried */
-    int64_t dead;       /* waiting for an operator */
+    int64_t failed;     /* deadlines that will be retried */
+    int64_t dead;       /* deadlines that wait for an operator */
     int64_t dead_host;  /* dead deadlines that the host itself had set */
-    int64_t overdue;    /* should have fired by now */
+    int64_t overdue;    /* deadlines that should have fired by now */
     int64_t overdue_at; /* earliest missed due time, or 0 */
     int64_t next_at;    /* next due time, or 0 */
     /* the latest dead deadline, and the latest deadline that awaits a retry */
@@ -153,7 +156,7 @@ struct status_deadlines {
 /** The compaction progress of a projection's read model topic. */
 struct status_compaction {
     const char *topic;
-    int64_t through; /* -1: never compacted */
+    int64_t through; /* compacted up to this position; -1: never compacted */
     int64_t mark;
     int64_t waiting_since; /* time of the first message after `through`, or 0 */
     /* If tombstones have a maximum age: the consumer whose position keeps them
@@ -182,7 +185,7 @@ struct status_saga {
     const char *example; /* id of one of the sagas */
 };
 
-/** A problem in a form that programs can act on. */
+/** A problem in machine-readable form. */
 struct status_finding {
     size_t problem;      /* index of its sentence in status_report.problems */
     const char *kind;    /* listed in docs/monitoring.md */
@@ -194,8 +197,8 @@ struct status_finding {
 /** Memory comes from `arena`. Free with status_report_free. */
 struct status_report {
     struct arena arena;
-    int64_t now_us;   /* the host's clock */
-    int64_t taken_us; /* clock_monotonic */
+    int64_t now_us;   /* report time, by the host's clock */
+    int64_t taken_us; /* report time, by clock_monotonic */
     struct status_topic *topics;
     size_t ntopics;
     const char *wal_growth; /* WAL growth caused by another program, or NULL */
@@ -218,14 +221,15 @@ struct status_report {
     struct status_intake *intake; /* NULL in the report of one consumer */
     const char **problems;        /* sentences, the worst first */
     size_t nproblems;
-    struct status_finding *findings; /* not every problem has one */
+    struct status_finding *findings; /* some problems have no finding */
     size_t nfindings;
     const char **notes; /* informational sentences */
     size_t nnotes;
 };
 
 struct status_request {
-    const struct script *script; /* NULL: the application's */
+    /* if NULL, the application's scripts are used */
+    const struct script *script;
     /* The declarations; NULL if the scripts could not be loaded. */
     const struct declaration *declarations;
     size_t ndeclarations;
@@ -246,7 +250,8 @@ enum status status_read(struct application *app,
                         const struct status_request *request,
                         struct status_report *report,
                         struct diag *diag) MUST_CHECK;
-/** How far a replay has come, by position; 100 when none is under way. */
+/** The progress of a replay in percent, by position; 100 if no replay is
+ * running. */
 int64_t status_replay_percent(const struct status_consumer *consumer);
 /** Counts the messages that `dead-letters list` shows without a filter. */
 int64_t status_failed_messages(const struct status_consumer *consumer);

@@ -257,8 +257,8 @@ undelivered_of(struct lookup *lookup, struct status_consumer *consumer,
     return undelivered;
 }
 
-/* Whether this is the first row with this status for a message that has one row
- * per partition. */
+/* Whether this is the message's first row with this status. A message can have
+ * one row per partition. */
 static bool first_met(struct lookup *lookup, const struct status_consumer *of,
                       const char *status, int64_t position)
 {

@@ -14,7 +14,7 @@ enum status status_inbox_read(struct application *app,
 
 void status_inbox_problems(struct status_report *report);
 
-/** Appends the items of a JSON array. */
+/** Appends the status of each inbox as an item of a JSON array. */
 void status_inbox_write(const struct status_report *report, struct buffer *out);
 
 #endif

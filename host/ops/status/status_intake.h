@@ -21,7 +21,7 @@ struct status_intake {
     struct status_schedule *schedules;
     size_t nschedules;
     struct request_counts requests;
-    int64_t now; /* on the clock of the due times */
+    int64_t now; /* current time on the clock of the due times */
 };
 
 /** Reads the stored and the declared schedules into `arena`. `script` may be

@@ -2,7 +2,8 @@
 
 #include "topic/event_census.h"
 
-/* An estimate from fewer matches is too rough, so the messages are read. */
+/* An estimate from fewer matches than this is too rough, so the messages are
+ * read instead. */
 #define SAMPLED_MIN 30
 
 /* Limits of the search that refines an estimate. */
@@ -92,7 +93,8 @@ static enum status search(struct application *app, struct status_lag *lag,
     tally->estimated = range.after < range.upto;
     if (!tally->estimated || count > tally->count)
         tally->count = count;
-    /* Alerts must not miss a lag, so the next unread message counts. */
+    /* Alerts must not miss a lag, so an estimate of zero counts the next unread
+     * message. */
     if (tally->estimated && count == 0) {
         tally->first = range.after + 1;
         tally->count += tally->count == 0;

@@ -20,8 +20,9 @@ struct status_lag {
     struct status_lag_counts *counts;
     const struct declaration *declaration;
     const struct status_source *from; /* count after these checkpoints */
-    const struct status_source *to;   /* up to these; NULL: up to `upto` */
-    int64_t upto;                     /* end of the topic */
+    /* count up to these checkpoints; if NULL, up to `upto` */
+    const struct status_source *to;
+    int64_t upto; /* end of the topic */
     int64_t now_us;
     /* output */
     int64_t messages; /* STATUS_LAG_LIMIT: that many or more */
@@ -30,7 +31,8 @@ struct status_lag {
     int64_t oldest, age_us;
 };
 
-/** Announces a read. Call it for every lag before the first status_lag_read. */
+/** Registers a lag that will be read. Call it for every lag before the first
+ * status_lag_read. */
 void status_lag_expect(struct application *app, const struct status_lag *lag);
 
 enum status status_lag_read(struct application *app, struct status_lag *lag,

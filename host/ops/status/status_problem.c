@@ -112,7 +112,7 @@ static bool is_dead(const struct status_undelivered *undelivered)
 }
 
 /* Counts dead letters, which need an operator. Messages that are dead only
- * because they follow one are not counted. */
+ * because they follow a dead letter are not counted. */
 static int64_t count_dead(const struct status_consumer *consumer)
 {
     int64_t dead = 0;
@@ -213,7 +213,7 @@ static bool is_undeclared(const struct status_request *request,
     return !consumer->declared && request->script_error == NULL;
 }
 
-/* Appends when the next retry happens, or why none does. */
+/* Appends the time of the next retry, or the reason why there is no retry. */
 static void next_attempt(const struct status_request *request,
                          const struct status_report *report,
                          const struct status_consumer *consumer,
@@ -408,7 +408,7 @@ static bool has_grade(const struct status_request *request,
                !status_word_is_in(consumer, CONSUMER_HALTED);
     case GRADE_REBUILDING:
         return status_word_is_in(consumer, CONSUMER_REBUILDING);
-    case GRADE_WAITING: /* the sentence about a halt covers these */
+    case GRADE_WAITING: /* a halt's sentence covers waiting messages */
         return has_waiting(consumer) &&
                !status_word_is_in(consumer, CONSUMER_HALTED);
     case GRADE_PAUSED:

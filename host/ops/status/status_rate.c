@@ -18,8 +18,8 @@ find_before(const struct status_report *before,
     return NULL;
 }
 
-/* Returns the consumer's earlier entry if their positions can be compared,
- * which they cannot across a reset. */
+/* Returns the consumer's entry in the earlier report, if the positions in both
+ * reports can be compared. Positions cannot be compared across a reset. */
 static const struct status_consumer *
 comparable(const struct status_report *before,
            const struct status_consumer *now)
@@ -32,8 +32,8 @@ comparable(const struct status_report *before,
     return then;
 }
 
-/* Counts the consumer's messages processed since the earlier report. With NULL
- * for `passed`, it only announces the count. */
+/* Counts the consumer's messages processed since the earlier report. If
+ * `passed` is NULL, it only registers the count with status_lag_expect. */
 static enum status count_passed(const struct status_reading *reading,
                                 struct status_lag_counts *counts,
                                 const struct status_consumer *then,

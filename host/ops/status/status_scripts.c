@@ -10,7 +10,8 @@
 
 struct reading {
     struct status_report *report;
-    int64_t gone_at; /* a host that was last seen then has stopped */
+    /* a host that was last seen before this time has stopped */
+    int64_t gone_at;
 };
 
 static struct status_script *host_of(struct status_report *report,

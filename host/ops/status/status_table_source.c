@@ -8,8 +8,8 @@
 
 #define ANSWER_WAIT_US (3 * CLOCK_SECOND)
 
-/* A mark is reported as held only if it stays so for this many polls, because
- * short transactions hold it all the time. */
+/* A mark is reported as held back only if it stays held for this many polls,
+ * because short transactions constantly hold it back briefly. */
 #define HELD_POLLS    10
 #define HELD_PAUSE_NS 50000000
 

@@ -1,7 +1,7 @@
 /*
  * Status of sources -- the topics of the declared sources. A source that cannot
- * be read is a problem in the report, and does not prevent it. Part of
- * status.c.
+ * be read is listed as a problem, and the rest of the report is still produced.
+ * Part of status.c.
  */
 #ifndef HOST_OPS_STATUS_STATUS_TABLE_SOURCE_H
 #define HOST_OPS_STATUS_STATUS_TABLE_SOURCE_H
