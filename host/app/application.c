@@ -25,8 +25,8 @@
 
 /* How long a statement waits for a lock that another program holds. */
 #define BUSY_TIMEOUT (5 * CLOCK_SECOND)
-/* A host is silent while it waits for a lock, so it waits at most the lease
- * duration divided by this. */
+/* A host sends no heartbeats while it waits for a lock, so it waits at most the
+ * lease duration divided by this number. */
 #define BUSY_LEASE_SHARE 2
 
 /* Longest wait at startup; service managers give up after 90 s. */
@@ -220,7 +220,8 @@ static enum status prepare_tables(struct application *app,
                                   const struct declaration *declaration,
                                   struct diag *diag)
 {
-    /* A replacement worker: a later deployment may have changed the table. */
+    /* This is a replacement worker; a later deployment may have changed the
+     * table. */
     if (declaration_is_projection(declaration) && former == script)
         return STATUS_OK;
     if (declaration_is_projection(declaration)) {

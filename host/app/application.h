@@ -48,7 +48,8 @@ struct application {
     bool has_job_details; /* see struct typed_env */
     /** Set by the testing kit: replaces every destination. */
     const struct sender_function *stand_in;
-    /** Set by the testing kit: replace the declared sources of their names. */
+    /** Set by the testing kit: these sources replace the declared sources with
+     * the same names. */
     struct source_declarations source_stand_ins;
     bool stages_only;      /* the testing kit relays messages only on request */
     struct script *script; /* NULL unless `needs` includes the scripts */
@@ -98,10 +99,9 @@ enum status application_tables(struct application *app,
                                const struct script *script,
                                const struct script *former,
                                struct diag *diag) MUST_CHECK;
-/**
- * The time used to judge ages: the database's clock plus clock_offset. A host
- * with a wrong clock therefore cannot delete rows early.
- */
+/** Reads the time against which ages are measured: the database's clock plus
+ * clock_offset. A host with a wrong clock therefore cannot delete rows
+ * early. */
 enum status application_clock(struct application *app, int64_t *now_us,
                               struct diag *diag) MUST_CHECK;
 void application_close(struct application *app);

@@ -21,7 +21,8 @@ struct group {
     struct aggregate_command **commands;
     struct dispatch **dispatches;
     struct failure failure;
-    struct diag outage; /* OK unless the remaining commands must fail */
+    /* unless OK, the error with which the remaining commands fail */
+    struct diag outage;
     command_done_fn done;
     void *arg;
 };

@@ -9,7 +9,8 @@
 #include "app/application.h"
 #include "model/aggregate/aggregate.h"
 
-/** Options for opening the application's aggregates. Scripts must be loaded. */
+/** Returns the options for opening the application's aggregates. The scripts
+ * must be loaded. */
 struct aggregates_options command_options(struct application *app);
 
 enum status command_open(struct application *app,

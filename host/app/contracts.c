@@ -162,7 +162,7 @@ static enum status store(struct review *review, const struct db_value *rows,
     if (status == STATUS_OK)
         status = db_commit(db, NULL, diag);
     db_rollback(db);
-    /* Another worker is storing the same rows. */
+    /* Ignore a conflict: another worker is storing the same rows. */
     return status == STATUS_CONFLICT || status == STATUS_UNIQUE ? STATUS_OK
                                                                 : status;
 }

@@ -25,8 +25,8 @@ enum status declared_table_unfit(struct application *app,
                                  const struct declaration *declaration,
                                  bool *unfit, struct diag *diag) MUST_CHECK;
 
-/** CONFIG unless the query table matches the declaration. If *missing is set,
- * the caller writes the error message. */
+/** CONFIG unless the query table matches the declaration. If the table is
+ * missing, *missing is set and the caller writes the error message. */
 enum status declared_table_fault(struct application *app,
                                  const struct declaration *declaration,
                                  bool *missing, struct diag *diag) MUST_CHECK;

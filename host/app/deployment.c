@@ -8,7 +8,8 @@
 #include "model/saga/saga_declared.h"
 #include "sql_statements.h"
 
-/* A host counts as dead if it misses two heartbeats by this much. */
+/* A host counts as dead after two heartbeat intervals plus this time without a
+ * heartbeat. */
 #define SILENT_US (2 * CLOCK_SECOND)
 
 static struct consumer_name name_of(const struct declaration *d)
@@ -42,8 +43,9 @@ static enum status choose_version(struct application *app,
     return status;
 }
 
-/* Creates missing leases first, so that none can be taken without being fenced.
- * With `all`, the instances of this deployment are fenced too. */
+/* Fences the consumer's leases. Missing leases are created first, so that no
+ * lease can be taken without being fenced. With `all`, the instances of this
+ * deployment are fenced too. */
 static enum status fence(const struct deployment *deployment,
                          const struct consumer_name *name, bool all,
                          struct diag *diag)
@@ -154,7 +156,7 @@ enum status deployment_claim(const struct deployment *deployment,
 /* The live instances that run some consumers. */
 struct runners {
     bool any;
-    int64_t heartbeat; /* the latest one */
+    int64_t heartbeat; /* time of their latest heartbeat */
 };
 
 static enum status take_runners(void *arg, struct db_rows *row,
@@ -187,7 +189,8 @@ struct rivals {
     const struct declaration *first;
     size_t count;
     struct runners runners;
-    /* A projection that only a rollback can take back. It is not counted. */
+    /* A projection that these scripts can own again only after a rollback. It
+     * is not counted among the rivals. */
     const struct declaration *switched;
 };
 

@@ -19,8 +19,8 @@ struct deployment {
     bool accept; /* changes a key function even if that is unsafe */
 };
 
-/** Returns the refusal that deployment_claim would return now, so that it can
- * come before other parts of the deployment change anything. */
+/** Returns the refusal that deployment_claim would return now, so that the
+ * caller can refuse the deployment before it changes anything. */
 enum status deployment_check(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 
@@ -32,9 +32,10 @@ enum status deployment_claim(const struct deployment *deployment,
                              struct diag *diag) MUST_CHECK;
 
 enum deployment_verdict {
-    DEPLOYMENT_LEAVE, /* there is nothing to take back, or it is in use */
+    /* no consumer is to be taken back, or live hosts run the consumers */
+    DEPLOYMENT_LEAVE,
     DEPLOYMENT_TAKE,
-    DEPLOYMENT_WAIT, /* the other hosts may be dead; ask again */
+    DEPLOYMENT_WAIT, /* the other hosts may be dead; call again */
 };
 
 /** The state of deployment_contest between its calls. Initially zero. */
@@ -42,12 +43,13 @@ struct deployment_contest {
     enum deployment_verdict verdict;
     char note[DIAG_MESSAGE_SIZE]; /* the verdict for the operator, or empty */
     int64_t since;                /* monotonic time of the first call */
-    int64_t heartbeat;            /* the other hosts' latest one at that time */
+    /* the other hosts' latest heartbeat as of `since` */
+    int64_t heartbeat;
 };
 
 /** Decides whether running scripts should take back the consumers that a later
- * deployment owns. Without `force`, they should only if the hosts of that
- * deployment have left or send no heartbeats. */
+ * deployment owns. Without `force`, the scripts take them back only if the
+ * hosts of that deployment have left or send no heartbeats. */
 enum status deployment_contest(struct application *app, bool force,
                                struct deployment_contest *contest,
                                struct diag *diag) MUST_CHECK;
@@ -55,7 +57,8 @@ enum status deployment_contest(struct application *app, bool force,
 /** What deployment_adopt has seen of one consumer. Initially zero. */
 struct deployment_absence {
     struct owner owner;
-    int64_t since; /* monotonic time when no instance ran it first, or 0 */
+    /* monotonic time since which no instance has run the consumer, or 0 */
+    int64_t since;
     bool logged;
 };
 

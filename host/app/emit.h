@@ -21,8 +21,8 @@ enum status emit_write(struct application *app,
                        struct append_result *results, size_t *bad,
                        struct diag *diag) MUST_CHECK;
 
-/** False if writing the events again would run a listener twice, because their
- * ids are not stored. */
+/** Returns false if writing the events again would run a listener twice,
+ * because the events' ids are not stored. */
 bool emit_can_repeat(const struct application *app,
                      const struct append_event *events, size_t count);
 

@@ -17,14 +17,15 @@ bool job_requests_are_served(const struct script *script);
 enum status job_requests_open(struct application *app,
                               struct diag *diag) MUST_CHECK;
 
-/** What a host remembers between two steps. It starts as zero. */
+/** State that a host keeps between two steps. Initialize it to zero. */
 struct job_requests {
     int64_t singly_until; /* requests up to this arrival run one at a time */
     int64_t refused;      /* dead letters that the last step has created */
     bool waiting;         /* another host is working on the next requests */
 };
 
-/** Handles at most one page, and sets *worked if it has. */
+/** Handles at most one page of requests, and sets *worked if it handled a
+ * page. */
 enum status job_requests_step(struct application *app,
                               struct job_requests *state, bool *worked,
                               struct diag *diag) MUST_CHECK;

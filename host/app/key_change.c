@@ -28,7 +28,8 @@ struct keys {
     const struct checkpoints *checkpoints;
     int64_t position;
     struct buffer joined;
-    /* Whether some key's partition has passed the message, or has not. */
+    /* Whether the partition of any key has passed the message, and whether the
+     * partition of any key has yet to read it. */
     bool passed, unread;
 };
 
@@ -69,8 +70,9 @@ static bool find_keys(const struct gap *gap, struct script *script,
     return true;
 }
 
-/* A message for which the former function fails is safe: each partition that
- * read it has recorded it, and will retry it with the new function. */
+/* A message for which the former key function fails is safe: each partition
+ * that read the message has recorded the failure, and will retry with the new
+ * function. */
 static void inspect(struct gap *gap, const struct message *m)
 {
     const struct key_change *change = gap->change;
@@ -116,7 +118,8 @@ static enum status scan(struct gap *gap, struct diag *diag)
     enum status status = topic_mark_read(&app->topics, app->db, app->catalog,
                                          gap->source, &mark, diag);
 
-    /* A partition that has missed deleted messages must still notice that. */
+    /* A partition that has missed deleted messages must still detect the
+     * loss. */
     gap->pending = status == STATUS_OK && mark.start > gap->lowest;
     while (status == STATUS_OK && range.after < range.upto &&
            !(gap->pending && gap->moves)) {
@@ -267,9 +270,9 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
     return status;
 }
 
-/* A key function with unchanged text may call code that has changed. Only its
- * results show that, so it is tried on the latest and on the unfinished
- * messages. */
+/* A key function with unchanged text may call code that has changed. Only the
+ * keys reveal such a change, so both versions are run on the latest and on the
+ * unfinished messages. */
 static enum status try_former(const struct key_change *change,
                               const struct declaration *former, bool *differs,
                               struct diag *diag)

@@ -11,8 +11,9 @@
 #include "consumer/store/owner.h"
 
 struct key_change {
-    /* If its running scripts have the owner's key function, that function tells
-     * which messages were applied. Otherwise every message counts as unsafe. */
+    /* If the application's running scripts have the owner's key function, that
+     * function determines which messages were applied. Otherwise every message
+     * counts as unsafe. */
     struct application *app;
     struct script *script; /* the scripts that are being deployed */
     const struct declaration *declaration; /* in `script` */

@@ -112,7 +112,8 @@ enum status needed_rights_read_models(struct application *app,
     enum status status = STATUS_OK;
 
     for (size_t i = 0; i < ndeclarations && status == STATUS_OK; i++) {
-        /* a rebuild creates an unfit table and then owns it */
+        /* Skip an unfit table: a rebuild creates it, and the database user
+         * then owns it. */
         bool unfit = true;
 
         if (list[i].kind == DECLARATION_PROJECTION)

@@ -246,9 +246,12 @@ static enum status find_lost_checkpoints(struct search *s,
     return *lost ? STATUS_OK : status;
 }
 
-/* Subscribes to all sources at once. With `rebuild`, the first host that sees
- * the state resets the projection. `before` is the row that led to this call;
- * if its epoch has changed, another host has done the reset. */
+/*
+ * Subscribes to all sources at once. With `rebuild`, the first host that sees
+ * the consumer's new state resets the projection. `before` is the consumer row
+ * that led to this call; if the epoch has changed since, another host has done
+ * the reset.
+ */
 static enum status subscribe(struct application *app,
                              const struct declaration *d,
                              const struct consumer_row *before, bool rebuild,
@@ -273,8 +276,9 @@ static enum status subscribe(struct application *app,
     return status;
 }
 
-/* Lets a SQL projection run again after an unsubscribe. Rows in its tables need
- * a `reset`. Without a tables file, the host cannot look for rows. */
+/* Lets a SQL projection run again after an unsubscribe. If its tables have
+ * rows, it needs a `reset`. Without a tables file, the host cannot look for
+ * rows. */
 static enum status return_sql(struct search *s, const struct consumer_row *row,
                               struct diag *diag)
 {

@@ -400,8 +400,8 @@ static enum status prepare(struct application *app, const struct script *script,
     return status;
 }
 
-/* If DDL commits implicitly, it releases the locks, so the rows are locked and
- * read again. */
+/* If DDL commits implicitly, the commit releases the locks, so the rows are
+ * locked and read again. */
 static enum status rename_all(struct application *app,
                               const struct script *script, struct rename *list,
                               size_t count, struct arena *arena,

@@ -141,8 +141,8 @@ static enum status change_table(void *arg, bool *changed, struct diag *diag)
     return status;
 }
 
-/* Creates the tables that a changed file adds. An unchanged file has run
- * before, and may fail now because it lacks IF NOT EXISTS. */
+/* Creates the tables that a changed tables file adds. An unchanged file is
+ * skipped: it has run before, and could fail now if it lacks IF NOT EXISTS. */
 static enum status run_tables_file(struct application *app,
                                    const struct declared_consumer *declared,
                                    struct diag *diag)

@@ -44,7 +44,7 @@ enum status rebuild_run_check(struct application *app,
                               struct diag *diag) MUST_CHECK;
 
 /** Changes the query table and starts the rebuild, unless another process has
- * just done so. */
+ * just started it. */
 enum status rebuild_run_on_change(struct application *app,
                                   struct declared_consumer *declared,
                                   struct diag *diag) MUST_CHECK;

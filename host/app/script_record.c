@@ -45,7 +45,7 @@ static enum status take_time(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Deletes the machine's oldest rows, in the caller's transaction. */
+/* Deletes the machine's oldest script records, in the caller's transaction. */
 static enum status prune(struct application *app, const char *name,
                          struct diag *diag)
 {

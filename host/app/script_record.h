@@ -10,7 +10,8 @@
 #include "app/application.h"
 #include "base/digest.h"
 
-/* A host counts as gone after it has missed this many confirmations. */
+/* A host counts as stopped after it has missed this many calls of
+ * script_record_seen. */
 #define SCRIPT_RECORD_MISSED 4
 
 /* Column width in characters; longer text is truncated. */
@@ -35,8 +36,9 @@ enum status script_record_write(struct application *app,
                                 const struct script_record *record,
                                 struct diag *diag) MUST_CHECK;
 
-/** The interval at which a host calls script_record_seen. It follows
- * lease.duration, so a killed host is gone soon after its leases. */
+/** The interval at which a host calls script_record_seen. The interval depends
+ * on lease.duration, so a killed host counts as stopped soon after its leases
+ * expire. */
 int64_t script_record_interval(const struct application *app);
 
 /**

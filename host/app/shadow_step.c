@@ -80,8 +80,9 @@ static enum status rename_tables(struct shadow *s, int64_t now,
     return status == STATUS_OK ? enter(s, SHADOW_SYNCING, now, diag) : status;
 }
 
-/* Indexes and grants may have changed since the start. Copying them can commit
- * and release the locks, so the conditions are checked twice. */
+/* Indexes and grants may have changed since the rebuild started. Copying them
+ * can commit and release the locks, so the conditions for the switch are
+ * checked twice. */
 static enum status switch_over(struct shadow *s, int64_t now, struct diag *diag)
 {
     const struct table_swap swap = {s->db, s->catalog, s->live_table, s->table,

@@ -9,7 +9,8 @@
 #include "app/application.h"
 #include "consumer/store/shadow.h"
 
-/** Returns a shadow that is not read yet. Free it with shadow_free. */
+/** Returns a shadow whose stored state has not been read yet. Free it with
+ * shadow_free. */
 struct shadow shadow_step_of(const struct application *app,
                              const char *projection);
 /** shadow_read in a transaction of its own. */

@@ -239,8 +239,8 @@ static enum status check_start(struct request *r, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Whether the order repeats an earlier one. A repeated order must not discard a
- * running replay or the table kept for a rollback. */
+/* Whether the rebuild request repeats an earlier one. A repeated request must
+ * not discard a running replay or the table kept for a rollback. */
 static bool is_repeat(const struct request *r)
 {
     const struct shadow *s = &r->shadow;

@@ -25,8 +25,9 @@ enum status side_by_side_read_defers(struct application *app,
 bool side_by_side_is_previous(const struct shadow *shadow,
                               const struct declaration *declaration);
 
-/** Starts a side-by-side rebuild. Leaves report->side_by_side false if the
- * order is for an in-place rebuild. REFUSED says what prevents the rebuild. */
+/** Starts a side-by-side rebuild. Leaves report->side_by_side false if an
+ * in-place rebuild is requested. A REFUSED error states what prevents the
+ * rebuild. */
 enum status side_by_side_run(struct application *app,
                              const struct declaration *declaration,
                              const struct rebuild_order *order,

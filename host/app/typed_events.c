@@ -223,7 +223,8 @@ static enum status register_listeners(struct application *app,
     return status;
 }
 
-/* Jobs run without their details, unless a listener has on_failed. */
+/* Jobs can run without the table of job details, unless a listener has
+ * on_failed. */
 static enum status prepare_details(struct application *app,
                                    const struct event_types *types,
                                    struct diag *diag)

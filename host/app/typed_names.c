@@ -4,8 +4,9 @@
 #include "model/typed/typed_layout.h"
 #include "sql_statements.h"
 
-/* How long the cached names are valid. A failing query is logged by the server,
- * so it is repeated less often. */
+/* How long the cached names are valid, and how long a failed read is
+ * remembered. The server logs each failed query, so a failed read is repeated
+ * less often. */
 #define VALID_FOR    CLOCK_SECOND
 #define UNUSABLE_FOR (60 * CLOCK_SECOND)
 

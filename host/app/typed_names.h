@@ -27,11 +27,11 @@ struct typed_names {
     size_t count;
     bool usable;       /* the table could be read */
     int64_t valid_for; /* microseconds from `read_at` */
-    int64_t read_at;   /* clock_monotonic */
+    int64_t read_at;   /* monotonic time of the last read */
 };
 
-/** INVALID, with the event's index in *bad, if its type is typed in the
- * database and unknown to the application's scripts. */
+/** INVALID, with the event's index in *bad, if the database lists an event's
+ * type as typed and the application's scripts do not know that type. */
 enum status typed_names_check(struct application *app,
                               const struct append_event *events, size_t count,
                               size_t *bad, struct diag *diag) MUST_CHECK;
