@@ -24,7 +24,8 @@ enum status collection_open(const struct connector_settings *settings,
 
 struct collection_counts {
     int64_t pending, processing, parked;
-    int64_t oldest_at; /* the earliest created_at among them; 0: none */
+    /* earliest created_at of the unsent documents; 0: none */
+    int64_t oldest_at;
 };
 
 /** Connects and counts the unsent documents. CONFIG or UNAVAILABLE. */

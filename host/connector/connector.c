@@ -11,10 +11,11 @@ struct connector {
     bool unacknowledged;
     bool drained;
     int64_t read_through;
-    /* The backlog that was measured at `goal_at` (0: none) is consumed after
-     * `owed` more messages. */
+    /* `goal_at` is the monotonic time at which a backlog was measured, or 0.
+     * That backlog is consumed after `owed` more messages are acknowledged. */
     int64_t goal_at, owed;
-    size_t received; /* messages of the last batch, without gaps */
+    /* number of messages in the last batch, excluding gap placeholders */
+    size_t received;
 };
 
 static enum status choose_transport(struct connector *connector,

@@ -31,12 +31,13 @@ struct connector_target {
 };
 
 enum connector_outcome {
-    CONNECTOR_SENT,     /* the destination has stored or accepted it */
+    CONNECTOR_SENT,     /* the destination has stored or accepted the message */
     CONNECTOR_REJECTED, /* this message was refused; the attempt counts */
     CONNECTOR_OVERSIZE, /* the message is too large for any retry; park it */
     CONNECTOR_OUTAGE,   /* not this message's fault: the publisher backs off */
-    CONNECTOR_TIMEOUT,  /* sent without an answer; it may have arrived */
-    CONNECTOR_GONE,     /* HTTP 410: pause the publisher */
+    /* sent but not answered; the message may have arrived */
+    CONNECTOR_TIMEOUT,
+    CONNECTOR_GONE, /* HTTP 410: pause the publisher */
     /* The batch ended before this message; no attempt is counted, and there is
      * no backoff. */
     CONNECTOR_UNTRIED,
@@ -95,14 +96,17 @@ struct connector_mark {
     int32_t partition;
     int64_t epoch; /* how often the source was found to be recreated */
     int64_t next;
-    int64_t proof;  /* recognizes the source, or its last message; 0: none */
+    /* fingerprint of the source or of its last message; 0: none */
+    int64_t proof;
     char entry[48]; /* Redis: the id of the last entry */
-    bool moved;     /* stored when the inbox had a different `from` */
+    /* the mark was stored when the inbox had a different `from` */
+    bool moved;
     bool recreated; /* reports a new source that keeps the epoch; not stored */
 };
 
 struct connector_batch {
-    struct wire_message *messages; /* the caller's, with room for `max` */
+    /* the caller's array, with room for `max` messages */
+    struct wire_message *messages;
     size_t max;
     struct arena *arena;
     /** The stored marks, passed after the connector has set `wants_marks`.
@@ -112,7 +116,8 @@ struct connector_batch {
     size_t stored_count;
     /* results */
     size_t count;
-    struct connector_mark *marks; /* store them before acknowledging */
+    /* store these marks before acknowledging the batch */
+    struct connector_mark *marks;
     size_t mark_count;
     bool wants_marks; /* call again with the stored marks */
 };
@@ -128,12 +133,14 @@ enum status connector_receive(struct connector *connector,
                               struct diag *diag) MUST_CHECK;
 #define CONNECTOR_CONNECT_US INT64_C(5000000)
 
-/** Whether the last connector_receive found the source empty. An empty batch
- * alone does not prove that while a reader joins its group or recovers. */
+/** Whether the last connector_receive found the source empty. While a reader
+ * joins its group or recovers, a batch can be empty although the source is
+ * not. */
 bool connector_drained(const struct connector *connector);
 
-/** Counts the messages that all readers have yet to acknowledge; -1: the broker
- * cannot tell. It receives nothing. Call it with no batch outstanding. */
+/** Sets *lag to the number of messages that all readers have yet to
+ * acknowledge, or to -1 if the broker cannot report it. It receives no
+ * messages. Call it with no batch outstanding. */
 enum status connector_measure(struct connector *connector, int64_t *lag,
                               struct diag *diag) MUST_CHECK;
 

@@ -12,7 +12,7 @@
 struct connector_thread;
 
 /** The thread calls `wake` (may be NULL) after each job, once it is no longer
- * busy; uv_async_send fits. FAILED: the system refused a thread. */
+ * busy; uv_async_send is suitable. FAILED if the thread cannot be created. */
 enum status connector_thread_open(void (*wake)(void *), void *wake_data,
                                   struct connector_thread **out,
                                   struct diag *diag) MUST_CHECK;

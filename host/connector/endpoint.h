@@ -17,7 +17,7 @@ struct endpoint {
     const char *destination; /* topic, queue, subject, stream or HTTP URL */
     const char *broker, *exchange, *group, *secret;
     const char *servers; /* "host:port", or several with commas */
-    const char *host;    /* of the first server */
+    const char *host;    /* host of the first server */
     int port;
     const char *path; /* decoded, without the leading slash */
     const char *username, *password;

@@ -42,7 +42,8 @@ static void append_clean(struct buffer *out, struct text value)
             buffer_append_char(out, value.data[i]);
 }
 
-/* False: there is no such placeholder. */
+/* Appends the attribute that a placeholder names. Returns false for an unknown
+ * placeholder. */
 static bool append_attribute(const struct cloudevent *e, struct text name,
                              struct buffer *out)
 {
@@ -83,7 +84,8 @@ static bool append_attribute(const struct cloudevent *e, struct text name,
     return true;
 }
 
-/* Clears *complete if an attribute is missing. False: a bad placeholder. */
+/* Expands the template. Clears *complete if an attribute is missing, and
+ * returns false for an invalid placeholder. */
 static bool expand(const struct cloudevent *event, struct text template,
                    struct buffer *out, bool *complete)
 {

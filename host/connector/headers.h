@@ -1,7 +1,7 @@
 /*
  * Headers -- the custom headers of an outgoing message, as a JSON object of
- * strings. Those of publishers and routes are templates, in which {id} and
- * similar placeholders stand for the message's attributes.
+ * strings. The headers of publishers and routes are templates, in which {id}
+ * and similar placeholders stand for the message's attributes.
  */
 #ifndef HOST_CONNECTOR_HEADERS_H
 #define HOST_CONNECTOR_HEADERS_H

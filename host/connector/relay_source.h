@@ -17,7 +17,9 @@ struct relay_candidate {
     struct text id;  /* identifies the row; any bytes */
     struct text key; /* TEXT_NONE: unordered */
     enum relay_state state;
-    int64_t due_at; /* PENDING: next attempt; CLAIMED: expiry; 0: now */
+    /* time of the next attempt (PENDING) or of the claim's expiry (CLAIMED); 0:
+     * now */
+    int64_t due_at;
 };
 
 /** A claimed row. Its texts are valid during the callback. */
@@ -57,17 +59,18 @@ typedef void (*relay_row_fn)(void *arg, const struct relay_row *row);
 
 struct relay_source_ops {
     /** Reports the first `limit` unsent rows of any state in delivery order.
-     * If it reports a row, it must report all earlier unsent rows of that key,
-     * which one snapshot guarantees. */
+     * With each row, it must report all earlier unsent rows of the same key.
+     * Reading from one snapshot guarantees that. */
     enum status (*scan)(void *self, size_t limit, relay_candidate_fn fn,
                         void *arg, struct diag *diag);
-    /** Claims those of the rows that are pending and due, or whose claim has
-     * expired, adds 1 to their attempts and reports them in any order. */
+    /** Claims each row in `ids` that is pending and due, or whose claim has
+     * expired. Adds 1 to the attempts of the claimed rows, and reports them in
+     * any order. */
     enum status (*claim)(void *self, const struct relay_claim *claim,
                          const struct text *ids, size_t count, relay_row_fn fn,
                          void *arg, struct diag *diag);
-    /** Stores the outcome of rows that still have the token, and clears the
-     * token. It is repeated after a failure. */
+    /** Stores the outcome of rows that still have the claim's token, and clears
+     * the token. The call is repeated after a failure. */
     enum status (*settle)(void *self, const struct relay_claim *claim,
                           const struct relay_outcome *outcome,
                           struct diag *diag);

@@ -29,7 +29,7 @@ struct transport_batch {
 struct transport_receipt {
     struct wire_message *messages;
     size_t count, max;
-    int64_t deadline; /* for the first message */
+    int64_t deadline; /* deadline for receiving the first message */
     struct arena *arena;
     size_t bytes;
     size_t gaps;      /* number of messages that stand for gaps */
@@ -45,9 +45,9 @@ struct transport_receipt {
 struct transport_backlog {
     int64_t lag;    /* starts as -1, which means unknown */
     int64_t unseen; /* at most this many more messages may be in transit */
-    /** Whether the backlog has been consumed that was measured when this flag
-     * was last true. The transport sets it for a shared source; otherwise
-     * connector.c counts the messages. */
+    /** Whether the readers have consumed the backlog that was measured when
+     * this flag was last true. The transport sets the flag for a shared source;
+     * otherwise connector.c counts the messages. */
     bool reached;
 };
 
@@ -110,8 +110,8 @@ void transport_add_position(struct transport_receipt *receipt,
                             const struct connector_mark *mark,
                             const char *format, ...) PRINTF_LIKE(3, 4);
 
-/** Adds a message that stands for `count` deleted ones; the format says where
- * they were. Unless `exact`, the count is an upper limit. */
+/** Adds a placeholder for `count` deleted messages; the format describes their
+ * positions. Unless `exact` is set, the count is an upper limit. */
 void transport_add_gap(struct transport_receipt *receipt,
                        const struct connector_mark *mark, int64_t count,
                        bool exact, const char *format, ...) PRINTF_LIKE(5, 6);
@@ -137,7 +137,8 @@ enum status transport_check_options(const struct endpoint *endpoint,
                                     struct diag *diag) MUST_CHECK;
 /** NULL when the option is not set. */
 const char *transport_option(const struct endpoint *endpoint, const char *name);
-/** Keeps *value when the option is not set. CONFIG: not from 1 to `max`. */
+/** Reads an integer option; *value is unchanged if the option is not set.
+ * CONFIG unless the value is from 1 to `max`. */
 enum status transport_count_option(const struct endpoint *endpoint,
                                    const char *name, long max, long *value,
                                    struct diag *diag) MUST_CHECK;

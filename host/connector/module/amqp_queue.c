@@ -78,7 +78,7 @@ enum status rabbit_consume(struct rabbit *rabbit, struct diag *diag)
         status = subscribe(rabbit, true, diag);
     }
     /* A queue with x-single-active-consumer refuses exclusive consumers even if
-     * it has none, and gives the same guarantee itself. */
+     * it has no consumer. Such a queue guarantees a single reader itself. */
     if (rabbit->consumers == 0 &&
         recover(rabbit, status, diag, "in exclusive use")) {
         struct diag refusal = *diag;
@@ -109,8 +109,8 @@ enum status rabbit_measure(void *session, struct transport_backlog *backlog,
     status = rabbit_count(rabbit, diag);
     rabbit->deadline = 0;
     backlog->lag = rabbit->backlog;
-    /* The count omits deliveries that the broker has already sent. They arrive
-     * before the reply. */
+    /* The queue's message count omits deliveries that the broker has already
+     * sent. Those deliveries arrive before the reply with the count. */
     if (amqp_frames_enqueued(rabbit->connection) || !rabbit->consuming)
         backlog->unseen = PREFETCH;
     return status;

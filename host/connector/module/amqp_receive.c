@@ -72,7 +72,8 @@ static void take_headers(const amqp_basic_properties_t *p,
     for (int i = 0; i < count; i++) {
         amqp_bytes_t name = p->headers.entries[i].key;
 
-        /* With ce_, the decoder knows that the value is not percent-encoded. */
+        /* Rewrite the prefix ce- as ce_, which tells the decoder that the value
+         * is not percent-encoded. */
         if (name.len > 3 && strncasecmp(name.bytes, "ce-", 3) == 0)
             ((char *)name.bytes)[2] = '_';
         buffer_clear(&value);
@@ -138,8 +139,8 @@ static void follow_stream(struct rabbit *rabbit,
     int64_t next = stream->mark.next, proof = transport_proof(receipt, 0);
     int64_t offset = -1;
 
-    /* The broker appends its header, and a forwarded message may have one too.
-     */
+    /* Use the last offset header: the broker appends its own, and a forwarded
+     * message may already have one. */
     for (size_t i = 0; i < message.header_count; i++)
         if (text_equal(message.headers[i].name,
                        TEXT_LITERAL("x-stream-offset")))

@@ -110,7 +110,7 @@ static void *watch(void *session)
 static enum status configure_tls(struct rabbit *rabbit, amqp_socket_t *socket,
                                  struct diag *diag)
 {
-    /* The library's own check of the host does not accept addresses. */
+    /* The library's own host name check does not accept IP addresses. */
     amqp_ssl_socket_set_verify_peer(socket, 1);
     amqp_ssl_socket_set_verify_hostname(socket, 0);
     rabbit->trust.host = rabbit->endpoint->host;

@@ -25,7 +25,8 @@ struct rabbit_stream {
         RABBIT_READING,
         RABBIT_STALE, /* subscribe again once the mark is stored */
     } phase;
-    int64_t heard_at; /* time of the last delivery, or of the subscription */
+    /* monotonic time of the last delivery, or of the subscription */
+    int64_t heard_at;
 };
 
 struct rabbit {
@@ -41,8 +42,9 @@ struct rabbit {
     /* librabbitmq's writes have no timeout, and a broker that is short of
      * memory stops reading. A watchdog shuts the socket down instead. */
     pthread_t watchdog;
-    int watched;              /* a duplicate of the socket; -1: no watchdog */
-    _Atomic int64_t deadline; /* of the running call; 0: none */
+    int watched; /* a duplicate of the socket; -1: no watchdog */
+    /* monotonic deadline of the running call; 0: none */
+    _Atomic int64_t deadline;
 };
 
 /** Reports a library status. BUSY after the deadline, else UNAVAILABLE. */
@@ -53,8 +55,8 @@ enum status rabbit_reply(struct rabbit *rabbit, amqp_rpc_reply_t reply,
 /** rabbit_reply for the last synchronous method. */
 enum status rabbit_last_reply(struct rabbit *rabbit, struct diag *diag);
 
-/** Waits for a method; its id is 0 when none came. REFUSED: the server closed
- * the channel or the connection. */
+/** Waits for an AMQP method; the method's id is 0 if none arrived. REFUSED: the
+ * server closed the channel or the connection. */
 enum status rabbit_next(struct rabbit *rabbit, int wait_ms,
                         amqp_method_t *method, struct diag *diag);
 

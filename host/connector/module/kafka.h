@@ -12,13 +12,15 @@
  * hash of the record before that offset. */
 struct kafka_partition {
     struct connector_mark mark;
-    /* Offsets at the time of assignment; committed < 0: none. */
+    /* The partition's lowest and committed offsets when it was assigned.
+     * `committed` is negative if no offset was committed. */
     int64_t low, committed;
     int64_t position; /* the offset that is expected next */
     /* The record before the mark is being fetched, to check that the topic was
      * not recreated. */
     bool checking;
-    /* Start of an unreported gap that ends at `low`; < 0: none. */
+    /* First offset of an unreported gap that ends at `low`; negative if there
+     * is no gap. */
     int64_t gap_from;
     bool at_end;
     /* An offset was committed, so a missing offset means that the topic was
@@ -69,7 +71,8 @@ struct kafka_partition *kafka_partition(const struct kafka *kafka, int32_t id);
 enum status kafka_take_offer(struct kafka *kafka,
                              struct transport_receipt *receipt,
                              struct diag *diag);
-/** Decides where a partition continues, and returns that offset. */
+/** Sets the offset at which reading of the partition continues, and returns
+ * it. */
 int64_t kafka_continue(struct kafka *kafka, struct kafka_partition *partition,
                        bool recreated);
 /** Includes the offset in the next commit. */

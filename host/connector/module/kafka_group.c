@@ -129,7 +129,8 @@ static int64_t locate(struct kafka *kafka, struct kafka_partition *p,
         if (p->committed >= p->low)
             kafka_advance(kafka, p->mark.partition, p->committed);
     }
-    /* A group without a stored mark gets one from its last committed record. */
+    /* If no mark is stored, derive the mark from the group's committed
+     * offset. */
     if (p->mark.next == 0 && p->committed > p->low)
         p->mark.next = p->committed;
     if (p->mark.next <= p->low)

@@ -33,7 +33,8 @@ static void check(struct kafka *kafka, struct kafka_partition *p,
                   struct transport_receipt *receipt)
 {
     bool found = !message->err && message->offset == p->mark.next - 1;
-    /* Compaction may have removed the record, but not the group's offset. */
+    /* Compaction may have removed the record, but compaction does not remove
+     * the group's committed offset. */
     bool recreated = p->mark.proof != 0 && !p->has_commit;
     int64_t from;
 
@@ -73,7 +74,8 @@ static void take(struct kafka *kafka, const rd_kafka_message_t *message,
                                message->offset);
         transport_mark(receipt, &p->mark);
     }
-    /* The end can lie after transaction markers, which are not a backlog. */
+    /* The partition's end can lie after transaction markers, which are not a
+     * backlog. */
     if (!p->at_end || message->offset > p->position) {
         p->position = message->offset + !p->at_end;
         kafka_advance(kafka, message->partition, p->position);

@@ -197,7 +197,8 @@ static enum status mark_claimed(struct mongodb *mongo,
         "{", "status", "pending", "available_at", NOT_AFTER(claim->now), "}",
         "{", "status", "processing",
              "claim_expires_at", NOT_AFTER(claim->now), "}", "]");
-    /* A pipeline, because $inc fails the whole batch on a null counter. */
+    /* The update is a pipeline, because $inc fails the whole batch on a null
+     * counter. */
     add_update(bulk, filter, BCON_NEW("0", "{", "$set", "{",
         "status", "processing",
         "processing_at", DATE(claim->now),

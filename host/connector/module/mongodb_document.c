@@ -135,7 +135,7 @@ static int64_t count_field(const bson_t *document, const char *name)
     return value > 0 ? value : 0;
 }
 
-/* 0 unless the field is a date. */
+/* Returns the time in a date field, or 0 for any other field. */
 static int64_t time_field(const bson_t *document, const char *name)
 {
     bson_iter_t field;

@@ -10,7 +10,8 @@
 
 struct request {
     struct buffer subject, body;
-    int64_t deadline;        /* 0: the default timeout from now */
+    /* monotonic time; 0: the default timeout from now */
+    int64_t deadline;
     struct json_value reply; /* valid until the link's next read */
 };
 

@@ -44,7 +44,8 @@ int64_t nats_link_integer(struct json_value object, const char *path)
                : 0;
 }
 
-/* Handles a call that moved no bytes. OK: try again. */
+/* Handles a send or receive that moved no bytes. OK means that the caller
+ * should try again. */
 static enum status stalled(struct nats_link *link, int result, short events,
                            int64_t deadline, struct diag *diag)
 {
@@ -306,8 +307,9 @@ enum status nats_link_open(struct nats_link *link,
         servers[count] = (struct text){at, strcspn(at, ",")};
         at += servers[count++].len;
     }
-    /* A random start spreads the hosts over a cluster. Each server gets a share
-     * of the time, so that a frozen one does not hide the others. */
+    /* A random first server spreads the hosts over a cluster. Each server gets
+     * a share of the timeout, so that a frozen server leaves time to try the
+     * remaining servers. */
     first = randombytes_uniform((uint32_t)count);
     for (size_t i = 0; status != STATUS_OK && i < count; i++) {
         int64_t now = clock_monotonic();

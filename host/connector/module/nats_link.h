@@ -53,8 +53,9 @@ enum status nats_link_read(struct nats_link *link, int64_t deadline,
 int64_t nats_link_token(const struct nats_link *link,
                         const struct nats_frame *message);
 
-/** A member of checked JSON by a path such as "state.first_seq"; null if it is
- * absent. nats_link_integer returns 0 then. */
+/** Finds a member of validated JSON by a path such as "state.first_seq". For an
+ * absent member, nats_link_member returns JSON null and nats_link_integer
+ * returns 0. */
 struct json_value nats_link_member(struct json_value object, const char *path);
 int64_t nats_link_integer(struct json_value object, const char *path);
 

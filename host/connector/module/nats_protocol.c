@@ -38,7 +38,7 @@ static struct text trim(struct text text)
     return text;
 }
 
-/* -1 unless the text is a decimal number. */
+/* Parses a decimal number; returns -1 for any other text. */
 static int64_t number(struct text text)
 {
     int64_t value = 0;

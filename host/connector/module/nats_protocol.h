@@ -38,7 +38,7 @@ int nats_protocol_status(struct text headers);
 bool nats_protocol_header(struct text *rest, struct wire_header *header);
 
 struct nats_delivery {
-    int64_t sequence; /* in the stream */
+    int64_t sequence; /* sequence number in the stream */
     int64_t number;   /* the consumer's count of deliveries */
     int64_t waiting;  /* messages that have not been delivered yet */
 };

@@ -1,11 +1,12 @@
 /*
  * JetStream redelivers an unacknowledged message only after a delay, and sends
- * newer ones meanwhile. To keep the order, a reader holds messages back until
- * it has every unacknowledged one. It checks that after connecting, and when
- * the delivery count shows that a message went to another reader.
+ * newer messages meanwhile. To keep the order, a reader holds messages back
+ * until it has every unacknowledged message. The reader checks for missing
+ * messages after connecting, and when the delivery count shows that a message
+ * went to another reader.
  *
  * The mark's `next` is the first sequence number that has not been accounted
- * for, and its proof identifies the stream.
+ * for, and its `proof` identifies the stream.
  */
 #include "connector/module/nats_session.h"
 
@@ -110,7 +111,8 @@ static enum status fetch(struct jetstream *js, size_t count, struct diag *diag)
     return status;
 }
 
-/* A fetch waits until it is full, so it asks only for messages that exist. */
+/* The server holds a fetch open until it is full, so request only as many
+ * messages as exist. */
 static enum status fetch_batch(struct jetstream *js, size_t max,
                                struct diag *diag)
 {
@@ -210,7 +212,7 @@ static enum status resume(struct jetstream *js,
     return STATUS_OK;
 }
 
-/* This also detects a consumer that was deleted. */
+/* The idle check also detects a deleted JetStream consumer. */
 static enum status check_idle(struct jetstream *js,
                               struct transport_receipt *receipt,
                               struct diag *diag)

@@ -12,7 +12,7 @@
 
 struct jetstream_held {
     struct buffer frame;
-    int64_t sequence; /* in the stream */
+    int64_t sequence; /* sequence number in the stream */
 };
 
 struct jetstream_stream {
@@ -32,7 +32,7 @@ struct jetstream_consumer {
 struct jetstream {
     struct nats_link link;
     /* Reader: */
-    struct buffer stream, durable;                /* names */
+    struct buffer stream, durable; /* stream and consumer names */
     struct jetstream_held held[JETSTREAM_WINDOW]; /* sorted by sequence */
     size_t held_count;
     /* This many leading entries of `held` form the current batch. */
@@ -42,8 +42,9 @@ struct jetstream {
     bool resumed;    /* `mark` is current */
     struct connector_mark mark;
     struct jetstream_stream about;
-    bool behind;       /* messages were waiting after the last batch */
-    int64_t marked_at; /* when an idle reader last moved its mark */
+    bool behind; /* messages were waiting after the last batch */
+    /* monotonic time when an idle reader last moved its mark */
+    int64_t marked_at;
 };
 
 enum status jetstream_publish(void *session, struct transport_batch *batch,

@@ -40,7 +40,8 @@ static enum status redis_connect(void *session, const struct endpoint *e,
     else if (status == STATUS_OK && e->password != NULL)
         status = redis_link_call(link, deadline, diag, "AUTH", e->password,
                                  NULL);
-    /* The server's text is dropped, because it can quote the arguments. */
+    /* The server's error text is dropped, because it can quote the
+     * credentials. */
     if (status == STATUS_REFUSED)
         return diag_set(diag, status, "authentication failed");
     if (status == STATUS_OK && e->path != NULL)

@@ -97,8 +97,9 @@ static bool starts_after(const struct survey *s, struct text id)
     return s->length == 0 || redis_compare_ids(s->first, id) > 0;
 }
 
-/* The entries that were read are gone, but the stream has not deleted as many,
- * and the group is new. */
+/* Whether the stream lacks the mark's history: the entries that were read are
+ * gone, the stream has deleted fewer entries than were read, and the group is
+ * new. */
 static bool lacks_history(const struct survey *s,
                           const struct connector_mark *mark)
 {
@@ -180,7 +181,8 @@ enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
     redis->audited_at = clock_monotonic();
     if (status != STATUS_OK || s.added < 0 || s.pending != 0)
         return status;
-    /* Another reader has moved the group. Its counter is only an estimate. */
+    /* Another reader has advanced the group. The group's count of read entries
+     * is only an estimate. */
     if (redis_compare_ids(s.delivered, text_of(mark->entry)) > 0) {
         redis_mark_entry(redis, s.delivered, 0);
         mark->next = before.next < 0 && starts_after(&s, s.delivered) ? s.read

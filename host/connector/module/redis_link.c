@@ -50,7 +50,8 @@ void redis_link_queue(struct redis_link *link, const struct text *words,
     }
 }
 
-/* Handles a send or receive that moved no bytes. OK: try again. */
+/* Handles a send or receive that moved no bytes. OK means that the caller
+ * should try again. */
 static enum status stalled(struct redis_link *link, CURLcode code, short events,
                            int64_t deadline, struct diag *diag)
 {

@@ -13,9 +13,11 @@ struct redis {
     /* Reader: */
     struct text *ack; /* the XACK command for the last batch */
     size_t ack_words;
-    size_t read_count; /* entries that fit a batch, judged by the last one */
+    /* number of entries that fit a batch, estimated from the last batch */
+    size_t read_count;
     bool resumed;
-    /* `next` counts the entries that were added up to `entry`; -1: unknown. */
+    /* The mark's `next` is the number of entries added to the stream up to its
+     * `entry`, or -1 if unknown. */
     struct connector_mark mark;
     int64_t audited_at;
 };
