@@ -16,7 +16,7 @@
 
 #define BATCH_MAX INT64_C(100000) /* events per transaction */
 
-/* The default is small, because other writers wait for the positions and
+/* The default batch is small, because other writers wait for the positions and
  * streams that a transaction holds. */
 #define BATCH_USUAL INT64_C(500)
 
@@ -72,8 +72,8 @@ static void count_results(struct run *run)
     totals->place = input_place(run->reader);
 }
 
-/* Adds what was committed to the error, so that the user knows where to
- * resume. */
+/* Adds the progress that was committed to the error message, so that the user
+ * knows where to resume. */
 static enum status say_what_was_kept(const struct run *run, struct diag *diag)
 {
     const struct totals *totals = &run->totals;

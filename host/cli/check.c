@@ -242,7 +242,7 @@ static void write_publisher(struct buffer *out,
 
     buffer_append_char(out, '{');
     write_place(out, &first, publisher->name, publisher->file, publisher->line);
-    /* Null if the publisher is a function. */
+    /* `to` is null if the publisher is a function. */
     json_member_string(out, &first, "to", publisher->to);
     buffer_append_char(out, '}');
 }

@@ -25,8 +25,9 @@ struct application; /* app/application.h */
 
 /** A subcommand's option or a global option. A list ends with a NULL name. */
 struct cli_option {
-    const char *name;           /* long name without dashes */
-    const char *argument;       /* its name in the help, "N"; NULL for a flag */
+    const char *name; /* long name without dashes */
+    /* placeholder in the help, such as "N"; NULL for a flag */
+    const char *argument;
     const char *doc;            /* one line */
     char letter;                /* short form, such as 'h', or 0 */
     bool optional;              /* the argument is an optional number */
@@ -79,8 +80,8 @@ struct cli {
     const char *database; /* --database, or NULL */
     char **args;          /* positional arguments, NULL-terminated */
     int nargs;
-    /* Overrides the exit code that the status implies, as `test` does;
-     * otherwise -1. If it is set, no error is printed. */
+    /* Overrides the exit code that the status implies, as `moontide test` does;
+     * -1 means no override. With an override, no error is printed. */
     int exit_code;
     struct log_queue *log_queue; /* NULL: `err` is written directly */
     /* At exit, the process waits for the log queue to drain, unless this flag

@@ -96,8 +96,8 @@ static void push_schema(lua_State *L, const struct settings *settings)
     lua_setfield(L, -2, "schema");
 }
 
-/* Passes a configured retention period on. With the default periods, run()
- * would delete rows too early. */
+/* Passes a configured retention period to the console's host. With the default
+ * periods, run() would delete rows too early. */
 static void set_keep(lua_State *L, const char *group, int64_t us)
 {
     lua_newtable(L);

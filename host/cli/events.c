@@ -7,7 +7,8 @@
 
 #define FOLLOW_PAUSE INT64_C(250000000) /* nanoseconds */
 
-/* Prints the messages after request->after, up to the current end. */
+/* Prints the messages after request->after, up to the current end of the
+ * topic. */
 static enum status print_what_is_there(struct cli *cli, struct application *app,
                                        struct op_event_reader *request,
                                        struct event_page *page,

@@ -140,8 +140,8 @@ static enum status write_files(const char *folder,
                             "long",
                             folder);
         status = make_parents(path, strlen(folder) + 1, diag);
-        /* Other files may quote a store's event types, which stay as they are.
-         */
+        /* Only hidden files get the placeholder filled in. Other files may
+         * quote a store's event types, which must stay unchanged. */
         if (status == STATUS_OK)
             status = file->path[0] == '.' ? write_filled(path, file->text, diag)
                                           : write_file(path, file->text, diag);

@@ -17,7 +17,7 @@ struct planning {
     bool has_password;
     struct arena *arena;
     struct new_plan *plan;
-    enum status status; /* of the failure that ended the Lua code */
+    enum status status; /* status of the failure that ended the Lua code */
     struct diag error;
 };
 
@@ -116,8 +116,8 @@ static void take_event(void *arg, const struct message *message)
     lua_pop(L, 1);
 }
 
-/* Takes only the fields that decide which rows are events, and their content.
- */
+/* Reads only the declaration's fields that select the event rows and define
+ * their content. */
 static void take_declaration(lua_State *L, struct source_declaration *d)
 {
     for (int i = 0; i < SOURCE_TEXTS; i++)
@@ -251,7 +251,8 @@ enum status new_from_plan(const char *url, const char *table,
         return diag_set(diag, STATUS_FAILED,
                         "cannot determine the working folder: %s",
                         strerror(errno));
-    /* The application's folder must reach the same file. */
+    /* Resolve the URL, so that it names the same database file from the
+     * application's folder. */
     db_url_resolve(url, folder, &resolved);
     db_url_mask(resolved.data, &masked);
     p.url = resolved.data;

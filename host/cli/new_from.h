@@ -13,8 +13,8 @@
 struct new_plan {
     const struct template_file *files; /* ends with a NULL path */
     const char *summary;               /* lines that describe the store */
-    const char *json;                  /* the same as a JSON object */
-    const char *warnings;              /* lines */
+    const char *json;                  /* the summary as a JSON object */
+    const char *warnings;              /* warnings, one per line */
     const char *next;                  /* lines of suggested commands */
 };
 

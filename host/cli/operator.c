@@ -91,9 +91,9 @@ static enum status take_options(const struct cli *cli, struct op_call *call,
     return status;
 }
 
-/* Checks the options that belong to another action of the subcommand. Its flags
- * are errors. Its other options are only validated, so that one filter works
- * with `list` and then with `retry`. */
+/* Checks the options that belong to another action of the subcommand. That
+ * action's flags are errors. Its other options are only validated, so that one
+ * filter works with `list` and then with `retry`. */
 static enum status check_other_action(const struct cli *cli,
                                       const struct op *op, size_t n,
                                       struct diag *diag)

@@ -90,7 +90,8 @@ size_t output_width(struct text text)
     return width;
 }
 
-/* C0, DEL, C1 and the bidirectional control characters. */
+/* Whether the character can control a terminal: C0, DEL, C1 and the
+ * bidirectional control characters. */
 static bool drives_terminal(uint32_t code)
 {
     return code < 0x20 || (code >= 0x7f && code < 0xa0) ||

@@ -47,10 +47,8 @@ void output_safe(struct buffer *out, struct text text);
 
 #define OUTPUT_FIELD_WIDTH 14 /* fits names of up to 13 characters */
 
-/**
- * Prints one field of a record: its name in `width` columns and its escaped
- * value. Prints nothing if the value's data is NULL.
- */
+/** Prints one field of a record: its name in `width` columns and its escaped
+ * value. Prints nothing if value.data is NULL. */
 void output_field(FILE *out, int width, const char *name, struct text value);
 void output_field_id(FILE *out, int width, const char *name,
                      const struct uuid *id);

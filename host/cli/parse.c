@@ -303,8 +303,8 @@ static enum status check_arguments(const struct cli *cli, struct diag *diag)
     return STATUS_OK;
 }
 
-/* Passes the arguments on unchanged, except that a leading --help is ours and a
- * leading -- is dropped. */
+/* Passes the arguments on unchanged, except that a leading --help is handled
+ * here and a leading -- is dropped. */
 static bool pass_through(struct cli *cli, int argc, char **argv, int from)
 {
     if (from < argc &&

@@ -89,7 +89,7 @@ static void print_result(struct cli *cli, const struct op_call *call)
 /* State that --wait keeps between polls. */
 struct waiting {
     int64_t done;       /* last seen position of the replay */
-    int64_t moved_at;   /* monotonic time when it last changed */
+    int64_t moved_at;   /* monotonic time when `done` last changed */
     int without_host;   /* consecutive polls that saw no host */
     bool reported_host; /* the missing host was reported */
     bool reported;

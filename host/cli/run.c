@@ -158,7 +158,8 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     stop_within(settings->stop_timeout_us);
-    /* The log of such a run may be read slowly, with a pager. */
+    /* The log of a run with --until-idle may be read slowly, for example in a
+     * pager, so wait for the reader at exit. */
     if (cli_given(cli, "until-idle"))
         cli->keep_log_until = start.stop;
     status = start_application(&start, settings,
@@ -177,7 +178,8 @@ static enum status run_here(struct cli *cli, int hangup_fd, struct diag *diag)
     return status == STATUS_STOPPED ? STATUS_OK : status;
 }
 
-/* After `cd current`, a reload must follow that link to the next release. */
+/* If the host was started after `cd current`, where `current` is a symbolic
+ * link, a reload must follow that link to the next release. */
 static enum status supervise(struct supervisor_options *options,
                              struct diag *diag)
 {

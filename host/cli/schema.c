@@ -28,7 +28,7 @@ static enum status print_schema(struct cli *cli, const char *dialect,
     return status;
 }
 
-/* The report has a line per change. */
+/* Prints the report, which has one line per change. */
 static void print_report(struct cli *cli, struct text report)
 {
     struct buffer out = BUFFER_EMPTY;

@@ -29,9 +29,9 @@ static void prepare(FILE **stream, int fd)
     struct stat about;
     FILE *replacement;
 
-    /* Fill a closed descriptor, so that a database file cannot get its number.
-     * /dev/null is opened with the wrong access mode, so that using the stream
-     * remains an error. */
+    /* Open /dev/null on a closed descriptor, so that a database file cannot get
+     * its number. The access mode is deliberately wrong, so that using the
+     * stream remains an error. */
     if (fstat(fd, &about) != 0) {
         if (errno == EBADF)
             (void)open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY);

@@ -11,8 +11,9 @@
  * closed descriptor from being reused. */
 void streams_prepare(void);
 
-/** For the processes of a host: from now on, a stalled reader of standard error
- * blocks nothing. Needs the settings. FAILED: see log_queue_open. */
+/** For the processes of a host: queues the log, so that a stalled reader of
+ * standard error blocks nothing. Needs the settings. For FAILED, see
+ * log_queue_open. */
 enum status streams_queue_log(struct cli *cli, struct diag *diag) MUST_CHECK;
 
 /** Masks `secrets` in standard output and error while `run` executes. */

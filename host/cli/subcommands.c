@@ -74,7 +74,7 @@ static const struct cli_option load_options[] = {
 
 static const char *const input_formats[] = {"json", "csv", NULL};
 
-/* `append` has the options of `emit` after the first two. */
+/* `append` has the options of `emit`, except for the first two. */
 #define APPEND_OPTIONS (emit_options + 2)
 static const struct cli_option emit_options[] = {
     {.name = "after",

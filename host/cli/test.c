@@ -88,7 +88,7 @@ enum status cli_test(struct cli *cli, struct diag *diag)
     if (status != STATUS_OK)
         return status;
     run.scripts = settings->scripts;
-    /* Programs started by specs expect the default action. */
+    /* Programs started by specs expect the default action for SIGPIPE. */
     signal(SIGPIPE, SIG_DFL);
     status = lua_runtime_run(&runtime, diag);
     if (status == STATUS_OK)
