@@ -30,7 +30,7 @@ enum status foreign_rows_read(const struct foreign_rows *rows,
                               relay_row_fn fn, void *arg,
                               struct diag *diag) MUST_CHECK;
 
-/** Runs the table's `claim`, `sent` or `release`. */
+/** Runs the table's `claim`, `sent` or `release` statement. */
 enum status foreign_rows_update(const struct foreign_rows *rows,
                                 const struct db_sql *sql,
                                 const struct text *ids, size_t count,

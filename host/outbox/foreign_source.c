@@ -263,7 +263,7 @@ static enum status claim_rows(void *self, const struct relay_claim *claim,
 
 /* --- outcomes ------------------------------------------------------------- */
 
-/* Ends the claim of the rows that still have its token. */
+/* Ends the claim on the rows that still have the claim's token. */
 static enum status settle_rows(const struct foreign_work *work,
                                const struct text *ids, size_t count, bool sent,
                                struct diag *diag)

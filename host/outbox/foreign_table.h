@@ -15,15 +15,15 @@
  * parameters. Ids can have any type, which list parameters do not allow. */
 #define FOREIGN_TABLE_IDS 100
 
-/** Updates change only unsent rows. An update has no text if the table has none
- * of its columns. */
+/** Updates change only unsent rows. An update statement has no SQL text if the
+ * table has none of the columns that it would set. */
 struct foreign_table {
     struct arena arena;
     /* As in the foreign_*.sql files. */
     struct db_sql scan, read, summary, prune, repeated;
     struct db_sql unsent; /* counts the unsent rows with these ids */
     struct db_sql any_id; /* shows the type of the ids */
-    struct db_sql claim, sent, release; /* ?1 now */
+    struct db_sql claim, sent, release; /* parameter ?1 is the current time */
     struct db_sql fail, park; /* ?1 next attempt, ?2 status, ?3 error, ?4 id */
     int64_t sent_unit_us;     /* if not 0, `sent` takes an integer time */
     bool numeric_ids;

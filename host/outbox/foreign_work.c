@@ -29,7 +29,7 @@ static enum status transact(const struct foreign_work *work, size_t from,
     return status;
 }
 
-/* Halves a failing range until the rows at fault are alone. */
+/* Halves a failing range until each row at fault is isolated. */
 static enum status narrow(const struct foreign_work *work, size_t from,
                           size_t to, struct diag *diag)
 {

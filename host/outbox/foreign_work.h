@@ -1,7 +1,7 @@
 /*
- * Foreign work -- a transaction over rows of another program's outbox. If it
- * fails, it is halved until the rows at fault are alone, so that one refused or
- * locked row does not stop the others.
+ * Foreign work -- a transaction over rows of another program's outbox. If the
+ * transaction fails, its range is halved until each row at fault is isolated,
+ * so that one refused or locked row does not block the other rows.
  */
 #ifndef HOST_OUTBOX_FOREIGN_WORK_H
 #define HOST_OUTBOX_FOREIGN_WORK_H

@@ -16,8 +16,9 @@ struct hlc {
 
 int64_t hlc_next(struct hlc *hlc, int64_t now_us);
 
-/** Makes later stamps exceed a received one. False, and no change, if the stamp
- * is negative or more than five minutes ahead of `now_us` and of this clock. */
+/** Makes later stamps exceed a received stamp. Returns false and changes
+ * nothing if that stamp is negative, or more than five minutes ahead of both
+ * `now_us` and this clock. */
 bool hlc_observe(struct hlc *hlc, int64_t stamp, int64_t now_us);
 
 #endif

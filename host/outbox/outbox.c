@@ -50,8 +50,9 @@ static const struct db_column columns[COLUMNS] = {
 
 /* --- messages that are already staged ------------------------------------- */
 
-/* State of one call. Messages with the same route and id form a chain: the map
- * holds the last, and `before` links to the earlier ones. */
+/* State of one staging call. Messages with the same route and id form a chain:
+ * the map holds the last message, and `before` links to the earlier
+ * messages. */
 struct staging {
     const struct outgoing *messages;
     size_t count;
@@ -63,7 +64,7 @@ struct staging {
     struct buffer scratch;
     size_t *bad;
     struct arena *arena;
-    struct text *stored; /* by known message: the metadata of its row */
+    struct text *stored; /* per known message: the metadata of its row */
 };
 
 static bool same_text(struct text a, struct text b)
@@ -127,7 +128,7 @@ static const struct uuid *uuid_or_none(struct db_rows *row, size_t column,
     return id;
 }
 
-/* The id and the route, in the scratch buffer. */
+/* Builds a map key from the id and the route, in the scratch buffer. */
 static struct text name_of(struct staging *staging, const struct uuid *id,
                            struct text route)
 {
@@ -166,7 +167,7 @@ static enum status take_known(void *arg, struct db_rows *row, struct diag *diag)
     return status;
 }
 
-/* Of messages with the same route and id in one call, only the first is
+/* If several messages in one call have the same route and id, only the first is
  * staged. */
 static enum status find_twins(struct staging *staging, struct diag *diag)
 {

@@ -179,8 +179,9 @@ static enum status take_due(void *arg, struct db_rows *row, struct diag *diag)
     return STATUS_OK;
 }
 
-/* A different message may have taken an id during the delay. The delayed one
- * then gets a new id, because no handler is left that could fail. */
+/* A different message may have taken a delayed message's id during the delay.
+ * The delayed message then gets a new id, because its handler has finished and
+ * can no longer be failed. */
 static enum status stage(const struct outbox *outbox, struct release *r,
                          int64_t now, struct diag *diag)
 {

@@ -18,9 +18,11 @@ struct outbox_filter {
     const char *from; /* list this foreign outbox instead of OUTBOX */
     const char *row;  /* the id of a row in the foreign outbox */
     const char *key;
-    struct search search; /* in the key, type and error; by staging time */
-    const char *after;    /* a list starts after this id */
-    int64_t after_due;    /* and a list of delayed messages after this time */
+    /* matches text in the key, type and error, and the staging time */
+    struct search search;
+    const char *after; /* a list starts after this id */
+    /* a list of delayed messages starts after this due time */
+    int64_t after_due;
 };
 
 #define OUTBOX_FILTER_PARAMS (5 + SEARCH_PARAMS)
@@ -30,7 +32,7 @@ struct outbox_filter {
 void outbox_filter_bind(const struct outbox_filter *filter,
                         struct db_value params[OUTBOX_FILTER_PARAMS]);
 
-/** A string is NULL if its column is. */
+/** A string is NULL if its column is NULL. */
 struct outbox_row {
     const char *id;
     const char *route;
@@ -81,7 +83,7 @@ enum status outbox_list_total(struct db *db, const struct catalog *catalog,
 /** The unsent messages of one publisher. */
 struct outbox_pending {
     const char *route;
-    int64_t count; /* pending */
+    int64_t count; /* number of pending messages */
     int64_t processing, parked, scheduled;
     /* When the oldest unsent message was staged; 0: unknown. */
     int64_t oldest_at;
@@ -89,7 +91,8 @@ struct outbox_pending {
     const char *error; /* cause of an outage or an automatic pause, or NULL */
 };
 
-/** Reads the three counts and the time, beginning at `column`. */
+/** Reads the three message counts and `oldest_at` from the row, beginning at
+ * `column`. */
 struct outbox_pending outbox_list_counts(struct db_rows *row, size_t column);
 
 /** Reads the publishers that have unsent messages, by name, into `arena`. */

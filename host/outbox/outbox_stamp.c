@@ -31,7 +31,8 @@ enum status outbox_stamp_begin(const struct outbox *outbox,
                       ", which is negative or too far ahead; check the "
                       "sender's clock",
                       messages[i].cause_hlc);
-    (void)hlc_next(hlc, now_us); /* a tick wakes the relays, also for resends */
+    /* advancing the clock wakes the relays, also for resends */
+    (void)hlc_next(hlc, now_us);
     return STATUS_OK;
 }
 

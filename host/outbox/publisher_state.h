@@ -15,8 +15,8 @@ struct publisher_state {
     int64_t retry_at; /* next retry during an outage, by the database's clock */
 };
 
-/** Ends the text of an outage whose retry_at comes from the destination. Every
- * worker waits until then. */
+/** Suffix of an outage's text if retry_at comes from the destination's
+ * Retry-After. Every worker waits until retry_at. */
 #define PUBLISHER_STATE_ASKED " (Retry-After)"
 
 struct publisher_states {
@@ -28,13 +28,13 @@ enum status publisher_state_pause(const struct outbox *outbox, const char *name,
                                   bool paused, const char *reason,
                                   struct diag *diag) MUST_CHECK;
 
-/** A NULL error ends the outage. */
+/** Stores the publisher's outage, or ends the outage if `error` is NULL. */
 enum status publisher_state_outage(const struct outbox *outbox,
                                    const char *name, const char *error,
                                    int64_t delay_us,
                                    struct diag *diag) MUST_CHECK;
 
-/** Whether the outage ends with PUBLISHER_STATE_ASKED. */
+/** Whether the outage's text ends with PUBLISHER_STATE_ASKED. */
 bool publisher_state_is_asked(const struct publisher_state *state);
 
 /** Reads all rows into `arena`. */

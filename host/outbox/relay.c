@@ -17,14 +17,15 @@ struct relay {
     bool started; /* a job ran or runs, and its result was not handled yet */
     bool woken;
     bool stalled; /* `status` shows the source's error */
-    /* Monotonic times. */
+    /* `poll_us` is the polling interval; the other members are monotonic
+     * times. */
     int64_t poll_us, poll_at, rest_until, error_until, prune_at;
     /* Time of the first of consecutive empty scans; 0: none. */
     int64_t drained_at;
     int64_t scan_us; /* the duration of the previous empty scan */
     int64_t sent;
 
-    /* The job owns these while the sender is busy. */
+    /* The job owns the window and the batch while the sender is busy. */
     struct relay_window window;
     struct relay_batch batch;
     struct uuid_source tokens;
@@ -203,8 +204,8 @@ static void schedule(struct relay *relay)
         wait = sooner(wait, window->retry_at - now_of(relay));
     relay->poll_at = now + wait;
     relay->poll_us = sooner(2 * relay->poll_us, relay->options.poll_max_us);
-    /* Use the shorter of the last two scans, so that one slow scan does not
-     * cause a long rest. */
+    /* Use the shorter of the last two scan durations, so that one slow scan
+     * does not cause a long pause. */
     relay->rest_until = now +
                         REST_FACTOR * sooner(window->scan_us, relay->scan_us);
     relay->scan_us = window->scan_us;

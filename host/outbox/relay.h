@@ -35,14 +35,16 @@ void relay_free(struct relay *relay);
  * fills them. */
 struct leases *relay_leases(struct relay *relay);
 
-/** Messages may have been staged: polls soon, or at once if `urgent`. */
+/** Notifies the relay that messages may have been staged. The relay polls soon,
+ * or at once if `urgent`. */
 void relay_wake(struct relay *relay, bool urgent);
 
 /** Microseconds until relay_step has work; INT64_MAX while it is sending. */
 int64_t relay_delay(const struct relay *relay);
 
 /** Settles the finished batch and starts the next one. Only transient errors of
- * the host's database are returned; others are logged and retried later. */
+ * the host's database are returned; other errors are logged, and the step is
+ * retried later. */
 enum status relay_step(struct relay *relay, bool *worked,
                        struct diag *diag) MUST_CHECK;
 

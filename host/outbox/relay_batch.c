@@ -15,7 +15,7 @@ struct relay_item {
 
 struct loading {
     struct relay_batch *batch;
-    struct map places; /* by row id */
+    struct map places; /* index in the batch, by row id */
     size_t bytes, rows;
 };
 
@@ -111,7 +111,8 @@ static struct relay_failure failure_of(const struct relay_batch *batch,
     int attempts = item->attempts > 1 ? item->attempts : 1;
     int64_t delay = retry_policy_delay(
         retry, attempts, hash_fnv1a64(item->row->id) * (uint64_t)attempts);
-    /* One timeout may be the beginning of an outage. */
+    /* A timeout on the first attempt is excused, because it may be the
+     * beginning of an outage. */
     bool excused = result->outcome == CONNECTOR_TIMEOUT && attempts == 1;
 
     if (delay < result->retry_after_us)

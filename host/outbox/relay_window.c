@@ -7,7 +7,8 @@
 #define ROWS_MAX        65536
 #define SCAN_US_PER_ROW 10
 
-/* A window lasts a second, plus this many times the duration of its scan. */
+/* A window is valid for one second, plus this many times the duration of its
+ * scan. */
 #define LIFE_FACTOR 20
 
 struct scan {
@@ -84,8 +85,8 @@ enum status relay_window_scan(struct relay_window *window,
                               struct diag *diag)
 {
     struct scan scan = {.window = window, .filter = filter};
-    /* A slow scan probably had to sort the backlog, so it is done less often.
-     */
+    /* A slow scan probably had to sort the backlog, so read more rows and scan
+     * less often. */
     size_t extra = (size_t)window->scan_us / SCAN_US_PER_ROW +
                    window->skipped / 2;
     size_t limit = window->skipped + ROWS_MIN +
@@ -107,7 +108,7 @@ enum status relay_window_scan(struct relay_window *window,
             break;
     }
     /* A held row blocks only the later rows of its key, and the scan has
-     * already left those out. */
+     * already left those rows out. */
     map_clear(&window->held);
     window->scanned_at = clock_monotonic();
     window->scan_us = window->scanned_at - began;

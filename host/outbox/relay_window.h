@@ -16,11 +16,12 @@ struct relay_window_row {
 };
 
 struct relay_window_filter {
-    const bool *owned; /* by key partition */
+    const bool *owned; /* per key partition: whether it is owned */
     int partitions;
     bool parked_holds;
-    /** During an outage: one row per key, and two keys if possible. Otherwise a
-     * key whose first message always times out could fill every batch. */
+    /** Set during an outage: the scan takes one row per key, from two keys if
+     * possible. Otherwise a key whose first message always times out could fill
+     * every batch. */
     bool probing;
     int64_t now;
 };
@@ -32,9 +33,9 @@ struct relay_window {
     size_t count, taken;
     struct map held; /* keys whose remaining rows are held back */
     size_t skipped;
-    int64_t retry_at; /* the earliest retry; 0: none */
+    int64_t retry_at; /* time of the earliest retry; 0: none */
     bool elsewhere;   /* some rows are claimed, or ready for another host */
-    int64_t scanned_at, scan_us; /* monotonic */
+    int64_t scanned_at, scan_us; /* monotonic time and duration of the scan */
 };
 
 enum status relay_window_scan(struct relay_window *window,

@@ -9,13 +9,13 @@
 
 #include <stdio.h>
 
-/* A pass maps no further events once its messages are this large. */
+/* A pass maps no further events once its messages total this many bytes. */
 #define QUEUE_BYTES (16 << 20)
 
 /* More simultaneous timeouts than this are an outage. */
 #define SUSPECTS_MAX 8
 
-/* After this many outages that a message may have caused, it is deferred so
+/* A message is deferred after this many outages that it may have caused, so
  * that other keys are sent. */
 #define DOUBTS_MAX 3
 
@@ -41,7 +41,7 @@ struct part {
 /* The units that were mapped and are not committed yet. */
 struct ledger {
     struct arena arena;
-    struct map places; /* by name */
+    struct map places; /* entry index, by name */
     struct entry *entries;
     size_t count;
 };
@@ -93,8 +93,9 @@ static bool is_sent(const struct entry *entry)
     return true;
 }
 
-/* A batch can end early. With `keep`, the units that it left out are remembered
- * if they were sent, so that they are not sent twice. */
+/* Resets the ledger. A batch can end early: with `keep`, the units that the
+ * batch left out are remembered if they were sent, so that they are not sent
+ * twice. */
 static void ledger_reset(struct route *route, bool keep)
 {
     struct ledger old = route->ledger;
@@ -416,9 +417,9 @@ static bool note_timeout(struct route *route, struct text id)
     return false;
 }
 
-/* Decides whether timeouts are the messages' fault. A page or a retry can
- * consist of one key, so one batch cannot distinguish a message that always
- * times out from an outage. */
+/* Determines whether timeouts are caused by the messages or by an outage. A
+ * page or a retry can consist of one key, so one batch cannot distinguish a
+ * message that always times out from an outage. */
 static void judge_timeouts(struct route *route)
 {
     size_t unanswered = 0;
@@ -438,9 +439,12 @@ static void judge_timeouts(struct route *route)
     }
 }
 
-/* Defers messages that repeatedly meet an outage, because only the success of
- * other messages can show that they are at fault. A page that is not full needs
- * no deferral, because it grows to include other messages. */
+/*
+ * Defers messages that repeatedly fail with an outage, because only the success
+ * of other messages can show that the deferred messages are at fault. A page
+ * that is not full needs no deferral, because it grows to include other
+ * messages.
+ */
 static void judge_doubts(struct route *route)
 {
     route->doubtful = false;

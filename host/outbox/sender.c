@@ -212,7 +212,8 @@ static int compare_ranked(const void *left, const void *right)
     return (a->place > b->place) - (a->place < b->place);
 }
 
-/* A batch ends at an outage, so the messages that failed most go last. */
+/* A batch ends at an outage, so the messages that have failed most often are
+ * sent last. */
 static void order_wave(const struct sender *sender, struct wave *wave,
                        struct delivery *const *deliveries, struct arena *arena)
 {
@@ -391,7 +392,7 @@ int sender_doubts(const struct sender *sender, const struct delivery *delivery)
 
 /* --- outages -------------------------------------------------------------- */
 
-/* Monotonic, but the testing kit can advance it. */
+/* Returns a monotonic time, which the testing kit can advance. */
 static int64_t time_of(const struct sender *sender)
 {
     return clock_monotonic() + sender->options.clock->offset_us;

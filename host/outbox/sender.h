@@ -1,7 +1,8 @@
 /*
  * Sender -- sends batches to one publisher on a background thread, one message
  * per ordering key at a time, and backs off while the destination is down. Each
- * relay and route has its own, so a slow destination delays nothing else.
+ * relay and route has its own sender, so a slow destination delays nothing
+ * else.
  */
 #ifndef HOST_OUTBOX_SENDER_H
 #define HOST_OUTBOX_SENDER_H
@@ -12,7 +13,7 @@
 #include "outbox/publisher_state.h"
 #include "telemetry/telemetry.h"
 
-/** No further message of a batch is started after this time. */
+/** No further message is started once a batch has run for this long. */
 #define SENDER_BATCH_US CLOCK_SECOND
 
 struct sender;
@@ -78,9 +79,9 @@ bool sender_busy(const struct sender *sender);
 void sender_stop(struct sender *sender, int64_t until);
 
 /**
- * Called by a job: sends the deliveries, in order per key. Those after a
- * failure of their key stay UNTRIED. An outcome is TIMEOUT only if another
- * message succeeded at the same time; otherwise a timeout is an OUTAGE.
+ * Called by a job: sends the deliveries, in order per key. After a failure, the
+ * later deliveries of the same key stay UNTRIED. An outcome is TIMEOUT only if
+ * another message succeeded at the same time; otherwise a timeout is an OUTAGE.
  */
 void sender_send(struct sender *sender, struct delivery *const *deliveries,
                  size_t count, struct arena *arena);
@@ -94,8 +95,8 @@ int sender_doubts(const struct sender *sender, const struct delivery *delivery);
  * that is gone. It runs its own transaction and can be repeated. */
 enum status sender_record(struct sender *sender, struct diag *diag) MUST_CHECK;
 
-/** Shows in `status` why the source cannot be read or updated; NULL ends that.
- * It runs its own transaction. */
+/** Shows in `status` why the source cannot be read or updated; a NULL `error`
+ * clears the report. It runs its own transaction. */
 enum status sender_record_stall(struct sender *sender, const char *error,
                                 struct diag *diag) MUST_CHECK;
 

@@ -39,7 +39,7 @@ static bool is_doubtful(const struct connector_result *result)
            result->doubt != CONNECTOR_DOUBT_NONE;
 }
 
-/* Returns whether the destination worked throughout. */
+/* Returns whether the destination worked for the whole batch. */
 static bool weigh(struct suspects *suspects, const struct cloudevent *events,
                   const struct connector_result *results, size_t count)
 {

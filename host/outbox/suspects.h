@@ -1,10 +1,9 @@
 /*
  * Suspects -- distinguishes a message that its destination always refuses from
- * an outage that has the same answer, such as HTTP 403.
- *
- * A message is blamed if it fails repeatedly while others are sent. Nothing is
- * blamed while new messages fail too, or after a failed message has succeeded,
- * because both show that the destination is at fault.
+ * an outage that has the same answer, such as HTTP 403. A message is blamed if
+ * it fails repeatedly while other messages are sent. No message is blamed while
+ * new messages fail too, or after a failed message has succeeded, because both
+ * show that the destination is at fault.
  */
 #ifndef HOST_OUTBOX_SUSPECTS_H
 #define HOST_OUTBOX_SUSPECTS_H
@@ -30,9 +29,9 @@ struct suspects {
  * caused. */
 int suspects_failures(const struct suspects *suspects, struct text id);
 
-/** Takes the results of messages that were sent together. A blamed message's
- * OUTAGE becomes REJECTED. A refusal among successes becomes UNTRIED, so that
- * the publisher does not back off. */
+/** Evaluates the results of messages that were sent together. A blamed
+ * message's OUTAGE becomes REJECTED. A refusal among successes becomes UNTRIED,
+ * so that the publisher does not back off. */
 void suspects_judge(struct suspects *suspects, const struct cloudevent *events,
                     struct connector_result *results, size_t count);
 
