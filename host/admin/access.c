@@ -208,7 +208,8 @@ static void describe_caller(struct admin_request *request)
         json_write_string(out, buffer_text(&word));
         buffer_append_char(out, ',');
     }
-    out->len--; /* the last comma; every token has a scope */
+    /* Removes the last comma; every token has at least one scope. */
+    out->len--;
     buffer_append_string(out, "]}");
     buffer_free(&word);
     request->code = 200;

@@ -26,7 +26,7 @@ static void serve(struct admin_request *request)
     request->content_type = file->type;
     request->code = cached != NULL && strstr(cached, file->etag) != NULL ? 304
                                                                          : 200;
-    /* For 304, the library sends only the length. */
+    /* For a 304 response, the library sends only the content's length. */
     buffer_append_text(&request->response, file->content);
 }
 

@@ -14,14 +14,14 @@
 #define KEEP_US     (3600 * CLOCK_SECOND)
 #define SAMPLES_MAX ((size_t)(KEEP_US / INTERVAL_US) + 1)
 #define BYTES_MAX   ((size_t)4 << 20)
-/* The pause after a sample is at least this many times its duration, so that a
- * slow database gets little extra work. */
+/* The pause after a sample is at least this many times as long as the sample
+ * took, so that a slow database gets little extra work. */
 #define IDLE_FACTOR  20
 #define PAUSE_MAX_US (120 * CLOCK_SECOND)
 #define STACK_SIZE   ((size_t)8 << 20) /* see script/vm/limits.c */
 
 struct sample {
-    int64_t at; /* the host's clock */
+    int64_t at; /* sample time, by the host's clock */
     struct buffer json;
 };
 
@@ -40,8 +40,8 @@ struct admin_history {
 
 /* --- one sample ----------------------------------------------------------- */
 
-/* Checkpoints of partitions without messages are saved late, so the lag tells
- * better how far a consumer has read. */
+/* Checkpoints of partitions without messages are saved late, so the lag shows
+ * better than the checkpoints how far a consumer has read. */
 static int64_t position_of(const struct status_report *report,
                            const struct status_consumer *consumer)
 {
@@ -111,7 +111,7 @@ static void write_sample(struct buffer *out, const struct status_report *report)
     buffer_append_char(out, '}');
 }
 
-/* A failure leaves a gap. The status itself reports the cause. */
+/* A failure leaves a gap in the history. The status report shows the cause. */
 static bool take_sample(struct admin_history *history, struct sample *sample)
 {
     struct admin_session *session = &history->session;

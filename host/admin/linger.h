@@ -11,12 +11,12 @@
 
 #define ADMIN_LINGER_MAX 128
 
-/** Starts as all zero, apart from `epoll_fd`, which it owns. */
+/** Initialize to zero, except for `epoll_fd`, which the struct owns. */
 struct admin_linger {
     int epoll_fd; /* readable when admin_linger_run has data to discard */
     struct {
         int fd;
-        int64_t deadline; /* monotonic */
+        int64_t deadline; /* monotonic time at which the socket is closed */
     } sockets[ADMIN_LINGER_MAX];
     size_t count;
 };

@@ -38,7 +38,8 @@ static void add_schemas(struct openapi_document *document)
     }
 }
 
-/* Adds all methods of a path, if `index` is its first route. */
+/* Adds all methods of a path, if the route at `index` is the first route with
+ * that path. */
 static void add_path(struct openapi_document *document, size_t index)
 {
     const struct admin_routes *routes = document->routes;

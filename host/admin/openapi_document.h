@@ -15,8 +15,8 @@ struct openapi_document {
     struct arena arena;
 };
 
-/** A route, or a form of it with some path parameters filled in. NULL selects
- * the route's own value. */
+/** A route, or a form of it with some path parameters filled in. A NULL member
+ * means that the route's own value applies. */
 struct openapi_operation {
     const struct admin_route *route;
     const char *path, *id, *summary;

@@ -12,8 +12,9 @@
 #define BATCH_BYTES ((size_t)1 << 20)
 #define STACK_SIZE  ((size_t)8 << 20) /* see script/vm/limits.c */
 
-/* A lane's further threads only take requests that have waited this long. Under
- * load one thread makes larger batches and never conflicts with itself. */
+/* The additional threads of a lane take only requests that have waited this
+ * long. Under load, a single thread makes larger batches and has no
+ * conflicts. */
 #define OVERTAKE_US (20 * INT64_C(1000))
 
 /* At most this much of the time between two calls to admin_pool_is_hung is
@@ -21,7 +22,8 @@
 #define HUNG_STEP_US  CLOCK_SECOND
 #define HUNG_GRACE_US (2 * CLOCK_SECOND)
 
-/* A write that finds a lock is tried at this interval, for this long. */
+/* The pause between the retries of a write that found a lock, and the total
+ * time for those retries. */
 #define LOCKED_PAUSE_US (INT64_C(1) << 16)
 #define LOCKED_FOR_US   (10 * CLOCK_SECOND)
 
@@ -36,7 +38,7 @@ struct thread {
     pthread_cond_t wake;
     bool started;
     int64_t delay_us;
-    int64_t sleeps_until; /* 0 while the thread works */
+    int64_t sleeps_until; /* time to wake up; 0 while the thread works */
     struct admin_session session;
     /* The running script call and its duration; used only by the server's
      * thread. */
@@ -171,7 +173,8 @@ static bool is_write(const struct admin_task *task)
 }
 
 /* Moves a write that found a lock to a lane where it delays only other such
- * writes. Its 503 stands if its time is over or that lane is full. */
+ * writes. The write keeps its 503 response if LOCKED_FOR_US has passed or that
+ * lane is full. */
 static void retry_locked(struct admin_pool *pool, struct admin_request *request)
 {
     if (clock_monotonic() - request->began_at > LOCKED_FOR_US ||

@@ -24,9 +24,10 @@ void admin_pool_wake(struct admin_pool *pool);
 int admin_pool_locked(const struct admin_pool *pool);
 /** Takes the answered requests, linked by `next`. */
 struct admin_request *admin_pool_take(struct admin_pool *pool);
-/** Whether a script has outrun limits.time and cannot be interrupted. */
+/** Whether a script has exceeded limits.time and cannot be interrupted. */
 bool admin_pool_is_hung(struct admin_pool *pool);
-/** Queued requests still run; postponed ones get 503. */
+/** Begins the shutdown: queued requests still run, and postponed requests get
+ * 503. */
 void admin_pool_drain(struct admin_pool *pool);
 /** Closes the pool. All requests must have been taken with admin_pool_take. */
 void admin_pool_close(struct admin_pool *pool);

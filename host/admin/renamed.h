@@ -8,7 +8,7 @@
 #include "admin/request.h"
 
 /** Answers with 503 and returns true if the scripts still declare `projection`
- * but another host has renamed it. That host can serve the request. */
+ * but another host has renamed it. The other host can serve the request. */
 bool admin_renamed_refuse(struct application *app,
                           struct admin_request *request,
                           const char *projection);

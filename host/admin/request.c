@@ -63,7 +63,8 @@ void admin_set_position(struct admin_request *request, const char *topic,
 static bool hides_paths(const struct admin_request *request,
                         enum admin_problem problem)
 {
-    /* These two problems quote only the user's own text. */
+    /* These two problem types quote only the user's own text, so they have no
+     * script paths to hide. */
     if (problem == PROBLEM_REJECTED || problem == PROBLEM_NOT_FOUND ||
         request->route == NULL)
         return false;

@@ -51,7 +51,7 @@ enum admin_lane {
 struct admin_task {
     admin_task_fn run;
     enum admin_lane lane;
-    bool batch; /* takes the queued requests of this task together */
+    bool batch; /* one call handles all queued requests of this task */
 };
 
 struct admin_request {
@@ -72,7 +72,8 @@ struct admin_request {
     const struct admin_task *task; /* initially the route's */
     void *state;                   /* private state of the task */
     void (*release)(void *state);  /* may be NULL */
-    bool waits; /* a stream or a wait; it ends if the client leaves */
+    /* a stream or a waiting read; it ends if the client disconnects */
+    bool waits;
 
     int code; /* 0: not answered yet */
     enum status failure;
@@ -117,7 +118,8 @@ void admin_problem_as(struct admin_request *request, enum admin_problem problem,
 /** Like admin_problem_as, with the general type of the status code. */
 void admin_problem(struct admin_request *request, int code, const char *format,
                    ...) PRINTF_LIKE(3, 4);
-/** Answers with 200 and call.json, or like admin_fail. */
+/** Answers with 200 and call.json if `status` is OK; otherwise answers like
+ * admin_fail. */
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag);
 /** Answers with the problem for diag->status, or 404 if call.missing is set.
@@ -130,8 +132,8 @@ void admin_problem_extend(struct admin_request *request, struct text object);
  * of that interval. Meanwhile the request holds no thread and no connection. */
 void admin_postpone(struct admin_request *request, int64_t interval_us);
 
-/** Moves the requests that are like the first to the front; returns how many.
- */
+/** Moves the requests that `alike` matches with the first request to the front,
+ * and returns their number. */
 size_t admin_gather(struct admin_request **requests, size_t count,
                     bool (*alike)(const struct admin_request *,
                                   const struct admin_request *));

@@ -220,8 +220,8 @@ static void write_parts(struct group *group, struct part *parts, size_t count)
             fail(parts[i].request, &diag);
 }
 
-/* Returns how many requests it answered: compressed bodies can fill a group
- * early. */
+/* Returns the number of requests answered. That can be fewer than were passed,
+ * because compressed bodies can fill a group early. */
 static size_t write_group(struct application *app, enum input_kind kind,
                           struct admin_request **requests, size_t count)
 {
@@ -243,7 +243,7 @@ static size_t write_group(struct application *app, enum input_kind kind,
             fail(part.request, &diag);
         input_close(part.input);
         group.count = part.first;
-        if (part.count > 0) /* its events still occupy the arena */
+        if (part.count > 0) /* the request's events still occupy the arena */
             break;
     }
     if (good > 0) {

@@ -64,7 +64,8 @@ static void answer(void *arg, size_t index,
                              outcome->invalid ? PROBLEM_INVALID_ARGUMENTS
                                               : PROBLEM_SCRIPT,
                              "%s", diag->message);
-        /* The full text names another caller's command and aggregate. */
+        /* The full error message would reveal another caller's command and
+         * aggregate. */
         else if (admin_problem_of_diag(diag) == PROBLEM_ID_REUSED &&
                  !admin_access_has(request, ADMIN_READ | ADMIN_EVENTS,
                                    TEXT_NONE))

@@ -118,7 +118,8 @@ static void read_projection(struct application *app, const char *name,
     }
     if (nkeyed > 0)
         read_keys(&progress, keyed, nkeyed, &arena);
-    /* A rename may have taken the table along. */
+    /* The read may have failed because the table was renamed with its
+     * projection. */
     for (size_t i = 0; i < count; i++)
         if (requests[i]->failure == STATUS_PERMANENT)
             admin_renamed_refuse(app, requests[i], name);

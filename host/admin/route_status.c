@@ -11,7 +11,7 @@
 struct sampling {
     struct status_report report;
     int polls;
-    int64_t next_at; /* monotonic */
+    int64_t next_at; /* monotonic time of the next poll */
 };
 
 static void release(void *state)

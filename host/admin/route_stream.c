@@ -17,8 +17,8 @@
 #define HEARTBEAT_US (5 * CLOCK_SECOND)
 #define RECHECK_US   CLOCK_SECOND
 
-/* The pause after a round grows with its work, so that streams leave the
- * processor to the consumers. */
+/* The pause after a polling round grows with the round's work, so that streams
+ * leave processor time for the consumers. */
 #define POLL_US         (INT64_C(1) << 15)
 #define PAUSE_MAX_US    (INT64_C(1) << 22)
 #define US_PER_DELIVERY 1000
@@ -28,7 +28,8 @@
 struct shared_page {
     atomic_int references;
     struct event_page page;
-    struct text *frames; /* per message; TEXT_NONE if no stream wants it */
+    /* one per message; TEXT_NONE if no stream wants the message */
+    struct text *frames;
 };
 
 struct stream {
@@ -284,8 +285,9 @@ static void open_stream(struct application *app, struct admin_request *request)
         fail(app, request, stream->reader.topic, &diag);
     if (stream->resume >= 0)
         stream->reader.after = stream->resume;
-    /* Without an id, a browser that reconnects before the first event would
-     * start at the new end and miss the events in between. */
+    /* Without an initial event id, a browser that reconnects before the first
+     * event would start at the topic's new end and miss the events in
+     * between. */
     if (op_text(&request->call, "start") == NULL)
         return;
     snprintf(stream->greeting, sizeof(stream->greeting), "id: %" PRId64 "\n\n",

@@ -13,17 +13,19 @@
 struct admin_route {
     const char *method;
     const char *path; /* a segment {name} is a parameter of `op` */
-    unsigned scope;   /* any of these scopes; 0: no token is needed */
-    /** Further scopes that allow the route. If a token can hold one for a
-     * single name, the route must call admin_access_require. */
+    /* any one of these scopes allows the route; 0: no token is needed */
+    unsigned scope;
+    /** Further scopes that allow the route. If a token can hold such a scope
+     * for a single name, the route must call admin_access_require. */
     unsigned narrow;
     bool takes_ticket; /* see admin/ticket.h */
     bool is_static;    /* a public file, which needs no Origin check */
-    /** Name, description and parameters. NULL: the query is ignored and the
-     * route is left out of OpenAPI. Its result is in admin/result_shapes.c. */
+    /** The route's name, description and parameters. If NULL, the query is
+     * ignored and the route is left out of OpenAPI. The shape of the result is
+     * in admin/result_shapes.c. */
     const struct op *op;
-    /** JSON Schema of a body that the route reads itself. NULL: the body of a
-     * POST is an object of arguments. */
+    /** JSON Schema of a body that the route reads itself. If NULL, the body of
+     * a POST is an object of arguments. */
     const char *body_schema;
     bool ignores_query; /* the sender chooses the URL's query for its own use */
     const char *produces;           /* a media type besides JSON, or NULL */

@@ -33,7 +33,8 @@
 /* Large request bodies may use this many times admin.max_body in total. */
 #define BODIES_HELD 8
 #define SWEEP_MS    200
-/* At admin.max_connections, connections without a request close after this. */
+/* When admin.max_connections is reached, connections without a request are
+ * closed after this idle time. */
 #define IDLE_WHEN_FULL_US CLOCK_SECOND
 /* Time allowed at shutdown for sending the last responses. */
 #define FLUSH_US CLOCK_SECOND
@@ -43,9 +44,10 @@ struct client {
     struct server *server;
     struct MHD_Connection *connection;
     struct admin_request *request;
-    struct span span; /* of the request */
+    struct span span; /* the trace span of the request */
     int fd;
-    int64_t deadline; /* for receiving headers or a body; 0: none */
+    /* monotonic deadline for receiving headers or a body; 0: none */
+    int64_t deadline;
     int64_t received; /* bytes of this request's body */
     bool in_pool;     /* another thread owns the request */
     bool admitted;    /* counts towards the limit of its class */
@@ -67,7 +69,7 @@ struct server {
     struct admin_admission admission;
     struct admin_linger linger;
     int connections, in_pool;
-    int64_t held; /* bytes of request bodies */
+    int64_t held; /* total bytes of request bodies in memory */
     bool draining;
 };
 
