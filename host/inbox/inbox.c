@@ -38,8 +38,8 @@ struct storing {
     struct db_table table;
     struct receipt *receipts;
     size_t nreceipts;
-    size_t *receipt_of; /* by item */
-    struct span *spans; /* by item; NULL: tracing is off */
+    size_t *receipt_of; /* receipt index of each item */
+    struct span *spans; /* one per item; NULL if tracing is off */
     size_t decoded;     /* number of decoded items; the batch may store fewer */
     bool trial;         /* roll back instead of committing */
 };
@@ -268,7 +268,8 @@ static const char *ascii_reason(struct arena *arena, const char *reason)
 }
 
 /* Halves a refused batch until a part is stored or one message remains. That
- * message is at fault only if the database accepts another one meanwhile. */
+ * message is at fault only if the database accepts a different message
+ * meanwhile. */
 static enum status store_or_isolate(struct storing *s, struct diag *diag)
 {
     struct inbox_batch *batch = s->batch;
@@ -284,7 +285,8 @@ static enum status store_or_isolate(struct storing *s, struct diag *diag)
     if (item->outcome == INBOX_STORED) {
         if (!accepts_other(s, false) && !accepts_other(s, true))
             return status;
-        /* An outage may just have ended, or another host stored the message. */
+        /* Try the message again, because an outage may just have ended, or
+         * another host may have stored the message. */
         status = attempt(s, diag);
         if (!may_depend_on_content(status))
             return status;

@@ -83,9 +83,9 @@ struct inbox_batch {
 
 /**
  * Stores the first `taken` messages in one transaction of its own. Refused
- * messages become dead letters, except in an HTTP inbox. That includes a
- * message that the database refuses while it accepts others. The statuses are
- * the database's, and the call can be repeated after any of them.
+ * messages become dead letters, except in an HTTP inbox. A message also counts
+ * as refused if the database rejects it while accepting other messages. The
+ * statuses are the database's, and the call can be repeated after any failure.
  */
 enum status inbox_accept(const struct inbox_env *env, struct inbox_batch *batch,
                          struct diag *diag) MUST_CHECK;

@@ -18,7 +18,8 @@ struct inbox_fetch {
     bool drained;
     int64_t lag; /* -1: unknown */
     int64_t measured_at;
-    int64_t reported_lag, reported_at; /* set by the owner; 0: never */
+    /* The lag that the owner last stored, and when; the time is 0 if never. */
+    int64_t reported_lag, reported_at;
     enum status status;
     struct diag diag;
     atomic_bool stop;

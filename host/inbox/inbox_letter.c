@@ -50,7 +50,8 @@ static struct parts split(const struct inbox_batch *batch,
                           .digest = inbox_decode_namespace(batch->inbox->name)};
     struct text rest = or_empty(message->body);
 
-    /* The gap comes first, because `status` looks for it there. */
+    /* The gap is stored as the first part, because `status` looks for it
+     * there. */
     if (message->gap.data != NULL)
         add_part(&parts, "gap", TEXT_NONE, message->gap);
     if (message->tombstone)

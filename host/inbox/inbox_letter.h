@@ -11,7 +11,7 @@
 struct inbox_letter {
     struct uuid id, arrival;
     const char *inbox, *reason;
-    int64_t size; /* of the body */
+    int64_t size; /* size of the body in bytes */
     int64_t received_at;
 };
 
@@ -23,7 +23,8 @@ struct inbox_letters {
 
 struct inbox_letter_filter {
     const char *inbox, *id; /* NULL: any */
-    struct search search;   /* in the reason; by time of arrival */
+    /* matches text in the reason, and the time of arrival */
+    struct search search;
     /* Start after this `arrival`; zero: from the first letter. */
     struct uuid after;
     size_t limit;

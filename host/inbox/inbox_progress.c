@@ -8,7 +8,8 @@
 
 #define ROW_NAME_SIZE 256
 
-/* A name that leaves no room for the suffix is hashed. */
+/* Builds the row's name. An inbox name that leaves no room for the suffix is
+ * hashed. */
 static const char *row_name(const char *inbox, char out[ROW_NAME_SIZE])
 {
     if (snprintf(out, ROW_NAME_SIZE, "%s#read", inbox) >= ROW_NAME_SIZE)

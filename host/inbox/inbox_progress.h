@@ -10,8 +10,9 @@
 
 /** The times are 0 if unknown. */
 struct inbox_progress {
-    int64_t read_through; /* every message that had arrived by then is stored */
-    int64_t received_at;  /* time of the last message */
+    /* all messages that had arrived by this time are stored */
+    int64_t read_through;
+    int64_t received_at; /* time of the last message */
 };
 
 /** Runs its own transaction. */

@@ -30,7 +30,7 @@ struct inbox_reader {
     int64_t generation;
     bool drained;
     struct backoff backoff;
-    int64_t retry_at; /* monotonic */
+    int64_t retry_at; /* monotonic time of the next retry */
     char error[1000]; /* "": none */
     bool reported;    /* the database has the same error */
 };
@@ -162,7 +162,7 @@ static enum status check_paused(struct inbox_reader *r, struct diag *diag)
 
     if (status != STATUS_OK || paused == r->paused)
         return status;
-    /* This returns the unacknowledged messages to the broker. */
+    /* Disconnecting returns the unacknowledged messages to the broker. */
     disconnect(r);
     r->paused = paused;
     log_write(r->options.env->log, LOG_INFO, NULL, "inbox '%s' is %s", name,

@@ -161,8 +161,8 @@ static bool has_group(const struct inbox_declaration *inbox)
     return inbox->secret == NULL && strncmp(inbox->from, "amqp:", 5) != 0;
 }
 
-/* The source, broker and group on three lines. They identify the position that
- * the broker keeps. `from` contains no line break. */
+/* Returns the source, broker and group as three lines. Together they identify
+ * the position that the broker keeps. `from` contains no line break. */
 static const char *address_of(const struct inbox_declaration *inbox,
                               struct arena *arena)
 {

@@ -10,7 +10,8 @@ struct inbox_state {
     const char *name, *from;
     int64_t counts[INBOX_OUTCOMES];
     int64_t dead_letters;
-    int64_t gaps;    /* the dead letters that stand for deleted messages */
+    /* number of dead letters that stand for deleted messages */
+    int64_t gaps;
     const char *gap; /* describes one of the gaps */
     struct inbox_source source;
     int64_t received_at; /* time of the last message; 0: none */

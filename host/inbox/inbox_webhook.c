@@ -7,8 +7,8 @@
 
 #define FORM_FIELD "payload="
 
-/* The identity comes from the signed parts only. Otherwise a replay with a
- * changed header would count as a new message. */
+/* The message's identity comes from the signed parts only. Otherwise a replay
+ * with a changed header would count as a new message. */
 static enum status read_standard(struct text signed_id,
                                  const struct wire_message *request,
                                  struct arena *arena,
