@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 
 /* Whether the file differs from `content`. A missing file counts as unchanged,
- * because a deployment may be replacing it. So does a pipe, which cannot be
- * read again. */
+ * because a deployment may be replacing it. A pipe also counts as unchanged,
+ * because it cannot be read again. */
 static bool differs(const char *folder, const char *path, struct text content)
 {
     struct buffer full = BUFFER_EMPTY, now = BUFFER_EMPTY;

@@ -161,8 +161,8 @@ static enum status apply_names(struct load *load, struct diag *diag)
 
 /* --- one value ----------------------------------------------------------- */
 
-/* Table names are applied after all sources are read, so an error names the
- * last source that set one. */
+/* Table names are applied after all configuration sources are read, so an error
+ * names the last source that set a table name. */
 static void names_come_from(struct load *load)
 {
     if (strcmp(load->where, WHERE_DEFAULT) == 0)
@@ -312,7 +312,8 @@ static enum status take_file(struct load *load, struct diag *diag)
     return status;
 }
 
-/* MOONTIDE_POLL_MIN_INTERVAL for poll.min_interval */
+/* Builds a key's environment variable name, such as MOONTIDE_POLL_MIN_INTERVAL
+ * for poll.min_interval. */
 static void environment_name(const char *key, char out[ENVIRONMENT_SIZE])
 {
     size_t len = strlen(ENVIRONMENT);

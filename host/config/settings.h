@@ -63,7 +63,7 @@ struct settings {
     bool notify;      /* send and receive database notifications */
     char *notify_url; /* URL for notifications; "": use `database` */
     struct retention_policy retention; /* of the capture topic */
-    /* pause between compactions; 0: no compaction */
+    /* pause between compactions, in microseconds; 0: no compaction */
     int64_t compaction_us;
     /* how long tombstones are kept; 0: forever */
     int64_t tombstones_us;

@@ -28,7 +28,7 @@ static struct admin_token *get_token(struct admin_settings *admin,
     return &admin->tokens[admin->ntokens++];
 }
 
-/* Takes SCOPE or SCOPE:NAME. */
+/* Parses SCOPE or SCOPE:NAME and adds it to the token. */
 static bool take_scope(struct admin_token *token, struct text given,
                        struct arena *arena)
 {

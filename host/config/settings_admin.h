@@ -34,7 +34,7 @@ struct admin_grant {
 
 struct admin_token {
     const char *name;
-    const char *secret; /* NULL if its variable is unset */
+    const char *secret; /* NULL if its environment variable is unset */
     unsigned scopes;
     struct admin_grant *grants;
     size_t ngrants;

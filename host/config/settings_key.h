@@ -49,9 +49,10 @@ extern const struct settings_key settings_keys[];
 const struct settings_key *settings_key_find(const char *name);
 
 /**
- * Handles an entry that matches no key. OK if it is an empty table of known
- * keys. Otherwise CONFIG: it is a table where a value is expected, or an
- * unknown key (suggesting the closest one). `where` starts the message.
+ * Handles an entry that matches no key. OK if the entry is an empty table that
+ * groups known keys. Otherwise CONFIG: the entry is a table where a value is
+ * expected, or an unknown key (the error suggests the closest key). `where`
+ * starts the message.
  */
 enum status settings_key_unknown(const char *where,
                                  const struct table_entry *entry,
