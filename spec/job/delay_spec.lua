@@ -91,6 +91,24 @@ dialect.each(function(database)
       assert.same({ 0, 0 }, { rig.count "MOONTIDE_JOB_DETAILS", rig.count "MOONTIDE_JOB_UNIQUES" })
     end)
 
+    it("is shared by emitters from before and after the rename of its listener #slow", function()
+      start 'listen("a", {})'
+      local older = rig.host
+      finally(function() older:close() end)
+      say("x1", { after = "1h", unique = "x" })
+      rig:script(jobs.HEAD .. 'return { typed "Said", listen("b", { renamed_from = "a" }), listen("added", {}) }')
+      rig:open()
+      rig:run()
+      say("y1", { after = "2h", unique = "y" })
+      say("z1", { after = "3h", unique = "z" })
+      older:emit("Said", { n = "x2" }, { after = "1h", unique = "x", replace = true })
+      older:emit("Said", { n = "y2" }, { after = "2h", unique = "y", replace = true })
+      older:emit("Said", { n = "z2" }, { after = "3h", unique = "z" })
+      rig:restart()
+      for _ = 1, 3 do after "61m" end
+      assert.same({ "x2 y2 z1", "y1 z1" }, { rig.noted "b", rig.noted "added" })
+    end)
+
     it("lets a handler cancel waiting jobs, which releases their keys", function()
       start [[listen("a", { ordered = true }, function(_, ctx, n)
         assert(n ~= "a1")

@@ -10,8 +10,11 @@
  * operator may retry them, and the jobs of a running batch only appear done. */
 #define FINISHED_MAX 8
 
+/* A stored list consists of UUIDs without separators. Each job's id is followed
+ * by a tag for each name that its listener had at the emit. Scripts from before
+ * a rename recognize their listener's job by the tag. */
 struct unique_list {
-    struct text ids;    /* as stored: UUIDs without separators */
+    struct text ids;    /* as stored */
     struct jobs stored; /* oldest first */
     struct jobs added;
 };
@@ -49,6 +52,51 @@ static struct unique_list *list_of(const struct job_uniques *uniques,
     return &uniques->lists[found - uniques->texts];
 }
 
+static struct text tag_of(const struct typed_env *env, struct text name)
+{
+    static const struct uuid space;
+    const struct uuid tag = uuid_v5(&space, name);
+
+    return typed_store_id(env->arena, &tag);
+}
+
+/* Tags have UUID version 5, and job ids have version 7. */
+static bool is_tag(const char *uuid)
+{
+    return uuid[14] == '5';
+}
+
+/* Returns a stored job's id with its tags. */
+static struct text entry_of(const struct typed_env *env,
+                            const struct unique_list *list,
+                            const struct job *job)
+{
+    const struct text id = typed_store_id(env->arena, &job->id);
+
+    for (size_t at = 0; at + UUID_TEXT_LEN <= list->ids.len;
+         at += UUID_TEXT_LEN) {
+        struct text entry = {list->ids.data + at, UUID_TEXT_LEN};
+
+        if (!text_equal(entry, id))
+            continue;
+        while (at + entry.len + UUID_TEXT_LEN <= list->ids.len &&
+               is_tag(entry.data + entry.len))
+            entry.len += UUID_TEXT_LEN;
+        return entry;
+    }
+    return id;
+}
+
+/* NULL if these scripts do not know the job's listener. */
+static const struct declaration *owner_of(const struct event_types *types,
+                                          const struct job *job)
+{
+    for (size_t i = 0; i < types->nlisteners; i++)
+        if (job_belongs_to(job->listener, &types->listeners[i]))
+            return &types->listeners[i];
+    return NULL;
+}
+
 void job_unique_want(const struct typed_env *env, struct job_uniques *uniques,
                      struct text text)
 {
@@ -77,6 +125,8 @@ static enum status take_list(void *arg, size_t index, struct db_rows *row,
     (void)diag;
     r->uniques->lists[index].ids = ids;
     for (size_t at = 0; at + UUID_TEXT_LEN <= ids.len; at += UUID_TEXT_LEN) {
+        if (is_tag(ids.data + at))
+            continue;
         r->ids = arena_grow(r->arena, r->ids, r->count, sizeof(*r->ids));
         r->ids[r->count++] = arena_copy(
             r->arena, (struct text){ids.data + at, UUID_TEXT_LEN});
@@ -188,29 +238,46 @@ enum status job_unique_find(const struct typed_env *env, struct text text,
 
 /* --- changing ------------------------------------------------------------- */
 
-/* A NULL listener stands for all listeners. */
-static bool waits_for(const struct job *job, const struct declaration *listener)
+static bool has_tag(struct text entry, struct text tag)
 {
-    return job_is_waiting(job) &&
-           (listener == NULL || job_belongs_to(job->listener, listener));
-}
-
-static bool has_waiting(const struct jobs *jobs,
-                        const struct declaration *listener)
-{
-    for (size_t i = 0; i < jobs->count; i++)
-        if (waits_for(&jobs->items[i], listener))
+    for (size_t at = UUID_TEXT_LEN; at < entry.len; at += UUID_TEXT_LEN)
+        if (text_equal((struct text){entry.data + at, UUID_TEXT_LEN}, tag))
             return true;
     return false;
 }
 
-static void move_waiting(const struct typed_env *env, struct jobs *from,
+/* A NULL listener stands for all listeners. */
+static bool waits_for(const struct typed_env *env,
+                      const struct unique_list *list, const struct job *job,
+                      const struct declaration *listener)
+{
+    if (!job_is_waiting(job))
+        return false;
+    if (listener == NULL || job_belongs_to(job->listener, listener))
+        return true;
+    return owner_of(env->types, job) == NULL &&
+           has_tag(entry_of(env, list, job),
+                   tag_of(env, text_of(listener->name)));
+}
+
+static bool has_waiting(const struct typed_env *env,
+                        const struct unique_list *list, const struct jobs *jobs,
+                        const struct declaration *listener)
+{
+    for (size_t i = 0; i < jobs->count; i++)
+        if (waits_for(env, list, &jobs->items[i], listener))
+            return true;
+    return false;
+}
+
+static void move_waiting(const struct typed_env *env,
+                         const struct unique_list *list, struct jobs *from,
                          const struct declaration *listener, struct jobs *to)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < from->count; i++) {
-        if (!waits_for(&from->items[i], listener))
+        if (!waits_for(env, list, &from->items[i], listener))
             from->items[kept++] = from->items[i];
         else if (to != NULL)
             job_add(to, &from->items[i], env->arena);
@@ -221,8 +288,8 @@ static void move_waiting(const struct typed_env *env, struct jobs *from,
 static void drop(const struct typed_env *env, struct job_uniques *uniques,
                  struct unique_list *list, const struct declaration *listener)
 {
-    move_waiting(env, &list->stored, listener, &uniques->dropped);
-    move_waiting(env, &list->added, listener, NULL);
+    move_waiting(env, list, &list->stored, listener, &uniques->dropped);
+    move_waiting(env, list, &list->added, listener, NULL);
 }
 
 void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
@@ -233,8 +300,8 @@ void job_unique_add(const struct typed_env *env, struct job_uniques *uniques,
 
     if (replace)
         drop(env, uniques, list, listener);
-    if (!has_waiting(&list->stored, listener) &&
-        !has_waiting(&list->added, listener))
+    if (!has_waiting(env, list, &list->stored, listener) &&
+        !has_waiting(env, list, &list->added, listener))
         job_add(&list->added, job, env->arena);
 }
 
@@ -251,6 +318,17 @@ static bool is_finished(const struct job *job)
     return job->status == JOB_DONE || job->status == JOB_FAILED;
 }
 
+static void append_entry(const struct typed_env *env, const struct job *job,
+                         struct buffer *out)
+{
+    const struct declaration *owner = owner_of(env->types, job);
+
+    buffer_append_text(out, typed_store_id(env->arena, &job->id));
+    buffer_append_text(out, tag_of(env, text_of(job->listener)));
+    for (size_t i = 0; owner != NULL && i < owner->delivery.nformer; i++)
+        buffer_append_text(out, tag_of(env, owner->delivery.former[i]));
+}
+
 static struct text format_list(const struct typed_env *env,
                                const struct unique_list *list)
 {
@@ -264,11 +342,10 @@ static struct text format_list(const struct typed_env *env,
         const struct job *job = &list->stored.items[i];
 
         if (!is_finished(job) || finished-- <= FINISHED_MAX)
-            buffer_append_text(&out, typed_store_id(env->arena, &job->id));
+            buffer_append_text(&out, entry_of(env, list, job));
     }
     for (size_t i = 0; i < list->added.count; i++)
-        buffer_append_text(
-            &out, typed_store_id(env->arena, &list->added.items[i].id));
+        append_entry(env, &list->added.items[i], &out);
     ids = arena_copy(env->arena, buffer_text(&out));
     buffer_free(&out);
     return ids;
@@ -314,11 +391,10 @@ static enum status delete_rows(const struct typed_env *env, struct jobs *jobs,
 /* Whether other jobs may be held until this waiting job has run. */
 static bool holds_key(const struct event_types *types, const struct job *job)
 {
-    for (size_t i = 0; job->status != JOB_SCHEDULED && i < types->nlisteners;
-         i++)
-        if (job_belongs_to(job->listener, &types->listeners[i]))
-            return job_limits_keys(&types->listeners[i]);
-    return false;
+    const struct declaration *owner = owner_of(types, job);
+
+    return job->status != JOB_SCHEDULED && owner != NULL &&
+           job_limits_keys(owner);
 }
 
 enum status job_unique_close(const struct typed_env *env,
