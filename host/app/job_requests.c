@@ -1,6 +1,7 @@
 #include "app/job_requests.h"
 
 #include "app/emit.h"
+#include "app/emit_attempts.h"
 #include "app/optional_tables.h"
 #include "app/typed_events.h"
 #include "base/backoff.h"
@@ -33,6 +34,8 @@ struct page {
     struct typed_env env;
     struct requests all, accepted, refused;
     struct append_event *events; /* one per accepted request */
+    bool runs_listeners;         /* a request has a synchronous listener */
+    bool claimed; /* an attempt is counted for the accepted requests */
 };
 
 /* Writes the request as a record of `moontide emit`. */
@@ -121,6 +124,7 @@ static void refuse(struct page *p, const struct request *request,
     text.len = text_utf8_prefix_chars(text, FAILURE_REASON_CHARS);
     *refused = *request;
     refused->status = status;
+    refused->attempts = refused->claimed_at = 0;
     refused->error = arena_string(p->env.arena, text);
 }
 
@@ -144,11 +148,16 @@ static void sort_page(struct page *p)
             refuse(
                 p, request, REQUEST_BLOCKED,
                 "the scripts do not declare this type with store = \"typed\"");
+        else if (request->attempts >= EMIT_ATTEMPTS_MAX)
+            refuse(p, request, REQUEST_FAILED, EMIT_ATTEMPTS_REASON);
         else if (read_event(p, request, type, &p->events[p->accepted.count],
                             &why) == STATUS_OK)
             p->accepted.items[p->accepted.count++] = *request;
         else
             refuse(p, request, REQUEST_FAILED, why.message);
+        p->runs_listeners |= type != NULL &&
+                             typed_has_listener(p->env.types, type,
+                                                DELIVERY_SYNC);
     }
 }
 
@@ -202,26 +211,101 @@ static void log_refused(const struct page *p)
     }
 }
 
+/* The requests of a page that a worker has died on run one at a time, so that
+ * only the one that kills its worker runs out of attempts. */
+static void isolate_suspects(struct page *p, struct job_requests *state)
+{
+    size_t alike = 1;
+
+    if (p->all.count == 0)
+        return;
+    while (alike < p->all.count &&
+           (p->all.items[alike].attempts > 0) == (p->all.items[0].attempts > 0))
+        alike++;
+    if (p->all.items[0].attempts > 0 && alike > 1) {
+        state->singly_until = p->all.items[alike - 1].arrival;
+        alike = 1;
+    }
+    p->all.count = alike;
+}
+
 /* The lock on the first request makes hosts take turns, which keeps the order
- * of the requests. */
+ * of the requests. Its claim does so between the two transactions of a page. */
+static enum status read_page(struct page *p, struct job_requests *state,
+                             const struct request *first, struct diag *diag)
+{
+    bool locked = false;
+    int64_t now;
+    enum status status = request_store_lock(&p->env, first, &locked, diag);
+
+    state->waiting = !locked;
+    if (status != STATUS_OK || !locked)
+        return status;
+    status = request_store_page(
+        &p->env, first, first->arrival <= state->singly_until ? 1 : PAGE,
+        &p->all, diag);
+    if (status == STATUS_OK && p->all.count > 0 &&
+        p->all.items[0].claimed_at != 0) {
+        status = db_clock(p->env.db, &now, diag);
+        state->waiting = status == STATUS_OK &&
+                         now - p->all.items[0].claimed_at <
+                             EMIT_ATTEMPTS_CLAIM_US;
+    }
+    if (status != STATUS_OK || state->waiting)
+        p->all.count = 0;
+    isolate_suspects(p, state);
+    sort_page(p);
+    return status;
+}
+
+/* Counts an attempt for the accepted requests, or takes it back if `now` is 0.
+ */
+static enum status write_claim(struct page *p, int64_t now, struct diag *diag)
+{
+    for (size_t i = 0; i < p->accepted.count; i++) {
+        p->accepted.items[i].attempts += now != 0 ? 1 : -1;
+        p->accepted.items[i].claimed_at = now;
+    }
+    return request_store_write(&p->env, DB_UPDATE, &p->accepted, diag);
+}
+
+/* Commits the claim, and begins the transaction that emits. */
+static enum status claim(struct page *p, struct diag *diag)
+{
+    int64_t now;
+    enum status status = db_clock(p->env.db, &now, diag);
+
+    if (status == STATUS_OK)
+        status = write_claim(p, now, diag);
+    status = job_store_end(&p->env, status, diag);
+    p->claimed = status == STATUS_OK;
+    return p->claimed ? db_begin(p->env.db, diag) : status;
+}
+
+static void release(struct page *p)
+{
+    struct diag ignored; /* the claim then expires */
+    enum status status = db_begin(p->env.db, &ignored);
+
+    if (status == STATUS_OK)
+        status = write_claim(p, 0, &ignored);
+    (void)job_store_end(&p->env, status, &ignored);
+}
+
 static enum status take_page(struct page *p, struct job_requests *state,
                              const struct request *first, struct diag *diag)
 {
     enum status status = db_begin(p->env.db, diag);
-    bool locked = false;
 
     if (status == STATUS_OK)
-        status = request_store_lock(&p->env, first, &locked, diag);
-    state->waiting = !locked;
-    if (status == STATUS_OK && locked)
-        status = request_store_page(
-            &p->env, first, first->arrival <= state->singly_until ? 1 : PAGE,
-            &p->all, diag);
-    if (status == STATUS_OK && locked) {
-        sort_page(p);
+        status = read_page(p, state, first, diag);
+    if (status == STATUS_OK && p->runs_listeners && p->accepted.count > 0)
+        status = claim(p, diag);
+    if (status == STATUS_OK)
         status = emit_page(p, diag);
-    }
     status = job_store_end(&p->env, status, diag);
+    if (status != STATUS_OK && status != STATUS_LOST && p->claimed)
+        release(p);
     if (status != STATUS_OK && !backoff_helps(status) &&
         p->accepted.count > 0) {
         if (p->all.count > 1) {

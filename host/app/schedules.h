@@ -9,6 +9,9 @@
 #include "app/application.h"
 #include "job/schedule_store.h"
 
+/** How long a host waits before it repeats a step that has failed. */
+#define SCHEDULES_RETRY_US (5 * CLOCK_SECOND)
+
 /** NULL if the scripts, which may be NULL, do not declare the schedule. */
 const struct schedule_declaration *schedules_find(const struct script *script,
                                                   const char *name);
@@ -40,12 +43,13 @@ bool schedules_is_due(const struct application *app,
                       const struct schedule_declaration *schedule,
                       const struct schedule_row *row, int64_t now);
 
-/** Runs one transaction, unless another host is working on the schedule. Sets
+/** Works on the row called `stored_as`, unless another host is doing so. Sets
  * *worked if it has advanced the schedule. A lasting error is also stored in
  * the row, and leaves the due time unfired. */
 enum status schedules_step(struct application *app,
                            const struct schedule_declaration *schedule,
-                           bool *worked, struct diag *diag) MUST_CHECK;
+                           const char *stored_as, bool *worked,
+                           struct diag *diag) MUST_CHECK;
 
 /** Emits an extra event now, without changing the due times. */
 enum status schedules_run_now(struct application *app,

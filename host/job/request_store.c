@@ -87,6 +87,8 @@ static enum status take_request(void *arg, struct db_rows *row,
     if (db_columns(row) > 6) {
         request.payload = arena_copy(r->arena, db_get_text(row, 6));
         request.options = arena_copy(r->arena, db_get_text(row, 7));
+        request.attempts = db_get_int64(row, 8);
+        request.claimed_at = db_is_null(row, 9) ? 0 : db_get_timestamp(row, 9);
         r->bytes += request.payload.len + request.options.len;
     }
     r->page->items = arena_grow(r->arena, r->page->items, r->page->count,
@@ -164,8 +166,10 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
         {"status", DB_TEXT, DB_GUARD},
         {"status", DB_TEXT, DB_SET},
         {"last_error", DB_TEXT, DB_SET},
+        {"attempts", DB_INT64, DB_SET},
+        {"claimed_at", DB_TIMESTAMP, DB_SET},
     };
-    const size_t width = how == DB_DELETE ? 3 : 5;
+    const size_t width = how == DB_DELETE ? 3 : 7;
     struct db_table *table = arena_alloc(env->arena, sizeof(*table));
     struct db_value *values = arena_alloc(
         env->arena, requests->count * width * sizeof(*values) + 1);
@@ -175,9 +179,13 @@ enum status request_store_write(const struct typed_env *env, enum db_bulk how,
     for (size_t i = 0; i < requests->count; i++) {
         const struct request *r = &requests->items[i];
         const struct db_value row[] = {
-            db_integer(r->arrival), db_uuid(r->id),
+            db_integer(r->arrival),
+            db_uuid(r->id),
             db_string(request_store_statuses[r->read_as]),
-            db_string(request_store_statuses[r->status]), db_string(r->error)};
+            db_string(request_store_statuses[r->status]),
+            db_string(r->error),
+            db_integer(r->attempts),
+            r->claimed_at != 0 ? db_timestamp(r->claimed_at) : db_null()};
 
         memcpy(values + i * width, row, width * sizeof(*row));
     }

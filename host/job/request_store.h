@@ -21,6 +21,7 @@ struct request {
     enum request_status status, read_as;
     const char *error;            /* NULL while it is pending */
     struct text payload, options; /* as the application wrote them */
+    int64_t attempts, claimed_at; /* read only with the payload; 0: none */
 };
 
 struct requests {
@@ -70,8 +71,9 @@ enum status request_store_counts(const struct typed_env *env,
                                  struct request_counts *counts,
                                  struct diag *diag) MUST_CHECK;
 
-/** Queues DB_DELETE, or DB_UPDATE of `status` and `error`. The transaction ends
- * with CONFLICT unless each row still has the status `read_as`. */
+/** Queues DB_DELETE, or DB_UPDATE of `status`, `error` and the attempts. The
+ * transaction ends with CONFLICT unless each row still has the status
+ * `read_as`. */
 enum status request_store_write(const struct typed_env *env, enum db_bulk how,
                                 const struct requests *requests,
                                 struct diag *diag) MUST_CHECK;

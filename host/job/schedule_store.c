@@ -8,7 +8,8 @@ static const struct db_column COLUMNS[] = {
     {"timing", DB_TEXT, DB_SET},        {"event_type", DB_TEXT, DB_SET},
     {"next_at", DB_TIMESTAMP, DB_SET},  {"last_at", DB_TIMESTAMP, DB_SET},
     {"seen_at", DB_TIMESTAMP, DB_SET},  {"paused_at", DB_TIMESTAMP, DB_SET},
-    {"last_error", DB_TEXT, DB_SET},
+    {"last_error", DB_TEXT, DB_SET},    {"former_name", DB_TEXT, DB_SET},
+    {"attempts", DB_INT64, DB_SET},
 };
 
 #define COLUMN_COUNT (sizeof(COLUMNS) / sizeof(COLUMNS[0]))
@@ -42,6 +43,8 @@ static enum status take_row(void *arg, struct db_rows *row, struct diag *diag)
         .seen_at = get_time(row, 8),
         .paused_at = get_time(row, 9),
         .error = arena_string(r->arena, db_get_text(row, 10)),
+        .former_name = arena_string(r->arena, db_get_text(row, 11)),
+        .attempts = db_get_int64(row, 12),
     };
     return STATUS_OK;
 }
@@ -63,6 +66,10 @@ struct schedule_row *schedule_store_find(const struct schedule_rows *rows,
 {
     for (size_t i = 0; i < rows->count; i++)
         if (strcmp(rows->items[i].name, name) == 0)
+            return &rows->items[i];
+    for (size_t i = 0; i < rows->count; i++)
+        if (rows->items[i].former_name != NULL &&
+            strcmp(rows->items[i].former_name, name) == 0)
             return &rows->items[i];
     return NULL;
 }
@@ -100,7 +107,8 @@ enum status schedule_store_write(const struct typed_env *env, enum db_bulk how,
         db_string(row->timing),     db_string(row->type),
         db_timestamp(row->next_at), time_value(row->last_at),
         db_timestamp(row->seen_at), time_value(row->paused_at),
-        db_string(row->error),
+        db_string(row->error),      db_string(row->former_name),
+        db_integer(row->attempts),
     };
     struct db_table *table = arena_alloc(env->arena, sizeof(*table));
     struct db_value *kept = arena_alloc(env->arena, sizeof(values));

@@ -12,7 +12,8 @@
 struct schedule_row {
     const char *name, *definition, *former, *wanted, *timing, *type;
     int64_t next_at, last_at, seen_at, paused_at;
-    const char *error;
+    const char *error, *former_name;
+    int64_t attempts;
 };
 
 struct schedule_rows {
@@ -23,7 +24,7 @@ struct schedule_rows {
 enum status schedule_store_list(const struct typed_env *env,
                                 struct schedule_rows *rows,
                                 struct diag *diag) MUST_CHECK;
-/** NULL if no row has this name. */
+/** The row with this name, or else with this former name, or NULL. */
 struct schedule_row *schedule_store_find(const struct schedule_rows *rows,
                                          const char *name);
 

@@ -44,13 +44,15 @@ end
 ---@param d table
 ---@param spec table
 return function(d, spec)
-  take.only(d, spec, { "cron", "emit", "every", "key", "missed", "payload", "zone" })
+  take.only(d, spec, { "cron", "emit", "every", "key", "missed", "payload", "renamed_from", "zone" })
   if (spec.cron == nil) == (spec.every == nil) then
     fail(d, 'set either cron, such as "0 3 * * *", or every, such as "5m"')
   elseif not take.is_text(spec.emit, take.TYPE_MAX) then
     fail(d, "emit is %s; it must be an event type", spec.emit == nil and "missing" or take.describe(spec.emit))
   elseif spec.key ~= nil and not take.is_text(spec.key, take.NAME_MAX) then
     fail(d, "key is %s; it must be text of 1 to %d characters", take.describe(spec.key), take.NAME_MAX)
+  elseif spec.renamed_from ~= nil and not take.is_text(spec.renamed_from, take.NAME_MAX) then
+    fail(d, "renamed_from is %s; it must be the schedule's previous name", take.describe(spec.renamed_from))
   elseif spec.missed ~= nil and not take.contains(MISSED, spec.missed) then
     fail(d, "missed is %s%s", take.describe(spec.missed), take.hint(spec.missed, MISSED))
   elseif spec.payload ~= nil and type(spec.payload) ~= "table" then
@@ -60,5 +62,6 @@ return function(d, spec)
   local good, payload = pcall(native.json_encode, spec.payload or native.object())
   if not good then fail(d, "payload: %s", tostring(payload)) end
   d.emit, d.event_key, d.payload, d.missed = spec.emit, spec.key or d.name, payload, spec.missed or "once"
+  d.former_name = spec.renamed_from
   if spec.cron ~= nil then take_cron(d, spec) else take_every(d, spec) end
 end

@@ -209,6 +209,47 @@ dialect.each(function(database)
     end
   end)
 
+  local KILLER = 'listen("now", { delivery = "sync" }, function(_, _, n) if n == "b" then os.exit(9) end end)'
+
+  -- Runs hosts until the row exists, and returns the number of crashes.
+  local function crashes_until(rows)
+    local crashes = 0
+    process.wait_until(function()
+      if app:moontide("run", "--until-idle").code == 9 then crashes = crashes + 1 end
+      return app:count(rows) == 1
+    end, 120, rows)
+    return crashes
+  end
+
+  it("pauses a schedule whose synchronous listener kills its worker #slow", function()
+    local schedule = ', moontide.schedule "s" { every = 1, missed = "all", emit = "Said", payload = { n = "b" } }'
+    app:configure(CONFIG .. 'grants = { "os" },')
+    declare(KILLER .. schedule)
+    assert.equal(5, crashes_until "MOONTIDE_SCHEDULES WHERE paused_at IS NOT NULL")
+    assert.matches("is paused.*crash", app:json("status").problems[1])
+    declare('listen("now", { delivery = "sync" })' .. schedule)
+    app:ok("schedules", "resume", "s")
+    app:ok("run", "--until-idle")
+    assert.is_true(app:count "ledger" >= 10)
+  end)
+
+  it("fails only the job request whose synchronous listener kills its worker #slow", function()
+    app:configure(CONFIG .. 'grants = { "os" },')
+    declare(KILLER)
+    app:ok("run", "--until-idle")
+    for name in ("abc"):gmatch "." do
+      app.db:execute((database.sql_dialect:find "^mysql" and [[CALL moontide_enqueue('Said', '{"n": "%s"}', NULL)]]
+        or [[INSERT INTO MOONTIDE_JOB_REQUESTS (event_type, payload) VALUES ('Said', '{"n": "%s"}')]]):format(name))
+    end
+    assert.equal(5, crashes_until "MOONTIDE_JOB_REQUESTS WHERE status = 'failed'")
+    assert.same({ 2, 1 }, { app:count "ledger", app:count "MOONTIDE_JOB_REQUESTS" })
+    assert.matches("^crash", app:json("job-requests").requests[1].last_error)
+    declare 'listen("now", { delivery = "sync" })'
+    app:ok("job-requests", "retry", "--all")
+    app:ok("run", "--until-idle")
+    assert.equal(3, app:count "ledger")
+  end)
+
   it("fails only the job that kills its worker", function()
     app:configure(CONFIG .. 'grants = { "os" },')
     declare 'listen("a", { retry = { attempts = 2 } }, function(_, _, n) if n == "b" then os.exit(9) end end)'

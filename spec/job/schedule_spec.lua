@@ -109,6 +109,70 @@ dialect.each(function(database)
       { older:schedules()[1].timing, older:schedules()[1].next_at })
   end)
 
+  -- Starts a host for each version, and returns the older host.
+  local function deploy(old, new)
+    start(with(old))
+    local older = rig.host
+    finally(function() older:close() end)
+    rig:script(jobs.HEAD .. "return {" .. with(new) .. "}")
+    rig:open()
+    return older
+  end
+  local function outlast_lease()
+    rig:query "UPDATE MOONTIDE_SCHEDULES SET seen_at = last_at"
+  end
+
+  it("lets a running older host take over only while no newer host answers #slow", function()
+    local older = deploy(schedule("s", 'every = "5m"'), schedule("s", 'every = "1h"'))
+    after "1h"
+    older:advance "65m"
+    older:run()
+    outlast_lease()
+    rig:run()
+    older:run()
+    assert.equal("01:00", fired "s")
+    outlast_lease()
+    older:run()
+    assert.equal("01:00 01:05", fired "s")
+    after "6m"
+    assert.equal("every 1h", older:schedules()[1].timing)
+  end)
+
+  it("fires a renamed schedule once per due time in a deployment and its rollback #slow", function()
+    local keys = 'every = "5m", missed = "all", key = "k"'
+    local older = deploy(schedule("s", keys), schedule("t", keys .. ', renamed_from = "s"'))
+    older:advance "5m"
+    older:restart()
+    older:run()
+    after "5m"
+    assert.same({ "", "00:05", 1 }, { fired "s", fired "t", #rig.host:schedules() })
+    outlast_lease()
+    older:advance "5m"
+    older:run()
+    after "5m"
+    assert.same({ "00:10", "00:05" }, { fired "s", fired "t" })
+  end)
+
+  it("keeps the pause and the missed times of a renamed schedule, and frees its name #slow", function()
+    local keys = 'every = "5m", missed = "all"'
+    start(with(schedule("s", keys)))
+    rig.host:call("schedules.pause", { name = "s" })
+    after "10m"
+    rig.declare(with(schedule("t", keys .. ', renamed_from = "s"')))
+    rig:run()
+    assert.equal("", fired "t")
+    rig.host:call("schedules.resume", { name = "t" })
+    rig.declare(with(schedule("s", keys), schedule("t", keys)))
+    after "5m"
+    assert.same({ "00:15", "00:05 00:10 00:15" }, { fired "s", fired "t" })
+  end)
+
+  it("uses no attempts for a synchronous listener that only fails #slow", function()
+    start(with('listen("check", { delivery = "sync" }, function() error "no" end)', schedule("s", 'every = "5m"')))
+    for _ = 1, 7 do after "5m" end
+    assert.equal("failing", rig.host:schedules()[1].state)
+  end)
+
   it("applies a reload at once, also back to an earlier version", function()
     start(with(schedule("s", 'every = "5m"')))
     rig.declare(with(schedule("s", 'every = "1h"')))
@@ -164,6 +228,8 @@ dialect.only("sqlite", function(database)
       ['cron = "0 24 * * *"'] = 'the hour "24" is invalid',
       ['cron = "@daily", zone = "Mars/Base"'] = "unknown time zone",
       ['cron = "@daily", missed = "al"'] = 'did you mean "all"',
+      ['cron = "@daily", renamed_from = "s"'] = "is still declared",
+      ['cron = "@daily", renamed_from = 1'] = "must be the schedule's previous name",
       ['cron = "@daily", payload = { m = 1 }'] = "payload has no field m",
     } do
       rig:script(jobs.HEAD .. 'return { typed "Said", ' .. schedule("s", keys) .. " }")

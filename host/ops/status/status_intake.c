@@ -100,6 +100,8 @@ static void add_schedule_problem(struct status_report *report,
                       "schedule '%s' is paused; continue it with `moontide "
                       "schedules resume`",
                       row->name);
+        if (row->error != NULL)
+            buffer_printf(sentence, "; last error: %s", row->error);
     } else if (strcmp(schedule->state, "failing") == 0) {
         kind = "schedule_failing";
         buffer_printf(sentence, "schedule '%s' cannot emit %s: %s", row->name,

@@ -10,7 +10,6 @@
 #define BUSY_POLL_US (CLOCK_SECOND / 20)
 /* Polling interval for changes to schedules, such as a resume. */
 #define SCHEDULE_POLL_US (CLOCK_SECOND / 2)
-#define RETRY_US         (5 * CLOCK_SECOND)
 /* How often a host looks for a requests table that it could not use. */
 #define REOPEN_US (30 * CLOCK_SECOND)
 
@@ -59,18 +58,19 @@ static enum status add_status(enum status status, enum status next,
     return diag_set(diag, next, "%s", why->message);
 }
 
-static enum status step_schedule(struct host *host, size_t index, bool *worked,
+static enum status step_schedule(struct host *host, size_t index,
+                                 const char *stored_as, bool *worked,
                                  struct diag *diag)
 {
     struct host_intake *intake = host->intake;
     const struct schedule_declaration *s = &script_schedules(host->app->script)
                                                 ->items[index];
-    enum status status = schedules_step(host->app, s, worked, diag);
+    enum status status = schedules_step(host->app, s, stored_as, worked, diag);
 
     intake->retry_at[index] = 0;
     if (status == STATUS_OK || backoff_helps(status))
         return status;
-    intake->retry_at[index] = clock_monotonic() + RETRY_US;
+    intake->retry_at[index] = clock_monotonic() + SCHEDULES_RETRY_US;
     host->before.failed++;
     diag_set(&intake->schedule_error, STATUS_BUSY,
              "schedule '%s' cannot emit %s, and will try again: %s", s->name,
@@ -107,7 +107,8 @@ static enum status step_schedules(struct host *host, bool *worked,
             if (row != NULL && row->next_at > now && row->next_at - now < wait)
                 wait = row->next_at - now;
         } else if (host->intake->retry_at[i] <= began) {
-            status = add_status(status, step_schedule(host, i, &fired, &why),
+            status = add_status(status,
+                                step_schedule(host, i, row->name, &fired, &why),
                                 &why, diag);
         }
     }
@@ -117,7 +118,7 @@ static enum status step_schedules(struct host *host, bool *worked,
     arena_free(&arena);
     if (status == STATUS_OK || backoff_helps(status))
         return status;
-    host->intake->schedules_at = began + RETRY_US;
+    host->intake->schedules_at = began + SCHEDULES_RETRY_US;
     log_write(&app->log, LOG_ERROR, NULL, "cannot read the schedules: %s",
               diag->message);
     return STATUS_OK;

@@ -478,6 +478,7 @@ function moontide.inbox(name) end
 ---@field payload? table
 ---@field key? string default: the schedule's name
 ---@field missed? "once"|"all"|"skip" the events for due times that passed while no host fired them
+---@field renamed_from? string the previous name, whose due times and pause this schedule takes over
 
 --- Emits one event for each due time, over all hosts.
 ---@param name string

@@ -1,6 +1,7 @@
 -- Typed events that applications have requested in SQL. A host deletes the row
 -- in the transaction that emits the event. status: pending, blocked (the type is
 -- not declared) or failed. `options` is a JSON object, such as {"after": "5m"}.
+-- `attempts` counts the emits that have begun and not ended.
 CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     arrival      INTEGER NOT NULL PRIMARY KEY,
     id           TEXT NOT NULL DEFAULT (lower(
@@ -12,6 +13,8 @@ CREATE TABLE IF NOT EXISTS ${job_requests_table} (
     options      TEXT,
     requested_at TEXT NOT NULL DEFAULT (strftime('%Y-%m-%dT%H:%M:%f000Z', 'now')),
     status       TEXT NOT NULL DEFAULT 'pending',
+    attempts     INTEGER NOT NULL DEFAULT 0,
+    claimed_at   TEXT,
     last_error   TEXT,
     -- Applications insert directly, and a host could not read other forms.
     CHECK (id GLOB replace('xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx', 'x', '[0-9a-f]')),
