@@ -97,7 +97,7 @@ dialect.only("sqlite", function(database)
       INSERT INTO EVENT_STORE (id, aggregate_type, aggregate_id, sequence_no, event_type, payload, partition_key,
         global_position)
       SELECT printf('00000000-0000-7000-8000-%012d', n), iif(n % 100000 = 7, 'rare', 'a' || (n % 10)), 'K', n,
-        iif(n = 1000009, 'Removed', 'Added'), '{}', n % 7, n FROM numbers;
+        iif(n = 1199999, 'Removed', 'Added'), '{}', n % 7, n FROM numbers;
       UPDATE CONSUMER_CHECKPOINTS SET position = 1200000
        WHERE consumer_id = (SELECT id FROM CONSUMERS WHERE consumer_name = 'near')]]
     app.db:set_counter(1300000)
@@ -106,7 +106,7 @@ dialect.only("sqlite", function(database)
     assert.same({ 1000000, true }, summary "every")
     assert.same({ 13, false }, summary "rare")
     assert.same({ 10000, false }, summary "near")
-    assert.same({ 1, true }, summary "late")
+    assert.same({ 1, true }, summary "late") -- no sample has its event
     assert.near(130000, found.tenth.messages, 1300)
     assert.same({ 1, true }, { found.tenth.position, found.tenth.estimated })
     assert.matches("~1[23]%d,%d%d%d", app:ok "status")
