@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from campaigns import end_well, kill
-from changes_cluster import CHUNK, Folder, Member, Release, Store, Writer
+from changes_cluster import CHUNK, WITNESSES, Folder, Member, Release, Store, Writer
 from changes_judge import KEYS, TYPES, History, Version, key_of
 from changes_kinds import Kind, Wrong, every_kind
 from databases import DEADLINE, wait_until
@@ -484,6 +484,9 @@ class Campaign:
             problem = f"step {done.total() + 1}, {step}: {wrong}; see {self.journal}"
         self.writer.end.set()
         self.writer.join(DEADLINE)
+        if not problem:
+            WITNESSES.catch_up(self.store.query)
+            WITNESSES.judge(rule, self.store.query)
         self.store.close()
         rule("every change succeeded with right data, or was refused and changed nothing",
              not problem, problem or f"{done.total()} steps, {self.writer.stored} events, "

@@ -9,11 +9,13 @@ import threading
 from typing import Any
 
 from campaigns import Host, Process, end_well, kill
-from changes_judge import KEYS, Version, key_of, type_of
+from changes_judge import KEYS, TYPES, Version, key_of, type_of
 from changes_kinds import Kind, Wrong
 from databases import DEADLINE, wait_until
 from processes import Tracked
+from witnesses import Witnesses
 
+WITNESSES = Witnesses(*TYPES, selective=6)
 Release = dict[Kind, Version]
 
 SETTINGS = """return {{ workers = {workers}, partitions = 4, batch = 200, stop_timeout = "90s",
@@ -83,6 +85,7 @@ class Folder(Host):
         self.said = ""  # the output of the last command
 
     def save(self, release: Release) -> None:
+        WITNESSES.install(self.folder)
         for kind, version in release.items():
             for path, text in kind.files(version).items():
                 (self.folder / path).write_text(text)

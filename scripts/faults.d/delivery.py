@@ -19,7 +19,9 @@ from campaigns import BUSY, DRAIN_DEADLINE, FAILED, Host, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
 from processes import Tracked
 from delivery_judge import ATTEMPTS, CONSUMERS, KEYS, Judge, Look, Stream
+from witnesses import Witnesses
 
+WITNESSES = Witnesses("delivery.Put")
 APPLICATION = ROOT / "scripts/faults.d/delivery"
 EVENTS_PER_STEP = 100
 LEASE = 0.5  # seconds, as in the application's configuration
@@ -89,6 +91,7 @@ class Campaign:
     def application(self, name, mended=False, passed=None):
         folder = self.folder / name
         shutil.copytree(APPLICATION, folder, dirs_exist_ok=True)
+        WITNESSES.install(folder)
         path = folder / "handlers/delivery.lua"
         text = path.read_text(encoding="utf-8")
         if mended:
@@ -467,6 +470,7 @@ def run(rule, program, folder, make, chance, kills):
          else f"{campaign.steps} looks")
 
     look = campaign.mend()
+    WITNESSES.judge(rule, campaign.host.query)
     states = {name: state for name, (state, _, _) in look.states.items()}
     rule("once mended nothing is left undelivered, skipped or replaying",
          not look.rows and look.skips == 0 and not look.replaying

@@ -16,7 +16,9 @@ from collections.abc import Callable
 from campaigns import Host, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
 from replicas import MariadbPair, Pair, PostgresPair
+from witnesses import Witnesses
 
+WITNESSES = Witnesses("Added")
 PAIRS: dict[str, Callable[[], Pair]] = {"postgres": PostgresPair, "mysql": MariadbPair}
 WRITERS, KEYS = 4, 12
 # With one attempt, an outage that is charged to a message leaves a dead letter.
@@ -159,6 +161,8 @@ class Campaign:
 
         rule("the tables match the surviving events", comes_true(lambda: not wrong(), DEADLINE),
              "; ".join(wrong()))
+        WITNESSES.catch_up(server.query)
+        WITNESSES.judge(rule, server.query)
         failed = server.value("SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES")
         rule("no message used an attempt", failed == 0, f"{failed} failed")
         rule("the host is ready again",
@@ -193,6 +197,7 @@ def run(rule: Callable[[str, str, bool, str], None], program: pathlib.Path, fold
         home = folder / fault.__name__
         (home / "handlers").mkdir(parents=True)
         shutil.copy(ROOT / "scripts/faults.d/failover.lua", home / "handlers")
+        WITNESSES.install(home)
         (home / "tables.sql").write_text(TABLES)
         (home / "moontide.conf.lua").write_text(SETTINGS)
         pair = PAIRS[dialect]()

@@ -23,6 +23,7 @@ import proxy as proxies
 from campaigns import BUSY, DRAIN_DEADLINE, UNAVAILABLE, Host, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, fail
 from processes import Tracked
+from witnesses import Witnesses
 
 LEASE = 1.0      # seconds, as in the application's configuration
 KEYS = 97
@@ -32,6 +33,8 @@ PATIENCE = DEADLINE  # seconds in which something must be applied
 TRIES = 20       # of a fault that needs the right moment
 PAUSES = (0.05, 0.4)  # seconds between faults
 FAR = 3600  # seconds of a big step of a clock
+
+WITNESSES = Witnesses("hosts.Put")
 
 SERIAL = {"sqlite": "INTEGER", "postgres": "BIGSERIAL",
           "mysql": "BIGINT NOT NULL AUTO_INCREMENT"}
@@ -97,6 +100,7 @@ class Member:
         self.clock = clock
         for application in applications:
             shutil.copytree(application, folder, dirs_exist_ok=True)
+        WITNESSES.install(folder)
         for file, old, new in (
                 ("moontide.conf.lua", "workers = 2", f"workers = {workers}"),
                 ("ledger.sql", "${serial}", SERIAL[database.name])):
@@ -441,7 +445,7 @@ class Campaign:
         for clock in self.clocks[:1] if self.on_file else []:
             clock.step(max(0, self.latest - clock.shift)) # all that was to come is due
         self.start_again()
-        self.drained = self.is_drained()
+        self.drained = self.is_drained() and WITNESSES.catch_up(self.database.query)
         self.last_codes = [end_well(member.process) for member in self.members[:2]]
         if self.proxy:
             self.proxy.close()
@@ -472,6 +476,7 @@ class Campaign:
              str(dict(self.ended)))
         rule("all partitions drain after the faults", self.drained)
         self.judge_entries(rule)
+        WITNESSES.judge(rule, self.database.query)
         left = self.database.query(
             "SELECT (SELECT count(*) FROM CONSUMER_UNDELIVERED_MESSAGES),"
             " (SELECT count(*) FROM CONSUMER_SKIPPED_MESSAGES),"

@@ -34,7 +34,7 @@ return {
     assert(ctx.attempt > 1 or event.payload.n % 10 ~= 0)
   end),
   listener("ordered", { ordered = true }, function(event, ctx)
-    ctx:emit("Seen", event.payload.n)
+    ctx:emit("Seen", event.payload.n, { key = event.key })
     ctx:emit("Replaced", event.payload, { unique = "replaced " .. event.key, replace = true, after = "1d" })
   end),
   listener("calling", {}, function(event, ctx)

@@ -16,7 +16,9 @@ from typing import Any
 from campaigns import Host, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, wait_until
 from processes import Tracked
+from witnesses import Witnesses
 
+WITNESSES = Witnesses("Seen", source="event-capture")
 LISTENERS = ("sync", "flaky", "ordered", "calling", "chained", "delayed", "requested")
 SYNCHRONOUS = ("sync", "tock")
 KEYS, EVENTS_PER_FAULT = 7, 25
@@ -196,6 +198,8 @@ class Campaign:
 
     def judge(self, rule: Rule) -> None:
         ended = self.finish(rule)
+        WITNESSES.catch_up(self.host.query)
+        WITNESSES.judge(rule, self.host.query)
         self.codes += [end_well(process) for process in self.running]
         effects = self.host.query("SELECT listener, n, delivery_id, attempt FROM effects")
         numbers: dict[str, list[int]] = collections.defaultdict(list)
@@ -228,6 +232,7 @@ def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
     (folder / "handlers").mkdir(parents=True)
     (folder / "handlers/jobs.lua").write_text(
         script.replace("${url}", f"http://127.0.0.1:{service.server_port}"))
+    WITNESSES.install(folder)
     (folder / "effects.sql").write_text(EFFECTS)
     (folder / "moontide.conf.lua").write_text(SETTINGS)
     try:

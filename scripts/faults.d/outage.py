@@ -10,8 +10,10 @@ import time
 from campaigns import Host, end_well
 from databases import ROOT
 from hosts import SERIAL
+from witnesses import Witnesses
 
 APPLICATION = ROOT / "scripts/faults.d/outage"
+WITNESSES = Witnesses("outage.Put", grouped_from=0)  # each event has its own key
 AWAY = 4 * 3600       # seconds
 MOMENTS = 1000        # many are due at the same one
 SECONDS = 1800        # in which all must fire
@@ -23,6 +25,7 @@ class Outage:
     def __init__(self, program, folder, database, chance, count):
         self.database, self.chance, self.count = database, chance, count
         shutil.copytree(APPLICATION, folder)
+        WITNESSES.install(folder)
         path = folder / "fired.sql"
         path.write_text(path.read_text(encoding="utf-8").replace(
             "${serial}", SERIAL[database.name]), encoding="utf-8")
@@ -96,6 +99,7 @@ class Outage:
         left = self.query("SELECT (SELECT count(*) FROM SAGA_DEADLINES), (SELECT count(*) FROM"
                           " SAGA_INSTANCES)")[0]
         rule("... and none is left", left == (0, self.count), str(left))
+        WITNESSES.judge(rule, self.query)
         rule("the host ends well", self.code == 0, str(self.code))
 
     def run(self, rule):

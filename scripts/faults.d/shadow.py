@@ -14,8 +14,10 @@ from typing import Any
 from campaigns import Host, end_well, kill
 from databases import DEADLINE, comes_true, wait_until
 from processes import Tracked
+from witnesses import Witnesses
 
 KEYS, HISTORY, CHUNK = 2500, 5000, 20
+WITNESSES = Witnesses("Put")
 SETTINGS = """return { workers = 1, batch = 250, stop_timeout = "90s", reload = { watch = false },
   lease = { duration = "600ms", heartbeat = "100ms", rebalance = "100ms" },
   poll = { max_interval = "20ms" }, retry = { attempts = 1000, delay = "1ms", max_delay = "5ms" } }
@@ -170,6 +172,8 @@ class Campaign:
             rule(f"{table} has each event once, in the last version",
                  comes_true(lambda: set(self.host.query(sql)) == wanted, DEADLINE),
                  f"{self.sent} events")
+        WITNESSES.catch_up(self.host.query)
+        WITNESSES.judge(rule, self.host.query)
         codes = [end_well(process) for process in self.running]
         rule("hosts exit only on request, with status 0",
              codes == [0, 0] and not self.kills["exited"], str(codes))
@@ -183,6 +187,7 @@ def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
     for host in hosts:
         (host.folder / "handlers").mkdir(parents=True)
         (host.folder / "moontide.conf.lua").write_text(SETTINGS)
+        WITNESSES.install(host.folder)
     campaign = Campaign(hosts, chance)
     campaign.disturb(rule, rounds)
     campaign.judge(rule)
