@@ -11,6 +11,7 @@ import collections
 import concurrent.futures
 import itertools
 import json
+import operator
 import random
 import select
 import sqlite3
@@ -122,7 +123,7 @@ def bare(url: str, projections: int) -> None:
             totals[kind, key] += payload["amount"]
             latest[kind, key] = position
         text = b""
-        for kind, group in itertools.groupby(sorted(latest), lambda stream: stream[0]):
+        for kind, group in itertools.groupby(sorted(latest), operator.itemgetter(0)):
             streams = list(group)
             values = cursor.mogrify("(%s, %s, %s);", (
                 [key for _, key in streams],
