@@ -19,7 +19,9 @@ from typing import Any
 from campaigns import Host, end_well, kill
 from databases import DEADLINE, ROOT, comes_true, scripts_servers, wait_until
 from processes import Tracked
+from witnesses import Witnesses
 
+WITNESSES = Witnesses("Numbered")
 BROKERS = ("redis", "nats", "rabbitmq", "kafka")
 PATHS = ("relayed", "routed")
 KEYS, EVENTS_PER_FAULT = 50, 150
@@ -212,7 +214,9 @@ class Campaign:
         total = len(PATHS) * self.sent.total()
         comes_true(lambda: not self.count(unsent) and self.backlog() <= 0
                    and sum(map(len, self.effects().values())) >= total, DEADLINE)
+        WITNESSES.catch_up(self.host.query)
         self.codes += [end_well(process) for process in self.running]
+        WITNESSES.judge(rule, self.host.query)
         wanted = {key: list(range(1, last + 1)) for key, last in self.sent.items()}
         effects = self.effects()
         for path in PATHS:
@@ -252,6 +256,7 @@ def run(rule: Rule, program: pathlib.Path, folder: pathlib.Path, database: Any,
         (folder / "handlers/messaging.lua").write_text(
             script.replace("${scheme}", broker.scheme).replace("${prefix}", broker.prefix))
         (folder / "moontide.conf.lua").write_text(SETTINGS % (broker.scheme, broker.url, options))
+        WITNESSES.install(folder)
         campaign = Campaign(Host(program, folder, database), broker, chance)
         campaign.disturb(rule, count)
         campaign.judge(rule)
