@@ -15,8 +15,9 @@ struct admin_route {
     const char *path; /* a segment {name} is a parameter of `op` */
     /* any one of these scopes allows the route; 0: no token is needed */
     unsigned scope;
-    /** Further scopes that allow the route. If a token can hold such a scope
-     * for a single name, the route must call admin_access_require. */
+    /** Further scopes that allow the route. If a token can limit such a scope
+     * to one aggregate or projection, the route must call admin_access_require.
+     */
     unsigned narrow;
     bool takes_ticket; /* see admin/ticket.h */
     bool is_static;    /* a public file, which needs no Origin check */

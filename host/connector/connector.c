@@ -14,7 +14,8 @@ struct connector {
     /* `goal_at` is the monotonic time at which a backlog was measured, or 0.
      * That backlog is consumed after `owed` more messages are acknowledged. */
     int64_t goal_at, owed;
-    /* number of messages in the last batch, excluding gap placeholders */
+    /* number of messages in the last batch, excluding placeholders for deleted
+     * ones */
     size_t received;
 };
 

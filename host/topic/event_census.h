@@ -9,7 +9,8 @@
 #include "db/db.h"
 #include "topic/event_page.h"
 
-/** Counts are exact within this distance of the highest announced position. */
+/** Counts are exact within this distance of the highest position that a reader
+ * has announced. */
 #define EVENT_CENSUS_EXACT INT64_C(1000000)
 
 /** A position in each partition. Borrowed. */

@@ -2,7 +2,9 @@
 
 #include "base/clock.h"
 
-#define FIXED_COSTS 3 /* leaves two thirds of the time for messages */
+/* A batch may take at least this many times as long as a batch of one message.
+ */
+#define FIXED_COSTS 3
 #define LONGEST_US  (CLOCK_SECOND / 2)
 #define SMOOTHING   8 /* one quick batch does not mean a quick server */
 

@@ -63,9 +63,9 @@ struct catalog_name; /* db/catalog.h */
 
 /**
  * In mysql_guard.c. Returns PERMANENT if a script may not run the statement,
- * because it changes the session, transaction or schema, or writes a host table
- * (the values of `hosts`, which may be NULL). `creates` is for DDL scripts,
- * which may create tables, indexes and views.
+ * because it changes the session, transaction or schema, or writes one of
+ * Moontide's own tables, which `hosts` lists (it may be NULL). `creates` is for
+ * DDL scripts, which may create tables, indexes and views.
  */
 enum status mysql_guard(struct text sql, enum db_origin origin, bool creates,
                         const struct catalog_name *hosts,

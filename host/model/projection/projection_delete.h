@@ -10,7 +10,8 @@
 #include "model/projection/projection_topic.h"
 #include "model/projection/read_model_table.h"
 
-/** All pointers are borrowed. Each delete resets `topic`. */
+/** All pointers are borrowed. Each delete discards the unsent entries of
+ * `topic`. */
 struct projection_delete {
     const struct declaration *declaration;
     const struct catalog *catalog;

@@ -16,7 +16,7 @@
 /** Reads the steps of the batch's instances, which must be loaded. */
 enum status saga_flow_load(struct saga_batch *batch, struct db *db,
                            struct diag *diag) MUST_CHECK;
-/** Queues the changed steps and logs the alarms. */
+/** Queues the changed steps and logs their warnings. */
 enum status saga_flow_save(struct saga_batch *batch, struct db *db, int64_t tag,
                            struct diag *diag) MUST_CHECK;
 

@@ -1,8 +1,8 @@
 /*
- * Job detail -- the facts that only some jobs have: a priority, a unique text,
- * past errors, and the state of on_failed. They have their own table, which an
- * older database may lack. Without the table, the functions that read and write
- * details do nothing.
+ * Job detail -- the facts that only some jobs have: a priority, a deduplication
+ * text, past errors, and the state of on_failed. They have their own table,
+ * which an older database may lack. Without the table, the functions that read
+ * and write details do nothing.
  */
 #ifndef HOST_MODEL_TYPED_JOB_DETAIL_H
 #define HOST_MODEL_TYPED_JOB_DETAIL_H

@@ -46,7 +46,7 @@ struct host_consumer {
     struct host_topic *topic;   /* the consumer's source */
     size_t lease;               /* index in host_lease.consumers */
     bool started;               /* registered, with its checkpoints loaded */
-    bool unswitched;            /* its own topic is not switched on yet */
+    bool unswitched;            /* its read model topic is not enabled yet */
     bool added;                 /* new in the latest reload */
     struct diag error;          /* error of the last step */
     /* stalled by `error`, which a quick retry cannot fix */
