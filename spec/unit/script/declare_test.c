@@ -183,7 +183,8 @@ static void every_wrong_member_is_named(void **state)
                    "projection \"p\": source is \"event-captured\" (did you "
                    "mean \"event-capture\"?); it must be a topic: "
                    "\"event-store\" (the default), \"event-capture\" or "
-                   "\"read-model:\" and a projection's name");
+                   "\"read-model:\" and a projection's name, or \"table:\" and "
+                   "a source's name");
     expect_refused(ON ", source = { 'event-store', 'event-store' }",
                    "projection \"p\": source lists \"event-store\" twice");
     expect_refused(
