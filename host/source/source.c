@@ -79,6 +79,7 @@ enum status source_open(struct source *source, struct diag *diag)
         return status;
     options.mark = stored.mark;
     options.origin = stored.origin;
+    options.anchor = stored.anchor;
     source->borrows = options.place.db != NULL;
     report->status = source_feed_new(&options, &source->feed, &report->error);
     return report->status == STATUS_OK
@@ -105,10 +106,10 @@ void source_close(struct source *source)
 
 static void take_report(struct source *source)
 {
-    const int restores = source->report.state.restores;
+    const int64_t restored_at = source->report.state.restored_at;
 
     source_feed_report(source->feed, &source->report);
-    if (source->report.state.restores != restores)
+    if (source->report.state.restored_at != restored_at)
         source_cache_clear(&source->cache, source->feed);
 }
 

@@ -21,9 +21,9 @@
 /** The text that follows the topic's name in the error about a restored
  * source. */
 #define SOURCE_RESTORED                                                        \
-    "was restored from an older copy, so its new rows would be skipped; "      \
-    "restore the newer copy and resume the consumer, or rebuild or "           \
-    "unsubscribe it"
+    "was restored from an older copy or replaced, so rows could be skipped; "  \
+    "bring back the newer copy and resume the consumer with --accept, or "     \
+    "rebuild or unsubscribe it"
 
 struct source;      /* source/source_parts.h */
 struct source_list; /* source/source_list.c */

@@ -50,6 +50,7 @@ static enum status connect_source(struct source_feed *f, struct diag *diag)
 
     if (f->table.declared != NULL)
         return STATUS_OK;
+    f->mark.anchored = 0;
     status = source_table_open(&f->declared, &f->options.place, &f->table,
                                diag);
     return status == STATUS_OK ? source_mark_check(&f->table, diag) : status;
@@ -108,7 +109,7 @@ static enum status perform(struct source_feed *f, struct source_job *job,
     status = attempt(f, NULL, checkpoint, diag);
     if (status != STATUS_OK || job == NULL)
         return status;
-    if (f->mark.state.restores > 0 &&
+    if (f->mark.state.restored_at != 0 &&
         job->request.range.upto > f->mark.state.drawn)
         return diag_set(diag, STATUS_REFUSED,
                         "it now ends at position %lld, below position %lld "
@@ -274,6 +275,7 @@ enum status source_feed_new(const struct source_feed_options *options,
     f->options.place.url = arena_string(&f->arena, text_of(options->place.url));
     f->mark.state.mark.mark = options->mark;
     f->mark.state.origin = options->origin;
+    f->mark.state.anchor = options->anchor;
     f->threaded = options->place.db == NULL;
     f->poll_at = options->wake != NULL ? 0 : INT64_MAX;
     pthread_mutex_init(&f->mutex, NULL);

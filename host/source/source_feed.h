@@ -38,8 +38,9 @@ struct source_feed_options {
     const struct source_declaration *declared; /* copied */
     struct source_place place;                 /* copied */
     int partitions;
-    /* The mark and origin that earlier runs stored for the source. */
+    /* The values that earlier runs stored for the source. */
     int64_t mark, origin;
+    struct source_anchor anchor;
     /* With `wake`, the thread polls without being asked, and calls `wake` when
      * there is news. */
     int64_t poll_min_us, poll_max_us;

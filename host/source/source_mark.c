@@ -277,7 +277,9 @@ static void follow_start(struct source_mark *m, const struct bounds *rows)
 /* Forgets everything about positions that the source no longer has. */
 static void start_over(struct source_mark *m)
 {
-    m->state.restores++;
+    m->state.restored_at = clock_monotonic();
+    m->state.anchor = (struct source_anchor){.position = 0};
+    m->anchored = 0;
     m->state.mark.mark = m->released = m->awaited = m->settled = 0;
     m->nsightings = 0;
     m->polled = m->state.complete = false;
@@ -298,8 +300,8 @@ enum status source_mark_poll_start(struct source_mark *m,
     return status;
 }
 
-enum status source_mark_poll(struct source_mark *m, struct source_table *table,
-                             int64_t checkpoint, struct diag *diag)
+static enum status advance(struct source_mark *m, struct source_table *table,
+                           int64_t checkpoint, struct diag *diag)
 {
     const enum rule rule = rule_of(table);
     struct source_state *s = &m->state;
@@ -353,6 +355,27 @@ enum status source_mark_poll(struct source_mark *m, struct source_table *table,
     }
     s->complete |= s->mark.mark >= m->first_end || rule < RULE_HOLDERS;
     return status;
+}
+
+enum status source_mark_poll(struct source_mark *m, struct source_table *table,
+                             int64_t checkpoint, struct diag *diag)
+{
+    struct source_state *s = &m->state;
+
+    /* The second round has no anchor to contradict, so it is the last. */
+    for (;;) {
+        bool same = true;
+        enum status status = advance(m, table, checkpoint, diag);
+
+        if (status == STATUS_OK && s->mark.mark != m->anchored)
+            status = source_anchor_move(&s->anchor, table, s->mark.mark, &same,
+                                        diag);
+        if (status == STATUS_OK)
+            m->anchored = s->mark.mark;
+        if (same)
+            return status;
+        start_over(m);
+    }
 }
 
 void source_mark_free(struct source_mark *mark)

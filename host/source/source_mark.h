@@ -7,7 +7,7 @@
 #ifndef HOST_SOURCE_SOURCE_MARK_H
 #define HOST_SOURCE_SOURCE_MARK_H
 
-#include "source/source_table.h"
+#include "source/source_anchor.h"
 #include "topic/high_water_mark.h"
 
 /** The result of a poll. */
@@ -17,7 +17,10 @@ struct source_state {
      * checkpoint above it reveals a restored source. */
     int64_t drawn;
     int64_t origin; /* the lowest position ever seen; 0: none yet */
-    int restores;   /* how often the source was found below its mark */
+    struct source_anchor anchor;
+    /* Monotonic time when the source was last found below its mark, or with
+     * other rows than the anchor's. 0: never. */
+    int64_t restored_at;
     /* The mark has passed the rows that the first poll found. */
     bool complete;
     bool settles; /* the mark only waits for gaps to expire */
@@ -37,6 +40,8 @@ struct source_sighting {
 struct source_mark {
     struct source_state state;
     bool polled;
+    /* The mark at the last check of the anchor. 0 makes the next poll check. */
+    int64_t anchored;
     int64_t first_end; /* the end at the first poll */
     int64_t lowest;    /* the lowest position at the last poll; 0: no rows */
     /* State of the lock-holder rule. No transaction can add a row up to

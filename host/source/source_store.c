@@ -7,6 +7,9 @@ static const struct db_column columns[] = {
     {"high_water_mark", DB_INT64, DB_SET},
     {"topic_start", DB_INT64, DB_SET},
     {"first_position", DB_INT64, DB_SET},
+    {"anchor_position", DB_INT64, DB_SET},
+    {"anchor_rows", DB_INT64, DB_SET},
+    {"anchor_columns", DB_INT64, DB_SET},
 };
 
 static struct db_table table_of(const struct names *names)
@@ -25,6 +28,8 @@ static enum status take_row(void *arg, size_t index, struct db_rows *row,
     stored->mark = db_get_int64(row, 0);
     stored->start = db_get_int64(row, 1);
     stored->origin = db_get_int64(row, 2);
+    stored->anchor = (struct source_anchor){
+        db_get_int64(row, 3), db_get_int64(row, 4), db_get_int64(row, 5)};
     return STATUS_OK;
 }
 
@@ -50,9 +55,13 @@ enum status source_store_write(struct db *db, const struct names *names,
                                struct diag *diag)
 {
     const struct db_table table = table_of(names);
-    const struct db_value values[] = {
-        db_string(topic), db_integer(stored->mark), db_integer(stored->start),
-        db_integer(stored->origin)};
+    const struct db_value values[] = {db_string(topic),
+                                      db_integer(stored->mark),
+                                      db_integer(stored->start),
+                                      db_integer(stored->origin),
+                                      db_integer(stored->anchor.position),
+                                      db_integer(stored->anchor.rows),
+                                      db_integer(stored->anchor.columns)};
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)

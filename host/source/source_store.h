@@ -7,10 +7,12 @@
 
 #include "db/db.h"
 #include "schema/names.h"
+#include "source/source_anchor.h"
 
 /** Fields as in struct source_state. All are 0 for a new source. */
 struct source_stored {
     int64_t mark, start, origin;
+    struct source_anchor anchor;
 };
 
 /** A missing table counts as empty. */

@@ -61,8 +61,7 @@ dialect.each(function(database)
         postgres = "SELECT setval('events_seq_seq', 2)",
         mysql = "ALTER TABLE events AUTO_INCREMENT = 3",
       })[source.kind(database)])
-      assert.matches("the checkpoint is 3, but the source ends at position 2: it was restored",
-        app:moontide("run", "--until-idle").err)
+      assert.matches("MISSING_HISTORY: table:shop was restored", app:moontide("run", "--until-idle").err)
       assert.matches("table:shop was restored from an older copy", app:moontide("status").out)
       app:add { { "A", 4 }, { "A", 5 } }
       assert.not_equal(0, app:moontide("run", "--until-idle").code)

@@ -120,22 +120,22 @@ bool status_table_source_restored(const struct status_report *report,
                                   const struct status_consumer *consumer,
                                   struct buffer *sentence)
 {
+    const char *restored = NULL;
+    size_t tables = 0;
+
     for (size_t i = 0; i < consumer->nsources; i++) {
         const struct status_source *source = &consumer->sources[i];
         const struct status_topic *topic = status_topic_find(report,
                                                              source->name);
-        int64_t highest = 0;
 
-        if (topic == NULL || topic->rule == NULL || topic->error != NULL ||
-            source->position < topic->start)
+        if (topic == NULL)
             continue;
-        for (size_t p = 0; p < source->npositions; p++)
-            if (source->positions[p] > highest)
-                highest = source->positions[p];
-        if (highest <= topic->end && consumer->nsources > 1)
-            continue;
-        buffer_printf(sentence, ": %s " SOURCE_RESTORED, topic->name);
-        return true;
+        if (topic->start > 0 && source->position < topic->start)
+            return false;
+        if (topic->rule != NULL && topic->error == NULL)
+            restored = ++tables == 1 ? topic->name : "one of its sources";
     }
-    return false;
+    if (restored != NULL)
+        buffer_printf(sentence, ": %s " SOURCE_RESTORED, restored);
+    return restored != NULL;
 }

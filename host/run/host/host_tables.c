@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "consumer/batch/transaction.h"
+#include "consumer/operate/table_readers.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "run/host/host_parts.h"
 #include "source/source.h"
@@ -11,8 +12,8 @@
  * without that source. */
 #define FIRST_NEWS_US CLOCK_SECOND
 
-/* Interval between saves of a source's mark. The stored mark may be outdated,
- * because it only speeds up a start. */
+/* Interval between saves of a mark whose anchor has not moved. The stored mark
+ * may be outdated, because it only speeds up a start. */
 #define SAVE_PAUSE_US (5 * CLOCK_SECOND)
 
 /* A run until idle waits this long for the open transactions that hold back the
@@ -23,8 +24,9 @@ struct host_table {
     struct source *source; /* NULL until the first refresh */
     struct source_news news;
     struct source_stored saved;
-    int64_t saved_at; /* monotonic */
-    int64_t asked_at; /* monotonic time of host_tables_ask */
+    int64_t saved_at;    /* monotonic */
+    int64_t restored_at; /* the latest restore whose consumers were halted */
+    int64_t asked_at;    /* monotonic time of host_tables_ask */
     int64_t goal; /* the source's end at the first poll after `asked_at`; -1 if
                      unknown */
     bool index_logged;
@@ -54,18 +56,50 @@ static bool is_read(const struct host *host, const struct host_topic *topic)
     return false;
 }
 
-/* A new start position of the source is saved before any consumer sees it,
- * because `resume --accept` reads it from the host's database. */
+static struct operate_env operate_env_of(const struct host *host)
+{
+    return (struct operate_env){.db = host->app->db,
+                                .catalog = host->app->catalog,
+                                .names = host->env.names,
+                                .clock = &host->app->clock};
+}
+
+/* Call it before `save`, which overwrites the evidence of the restore. */
+static enum status halt_readers(struct host *host, struct host_topic *topic,
+                                struct diag *diag)
+{
+    struct host_table *t = topic->table;
+    const struct operate_env env = operate_env_of(host);
+    enum status status;
+
+    if (t->news.state.restored_at <= t->restored_at)
+        return STATUS_OK;
+    status = host_wait_commit(host, NULL, diag);
+    if (status == STATUS_OK)
+        status = table_readers_halt(&env, topic->name, &host->app->log, diag);
+    if (status != STATUS_OK)
+        return status;
+    t->restored_at = t->news.state.restored_at;
+    for (size_t i = 0; i < host->nconsumers; i++)
+        if (host->consumers[i].topic == topic && host->consumers[i].started)
+            host->consumers[i].reload = true;
+    return STATUS_OK;
+}
+
+/* A new start or anchor is saved before any consumer sees it. `resume --accept`
+ * reads the start, and a restore to a position between the anchor and a
+ * checkpoint would go unnoticed. */
 static enum status save(struct host *host, struct host_topic *topic,
                         struct diag *diag)
 {
     struct host_table *t = topic->table;
     const struct source_state *state = &t->news.state;
     const struct source_stored now = {state->mark.mark, state->mark.start,
-                                      state->origin};
+                                      state->origin, state->anchor};
     enum status status;
 
     if (now.start == t->saved.start && now.origin == t->saved.origin &&
+        memcmp(&now.anchor, &t->saved.anchor, sizeof(now.anchor)) == 0 &&
         (now.mark == t->saved.mark ||
          (now.mark > t->saved.mark &&
           clock_monotonic() - t->saved_at < SAVE_PAUSE_US)))
@@ -131,7 +165,9 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
     if (status != STATUS_OK || t->news.status != STATUS_OK ||
         t->news.polled_at == 0)
         return status;
-    status = save(host, topic, diag);
+    status = halt_readers(host, topic, diag);
+    if (status == STATUS_OK)
+        status = save(host, topic, diag);
     if (status == STATUS_OK)
         publish(host, topic);
     else
@@ -153,6 +189,21 @@ static bool is_known(const struct host_table *t, const struct declaration *d)
     return has_news(t) && (t->news.state.complete || !d->starts_now);
 }
 
+/* A projection needs no check, because a new source halts it with
+ * DECLARATION_CHANGED. */
+static enum status check_renamed(struct host *host,
+                                 const struct host_consumer *hosted,
+                                 struct diag *diag)
+{
+    const struct consumer_name *name = &hosted->declared.consumer.name;
+    const struct operate_env env = operate_env_of(host);
+
+    if (strcmp(name->type, CONSUMER_TYPE_PROJECTION) == 0)
+        return STATUS_OK;
+    return table_readers_check_new(&env, name, hosted->topic->name,
+                                   script_sources(host->app->script), diag);
+}
+
 enum status host_table_may_start(struct host *host,
                                  const struct host_consumer *hosted,
                                  bool *ready, struct diag *diag)
@@ -171,7 +222,8 @@ enum status host_table_may_start(struct host *host,
         status = host_table_refresh(host, hosted->topic, diag);
     }
     *ready &= is_known(t, hosted->declared.declaration);
-    return status;
+    return status == STATUS_OK && *ready ? check_renamed(host, hosted, diag)
+                                         : status;
 }
 
 enum status host_table_check(const struct host_consumer *hosted,

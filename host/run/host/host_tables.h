@@ -32,7 +32,7 @@ enum status host_table_refresh(struct host *host, struct host_topic *topic,
                                struct diag *diag) MUST_CHECK;
 
 /** Clears *ready if the consumer cannot start yet, because its source has not
- * reported a usable mark. */
+ * reported a usable mark. REFUSED if the source may have been renamed. */
 enum status host_table_may_start(struct host *host,
                                  const struct host_consumer *hosted,
                                  bool *ready, struct diag *diag) MUST_CHECK;

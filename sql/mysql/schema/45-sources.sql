@@ -1,10 +1,14 @@
 -- What hosts have seen of each source. A lowest position above first_position
--- reveals deleted history.
+-- reveals deleted history. The anchor has digests of the last rows, which
+-- reveal a restore.
 CREATE TABLE IF NOT EXISTS ${sources_table} (
     source_name     VARCHAR(255) NOT NULL PRIMARY KEY,
     high_water_mark BIGINT NOT NULL,
     topic_start     BIGINT NOT NULL,
-    first_position  BIGINT NOT NULL
+    first_position  BIGINT NOT NULL,
+    anchor_position BIGINT NOT NULL,
+    anchor_rows     BIGINT NOT NULL,
+    anchor_columns  BIGINT NOT NULL
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;
 

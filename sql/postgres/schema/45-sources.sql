@@ -1,10 +1,14 @@
 -- What hosts have seen of each source. A lowest position above first_position
--- reveals deleted history.
+-- reveals deleted history. The anchor has digests of the last rows, which
+-- reveal a restore.
 CREATE TABLE IF NOT EXISTS ${sources_table} (
     source_name     VARCHAR(255) COLLATE "C" NOT NULL PRIMARY KEY,
     high_water_mark BIGINT NOT NULL,
     topic_start     BIGINT NOT NULL,
-    first_position  BIGINT NOT NULL
+    first_position  BIGINT NOT NULL,
+    anchor_position BIGINT NOT NULL,
+    anchor_rows     BIGINT NOT NULL,
+    anchor_columns  BIGINT NOT NULL
 );
 
 -- The gaps that a consumer has passed in a source with `settle`. Character N of

@@ -1,10 +1,14 @@
 -- What hosts have seen of each source. A lowest position above first_position
--- reveals deleted history.
+-- reveals deleted history. The anchor has digests of the last rows, which
+-- reveal a restore.
 CREATE TABLE IF NOT EXISTS ${sources_table} (
     source_name     TEXT NOT NULL PRIMARY KEY,
     high_water_mark INTEGER NOT NULL,
     topic_start     INTEGER NOT NULL,
-    first_position  INTEGER NOT NULL
+    first_position  INTEGER NOT NULL,
+    anchor_position INTEGER NOT NULL,
+    anchor_rows     INTEGER NOT NULL,
+    anchor_columns  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
 
 -- The gaps that a consumer has passed in a source with `settle`. Character N of

@@ -1,0 +1,26 @@
+/*
+ * Table readers -- protects the consumers of a source (source/source.h) when
+ * their checkpoints no longer fit the source.
+ */
+#ifndef HOST_CONSUMER_OPERATE_TABLE_READERS_H
+#define HOST_CONSUMER_OPERATE_TABLE_READERS_H
+
+#include "base/log.h"
+#include "consumer/operate/operate.h"
+#include "source/source_declaration.h"
+
+/** Halts every consumer that has read from the restored source, including
+ * paused and undeclared ones. Uses a transaction of its own. */
+enum status table_readers_halt(const struct operate_env *env, const char *topic,
+                               const struct log *log,
+                               struct diag *diag) MUST_CHECK;
+
+/** REFUSED if the consumer is new to `topic` and has read a source that is not
+ * declared any more. The source may have been renamed. */
+enum status table_readers_check_new(const struct operate_env *env,
+                                    const struct consumer_name *name,
+                                    const char *topic,
+                                    const struct source_declarations *declared,
+                                    struct diag *diag) MUST_CHECK;
+
+#endif

@@ -1,0 +1,98 @@
+-- Checkpoints must not be applied to other rows than those that they counted.
+local dialect = require "spec.support.dialect"
+local process = require "spec.support.process"
+local source = require "spec.support.source"
+
+local RESTORED = "MISSING_HISTORY.*table:shop was restored from an older copy or replaced"
+
+dialect.each(function(database)
+  describe("the identity of a source #slow", function()
+    local app
+
+    -- Replaces position 3 in one transaction, so that no poll finds the source below its mark.
+    local function restore_and_grow()
+      app.shop:execute("BEGIN; DELETE FROM events WHERE seq = 3;" ..
+        source.insert { { "A", 4, at = 3 }, { "A", 5, at = 4 } } .. " COMMIT;")
+    end
+
+    before_each(function()
+      app = source.new(database)
+      app:add { { "A", 1 }, { "A", 2 }, { "A", 3 } }
+      app:drain()
+    end)
+
+    after_each(function() app:close() end)
+
+    it("halts consumers if the source was restored and has grown again", function()
+      restore_and_grow()
+      for _ = 1, 2 do assert.equal(1, app:moontide("run", "--until-idle").code) end
+      assert.matches(RESTORED, app:moontide("status").out)
+      assert.same({ A = "1 2 3" }, app:seen())
+      app:ok("rebuild", "seen")
+      app:drain()
+      assert.same({ A = "1 2 4 5" }, app:seen())
+    end)
+
+    it("halts the consumers of a running host", function()
+      app:start "run"
+      app:add { { "A", 9 } }
+      app:await("A", "1 2 3 9")
+      app.shop:execute("BEGIN; DELETE FROM events WHERE seq = 4;" ..
+        source.insert { { "A", 4, at = 4 }, { "A", 5, at = 5 } } .. " COMMIT;")
+      process.wait_until(function() return app:moontide("status").out:match(RESTORED) end, 30, "the halt")
+      assert.same({ A = "1 2 3 9" }, app:seen())
+    end)
+
+    it("halts a paused consumer, which continues with --accept", function()
+      app:ok("pause", "seen")
+      restore_and_grow()
+      app:moontide("run", "--until-idle")
+      assert.equal(3, app:moontide("resume", "seen").code)
+      app:ok("resume", "seen", "--accept")
+      app:drain()
+      assert.same({ A = "1 2 3 5" }, app:seen())
+    end)
+
+    it("does not halt a projection that was rebuilt first", function()
+      restore_and_grow()
+      app:ok("rebuild", "seen")
+      app:drain()
+      assert.same({ A = "1 2 4 5" }, app:seen())
+    end)
+
+    it("distinguishes a renamed table from another table", function()
+      app.shop:execute "ALTER TABLE events RENAME TO moved"
+      app:declare(app.fields:gsub('"events"', '"moved"') .. app.rule)
+      app:drain()
+      app.shop:execute "CREATE TABLE other AS SELECT seq, stream, kind, body FROM moved"
+      app.shop:execute "UPDATE other SET stream = 'B'"
+      app:declare(app.fields:gsub('"events"', '"other"') .. "ordered = true")
+      assert.matches(RESTORED, app:moontide("run", "--until-idle").err)
+    end)
+
+    it("ignores an update of an earlier row and a change of columns", function()
+      app.shop:execute "UPDATE events SET body = '{}' WHERE seq = 2"
+      app:drain()
+      app:declare(app.fields:gsub('key = "stream"', 'key = "kind"') .. app.rule)
+      app:add { { "A", 4 } }
+      app:drain()
+      assert.same({ A = "1 2 3", Added = "4" }, app:seen())
+    end)
+
+    it("does not repeat a listener's effects after the source is renamed", function()
+      local function run_as(name)
+        app:write("handlers/shop.lua", ([[local moontide = require "moontide"
+          return { moontide.source %q { %s }, moontide.listener "mail" { source = "table:%s", start = "beginning",
+            on = { Added = function(event) print("sent " .. event.payload.n) end } } }]])
+          :format(name, app.fields .. app.rule, name))
+        return app:moontide("run", "--until-idle").err
+      end
+      assert.matches("sent 3", run_as "shop")
+      local refused = run_as "store"
+      assert.matches("listener 'mail' has checkpoints of the source 'shop'", refused)
+      assert.not_matches("sent", refused)
+      app:ok("unsubscribe", "mail", "--source", "table:shop")
+      assert.matches("sent 1", run_as "store")
+    end)
+  end)
+end)
