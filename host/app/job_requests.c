@@ -289,7 +289,7 @@ static void release(struct page *p)
 
     if (status == STATUS_OK)
         status = write_claim(p, 0, &ignored);
-    (void)job_store_end(&p->env, status, &ignored);
+    (void)!job_store_end(&p->env, status, &ignored);
 }
 
 static enum status take_page(struct page *p, struct job_requests *state,

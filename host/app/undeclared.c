@@ -17,8 +17,9 @@ enum status undeclared_sagas(struct application *app, const char *type,
                              const char *name, int64_t *count,
                              struct diag *diag)
 {
-    const struct db_value params[] = {db_string(name), db_null(),
-                                      db_boolean(true)};
+    const struct db_value params[] = {
+        db_string(name), db_null(), db_boolean(true), db_null(), db_null(),
+        db_null(),       db_null(), db_null(),        db_null()};
 
     *count = 0;
     if (strcmp(type, CONSUMER_TYPE_SAGA) != 0)
@@ -27,7 +28,7 @@ enum status undeclared_sagas(struct application *app, const char *type,
         app->db,
         catalog_sql(catalog_variant(app->catalog, text_of(name)),
                     SQL_SAGAS_COUNT),
-        params, 3, take_count, count, diag);
+        params, sizeof(params) / sizeof(*params), take_count, count, diag);
 }
 
 void undeclared_remedy(const char *type, const char *name, int64_t sagas,
