@@ -139,7 +139,8 @@ static enum status open_database(struct application *app, unsigned needs,
     enum status status;
 
     status = connect_to(settings, creates, (needs & APPLICATION_READ_ONLY) != 0,
-                        (needs & (APPLICATION_TABLES | APPLICATION_ROWS)) != 0,
+                        (needs & (APPLICATION_TABLES | APPLICATION_ROWS |
+                                  APPLICATION_HOST)) != 0,
                         &app->db, diag);
     if (status != STATUS_OK)
         return status;

@@ -25,6 +25,8 @@ enum application_need {
     APPLICATION_TABLES = 1 << 3,    /* prepare the declarations' tables */
     APPLICATION_ROWS = 1 << 4, /* connect; schema_verify; only rows change */
     APPLICATION_EVENT_TYPES = 1 << 5, /* load the handlers, if there are any */
+    /* use a host's timeouts, as APPLICATION_TABLES and APPLICATION_ROWS do */
+    APPLICATION_HOST = 1 << 6,
 };
 
 /** Any code may read the fields; only application_* functions change them. */

@@ -294,7 +294,7 @@ static enum status open_application(const struct worker_options *options,
         status = start_application(
             &worker->start, options->settings,
             APPLICATION_DATABASE | APPLICATION_SCRIPTS |
-                (options->deployed ? 0 : APPLICATION_TABLES),
+                (options->deployed ? APPLICATION_HOST : APPLICATION_TABLES),
             buffer_text(&bundle), app, diag);
     buffer_free(&bundle);
     if (status != STATUS_OK)
