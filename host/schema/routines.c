@@ -43,11 +43,16 @@ static enum status survey_all(struct db *db, const struct names *names,
                               struct survey *survey, struct diag *diag)
 {
     struct text query = catalog_raw(db_dialect(db), routine->state);
+    enum status status;
 
     *survey = (struct survey){.db = db};
     if (query.len == 0) /* the dialect has no routines */
         return STATUS_OK;
-    return fill_each(query, names, survey_one, survey, diag);
+    status = db_begin_read(db, diag);
+    if (status == STATUS_OK)
+        status = fill_each(query, names, survey_one, survey, diag);
+    db_rollback(db);
+    return status;
 }
 
 static enum status install_one(void *arg, struct text filled, const char *table,
