@@ -15,8 +15,7 @@ from outcome import Outcome, count_cmocka, count_summary, count_tap
 DIALECTS = ("sqlite", "postgres", "mysql")
 FAULT_CASES = ("flow", "delivery", "hosts", "sagas", "compaction", "outage", "messaging", "jobs",
                "shadow", "changes")
-QUICK_FAULTS = ("hosts postgres", "delivery mysql", "messaging postgres", "jobs sqlite",
-                "changes sqlite")
+QUICK_FAULTS = ("hosts postgres", "messaging postgres", "jobs sqlite", "changes sqlite")
 MYSQL_SPECS = ("spec/storage/mysql_spec.lua", "spec/storage/guard_spec.lua")
 FUZZ_SECONDS = 10  # per target
 WITHOUT_CONDA = not shutil.which("micromamba") and not os.environ.get("CI")
@@ -71,9 +70,11 @@ def spec_jobs(slow: bool) -> Iterator[Job]:
     excluded = ["slow"] * (not slow) + ["conda"] * WITHOUT_CONDA
     for path in sorted(ROOT.glob("spec/*/*_spec.lua")):
         file, text = str(path.relative_to(ROOT)), path.read_text()
-        yield Job("specs-release", file, partial(spec_file, file, "release", "sqlite", excluded))
+        sanitized = listed(file, "sanitized.txt")
+        yield Job("specs-release", file, partial(spec_file, file, "release", "sqlite", excluded),
+                  quick=not sanitized)
         yield Job("specs-asan", file, partial(spec_file, file, "asan", "sqlite", excluded),
-                  "asan", quick=listed(file, "sanitized.txt"))
+                  "asan", quick=sanitized)
         if re.search(r"dialect\.(each|servers|only|list)\b", text):
             for dialect in DIALECTS[1:]:
                 yield Job(f"specs-{dialect}", file,
@@ -154,7 +155,7 @@ def conda_server_jobs(slow: bool) -> Iterator[Job]:
     yield full("ctest-mysql9", "", partial(mysql_c_tests, "mysql*"), "asan", server_set="newest")
 
 
-def jobs(slow: bool) -> Iterator[Job]:
+def all_jobs(slow: bool) -> Iterator[Job]:
     """Yields the long jobs first, so that the lanes finish together."""
     yield Job("check", "", partial(script, "scripts/check" + " --quick" * (not slow)),
               alone=True)
@@ -203,3 +204,10 @@ def jobs(slow: bool) -> Iterator[Job]:
             yield Job(f"{name}-{preset}", "", partial(example, preset, name), preset)
     yield Job("writers", "", steps.writers)
     yield Job("install", "", steps.install)
+
+
+def jobs(slow: bool) -> Iterator[Job]:
+    patterns = (ROOT / "scripts/test.d/full-only.txt").read_text().splitlines()
+    for job in all_jobs(slow):
+        job.quick &= not any(fnmatch.fnmatch(job.name, pattern) for pattern in patterns)
+        yield job
