@@ -23,8 +23,9 @@ dialect.each(function(database)
       return rig:value [[SELECT prepare_time::text AS value FROM pg_prepared_statements
         WHERE statement LIKE 'SELECT t."message_id"%']]
     end
+    -- Fewer than ten keys would use another statement.
     for _ = 1, 20 do
-      rig:append("only", "spec.Put", {})
+      for key = 1, 10 do rig:append("few-" .. key, "spec.Put", {}) end
       rig:run()
     end
     local before, events = prepared_at(), {}
