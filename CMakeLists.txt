@@ -84,7 +84,7 @@ foreach(LAYER ${MOONTIDE_LAYERS})
   endif()
   file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/host/${LAYER}/*.c)
-  list(FILTER SOURCES EXCLUDE REGEX "/host/connector/module/")
+  list(FILTER SOURCES EXCLUDE REGEX "/host/(connector/module|db/odbc)/")
   if(NOT SOURCES)
     continue()
   endif()
@@ -101,7 +101,8 @@ foreach(LAYER ${MOONTIDE_LAYERS})
     add_dependencies(moontide_${LAYER} generated_sql)
   endif()
   if(LAYER STREQUAL base)
-    target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM PkgConfig::MD)
+    target_link_libraries(moontide_base PUBLIC PkgConfig::SODIUM PkgConfig::MD
+      ${CMAKE_DL_LIBS})
   elseif(LAYER STREQUAL db)
     target_link_libraries(moontide_db PUBLIC PkgConfig::SQLITE
       PkgConfig::POSTGRES PkgConfig::MYSQL)
@@ -121,9 +122,10 @@ target_link_libraries(moontide_telemetry PUBLIC PkgConfig::CURL Threads::Threads
 include(host/admin/page/embed.cmake)
 
 # Only these files see the version, so that changing it does not recompile the rest.
-file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/connector/module/*.c)
+file(GLOB CONNECTOR_SOURCES CONFIGURE_DEPENDS host/connector/module/*.c
+  host/db/odbc/*.c)
 set_property(SOURCE ${CONNECTOR_SOURCES}
-  host/admin/openapi.c host/cli/help.c host/connector/module.c
+  host/admin/openapi.c host/cli/help.c host/base/module.c
   host/connector/transport_http.c host/ops/status/status_metrics.c
   host/outcall/http_client.c host/telemetry/tracer.c
   APPEND PROPERTY COMPILE_DEFINITIONS MOONTIDE_VERSION="${PROJECT_VERSION}")

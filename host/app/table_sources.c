@@ -4,6 +4,7 @@
 #include "config/settings_databases.h"
 #include "db/url.h"
 #include "source/source.h"
+#include "source/source_linked.h"
 
 static const struct source_declaration *find(void *arg, const char *name)
 {
@@ -69,6 +70,18 @@ void table_sources_open(struct application *app)
 void table_sources_close(struct application *app)
 {
     source_list_free(app->topics.tables.arg);
+}
+
+enum status table_sources_check(const struct application *app,
+                                struct diag *diag)
+{
+    const struct settings *settings = app->settings;
+
+    for (size_t i = 0; i < settings->ndatabases; i++)
+        if (source_linked_check(settings->databases[i].value, diag) !=
+            STATUS_OK)
+            return diag_wrap(diag, "databases.%s", settings->databases[i].name);
+    return STATUS_OK;
 }
 
 enum status table_sources_prepare(struct application *app,

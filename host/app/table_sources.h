@@ -11,6 +11,10 @@
 void table_sources_open(struct application *app);
 void table_sources_close(struct application *app);
 
+/** Does not connect. CONFIG if a URL in `databases` needs a missing module. */
+enum status table_sources_check(const struct application *app,
+                                struct diag *diag) MUST_CHECK;
+
 /** Creates or checks the host's own tables for sources, if the script declares
  * any. Returns the statuses of optional_tables_require. */
 enum status table_sources_prepare(struct application *app,

@@ -7,6 +7,7 @@
 
 #include "app/application.h"
 #include "app/inboxes.h"
+#include "app/table_sources.h"
 #include "app/typed_events.h"
 #include "base/json.h"
 #include "base/json_member.h"
@@ -571,6 +572,8 @@ enum status cli_check(struct cli *cli, struct diag *diag)
     status = publishing_check(&app, app.script, diag);
     if (status == STATUS_OK)
         status = inboxes_check(&app, app.script, diag);
+    if (status == STATUS_OK)
+        status = table_sources_check(&app, diag);
     if (status == STATUS_OK)
         status = typed_events_check_names(&app, app.script, diag);
     if (status == STATUS_OK)

@@ -2,6 +2,7 @@
 
 #include "config/settings_origins.h"
 #include "db/url.h"
+#include "source/source_linked.h"
 
 #define TABLE     "databases"
 #define TABLE_LEN (sizeof(TABLE) - 1)
@@ -33,10 +34,11 @@ enum status settings_databases_take(struct settings *settings,
                         "%s: invalid %s; write databases = { NAME = env "
                         "\"VARIABLE\" }, with no dot in NAME",
                         where, entry->key);
-    if (db_url_dialect(url) == NULL)
+    if (db_url_dialect(url) == NULL && !source_linked_accepts(url))
         return diag_set(diag, STATUS_CONFIG,
-                        "%s: %s must be a URL: " DB_URL_FORMS, where,
-                        entry->key);
+                        "%s: %s must be a URL: " DB_URL_FORMS
+                        "; or " SOURCE_LINKED_FORMS,
+                        where, entry->key);
     db_url_resolve(url, settings->app_dir, &text);
     settings->databases = arena_grow(arena, settings->databases,
                                      settings->ndatabases,

@@ -1,6 +1,6 @@
 #include "connector/collection.h"
 
-#include "connector/module.h"
+#include "base/module.h"
 
 static const struct collection_module *load(struct diag *diag)
 {

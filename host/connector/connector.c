@@ -1,7 +1,7 @@
 #include "connector/connector.h"
 
 #include "base/memory.h"
-#include "connector/module.h"
+#include "base/module.h"
 #include "connector/transport.h"
 
 struct connector {

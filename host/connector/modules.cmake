@@ -1,13 +1,13 @@
-# Builds module/NAME*.c as a loadable connector, if its client library
+# Builds module/NAME*.c or db/NAME/*.c as a loadable connector, if its client library
 # is installed. module.c finds the results relative to the program.
 set(MODULE_DIR ${CMAKE_INSTALL_LIBDIR}/moontide/connectors)
 file(RELATIVE_PATH MODULES_FROM_BIN ${CMAKE_INSTALL_FULL_BINDIR}
   ${CMAKE_INSTALL_FULL_LIBDIR}/moontide/connectors)
-set_source_files_properties(host/connector/module.c PROPERTIES
+set_source_files_properties(host/base/module.c PROPERTIES
   COMPILE_DEFINITIONS MOONTIDE_MODULES_FROM_BIN="${MODULES_FROM_BIN}")
 pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
 target_link_libraries(moontide_connector PUBLIC PkgConfig::CURL
-  Threads::Threads ${CMAKE_DL_LIBS})
+  Threads::Threads)
 
 function(connector_module NAME)
   pkg_check_modules(MODULE_${NAME} IMPORTED_TARGET ${ARGN})
@@ -15,7 +15,8 @@ function(connector_module NAME)
     message(WARNING "The ${NAME} connector is not built; it needs ${ARGN}")
     return()
   endif()
-  file(GLOB SOURCES CONFIGURE_DEPENDS host/connector/module/${NAME}*.c)
+  file(GLOB SOURCES CONFIGURE_DEPENDS host/connector/module/${NAME}*.c
+    host/db/${NAME}/*.c)
   add_library(connector_${NAME} MODULE ${SOURCES} host/connector/transport.c)
   target_compile_definitions(connector_${NAME} PRIVATE
     MODULE_SYMBOL=moontide_module_${NAME})
@@ -34,3 +35,4 @@ connector_module(amqp librabbitmq openssl)
 connector_module(nats libcurl openssl)
 connector_module(redis hiredis libcurl)
 connector_module(mongodb libmongoc-1.0)
+connector_module(odbc odbc)

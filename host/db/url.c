@@ -180,6 +180,9 @@ void db_url_mask(const char *url, struct buffer *out)
         buffer_append_string(out, url);
         return;
     }
+    /* An ODBC password may contain any separator, so hide all that follows. */
+    if (strncmp(url, "odbc:", 5) == 0 && option.data != NULL)
+        option.len = strlen(option.data);
     for (const char *at = url; *at != '\0'; at++) {
         bool secret;
 

@@ -1,6 +1,7 @@
 #include "source/source_anchor.h"
 
 #include "base/hash.h"
+#include "source/source_piece.h"
 #include "source/source_row.h"
 
 #define ROWS        4
@@ -92,8 +93,10 @@ static enum status read_part(struct source_table *table, struct reading *r,
     buffer_clear(&table->sql);
     buffer_printf(&table->sql, "SELECT %s", position);
     for (size_t i = 0; i < ROLES; i++)
-        if (content[roles[i]] != NULL)
-            buffer_printf(&table->sql, ", %s", content[roles[i]]);
+        if (content[roles[i]] != NULL) {
+            buffer_append_string(&table->sql, ", ");
+            source_piece_select(table, r->part, roles[i]);
+        }
     buffer_printf(&table->sql,
                   " FROM %s t WHERE %s BETWEEN ?1 AND ?2"
                   " OR %s BETWEEN ?3 AND ?4",

@@ -1,6 +1,7 @@
 #include "source/source_chunk.h"
 
 #include "base/memory.h"
+#include "source/source_piece.h"
 
 #include <stdlib.h>
 
@@ -18,6 +19,7 @@ struct reading {
     const struct source_part *part;
     struct source_chunk *chunk;
     int partitions;
+    bool keeps_rows; /* for `map`, or until their values are complete */
     /* Progress in the table that is being read. */
     size_t rows, bytes;
     int64_t last;
@@ -109,7 +111,7 @@ static enum status take_row(void *arg, const struct text *cells,
         row.cells[SOURCE_PAYLOAD] = TEXT_LITERAL("{}");
     entry = add_entry(chunk, row.position);
     entry->is_event = source_row_is_event(r->declared, &row);
-    if (entry->is_event && r->declared->maps)
+    if (entry->is_event && r->keeps_rows)
         entry->row = memcpy(arena_alloc(&chunk->arena, sizeof(row)), &row,
                             sizeof(row));
     else if (entry->is_event)
@@ -196,6 +198,35 @@ static enum status count_part(struct source_table *table, struct reading *r,
     return source_table_run(table, params, count, take_total, r->chunk, diag);
 }
 
+/* Completes the values of the rows from index `first`, up to the byte limit. */
+static enum status complete_rows(struct source_table *table,
+                                 const struct reading *r, size_t first,
+                                 struct diag *diag)
+{
+    struct source_chunk *chunk = r->chunk;
+    size_t bytes = 0;
+    enum status status = STATUS_OK;
+
+    for (size_t i = first; status == STATUS_OK && i < chunk->count; i++) {
+        struct source_entry *entry = &chunk->entries[i];
+
+        if (!entry->is_event)
+            continue;
+        status = source_piece_complete(table, r->part, entry->row,
+                                       &chunk->arena, &bytes, diag);
+        if (!r->declared->maps) {
+            source_row_message(r->declared, entry->row, r->partitions,
+                               &chunk->arena, &entry->message);
+            entry->row = NULL;
+        }
+        if (bytes > r->request->range.byte_limit && i + 1 < chunk->count) {
+            chunk->through = entry->message.position;
+            chunk->count = i + 1;
+        }
+    }
+    return status;
+}
+
 static enum status read_part(struct source_table *table, struct reading *r,
                              struct diag *diag)
 {
@@ -203,6 +234,7 @@ static enum status read_part(struct source_table *table, struct reading *r,
     const struct event_range *range = &r->request->range;
     const size_t limit = rounded(range->limit) + 1;
     struct source_chunk *chunk = r->chunk;
+    const size_t first = chunk->count;
     struct db_value params[TYPES_MAX + 3];
     size_t count;
     enum status status;
@@ -211,8 +243,10 @@ static enum status read_part(struct source_table *table, struct reading *r,
     buffer_append_string(&table->sql, position);
     for (enum source_role role = SOURCE_POSITION + 1; role < SOURCE_ROLES;
          role++)
-        if (is_selected(r, role))
-            buffer_printf(&table->sql, ", %s", r->part->content[role]);
+        if (is_selected(r, role)) {
+            buffer_append_string(&table->sql, ", ");
+            source_piece_select(table, r->part, role);
+        }
     buffer_printf(&table->sql, " FROM %s t WHERE %s > ?1 AND %s <= ?2",
                   r->part->name, position, position);
     count = add_filter(r, &table->sql, params, 2);
@@ -225,7 +259,10 @@ static enum status read_part(struct source_table *table, struct reading *r,
     r->rows = r->bytes = 0;
     r->last = range->after;
     status = source_table_run(table, params, count, take_row, r, diag);
-    return status == STATUS_STOPPED ? STATUS_OK : status;
+    if (status != STATUS_OK && status != STATUS_STOPPED)
+        return status;
+    return table->reader.short_values ? complete_rows(table, r, first, diag)
+                                      : STATUS_OK;
 }
 
 static int by_position(const void *a, const void *b)
@@ -260,7 +297,9 @@ enum status source_chunk_read(struct source_table *table,
     struct reading r = {.declared = table->declared,
                         .request = request,
                         .chunk = chunk,
-                        .partitions = partitions};
+                        .partitions = partitions,
+                        .keeps_rows = table->declared->maps ||
+                                      table->reader.short_values};
     enum status status = STATUS_OK;
 
     chunk->through = request->range.upto;

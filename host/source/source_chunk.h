@@ -29,7 +29,7 @@ struct source_entry {
     struct message message; /* has only its position if `row` is set */
     /* The unmapped row, if the source has `map`. `map` runs when a page is
      * built from the chunk. */
-    const struct source_row *row;
+    struct source_row *row;
     bool is_event;
 };
 

@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "db/catalog.h"
 #include "db/url.h"
+#include "source/source_linked.h"
 #include "sql_statements.h"
 
 #include <assert.h>
@@ -125,8 +126,11 @@ enum status source_reader_open(const struct source_place *place,
     };
     struct db *db = place->db;
     struct driver_reader *self;
-    enum status status = db == NULL ? db_open(&options, &db, diag) : STATUS_OK;
+    enum status status;
 
+    if (db == NULL && source_linked_accepts(place->url))
+        return source_linked_open(place->url, reader, diag);
+    status = db == NULL ? db_open(&options, &db, diag) : STATUS_OK;
     if (status != STATUS_OK)
         return status;
     self = mem_alloc(sizeof(*self));

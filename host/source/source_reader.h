@@ -51,7 +51,8 @@ struct source_reader {
     const struct source_reader_ops *ops; /* NULL: closed */
     void *self;
     enum source_limit limit;
-    bool one_writer; /* transactions that write never overlap */
+    bool one_writer;   /* transactions that write never overlap */
+    bool short_values; /* see source_piece.h */
 };
 
 /** Where a source's database is. */

@@ -45,6 +45,8 @@ DOWNLOADS = {
     "emmett": (npm, ["@event-driven-io/emmett-postgresql@0.42.0", "@event-driven-io/dumbo@0.12.7",
                      "pg@8.23.1"]),
     "eventsourcing": (pip, ["eventsourcing==9.4.6", "psycopg[binary,pool]==3.2.9"]),
+    "h2": (maven, ["com.h2database:h2:2.5.252"]),
+    "hsqldb": (maven, ["org.hsqldb:hsqldb:2.7.4"]),
     "message-db": (npm, ["@eventide/message-db@1.3.1"]),
     "kafka": (maven, ["org.apache.kafka:kafka_2.13:4.4.0", *LOGGING]),
     "debezium": (maven, ["io.debezium:debezium-embedded:3.7.1.Final",

@@ -79,6 +79,38 @@ function Server:stop(signal)
   self.process:wait(START_LIMIT)
 end
 
+local function java(download, ...)
+  local jars = command(("python3 %s %s"):format(process.quote(source "scripts/servers.d/downloads.py"), download))
+  assert(jars ~= "", "cannot download " .. download)
+  return { "java", "-XX:TieredStopAtLevel=1", "-Dh2.bindAddress=127.0.0.1", "-cp", jars .. "/*", ... }
+end
+
+--- h2(folder, settings): a database in memory, which a JDBC client opens with `settings` in its URL. The user and the
+--- password are app and secret.
+function cluster.h2(folder, settings)
+  local port, jdbc_port = free_port(), free_port()
+  return setmetatable({
+    folder = folder, port = port, database = "mem:shop",
+    words = java("h2", "org.h2.tools.Server", "-pg", "-pgPort", tostring(port), "-tcp", "-tcpPort", tostring(jdbc_port),
+      "-ifNotExists", "-baseDir", folder.root),
+    probe = java("h2", "org.h2.tools.Shell", "-user", "app", "-password", "secret", "-sql", "SELECT 1", "-url",
+      ("jdbc:h2:tcp://127.0.0.1:%d/mem:shop;DB_CLOSE_DELAY=-1;%s"):format(jdbc_port, settings)),
+  }, Server):start()
+end
+
+--- hsqldb(folder): a database in files, with the same user and password as in h2.
+function cluster.hsqldb(folder)
+  local port = free_port()
+  return setmetatable({
+    folder = folder, port = port, database = "shop",
+    words = java("hsqldb", "org.hsqldb.server.Server", "--address", "127.0.0.1", "--port", tostring(port),
+      "--dbname.0", "shop", "--database.0",
+      ("file:%s/hsqldb/shop;user=app;password=secret;hsqldb.write_delay=false;hsqldb.lock_file=false"):format(
+        folder.root)),
+    probe = { "psql", ("postgresql://app:secret@127.0.0.1:%d/shop?sslmode=disable"):format(port), "-Xqc", "COMMIT" },
+  }, Server):start()
+end
+
 -- PostgreSQL
 local Postgres = setmetatable({}, { __index = Server })
 Postgres.__index = Postgres

@@ -1,6 +1,6 @@
 #include "connector/module/amqp_session.h"
 
-#include "connector/module.h"
+#include "base/module.h"
 
 #include <amqp_ssl_socket.h>
 #include <amqp_tcp_socket.h>

@@ -1,6 +1,6 @@
 #include "connector/module/kafka.h"
 
-#include "connector/module.h"
+#include "base/module.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define PROBE_MS     2000

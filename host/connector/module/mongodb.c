@@ -1,7 +1,7 @@
 #include "connector/collection.h"
 
 #include "base/memory.h"
-#include "connector/module.h"
+#include "base/module.h"
 #include "connector/module/mongodb_document.h"
 
 #include <mongoc/mongoc.h>

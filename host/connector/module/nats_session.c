@@ -1,6 +1,6 @@
 #include "connector/module/nats_session.h"
 
-#include "connector/module.h"
+#include "base/module.h"
 
 static enum status jetstream_check(const struct endpoint *e, struct diag *diag)
 {

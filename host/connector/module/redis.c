@@ -1,7 +1,7 @@
 /*
  * Redis streams. An entry has one field per header, and the body in `data`.
  */
-#include "connector/module.h"
+#include "base/module.h"
 #include "connector/module/redis_session.h"
 
 #include <limits.h>

@@ -1,4 +1,4 @@
-#include "connector/module.h"
+#include "base/module.h"
 
 #include "base/buffer.h"
 

@@ -1,10 +1,10 @@
 /*
- * Module -- loads the code for one broker on demand, so that the program starts
- * without the brokers' client libraries. A module is never unloaded, because
- * those libraries keep threads and exit handlers.
+ * Module -- loads a connector on demand, so that the program starts without the
+ * connectors' client libraries. A module is never unloaded, because those
+ * libraries keep threads and exit handlers.
  */
-#ifndef HOST_CONNECTOR_MODULE_H
-#define HOST_CONNECTOR_MODULE_H
+#ifndef HOST_BASE_MODULE_H
+#define HOST_BASE_MODULE_H
 
 #include "base/status.h"
 

@@ -1,0 +1,23 @@
+/*
+ * Source piece -- reads a long payload or metadata in several queries. HSQLDB's
+ * server closes the connection if one value has more than 65,535 bytes.
+ */
+#ifndef HOST_SOURCE_SOURCE_PIECE_H
+#define HOST_SOURCE_SOURCE_PIECE_H
+
+#include "source/source_row.h"
+#include "source/source_table.h"
+
+/** Appends the expression for a column to table->sql. If the reader has
+ * `short_values`, the expression may read only the value's first piece. */
+void source_piece_select(struct source_table *table,
+                         const struct source_part *part, enum source_role role);
+
+/** Replaces the row's first pieces by the whole values, which are in `arena`.
+ * Adds their sizes to *bytes. */
+enum status source_piece_complete(struct source_table *table,
+                                  const struct source_part *part,
+                                  struct source_row *row, struct arena *arena,
+                                  size_t *bytes, struct diag *diag) MUST_CHECK;
+
+#endif
