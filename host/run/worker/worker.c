@@ -8,6 +8,7 @@
 #include "run/host/start.h"
 #include "run/worker/worker_scripts.h"
 #include "run/worker/worker_telemetry.h"
+#include "topic/high_water_mark.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -24,6 +25,10 @@
 
 /* Interval at which an idle worker shows that it is alive. */
 #define TICK_US (CLOCK_SECOND / 10)
+
+/* The supervisor drops wakeups while the channel is full. After this many
+ * unread ones, any mark may have moved. */
+#define MANY_WAKES 16
 
 struct worker_state {
     struct shared_memory memory;
@@ -122,6 +127,7 @@ static bool take_messages(struct worker_state *worker)
     struct diag diag;
     bool woken = false;
     bool found;
+    int wakes = 0;
 
     do {
         if (channel_reader_next(&worker->reader, CHANNEL_SUPERVISOR, &message,
@@ -136,7 +142,9 @@ static bool take_messages(struct worker_state *worker)
                 STATUS_OK)
             end_without_supervisor(worker, diag.message);
         if (message.type == CHANNEL_WAKE && worker->host != NULL)
-            host_marks_moved(worker->host, (unsigned)message.number);
+            host_marks_moved(worker->host, ++wakes < MANY_WAKES
+                                               ? (unsigned)message.number
+                                               : HIGH_WATER_MARK_ALL);
         woken |= message.type == CHANNEL_WAKE || message.type == CHANNEL_SWITCH;
     } while (found);
     return woken;
