@@ -79,6 +79,56 @@ dialect.each(function(database)
       assert.same({ A = "1 2 3", Added = "4" }, app:seen())
     end)
 
+    describe("that is renamed under a projection", function()
+      local REFUSED = "'seen' has read table:shop and now reads table:store.*restore.*moontide rebuild seen"
+
+      local function rename(name, options)
+        app:write("handlers/shop.lua", ('local moontide = require "moontide"\nreturn { moontide.source %q { %s }, %s }')
+          :format(name, app.fields .. app.rule, (source.SEEN:format(options or ""):gsub("shop", name))))
+      end
+
+      local function refuses(...)
+        local result = app:moontide(...)
+        assert.matches(REFUSED, result.err)
+        assert.equal(3, result.code)
+      end
+
+      before_each(function() app:add { { "A", 4 } } end)
+
+      it("refuses resume --accept, and continues under the former name", function()
+        rename "store"
+        assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
+        refuses("resume", "seen", "--accept")
+        rename "shop"
+        app:drain()
+        assert.same({ A = "1 2 3 4" }, app:seen())
+      end)
+
+      it("allows a rebuild, and --accept for a later change", function()
+        rename "store"
+        app:moontide("run", "--until-idle")
+        app:ok("rebuild", "seen")
+        app:drain()
+        assert.same({ A = "1 2 3 4" }, app:seen())
+        rename("store", 'key = function(event) return event.aggregate_id end,')
+        assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
+        app:ok("resume", "seen", "--accept")
+      end)
+
+      it("refuses reload --accept, and keeps running", function()
+        app:start "run"
+        app:await("A", "1 2 3 4")
+        rename "store"
+        refuses("reload", "--accept")
+        app:add { { "A", 5 } }
+        app:await("A", "1 2 3 4 5")
+        app:ok("rebuild", "seen")
+        app:ok "reload"
+        app:add { { "A", 6 } }
+        app:await("A", "1 2 3 4 5 6")
+      end)
+    end)
+
     it("does not repeat a listener's effects after the source is renamed", function()
       local function run_as(name)
         app:write("handlers/shop.lua", ([[local moontide = require "moontide"

@@ -2,6 +2,7 @@
 
 #include "consumer/operate/dead_letter_change.h"
 #include "consumer/operate/operation.h"
+#include "consumer/operate/table_readers.h"
 #include "consumer/store/dead_letter.h"
 #include "consumer/store/former.h"
 #include "consumer/store/hole.h"
@@ -230,15 +231,19 @@ static enum status accept_gaps(struct operation *op,
     return status;
 }
 
-/* Returns the declared fingerprint, or NULL if the consumer is undeclared. */
-static const struct fingerprint *declared_now(const struct operation *op)
+/* Returns the declared fingerprint, or NULL if the consumer is undeclared.
+ * Sets *topics for a declared consumer. */
+static const struct fingerprint *declared_now(const struct operation *op,
+                                              const char *const **topics)
 {
     const struct operate_env *env = op->env;
 
     for (size_t i = 0; env->declared != NULL && env->declared[i] != NULL; i++)
         if (strcmp(op->type, env->types[i]) == 0 &&
-            strcmp(env->declared[i], op->name) == 0)
+            strcmp(env->declared[i], op->name) == 0) {
+            *topics = env->sources[i];
             return env->fingerprints[i];
+        }
     return NULL;
 }
 
@@ -247,7 +252,9 @@ static enum status accept_declaration(struct operation *op,
                                       struct operate_result *result,
                                       struct diag *diag)
 {
-    const struct fingerprint *fingerprint = declared_now(op);
+    const char *const *topics = NULL;
+    const struct fingerprint *fingerprint = declared_now(op, &topics);
+    enum status status;
 
     if (fingerprint == NULL)
         return diag_set(
@@ -257,6 +264,10 @@ static enum status accept_declaration(struct operation *op,
             op->env->declared == NULL ? "cannot be compared: the scripts do "
                                         "not load (`moontide check` shows why)"
                                       : "is not declared by the scripts");
+    status = table_readers_check_accept(op->env, op->row.id, op->name, topics,
+                                        diag);
+    if (status != STATUS_OK)
+        return status;
     result->declaration_accepted = true;
     return registry_fingerprint_accept(op->env->db, op->env->catalog, &op->row,
                                        fingerprint, diag);

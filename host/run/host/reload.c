@@ -6,6 +6,7 @@
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
+#include "consumer/operate/table_readers.h"
 #include "db/traits.h"
 #include "model/saga/saga_declared.h"
 #include "ops/status/status_declaration.h"
@@ -26,6 +27,27 @@ struct halting {
     size_t count;
 };
 
+static enum status check_renamed_source(struct application *app,
+                                        const struct script *script,
+                                        const char *id, const char *name,
+                                        struct diag *diag)
+{
+    const struct operate_env env = {.db = app->db, .catalog = app->catalog};
+    size_t count, ntopics = 0;
+    const struct declaration *list = script_declarations(script, &count);
+    const char **topics = mem_alloc((count + 1) * sizeof(*topics));
+    enum status status;
+
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(list[i].name, name) == 0)
+            topics[ntopics++] = list[i].source;
+    topics[ntopics] = NULL;
+    status = table_readers_check_accept(&env, id, name, topics, diag);
+    mem_free(topics);
+    return status;
+}
+
+/* REFUSED for a change that --accept cannot allow. */
 static enum status find_halting(struct application *app,
                                 const struct script *script,
                                 struct halting *halting, struct diag *diag)
@@ -55,6 +77,9 @@ static enum status find_halting(struct application *app,
         status = shadow_read(&shadow, diag);
         defers = side_by_side_defers(&shadow, &list[i]);
         shadow_free(&shadow);
+        if (status == STATUS_OK && !defers)
+            status = check_renamed_source(app, script, row.id, list[i].name,
+                                          diag);
         if (!defers && halting->count++ == 0) {
             halting->first = &list[i];
             halting->change = change;
@@ -135,14 +160,16 @@ static enum status check_sagas(struct application *app,
 
 /* Checks the scripts against the stored declarations and sagas. */
 static enum status reload_check(struct application *app,
-                                const struct script *script, struct diag *diag)
+                                const struct script *script, bool accept,
+                                struct diag *diag)
 {
     struct halting halting = {.count = 0};
     enum status status = find_halting(app, script, &halting, diag);
 
-    if (status == STATUS_OK && halting.count > 0)
-        return refuse_halting(&halting, diag);
-    return status == STATUS_OK ? check_sagas(app, script, diag) : status;
+    if (status != STATUS_OK || accept)
+        return status;
+    return halting.count > 0 ? refuse_halting(&halting, diag)
+                             : check_sagas(app, script, diag);
 }
 
 /* --- the switch ----------------------------------------------------------- */
@@ -228,8 +255,8 @@ enum status host_switch(struct host *host, struct script *script,
                                           terms->ninstances, terms->accept};
     enum status status = host_wait_commit(host, NULL, diag);
 
-    if (status == STATUS_OK && !terms->checked && !terms->accept)
-        status = reload_check(app, script, diag);
+    if (status == STATUS_OK && !terms->checked)
+        status = reload_check(app, script, terms->accept, diag);
     if (status == STATUS_OK)
         status = host_save(host, diag);
     if (status == STATUS_OK && !terms->checked)
