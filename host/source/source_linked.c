@@ -3,9 +3,9 @@
 #include "base/memory.h"
 #include "base/module.h"
 #include "db/link/link_dialect.h"
+#include "db/link/link_text.h"
 
 #include <assert.h>
-#include <ctype.h>
 
 _Static_assert(SOURCE_READER_COLUMNS <= LINK_COLUMNS,
                "a link must return every column");
@@ -38,46 +38,20 @@ enum status source_linked_check(const char *url, struct diag *diag)
     return link_of(url, diag) != NULL ? STATUS_OK : STATUS_CONFIG;
 }
 
-/* Gives each ?N a parameter of its own, because ODBC and HSQLDB bind by
- * position. HSQLDB does so even if the marks have numbers. */
 static enum status query(void *self, struct text sql,
                          const struct db_value *params, size_t nparams,
                          source_row_fn fn, void *arg, struct diag *diag)
 {
     const struct linked_reader *reader = self;
-    struct buffer text = BUFFER_EMPTY;
-    struct db_value *ordered = NULL;
-    size_t count = 0;
-    char quote = '\0';
-    enum status status;
+    struct link_statement statement;
+    enum status status = link_text_bind(
+        sql, params, nparams, reader->link->numbered, &statement, diag);
 
-    for (size_t i = 0; i < sql.len; i++) {
-        const char c = sql.data[i];
-        size_t number = 0;
-
-        if (quote == '\0' && (c == '\'' || c == '"'))
-            quote = c;
-        else if (c == quote)
-            quote = '\0';
-        while (c == '?' && quote == '\0' && i + 1 < sql.len &&
-               isdigit((unsigned char)sql.data[i + 1]))
-            number = 10 * number + (size_t)(sql.data[++i] - '0');
-        if (number == 0) {
-            buffer_append_char(&text, c);
-            continue;
-        }
-        assert(number <= nparams);
-        ordered = mem_grow(ordered, count + 1, sizeof(*ordered));
-        ordered[count++] = params[number - 1];
-        if (reader->link->numbered)
-            buffer_printf(&text, "$%zu", count);
-        else
-            buffer_append_char(&text, '?');
-    }
-    status = reader->link->query(reader->connection, text.data, ordered, count,
-                                 fn, arg, diag);
-    mem_free(ordered);
-    buffer_free(&text);
+    if (status == STATUS_OK)
+        status = reader->link->query(reader->connection, statement.sql.data,
+                                     statement.params, statement.nparams, fn,
+                                     arg, diag);
+    link_statement_free(&statement);
     return status;
 }
 

@@ -4,8 +4,8 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/encoding.h"
 #include "base/memory.h"
+#include "db/link/link_text.h"
 #include "db/url.h"
 
 #include <assert.h>
@@ -54,35 +54,6 @@ static enum status refused(const struct wire *wire, const PGresult *result,
     return fail(STATUS_PERMANENT, message, diag);
 }
 
-/* HSQLDB sends Java's modified UTF-8. It has a character above U+FFFF as two
- * surrogates of three bytes each, which are never valid in UTF-8. */
-static void append_text(struct buffer *out, struct text text)
-{
-    const char *found;
-
-    while ((found = memchr(text.data, 0xED, text.len)) != NULL &&
-           text_end(text) - found >= 6) {
-        const unsigned char *b = (const unsigned char *)found;
-        const bool is_pair = (b[1] & 0xF0) == 0xA0 && b[3] == 0xED &&
-                             (b[4] & 0xF0) == 0xB0;
-        const char units[] = {(char)(0xD0 | (b[1] >> 2 & 0x0F)),
-                              (char)(b[1] << 6 | (b[2] & 0x3F)),
-                              (char)(0xD0 | (b[4] >> 2 & 0x0F)),
-                              (char)(b[4] << 6 | (b[5] & 0x3F))};
-        struct text pair = {units, sizeof(units)};
-        const char *next = found + 6;
-
-        buffer_append(out, text.data, (size_t)(found - text.data));
-        if (!is_pair || encoding_convert(ENCODING_UTF16BE, &pair, true, out,
-                                         NULL) != STATUS_OK) {
-            buffer_append_char(out, *found);
-            next = found + 1;
-        }
-        text = (struct text){next, (size_t)(text_end(text) - next)};
-    }
-    buffer_append_text(out, text);
-}
-
 static enum status take_row(struct wire *wire, const PGresult *result, int row,
                             link_row_fn fn, void *arg, struct diag *diag)
 {
@@ -105,7 +76,7 @@ static enum status take_row(struct wire *wire, const PGresult *result, int row,
             buffer_append(&wire->cells[i], bytes, value.len);
             PQfreemem(bytes);
         } else {
-            append_text(&wire->cells[i], value);
+            link_text_append_java(&wire->cells[i], value);
         }
         cells[i] = buffer_text(&wire->cells[i]);
     }

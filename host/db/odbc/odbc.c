@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/module.h"
 #include "db/link/link.h"
+#include "db/link/link_text.h"
 
 #include <assert.h>
 #include <sql.h>
@@ -51,30 +52,6 @@ static enum status fail(SQLSMALLINT type, SQLHANDLE handle, struct diag *diag)
     return diag_set(diag, status, "%s (SQLSTATE %s)", clean, state);
 }
 
-/* Returns valid UTF-8 as UTF-16 with a terminator. */
-static SQLWCHAR *widen(struct arena *arena, struct text text)
-{
-    SQLWCHAR *wide = arena_alloc(arena, (text.len + 1) * sizeof(*wide));
-    SQLWCHAR *at = wide;
-
-    for (size_t i = 0; i < text.len;) {
-        uint32_t code = (unsigned char)text.data[i++];
-        int tails = (code >= 0xC0) + (code >= 0xE0) + (code >= 0xF0);
-
-        if (tails > 0)
-            code &= 0x3Fu >> tails;
-        for (; tails > 0 && i < text.len; tails--)
-            code = code << 6 | ((unsigned char)text.data[i++] & 0x3F);
-        if (code > 0xFFFF) {
-            *at++ = (SQLWCHAR)(0xD800 | (code - 0x10000) >> 10);
-            code = 0xDC00 | (code & 0x3FF);
-        }
-        *at++ = (SQLWCHAR)code;
-    }
-    *at = 0;
-    return wide;
-}
-
 /* The driver reads the bound memory when the statement runs. Integers are sent
  * as text, because psqlODBC otherwise adds a cast that HSQLDB does not know. */
 static SQLRETURN bind_param(SQLHSTMT statement, SQLUSMALLINT number,
@@ -89,8 +66,8 @@ static SQLRETURN bind_param(SQLHSTMT statement, SQLUSMALLINT number,
                                 SQL_C_SBIGINT, SQL_VARCHAR, INTEGER_PARAM, 0,
                                 (SQLPOINTER)&value->as.integer, 0, NULL);
     return SQLBindParameter(statement, number, SQL_PARAM_INPUT, SQL_C_WCHAR,
-                            SQL_WVARCHAR, TEXT_PARAM, 0, widen(arena, text), 0,
-                            length);
+                            SQL_WVARCHAR, TEXT_PARAM, 0,
+                            link_text_widen(arena, text), 0, length);
 }
 
 /* Fetches a value of any length in pieces. Text that is not valid UTF-16 gets a
@@ -189,8 +166,8 @@ static enum status query(void *self, const char *sql,
         result = bind_param(statement, (SQLUSMALLINT)(i + 1), &params[i],
                             &arena);
     if (SQL_SUCCEEDED(result))
-        result = SQLExecDirectW(statement, widen(&arena, text_of(sql)),
-                                SQL_NTS);
+        result = SQLExecDirectW(statement,
+                                link_text_widen(&arena, text_of(sql)), SQL_NTS);
     if (!SQL_SUCCEEDED(result) && result != SQL_NO_DATA)
         status = fail(SQL_HANDLE_STMT, statement, diag);
     else if (fn != NULL)
@@ -232,8 +209,8 @@ static enum status dial(struct odbc *odbc, const char *settings,
                             (SQLPOINTER)LINK_CONNECT_SECONDS, 0);
     /* After a narrow call here, psqlODBC converts text through the locale. */
     odbc->connected = SQL_SUCCEEDED(SQLDriverConnectW(
-        odbc->connection, NULL, widen(&arena, text_of(settings)), SQL_NTS, NULL,
-        0, NULL, SQL_DRIVER_NOPROMPT));
+        odbc->connection, NULL, link_text_widen(&arena, text_of(settings)),
+        SQL_NTS, NULL, 0, NULL, SQL_DRIVER_NOPROMPT));
     arena_free(&arena);
     if (odbc->connected)
         return STATUS_OK;

@@ -1,0 +1,33 @@
+/*
+ * Link text -- converts statements and text to and from the forms that the
+ * links transport.
+ */
+#ifndef HOST_DB_LINK_LINK_TEXT_H
+#define HOST_DB_LINK_LINK_TEXT_H
+
+#include "base/arena.h"
+#include "base/buffer.h"
+#include "db/value.h"
+
+struct link_statement {
+    struct buffer sql;
+    struct db_value *params; /* one for each mark, in the order of the marks */
+    size_t nparams;
+};
+
+/** Gives each ?N outside quotes a parameter of its own, marked with ?, or with
+ * $1, $2 ... if `numbered`. INVALID if parameter N does not exist. Free
+ * *statement even after a failure. */
+enum status link_text_bind(struct text sql, const struct db_value *params,
+                           size_t nparams, bool numbered,
+                           struct link_statement *statement,
+                           struct diag *diag) MUST_CHECK;
+void link_statement_free(struct link_statement *statement);
+
+/** Appends text that may contain Java's surrogate pairs as UTF-8. */
+void link_text_append_java(struct buffer *out, struct text text);
+
+/** Returns valid UTF-8 as UTF-16 with a terminator. */
+uint16_t *link_text_widen(struct arena *arena, struct text text);
+
+#endif
