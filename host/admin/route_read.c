@@ -103,10 +103,9 @@ static void read_projection(struct application *app, const char *name,
                              diag.message);
         else if (status != STATUS_OK)
             admin_fail(request, &diag);
-        else if (request->waits && progress.consumer_id[0] == '\0' &&
-                 admin_renamed_refuse(app, request, name))
-            continue;
-        else if (!is_ready(request, &progress))
+        else if ((request->waits && progress.consumer_id[0] == '\0' &&
+                  admin_renamed_refuse(app, request, name)) ||
+                 !is_ready(request, &progress))
             continue;
         else if (request->call.op == &op_read_models[OP_READ_SHOW])
             keyed[nkeyed++] = request;
