@@ -37,8 +37,13 @@ describe("the annotations for editors", function()
   end
 
   it("name exactly what the testing kit has", function()
-    assert.same(found("testing.lua", "^function (testing%.[%w_]+)", "^(testing%.[%w_]+) =", "^function (Host:[%w_]+)"),
-      found("meta/testing.lua", "^function (testing%.[%w_]+)", "^function (Host:[%w_]+)"))
+    local testing = require "moontide.testing"
+    local host, kit = testing.host { app = "examples/bank", database = "sqlite::memory:" }, {}
+    host:close()
+    for name in pairs(testing) do kit[#kit + 1] = "testing." .. name end
+    for name in pairs(getmetatable(host)) do kit[#kit + 1] = name ~= "__index" and "Host:" .. name or nil end
+    table.sort(kit)
+    assert.same(kit, found("meta/testing.lua", "^function (testing%.[%w_]+)", "^function (Host:[%w_]+)"))
     assert.same(found("testing_saga.lua", "^function (Saga:[%w_]+)"),
       found("meta/testing.lua", "^function (Saga:[%w_]+)"))
     assert.same(found("assertions.lua", '^about_messages%("([%w_]+)"', "^function assertions%.([%w_]+)"),

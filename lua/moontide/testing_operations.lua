@@ -1,0 +1,64 @@
+--- The methods of a test host that run an operator's commands.
+local reader = require "moontide.testing_config"
+local stored = require "moontide.testing_rows"
+local check_words = require("moontide.testing_support").check_words
+
+local copy, merge = reader.copy, reader.merge
+
+local Host = {}
+
+local FILTER = { "consumer", "type", "key", "error", "status", "older_than", "newer_than", "id", "position", "all" }
+
+local function filter_of(filter)
+  if type(filter) ~= "table" then error("dead letters are selected by a table, such as { consumer = NAME }", 3) end
+  return copy(check_words(filter, FILTER, "dead letters"))
+end
+
+local function operate(host, action, consumer, options, known)
+  return host:call("consumers." .. action, merge({ consumer = consumer }, check_words(options or {}, known, action)))
+end
+
+--- pause(consumer): it applies nothing until it is resumed. This verb and the
+-- ones below give what `moontide VERB --json` prints, as a table.
+function Host:pause(consumer)
+  return operate(self, "pause", consumer)
+end
+
+--- resume(consumer[, { past, every_key, accept }])
+function Host:resume(consumer, options)
+  return operate(self, "resume", consumer, options, { "past", "every_key", "accept" })
+end
+
+--- rebuild(consumer[, options]): resets its progress, or makes one read
+-- model anew; the next run replays.
+function Host:rebuild(consumer, options)
+  return operate(self, "rebuild", consumer, options,
+    { "key", "cancel", "restart", "force", "side_by_side", "rollback", "keep", "finish" })
+end
+
+--- unsubscribe(consumer[, { source, force }])
+function Host:unsubscribe(consumer, options)
+  return operate(self, "unsubscribe", consumer, options, { "source", "force" })
+end
+
+--- dead_letters([filter]): the messages that could not be applied, each with
+-- its message. A filter has consumer, type, key, error, status, older_than,
+-- newer_than, id, position; all that is there must hold. Without status, id
+-- and position only messages that failed themselves are given.
+function Host:dead_letters(filter)
+  local args = merge(filter_of(filter or {}), { payloads = true, limit = stored.ALL })
+  return self:call("dead-letters.list", args).messages
+end
+
+--- retry(filter): gives dead letters a fresh budget; the next run tries them.
+-- { all = true } for all of them.
+function Host:retry(filter)
+  return self:call("dead-letters.retry", filter_of(filter))
+end
+
+--- delete(filter): skips dead letters for good.
+function Host:delete(filter)
+  return self:call("dead-letters.delete", filter_of(filter))
+end
+
+return Host

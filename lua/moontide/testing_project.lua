@@ -1,0 +1,77 @@
+--- Folds a projection without a database.
+local moontide = require "moontide"
+local core = require "moontide.core"
+local support = require "moontide.testing_support"
+
+local encode, event_of, flatten = support.encode, support.event_of, support.flatten
+local folders, keys_of = support.folders, support.keys_of
+
+-- What `project` gives an event that has none: the same in every fold.
+local EVENT_ID = "00000000-0000-7000-8000-%012x"
+local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
+
+-- A declaration made inside the spec has no file of its own to load afresh:
+-- its handlers run here, each event and state a copy.
+local function fold_here(declaration, events)
+  local states = {}
+  for i, flat in ipairs(events) do
+    local handler = declaration.handlers[flat.type] or declaration.handlers["*"]
+    local event = event_of(declaration, flat, i)
+    math.randomseed(i) -- the host seeds it by the message, too
+    for _, key in ipairs(handler and keys_of(declaration, event) or {}) do
+      event.payload = moontide.json.decode(flat.payload)
+      event.metadata = flat.metadata and moontide.json.decode(flat.metadata)
+      local state = states[key] or (declaration.initial and declaration.initial(key)) or {}
+      local result = handler(state, event, { key = key, attempt = 1, replaying = false })
+      if result == moontide.delete then
+        states[key] = nil
+      else
+        states[key] = moontide.json.decode(encode(result == nil and state or result, "state of " .. key))
+      end
+    end
+  end
+  return states
+end
+
+local function project_here(declaration, events)
+  local first, second = fold_here(declaration, events), fold_here(declaration, events)
+  local a, b = encode(moontide.object(first), "states"), encode(moontide.object(second), "states")
+  if a ~= b then
+    error(("projection '%s' gives a different result when it runs again: %s and %s"):format(declaration.name, a, b), 3)
+  end
+  return first
+end
+
+---@param declaration table
+---@param events table[]
+---@param sandbox fun(folder: string): table
+---@return table<string, table>
+local function project(declaration, events, sandbox)
+  local app, scripts
+  if type(declaration) == "table" and type(declaration.file) == "string" then
+    app, scripts = folders(declaration.file)
+  end
+  if app == nil or type(declaration.handlers) ~= "table" then
+    error("project takes a declaration of moontide.projection", 2)
+  end
+  local list = {}
+  for i, event in ipairs(events) do
+    local flat = flatten(event, event.aggregate_type or "", event.aggregate_id or event.key or "")
+    flat.id = flat.id or EVENT_ID:format(i)
+    flat.occurred_at = flat.occurred_at or EVENT_TIME
+    list[i] = flat
+  end
+  if declaration.file:match "_spec%.lua$" then return project_here(declaration, list) end
+  local first = core.fold(app, scripts, declaration.name, list, sandbox(app))
+  local second = core.fold(app, scripts, declaration.name, list, sandbox(app))
+  if first ~= second then
+    error(("projection '%s' gives a different result each time: %s and %s"):format(declaration.name, first, second), 2)
+  end
+  local states = {}
+  for _, model in ipairs(moontide.json.decode(first)) do
+    states[model.key] = model.state
+  end
+  return states
+end
+
+return { fold_here = fold_here, project = project }
