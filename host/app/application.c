@@ -138,7 +138,10 @@ static enum status open_database(struct application *app, unsigned needs,
     };
     enum status status;
 
-    status = connect_to(settings, creates, (needs & APPLICATION_READ_ONLY) != 0,
+    /* A worker that joins a running host must not create a SQLite file: the
+     * host's own file may have been moved away. */
+    status = connect_to(settings, creates && (needs & APPLICATION_HOST) == 0,
+                        (needs & APPLICATION_READ_ONLY) != 0,
                         (needs & (APPLICATION_TABLES | APPLICATION_ROWS |
                                   APPLICATION_HOST)) != 0,
                         &app->db, diag);

@@ -303,7 +303,7 @@ describe("a SQLite file", function()
     app:append { {} }
     local host = app:start "run"
     process.wait_until(function()
-      return app:moontide("status", "--json").out:find('"position":1', 1, true)
+      return host:err():find("running 1 consumers", 1, true) and app:count "ledger" == 1
     end, 20, function() return "the first event: " .. host:err() end)
     assert.equal(0, app:shell("mkdir away && mv moontide.db* away/").code)
     process.wait_until(function()
@@ -349,7 +349,7 @@ describe("a SQLite file", function()
     before_each(function()
       app:ok("run", "--until-idle")
       host = app:start "run"
-      process.wait_until(function() return app:count "PARTITION_MEMBERS" > 0 end, 60, "the worker")
+      logged "running 1 consumers"
       app:append { {}, {} }
       applied(2)
     end)
@@ -365,6 +365,15 @@ describe("a SQLite file", function()
         continues()
       end)
     end
+
+    it("is not recreated by a worker that starts while it is away", function()
+      assert.equal(0, app:shell("mkdir away && mv moontide.db* away/").code)
+      assert.equal(0, app:shell("kill -KILL " .. host:workers()[1]).code)
+      logged "worker 1 cannot start: there is no database file"
+      assert.is_nil(app:read "moontide.db")
+      assert.equal(0, app:shell("mv away/* .").code)
+      continues()
+    end)
 
     it("is not opened by another command while the log is away #slow", function()
       assert.equal(0, app:shell("mv moontide.db-wal away").code)
