@@ -1,7 +1,5 @@
 #include "script/declare/declare.h"
 
-#include "base/buffer.h"
-#include "base/encoding.h"
 #include "schema/names.h"
 #include "schema/query_table.h"
 #include "script/declare/declare_build.h"
@@ -10,18 +8,16 @@
 #include "script/declare/declare_schedule.h"
 #include "script/declare/declare_source.h"
 #include "script/declare/declare_steps.h"
+#include "script/declare/declare_tables.h"
 #include "script/declare/fingerprint_compute.h"
 #include "script/value/native.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/require.h"
 #include "script/vm/source_set.h"
 
-#include <limits.h>
-#include <stdio.h>
 #include <strings.h>
 
-#define FIELDS_MAX   1000              /* fits a table in every database */
-#define TABLES_LIMIT ((size_t)1 << 20) /* bytes of a DDL file */
+#define FIELDS_MAX 1000 /* fits a table in every database */
 
 /* Pushes a function of lua/moontide/declare.lua. */
 static void push_function(lua_State *L, const char *name)
@@ -156,86 +152,6 @@ static void take_policy(const struct declare_build *b)
     if (lua_isstring(b->L, -1))
         error_policy_parse(text_of(lua_tostring(b->L, -1)), &policy->on_error);
     lua_pop(b->L, 1);
-}
-
-/* The path of the DDL file for this dialect, NULL when there is none. */
-static const char *take_tables_path(const struct declare_build *b)
-{
-    lua_getfield(b->L, b->at, "tables");
-    if (lua_istable(b->L, -1)) {
-        lua_getfield(b->L, -1, b->set->dialect);
-        lua_remove(b->L, -2);
-        if (lua_isnil(b->L, -1)) {
-            lua_pushfstring(b->L, "tables has no file for %s", b->set->dialect);
-            declare_fail(b, lua_tostring(b->L, -1));
-        }
-    }
-    return declare_pop_text(b).data;
-}
-
-static void take_tables(const struct declare_build *b)
-{
-    const struct script_state *state = script_state_of(b->L);
-    struct declaration *d = b->declaration;
-    struct buffer content = BUFFER_EMPTY;
-    char path[PATH_MAX];
-    struct diag diag;
-    enum status status;
-    int len;
-
-    d->tables_file = take_tables_path(b);
-    if (d->tables_file == NULL)
-        return;
-    if (state->sources != NULL && source_set_is_sealed(state->sources)) {
-        d->tables_sql = source_set_text(state->sources, d->tables_file);
-        if (d->tables_sql.data == NULL)
-            declare_fail(b,
-                         "tables: the file is not part of the loaded version");
-        return;
-    }
-    len = snprintf(path, sizeof(path), "%s/%s",
-                   state->app_dir != NULL ? state->app_dir : ".",
-                   d->tables_file);
-    if (len < 0 || (size_t)len >= sizeof(path))
-        declare_fail(b, "tables: the path is too long");
-    status = buffer_read_file(&content, path, TABLES_LIMIT, &diag);
-    if (status == STATUS_OK)
-        d->tables_sql = arena_copy(b->set->arena, buffer_text(&content));
-    if (status == STATUS_OK && state->sources != NULL)
-        source_set_add_other(state->sources, d->tables_file,
-                             buffer_text(&content));
-    buffer_free(&content);
-    if (status != STATUS_OK) {
-        lua_pushfstring(b->L, "tables = \"%s\": %s", d->tables_file,
-                        diag.message);
-        declare_fail(b, lua_tostring(b->L, -1));
-    }
-}
-
-/* Normalizes the text of the DDL file. Returns the original bytes if that
- * changed them, otherwise TEXT_NONE. */
-static struct text normalize_tables(const struct declare_build *b)
-{
-    struct declaration *d = b->declaration;
-    struct text raw = d->tables_sql;
-    struct buffer text = BUFFER_EMPTY;
-    struct diag diag;
-    enum status status;
-
-    if (d->tables_file == NULL)
-        return TEXT_NONE;
-    buffer_append_text(&text, raw);
-    status = encoding_normalize(&text, d->tables_file, &diag);
-    /* Convert CR line endings, or the first SQL comment would extend to the end
-     * of the file. */
-    if (text.len > 0 && memchr(text.data, '\n', text.len) == NULL)
-        for (char *cr = text.data; (cr = strchr(cr, '\r')) != NULL;)
-            *cr = '\n';
-    d->tables_sql = arena_copy(b->set->arena, buffer_text(&text));
-    buffer_free(&text);
-    if (status != STATUS_OK)
-        declare_fail(b, diag.message);
-    return text_equal(raw, d->tables_sql) ? TEXT_NONE : raw;
 }
 
 /* Computes the fingerprint. Some tests have no source set, and get no
@@ -409,8 +325,8 @@ static void take_listener(const struct declare_build *b)
     rule->interval_us = declare_integer(b, b->at, "interval");
     rule->max_age_us = declare_integer(b, b->at, "max_age");
     rule->former = declare_texts(b, "former", &rule->nformer);
-    take_tables(b);
-    normalize_tables(b);
+    declare_tables(b);
+    declare_tables_normalize(b);
     if (mode == NULL)
         return;
     rule->mode = strcmp(mode, "sync") == 0 ? DELIVERY_SYNC : DELIVERY_DEFERRED;
@@ -475,13 +391,14 @@ static void take_declaration(struct declare_build *b, size_t index)
     if (d->kind == DECLARATION_PROJECTION)
         take_query_table(b);
     else if (d->kind == DECLARATION_SQL_PROJECTION)
-        take_tables(b);
+        declare_tables(b);
     else if (d->kind == DECLARATION_SAGA)
         take_saga(b);
     else if (d->kind == DECLARATION_LISTENER)
         take_listener(b);
-    take_fingerprint(b, declaration_is_projection(d) ? normalize_tables(b)
-                                                     : TEXT_NONE);
+    take_fingerprint(b, declaration_is_projection(d)
+                            ? declare_tables_normalize(b)
+                            : TEXT_NONE);
     fingerprint_version(&d->fingerprint, d->version);
     if (!declaration_is_projection(d))
         d->fingerprint = (struct fingerprint){.raw_shape = ""};
