@@ -85,7 +85,10 @@
     X(JOB_REQUESTS, "job_requests_table", "MOONTIDE_JOB_REQUESTS",             \
       "messaging")                                                             \
     X(SOURCES, "sources_table", "MOONTIDE_SOURCES", "messaging")               \
-    X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")
+    X(SOURCE_GAPS, "source_gaps_table", "MOONTIDE_SOURCE_GAPS", "messaging")   \
+    X(ERASURES, "erasures_table", "MOONTIDE_ERASURES", "event-store")          \
+    X(ERASED_EVENTS, "erased_events_table", "MOONTIDE_ERASED_EVENTS",          \
+      "event-store")
 
 enum table_id {
 #define TABLE_ENUM(id, placeholder, name, area) TABLE_##id,
