@@ -122,10 +122,7 @@ void declared_consumer_init(struct declared_consumer *declared,
                                        declaration->name};
     const struct consumer_options options = {
         .policy = declaration->policy,
-        .filter = {.types = declaration->stored,
-                   .ntypes = declaration_filter_count(declaration),
-                   .aggregates = declaration->aggregates,
-                   .naggregates = declaration->naggregates},
+        .filter = declaration_filter(declaration),
         .own_key = declaration->own_key,
         .starts_now = declaration->starts_now,
         .takes_keyless = declaration->kind == DECLARATION_LISTENER ||

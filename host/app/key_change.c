@@ -93,12 +93,16 @@ static void inspect(struct gap *gap, const struct message *m)
     buffer_free(&now.joined);
 }
 
-static struct event_filter filter_of(const struct declaration *d)
+/* Reads the messages of `d`, with everything that either key function needs. */
+static struct event_filter filter_of(const struct gap *gap,
+                                     const struct declaration *d)
 {
-    return (struct event_filter){.types = d->stored,
-                                 .ntypes = declaration_filter_count(d),
-                                 .aggregates = d->aggregates,
-                                 .naggregates = d->naggregates};
+    struct event_filter filter = declaration_filter(d);
+
+    filter.firsts = (filter.firsts ||
+                     gap->change->declaration->first_field != NULL) &&
+                    strcmp(gap->source, TOPIC_EVENT_STORE) == 0;
+    return filter;
 }
 
 static enum status scan(struct gap *gap, struct diag *diag)
@@ -108,7 +112,7 @@ static enum status scan(struct gap *gap, struct diag *diag)
     const struct declaration *d = gap->former != NULL
                                       ? gap->former
                                       : gap->change->declaration;
-    const struct event_filter filter = filter_of(d);
+    const struct event_filter filter = filter_of(gap, d);
     struct event_range range = {.after = gap->lowest,
                                 .upto = gap->highest,
                                 .limit = env.batch,
@@ -243,7 +247,7 @@ static enum status compare(const struct gap *gap, int64_t after, bool *differs,
 {
     const struct key_change *change = gap->change;
     struct application *app = change->app;
-    const struct event_filter filter = filter_of(gap->former);
+    const struct event_filter filter = filter_of(gap, gap->former);
     const struct event_range range = {
         .after = after,
         .upto = gap->highest,

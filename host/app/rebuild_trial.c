@@ -158,12 +158,19 @@ static void take_key(void *arg, struct text key)
         r->keys[r->nkeys++] = arena_copy(&r->arena, key);
 }
 
-static enum status try_message(struct sample_run *r,
-                               const struct message *message, struct diag *diag)
+static enum status try_message(struct sample_run *r, struct message *message,
+                               struct diag *diag)
 {
     struct failure failure = {.reason = ""};
     enum status status = STATUS_OK;
+    size_t linked;
 
+    if (r->declaration->first_field != NULL)
+        status = first_events_link(
+            &r->sample.firsts, topics_find(&r->app->topics, TOPIC_EVENT_STORE),
+            r->app->db, message, 1, &linked, diag);
+    if (status != STATUS_OK)
+        return status;
     r->nkeys = 0;
     if (r->declaration->own_key)
         status = r->applier.ops->keys(r->applier.self, message, 1, take_key, r,

@@ -209,13 +209,15 @@ static struct message check_message(lua_State *L)
     };
 }
 
-/* host:apply(consumer, topic, key, attempt, message) -> the failure, if any */
+/* host:apply(consumer, topic, key, attempt, message, first event of its stream)
+ * -> the failure, if any */
 static int method_apply(lua_State *L)
 {
     struct test_host *host = core_module_host(L, 1);
     const char *topic = luaL_checkstring(L, 3);
     const struct declaration *d = NULL;
-    struct message message;
+    struct message message, earlier;
+    struct first_event first;
     struct attempt a = {
         .app = &host->app,
         .unit = {.message = &message,
@@ -226,8 +228,16 @@ static int method_apply(lua_State *L)
     struct diag diag = {.status = STATUS_OK};
 
     luaL_checktype(L, 6, LUA_TTABLE);
-    lua_settop(L, 6);
+    lua_settop(L, 7);
+    lua_pushvalue(L, 6);
     message = check_message(L);
+    if (lua_istable(L, 7)) {
+        lua_pushvalue(L, 7);
+        earlier = check_message(L);
+        first = (struct first_event){earlier.type, earlier.payload,
+                                     earlier.revision};
+        message.first = &first;
+    }
     if (test_host_declaration(host, luaL_checkstring(L, 2), &d, &diag) !=
         STATUS_OK)
         return luaL_error(L, "no script declares the consumer '%s'",

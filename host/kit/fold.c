@@ -218,6 +218,34 @@ static struct message message_of(const struct append_event *event, size_t i)
     };
 }
 
+/* Links each message to the first of the given events of its stream. Returns
+ * the first events, which the caller frees. */
+static struct first_event *link_firsts(struct message *messages, size_t count)
+{
+    struct first_event *firsts = mem_alloc((count + 1) * sizeof(*firsts));
+    struct arena arena = ARENA_EMPTY;
+    struct map streams = MAP_EMPTY;
+    struct buffer name = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < count; i++) {
+        struct message *m = &messages[i];
+        bool added;
+
+        firsts[i] = (struct first_event){m->type, m->payload, m->revision};
+        buffer_clear(&name);
+        buffer_append_text(&name, m->aggregate_type);
+        buffer_append_char(&name, '\0');
+        buffer_append_text(&name, m->aggregate_id);
+        m->first =
+            &firsts[map_put(&streams, arena_copy(&arena, buffer_text(&name)),
+                            (int64_t)i, &added)];
+    }
+    buffer_free(&name);
+    map_free(&streams);
+    arena_free(&arena);
+    return firsts;
+}
+
 enum status fold_messages(const struct script_options *options,
                           const char *projection, struct append_event *events,
                           size_t count, fold_fn fn, void *arg,
@@ -226,6 +254,7 @@ enum status fold_messages(const struct script_options *options,
     struct fold fold = {.arena = ARENA_EMPTY};
     struct buffer first = BUFFER_EMPTY, second = BUFFER_EMPTY;
     struct message *messages;
+    struct first_event *firsts;
     struct script *script;
     size_t bad;
     enum status status = script_open(options, &script, diag);
@@ -242,6 +271,7 @@ enum status fold_messages(const struct script_options *options,
     }
     for (size_t i = 0; i < count; i++)
         messages[i] = message_of(&events[i], i);
+    firsts = link_firsts(messages, count);
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &first, diag);
     if (status == STATUS_OK)
@@ -260,6 +290,7 @@ enum status fold_messages(const struct script_options *options,
     map_free(&fold.slots);
     mem_free(fold.keys);
     mem_free(fold.pending);
+    mem_free(firsts);
     mem_free(messages);
     arena_free(&fold.arena);
     script_close(script);

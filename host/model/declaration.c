@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 #include "consumer/store/registry.h"
+#include "topic/event_page.h"
+#include "topic/read_model_topic.h"
 
 bool declaration_reads(const struct declaration *declaration, struct text type)
 {
@@ -17,6 +19,19 @@ size_t declaration_filter_count(const struct declaration *declaration)
     return declaration_reads(declaration, DECLARATION_ANY_TYPE)
                ? 0
                : declaration->nstored;
+}
+
+struct event_filter declaration_filter(const struct declaration *d)
+{
+    return (struct event_filter){
+        .types = d->stored,
+        .ntypes = declaration_filter_count(d),
+        .aggregates = d->aggregates,
+        .naggregates = d->naggregates,
+        .firsts = d->first_field != NULL,
+        .previous = d->retracts &&
+                    read_model_topic_projection(d->source) != NULL,
+    };
 }
 
 const char *declaration_kind_word(enum declaration_kind kind)

@@ -85,6 +85,7 @@ struct delivery_rule {
     size_t nformer;
 };
 
+struct event_filter;   /* topic/event_page.h */
 struct publisher;      /* model/publisher.h */
 struct saga_step_rule; /* model/saga/saga_steps.h */
 
@@ -107,11 +108,13 @@ struct declaration {
     size_t nstored;
     const struct text *aggregates;
     size_t naggregates;
-    bool passes_gaps;       /* on_missing_history = "continue" */
-    bool single_owner;      /* distribution = "single-owner" */
-    bool rebuild_on_change; /* on_change = "rebuild" */
-    bool side_by_side;      /* on_change = "side-by-side" */
-    bool own_key;           /* a key function replaces the message's key */
+    bool passes_gaps;        /* on_missing_history = "continue" */
+    bool single_owner;       /* distribution = "single-owner" */
+    bool rebuild_on_change;  /* on_change = "rebuild" */
+    bool side_by_side;       /* on_change = "side-by-side" */
+    bool own_key;            /* a key function replaces the message's key */
+    const char *first_field; /* the member of moontide.by_first, or NULL */
+    bool retracts;           /* handles READ_MODEL_RETRACTED */
     /* Failure policy; the configuration supplies the settings that the
      * declaration omits. */
     struct failure_policy policy;
@@ -180,6 +183,10 @@ bool declaration_reads(const struct declaration *declaration, struct text type);
 /** The number of `stored` types to put in an event filter; 0 if the declaration
  * reads every type. */
 size_t declaration_filter_count(const struct declaration *declaration);
+
+/** The filter that reads the declaration's messages from its `source`, with
+ * everything that its key function and handlers need. */
+struct event_filter declaration_filter(const struct declaration *declaration);
 
 /** The kind's name in messages: "projection", "sql_projection", "listener" or
  * "saga". */

@@ -443,6 +443,24 @@ static void write_message(struct selection *s, const struct message *m,
     learn_value(s, text_of(id));
 }
 
+static enum status write_first(struct selection *s, struct buffer *out,
+                               struct diag *diag)
+{
+    const struct message *m = &s->letter->message;
+    struct message *first = NULL;
+    size_t count = 0;
+    enum status status = event_stream_read(
+        s->app->store, s->app->db, m->aggregate_type, m->aggregate_id, 0, 1,
+        &s->call->arena, &first, &count, diag);
+
+    if (status != STATUS_OK || count == 0 || first->sequence != 0)
+        return status;
+    buffer_append_string(out, "  first = {");
+    write_message(s, first, "\n    ", out);
+    buffer_append_string(out, "\n  },\n");
+    return STATUS_OK;
+}
+
 static enum status write_streams(struct selection *s, const char *aggregate,
                                  struct buffer *out, struct diag *diag)
 {
@@ -534,6 +552,8 @@ enum status dead_letter_state_write(struct op_call *call,
     buffer_append_string(out, "  message = {");
     write_message(&s, &letter->message, "\n    ", out);
     buffer_append_string(out, "\n  },\n");
+    if (status == STATUS_OK && s.declaration->first_field != NULL)
+        status = write_first(&s, out, diag);
     if (s.declaration->kind == DECLARATION_ROUTE)
         op_note(notes,
                 "the spec runs the route's `key` and `map` but sends nothing, "

@@ -292,19 +292,14 @@ static enum status fold_range(struct materializer *m, struct topic *topic,
                               int64_t after, int64_t upto, struct diag *diag)
 {
     const struct declaration *d = m->declaration;
-    const struct event_filter filter = {
-        .types = d->stored,
-        .ntypes = declaration_filter_count(d),
-        .aggregates = d->aggregates,
-        .naggregates = d->naggregates,
-        .key = d->own_key ? TEXT_NONE : m->request->key,
-    };
+    struct event_filter filter = declaration_filter(d);
     struct event_range range = {.after = after,
                                 .upto = upto,
                                 .limit = PAGE_MESSAGES,
                                 .byte_limit = PAGE_BYTES};
     enum status status = STATUS_OK;
 
+    filter.key = d->own_key ? TEXT_NONE : m->request->key;
     while (status == STATUS_OK && range.after < upto) {
         status = event_page_read(topic, m->app->db, &filter, &range, &m->page,
                                  diag);

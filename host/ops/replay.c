@@ -35,14 +35,10 @@ enum status replay_check_stop(const struct op_call *call, struct diag *diag)
 static struct event_filter filter_of(const struct pass *p)
 {
     const struct declaration *d = p->declaration;
+    struct event_filter filter = declaration_filter(d);
 
-    return (struct event_filter){
-        .types = d->stored,
-        .ntypes = declaration_filter_count(d),
-        .aggregates = d->aggregates,
-        .naggregates = d->naggregates,
-        .key = d->own_key ? TEXT_NONE : p->replay->key,
-    };
+    filter.key = d->own_key ? TEXT_NONE : p->replay->key;
+    return filter;
 }
 
 /* Compaction does not wait for subscribers, so it may have replaced an applied

@@ -331,7 +331,7 @@ enum status source_read_one(struct source *source,
     *found = page.count > 0;
     if (*found) {
         *message = page.messages[0];
-        event_page_keep(arena, message);
+        message_keep(arena, message);
     }
     event_page_free(&page);
     return status;

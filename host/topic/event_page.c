@@ -24,22 +24,6 @@
 #define PAGE_PARAMS  8
 #define COUNT_PARAMS 7
 
-enum page_column {
-    PAGE_POSITION,
-    PAGE_ID,
-    PAGE_AGGREGATE_TYPE,
-    PAGE_KEY,
-    PAGE_SEQUENCE,
-    PAGE_TYPE,
-    PAGE_REVISION,
-    PAGE_PAYLOAD,
-    PAGE_METADATA,
-    PAGE_OCCURRED_AT,
-    PAGE_PARTITION,
-    PAGE_START,             /* for a topic with retention */
-    PAGE_DEPTH = PAGE_START /* cascade depth, for a shared table */
-};
-
 /* Whether a page's statement may scan many messages that do not match. */
 static bool scans(const struct topic *topic, const struct event_filter *filter)
 {
@@ -158,62 +142,6 @@ static void fill_params(const struct topic *topic,
     params[6] = db_text_value(filter->key);
 }
 
-/* Copies `text` to *at and advances *at. If text.data is NULL, the copy's .data
- * is NULL too. */
-static struct text put(char **at, struct text text)
-{
-    struct text copy = {*at, text.len};
-
-    if (text.data == NULL)
-        return TEXT_NONE;
-    memcpy(*at, text.data, text.len);
-    *at += text.len;
-    return copy;
-}
-
-static struct text text_or_none(struct db_rows *rows, enum page_column column)
-{
-    return db_is_null(rows, column) ? TEXT_NONE : db_get_text(rows, column);
-}
-
-/* The aggregate id equals the key, so both share one copy. */
-void event_page_keep(struct arena *arena, struct message *m)
-{
-    char *at = arena_alloc(arena, m->aggregate_type.len + m->key.len +
-                                      m->type.len + m->payload.len +
-                                      m->metadata.len + m->flaw.len + 1);
-
-    m->aggregate_type = put(&at, m->aggregate_type);
-    m->key = put(&at, m->key);
-    if (m->aggregate_type.data != NULL || m->aggregate_id.data != NULL)
-        m->aggregate_id = m->key;
-    m->type = put(&at, m->type);
-    m->payload = put(&at, m->payload);
-    m->metadata = put(&at, m->metadata);
-    m->flaw = put(&at, m->flaw);
-}
-
-void topic_message_copy(struct arena *arena, struct db_rows *rows,
-                        struct message *message)
-{
-    *message = (struct message){
-        .position = db_get_int64(rows, PAGE_POSITION),
-        .id = db_get_uuid(rows, PAGE_ID),
-        .partition = (int)db_get_int64(rows, PAGE_PARTITION),
-        .revision = (int)db_get_int64(rows, PAGE_REVISION),
-        .occurred_at = db_get_timestamp(rows, PAGE_OCCURRED_AT),
-        .sequence = db_is_null(rows, PAGE_SEQUENCE)
-                        ? MESSAGE_NO_SEQUENCE
-                        : db_get_int64(rows, PAGE_SEQUENCE),
-        .aggregate_type = text_or_none(rows, PAGE_AGGREGATE_TYPE),
-        .key = text_or_none(rows, PAGE_KEY),
-        .type = db_get_text(rows, PAGE_TYPE),
-        .payload = db_get_text(rows, PAGE_PAYLOAD),
-        .metadata = text_or_none(rows, PAGE_METADATA),
-    };
-    event_page_keep(arena, message);
-}
-
 static struct message *next_message(struct event_page *page)
 {
     if (page->count == page->capacity) {
@@ -229,7 +157,7 @@ void event_page_add(struct event_page *page, const struct message *message)
     struct message *copy = next_message(page);
 
     *copy = *message;
-    event_page_keep(&page->arena, copy);
+    message_keep(&page->arena, copy);
     page->count++;
 }
 
@@ -522,10 +450,10 @@ static enum status read_start(const struct topic *topic, struct db *db,
     return status;
 }
 
-enum status event_page_read(struct topic *topic, struct db *db,
-                            const struct event_filter *filter,
-                            const struct event_range *range,
-                            struct event_page *page, struct diag *diag)
+static enum status read_page(struct topic *topic, struct db *db,
+                             const struct event_filter *filter,
+                             const struct event_range *range,
+                             struct event_page *page, struct diag *diag)
 {
     const bool fetched = take_fetched(page, filter, range);
     const struct event_range own = range_to_read(db, page, filter, range);
@@ -568,6 +496,25 @@ enum status event_page_read(struct topic *topic, struct db *db,
     return status;
 }
 
+enum status event_page_read(struct topic *topic, struct db *db,
+                            const struct event_filter *filter,
+                            const struct event_range *range,
+                            struct event_page *page, struct diag *diag)
+{
+    enum status status = read_page(topic, db, filter, range, page, diag);
+    size_t linked;
+
+    if (status != STATUS_OK || !filter->firsts)
+        return status;
+    status = first_events_link(&page->firsts, topic, db, page->messages,
+                               page->count, &linked, diag);
+    if (status == STATUS_OK && linked < page->count) {
+        page->count = linked;
+        page->through = page->messages[linked - 1].position;
+    }
+    return status;
+}
+
 void event_page_cancel(struct event_page *page)
 {
     page->announced.limit = page->fetched.limit = 0;
@@ -577,6 +524,7 @@ void event_page_forget(struct event_page *page)
 {
     event_page_cancel(page);
     event_shortlist_free(&page->shortlist);
+    first_events_free(&page->firsts);
     page->sparse = false;
 }
 
@@ -594,6 +542,7 @@ void event_page_free(struct event_page *page)
 {
     arena_free(&page->arena);
     event_shortlist_free(&page->shortlist);
+    first_events_free(&page->firsts);
     mem_free(page->ahead_partitions);
     mem_free(page->messages);
     *page = (struct event_page){.arena = ARENA_EMPTY};

@@ -8,6 +8,7 @@
 #include "base/arena.h"
 #include "db/db.h"
 #include "topic/event_shortlist.h"
+#include "topic/first_events.h"
 #include "topic/message.h"
 #include "topic/topic.h"
 
@@ -20,6 +21,8 @@ struct event_filter {
     const int64_t *partitions;
     size_t npartitions;
     struct text key; /* if .data is NULL, all keys */
+    bool firsts;     /* also find each message's `first`; event store only */
+    bool previous;   /* also find `previous`; read model topics only */
 };
 
 struct event_range {
@@ -47,6 +50,7 @@ struct event_page {
     size_t nahead_partitions, ahead_capacity;
     bool sparse; /* the last full scan window had few matches */
     struct event_shortlist shortlist;
+    struct first_events firsts;
     /** Every matching message up to this position is in the page. The
      * checkpoint may advance to this position once the page is applied. */
     int64_t through;
@@ -79,12 +83,10 @@ void event_page_fetch(struct topic *topic, struct db *db,
                       struct event_page *page);
 /** Appends a copy of a message of another page. */
 void event_page_add(struct event_page *page, const struct message *message);
-/** Moves the message's texts into `arena`. */
-void event_page_keep(struct arena *arena, struct message *message);
 /** Discards the announced and the fetched range. */
 void event_page_cancel(struct event_page *page);
-/** Like event_page_cancel, but also discards the shortlist, because positions
- * may be assigned again after a failover. */
+/** Like event_page_cancel, but also discards the shortlist and the first
+ * events, because a failover may have lost events. */
 void event_page_forget(struct event_page *page);
 /** Frees the messages, unless they were fetched for the next read. */
 void event_page_trim(struct event_page *page);

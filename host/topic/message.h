@@ -4,6 +4,7 @@
 #ifndef HOST_TOPIC_MESSAGE_H
 #define HOST_TOPIC_MESSAGE_H
 
+#include "base/arena.h"
 #include "base/text.h"
 #include "base/uuid.h"
 
@@ -20,12 +21,20 @@
  * tombstone with the last state. */
 #define READ_MODEL_CHANGED "read-model.Changed"
 #define READ_MODEL_DELETED "read-model.Deleted"
+/** The type under which a reader receives a state that was superseded. */
+#define READ_MODEL_RETRACTED "read-model.Retracted"
 
 /** Limits of the columns, in characters. */
 #define MESSAGE_KEY_MAX  255
 #define MESSAGE_TYPE_MAX 255
 
 #define MESSAGE_NO_SEQUENCE INT64_C(-1)
+
+/** The first event of a stream, as stored. */
+struct first_event {
+    struct text type, payload;
+    int revision;
+};
 
 /** Slices live in the arena of the page (or the undelivered copy). */
 struct message {
@@ -53,7 +62,16 @@ struct message {
     /* Why this row of a source cannot be applied; .data is NULL if the row is
      * valid. The key and type of a flawed row may be unknown. */
     struct text flaw;
+    /* The first event of the stream, and the preceding message of the read
+     * model. Each is NULL unless it exists and the page's filter asks for it.
+     */
+    const struct first_event *first;
+    const struct message *previous;
 };
+
+/** Moves the message's texts into `arena`, and clears its links to other
+ * messages. */
+void message_keep(struct arena *arena, struct message *message);
 
 /** The type of a flawed message whose type is unknown. */
 #define MESSAGE_UNKNOWN_TYPE TEXT_LITERAL("a row")

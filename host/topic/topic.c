@@ -150,6 +150,7 @@ void topic_close(struct topic *topic)
         buffer_free(&topic->tables[t].count_text);
         buffer_free(&topic->tables[t].census_text);
         buffer_free(&topic->tables[t].census_rows_text);
+        buffer_free(&topic->tables[t].firsts_text);
     }
     mem_free(topic->tables);
     buffer_free(&topic->positions_text);

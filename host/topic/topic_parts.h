@@ -26,6 +26,8 @@ struct topic_table {
     struct buffer count_text;
     struct buffer census_text;
     struct buffer census_rows_text;
+    struct db_sql firsts; /* built on first use */
+    struct buffer firsts_text;
     bool keys_checked; /* the first append checks the unique keys */
 };
 
@@ -47,6 +49,23 @@ enum topic_column {
     EVENT_COLUMNS,
     CAPTURE_KEY = TOPIC_COLUMNS,
     CAPTURE_COLUMNS
+};
+
+/** The result columns of the page and stream statements. */
+enum page_column {
+    PAGE_POSITION,
+    PAGE_ID,
+    PAGE_AGGREGATE_TYPE,
+    PAGE_KEY,
+    PAGE_SEQUENCE,
+    PAGE_TYPE,
+    PAGE_REVISION,
+    PAGE_PAYLOAD,
+    PAGE_METADATA,
+    PAGE_OCCURRED_AT,
+    PAGE_PARTITION,
+    PAGE_START,             /* for a topic with retention */
+    PAGE_DEPTH = PAGE_START /* cascade depth, for a shared table */
 };
 
 /** The page statement for one set of tables. It is built on first use and kept

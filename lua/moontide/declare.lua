@@ -2,7 +2,7 @@
 -- scripts give them, checked. A declaration is a table with the fields
 --   kind name file line source revision on_change passes_gaps single_owner aggregates (list or nil)
 --   types (sorted) handlers (type -> function) key initial reset (functions or
---   nil) key_field (of moontide.by) fields (list, sorted by name) table tables
+--   nil) key_field (of moontide.by) first_field (of by_first) fields (list, sorted by name) table tables
 --   retry (times in microseconds, or nil) on_error (word, function or nil)
 --   starts_now (listener, saga) topic every_change (projection) and those of a saga
 --   (declare_saga.lua)
@@ -37,6 +37,7 @@ local Declaration = {
 
 local made = {} -- in the order of making
 local key_fields = setmetatable({}, { __mode = "k" }) -- key function of moontide.by -> field
+local first_fields = setmetatable({}, { __mode = "k" }) -- result of moontide.by_first -> field
 local declared = setmetatable({}, { __mode = "k" }) -- declaration -> true
 
 --- The caller's file and line, as `level` counts from the function that asks.
@@ -269,6 +270,7 @@ local function build_consumer(d, spec)
     d.key = take.a_function(d, spec, "key")
   end
   d.key_field = key_fields[d.key]
+  if first_fields[d.key] then sources.build_first(d, first_fields[d.key]) end
   if d.kind == "route" then
     route.build(d, spec)
   else
@@ -354,6 +356,15 @@ end
 function declare.key_of(field, key)
   key_fields[key] = field
   return key
+end
+
+--- Notes that `marker` stands for a field of the stream's first event.
+---@param field string
+---@param marker function
+---@return function marker
+function declare.first_of(field, marker)
+  first_fields[marker] = field
+  return marker
 end
 
 --- is(value): whether it is a declaration.

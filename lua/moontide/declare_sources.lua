@@ -65,6 +65,25 @@ function sources.build(d, spec)
   d.aggregates = take.list(d, "aggregates", spec.aggregates)
 end
 
+--- Makes the key function of moontide.by_first. The host calls it with the stream's first event, and reports a
+-- missing member if it returns nothing.
+---@param d table
+---@param field string
+function sources.build_first(d, field)
+  for _, source in ipairs(d.sources) do
+    if source ~= "event-store" then
+      fail(d, 'moontide.by_first reads the first event of a stream, so it needs the source "event-store", not "%s"',
+        source)
+    end
+  end
+  d.first_field = field
+  d.key = function(first)
+    local payload = first.payload
+    local key = type(payload) == "table" and payload[field]
+    if key and key ~= native.null then return key end
+  end
+end
+
 --- Read model topics have only two message types.
 ---@param d table
 function sources.check_types(d)

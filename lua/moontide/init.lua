@@ -75,6 +75,20 @@ function moontide.by(field)
   end)
 end
 
+--- Takes the key from a member of the payload of the stream's first event.
+---@param field string
+---@return function
+function moontide.by_first(field)
+  local file, line = native.where(2)
+  local where = file and ("%s:%d: "):format(file, line) or ""
+  if type(field) ~= "string" or field == "" then
+    error(where .. "moontide.by_first takes the name of a payload's field", 0)
+  end
+  return declare.first_of(field, function()
+    error(where .. "the result of moontide.by_first cannot be called; assign it directly to key or id", 0)
+  end)
+end
+
 local EVENT_OPTIONS = { "id", "key", "metadata", "revision", "occurred_at", "aggregate_type", "aggregate_id" }
 
 --- event(type, payload, options): an event to append or to test a handler with.

@@ -1,5 +1,7 @@
 --- testing.prove: shows that a projection gives the same read models however
 -- its events come to it, as long as each key's events stay in order.
+local support = require "moontide.testing_support"
+
 local EVENT_ID = "00000000-0000-7000-8000-%012x"
 local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
 local SHUFFLES = 3
@@ -100,11 +102,18 @@ end
 
 --- What makes two events of a projection keep their order.
 local function chains_of(kit, declaration, events)
-  local chains = {}
+  local chains, firsts = {}, support.firsts_of(declaration, events)
+  -- Only a host can upcast a first event. Without its keys, all events must keep their order.
+  local unknown = false
+  for i, first in ipairs(firsts) do
+    unknown = unknown or events[i].revision ~= nil or declaration.key(first) == nil
+  end
   for i, flat in ipairs(events) do
     local names = { "stream " .. flat.aggregate_type .. "\0" .. flat.aggregate_id }
-    if declaration.handlers[flat.type] or declaration.handlers["*"] then
-      for _, key in ipairs(kit.keys_of(declaration, kit.event_of(declaration, flat, i))) do
+    if unknown then
+      names[2] = "every key"
+    elseif declaration.handlers[flat.type] or declaration.handlers["*"] then
+      for _, key in ipairs(kit.keys_of(declaration, kit.event_of(declaration, flat, i), firsts[i])) do
         local name, twice = "key " .. tostring(key), false
         for _, other in ipairs(names) do twice = twice or other == name end
         if not twice then names[#names + 1] = name end

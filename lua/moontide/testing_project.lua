@@ -13,12 +13,12 @@ local EVENT_TIME = "1970-01-01T00:00:00.000000Z"
 -- A declaration made inside the spec has no file of its own to load afresh:
 -- its handlers run here, each event and state a copy.
 local function fold_here(declaration, events)
-  local states = {}
+  local states, firsts = {}, support.firsts_of(declaration, events)
   for i, flat in ipairs(events) do
     local handler = declaration.handlers[flat.type] or declaration.handlers["*"]
     local event = event_of(declaration, flat, i)
     math.randomseed(i) -- the host seeds it by the message, too
-    for _, key in ipairs(handler and keys_of(declaration, event) or {}) do
+    for _, key in ipairs(handler and keys_of(declaration, event, firsts[i]) or {}) do
       event.payload = moontide.json.decode(flat.payload)
       event.metadata = flat.metadata and moontide.json.decode(flat.metadata)
       local state = states[key] or (declaration.initial and declaration.initial(key)) or {}

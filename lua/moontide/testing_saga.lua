@@ -21,6 +21,14 @@ local OF_HOST = "moontide:" -- begins the names of the host's own deadlines
 local Saga = {}
 Saga.__index = Saga
 
+--- Returns the aggregate type and id of the stream that receives the event, and a name made of both.
+local function stream_of(self, event)
+  local aggregates = self.declaration.aggregates
+  local aggregate = event.aggregate_type or aggregates and aggregates[1] or AGGREGATE
+  local id = event.aggregate_id or event.key or self.id
+  return aggregate, id, aggregate .. "\0" .. tostring(id)
+end
+
 --- The id that the declaration's `id` gives for the event; raises unless it is
 -- exactly one.
 local function id_of(self, event)
@@ -28,7 +36,7 @@ local function id_of(self, event)
   local flat = kit.flatten(event, event.aggregate_type or "", event.aggregate_id or event.key or "")
   local message = kit.event_of(self.declaration, flat, 1)
   message.topic = event.topic or message.topic
-  local keys = kit.keys_of(self.declaration, message)
+  local keys = kit.keys_of(self.declaration, message, self.firsts[select(3, stream_of(self, event))])
   if #keys ~= 1 then
     error(("the id of saga '%s' returned %d ids for %s; this event must be for one saga"):format(
       self.declaration.name, #keys, event.type), 4)
@@ -78,9 +86,9 @@ local function feed(self, event)
     self.host:emit(event.type, event.payload, { key = event.key or self.id, id = event.id,
       metadata = event.metadata, revision = event.revision, occurred_at = event.occurred_at })
   elseif source == "event-store" then
-    local aggregates = self.declaration.aggregates
-    self.host:append(event.aggregate_type or aggregates and aggregates[1] or AGGREGATE,
-      event.aggregate_id or event.key or self.id, { event })
+    local aggregate, id, stream = stream_of(self, event)
+    self.firsts[stream] = self.firsts[stream] or event
+    self.host:append(aggregate, id, { event })
   elseif source:find "^table:" then
     self.host:insert(source:match ":(.*)", event.aggregate_id or event.key or self.id, { event })
   else
@@ -379,7 +387,7 @@ return function(kit)
     host.core:stand(true) -- else what the machine takes would come to each deadline that is set
     return setmetatable({
       kit = kit, declaration = declaration, id = options.id or "S-1", first_id = options.id or "S-1",
-      host = host, owned = options.host == nil,
+      host = host, owned = options.host == nil, firsts = {},
     }, Saga)
   end
 end

@@ -80,9 +80,14 @@ local function folders(file)
   return app, scripts
 end
 
-local function keys_of(declaration, event)
+-- `first` is the first event of the stream, which only moontide.by_first reads.
+local function keys_of(declaration, event, first)
   if declaration.key == nil then return { event.key } end
-  local results, keys, seen = { declaration.key(event) }, {}, {}
+  local results, keys, seen = { declaration.key(declaration.first_field and first or event) }, {}, {}
+  if declaration.first_field and results[1] == nil then
+    raise(('the stream begins with %s, whose payload has no "%s" to take the key from'):format((first or event).type,
+      declaration.first_field))
+  end
   for i = 1, table.maxn(results) do
     local list = type(results[i]) == "table" and results[i] or { results[i] }
     if next(list) ~= nil and table.maxn(list) == 0 then raise "the key function returned a table that is not a list" end
@@ -105,7 +110,21 @@ local function event_of(declaration, flat, i)
   }
 end
 
+--- Returns, for each event, the first of the given events of its stream. The list is empty without by_first.
+---@param declaration table
+---@param flats table[]
+---@return table[]
+local function firsts_of(declaration, flats)
+  local firsts, streams = {}, {}
+  for i, flat in ipairs(declaration.first_field and flats or {}) do
+    local stream = flat.aggregate_type .. "\0" .. flat.aggregate_id
+    streams[stream] = streams[stream] or event_of(declaration, flat, i)
+    firsts[i] = streams[stream]
+  end
+  return firsts
+end
+
 return {
   answer = answer, at_spec = at_spec, check_words = check_words, copy_tagged = copy_tagged, encode = encode,
-  event_of = event_of, flatten = flatten, folders = folders, keys_of = keys_of, raise = raise,
+  event_of = event_of, flatten = flatten, folders = folders, firsts_of = firsts_of, keys_of = keys_of, raise = raise,
 }

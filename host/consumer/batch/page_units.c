@@ -101,6 +101,22 @@ struct text page_units_key(struct consumer *c, const struct message *m)
     return arena_copy(&c->page.arena, text_of(id));
 }
 
+/* Finds the first events of the page's messages from `index` on, unless the
+ * messages before *linked already include that message. */
+static enum status link_firsts(struct consumer *c, size_t index, size_t *linked,
+                               struct diag *diag)
+{
+    enum status status;
+
+    if (!c->options.filter.firsts || index < *linked)
+        return STATUS_OK;
+    status = first_events_link(&c->page.firsts, c->topic, c->env->db,
+                               c->page.messages + index, c->page.count - index,
+                               linked, diag);
+    *linked += index;
+    return status;
+}
+
 enum status page_units(struct consumer *c, const struct poll *poll,
                        const struct checkpoint_lock *lock,
                        const struct recorded *recorded, int64_t *through,
@@ -113,6 +129,7 @@ enum status page_units(struct consumer *c, const struct poll *poll,
         .recorded = recorded,
     };
     struct failure failure;
+    size_t linked = 0;
     enum status status;
 
     *through = c->page.through;
@@ -146,6 +163,9 @@ enum status page_units(struct consumer *c, const struct poll *poll,
                              });
             continue;
         }
+        status = link_firsts(c, i, &linked, diag);
+        if (status != STATUS_OK)
+            return status;
         sink.message = m;
         status = c->applier.ops->keys(c->applier.self, m, 1, take_key, &sink,
                                       &failure);

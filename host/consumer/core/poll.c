@@ -51,6 +51,9 @@ static struct event_filter filter_of(const struct consumer *consumer,
 {
     struct event_filter filter = consumer->options.filter;
 
+    /* The batch makes these lookups, because a page may be cached or be read
+     * while a commit is pending. */
+    filter.firsts = filter.previous = false;
     if (!consumer->options.own_key &&
         count < (size_t)consumer->checkpoints.reached.partitions) {
         filter.partitions = partitions;

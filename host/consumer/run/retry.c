@@ -236,6 +236,7 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         const struct undelivered_row *row = &batch->rows[i];
         struct key_sink sink = {c, attempt, i};
         struct failure failure;
+        size_t linked;
         enum status status;
 
         *attempt = (struct retry){.row = row};
@@ -268,6 +269,12 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
             take_key(&sink, page_units_key(c, &row->message));
             continue;
         }
+        if (c->options.filter.firsts)
+            status = first_events_link(&c->page.firsts, c->topic, c->env->db,
+                                       &batch->rows[i].message, 1, &linked,
+                                       diag);
+        if (status != STATUS_OK)
+            return status;
         status = c->applier.ops->keys(c->applier.self, &row->message,
                                       attempt_of(row), take_key, &sink,
                                       &failure);

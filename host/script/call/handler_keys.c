@@ -127,6 +127,7 @@ static void push_keys(lua_State *L, struct handler_job *job)
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
     handler_parts_push_event(L, job);
     lua_call(L, 1, LUA_MULTRET);
+    job->has_member = lua_gettop(L) >= first;
     spread_lists(L, first);
     for (int i = first; i <= lua_gettop(L); i++) {
         const char *wrong = lua_isnil(L, i) ? NULL : make_key(L, i);
@@ -149,7 +150,9 @@ bool handler_keys_match(lua_State *L, struct handler_job *job)
     int top = lua_gettop(L);
     bool match = false;
 
-    if (handler_run_code(job)->key == LUA_NOREF)
+    /* Under moontide.by_first, all parts have the keys of their stream. */
+    if (handler_run_code(job)->key == LUA_NOREF ||
+        job->call->declaration->first_field != NULL)
         return true;
     push_keys(L, job);
     for (int i = top + 1; !job->failed && !match && i <= lua_gettop(L); i++) {
@@ -169,6 +172,9 @@ static int collect_keys(lua_State *L, struct handler_job *job)
 {
     int top = lua_gettop(L);
 
+    /* Under moontide.by_first, only the first part with the member counts. */
+    if (job->has_member && job->call->declaration->first_field != NULL)
+        return 0;
     push_keys(L, job);
     for (int i = top + 1; !job->failed && i <= lua_gettop(L); i++) {
         if (lua_isnil(L, i))
@@ -222,17 +228,18 @@ static bool is_read_as_stored(const struct handler_code *code,
     return type == NULL ||
            (type->ninto == 0 &&
             event_type_age(type, m->revision) == EVENT_CURRENT &&
-            handler_code_find(code, call->declaration, m->type) != MAP_ABSENT);
+            (call->declaration->first_field != NULL ||
+             handler_code_find(code, call->declaration, m->type) !=
+                 MAP_ABSENT));
 }
 
-/* Fast path for moontide.by: finds a key that is a plain string or an unsigned
- * integer without decoding the payload. The Lua function handles all other
- * values and every error. */
+/* Fast path for moontide.by and by_first: finds a key that is a plain string or
+ * an unsigned integer without decoding the payload. The Lua function handles
+ * all other values and every error. */
 static bool find_key(const struct handler_code *code,
-                     const struct handler_call *call, struct text *key)
+                     const struct handler_call *call, struct text field,
+                     struct text *key)
 {
-    struct text field = code->set->code[call->declaration->index].key_field;
-
     if (field.data == NULL || !is_read_as_stored(code, call) ||
         !json_find_scalar(call->message->payload, field, key))
         return false;
@@ -244,10 +251,68 @@ static bool find_key(const struct handler_code *code,
            memchr(key->data, '\\', key->len) == NULL;
 }
 
+static enum status lacks_first(const struct handler_call *call,
+                               struct failure *failure)
+{
+    const struct declaration *d = call->declaration;
+    const struct message *m = call->message;
+
+    if (m->first == NULL)
+        failure_set(failure, false, "key",
+                    "%s:%d: the stream " TEXT_FORMAT " '" TEXT_FORMAT
+                    "' has no event with sequence number 0 to take \"%s\" "
+                    "from; restore that event",
+                    d->file, d->line, TEXT_ARGS(m->aggregate_type),
+                    TEXT_ARGS(m->aggregate_id), d->first_field);
+    else
+        failure_set(failure, false, "key",
+                    "%s:%d: the stream " TEXT_FORMAT " '" TEXT_FORMAT
+                    "' begins with " TEXT_FORMAT
+                    ", whose payload has no \"%s\" to take the key from; add "
+                    "the member in an upcast, or limit `aggregates`",
+                    d->file, d->line, TEXT_ARGS(m->aggregate_type),
+                    TEXT_ARGS(m->aggregate_id), TEXT_ARGS(m->first->type),
+                    d->first_field);
+    return STATUS_FAILED;
+}
+
+/* Reports the keys of the stream's first event. The call keeps the position and
+ * id of its own message, so that a crash is attributed to that message. */
+static enum status report_first(struct handler_code *code,
+                                struct handler_job *job)
+{
+    const struct handler_call *own = job->call;
+    const struct first_event *first = own->message->first;
+    struct handler_call call = *own;
+    struct message message = *own->message;
+    struct text key;
+    enum status status;
+
+    if (first == NULL)
+        return lacks_first(own, job->failure);
+    message.type = first->type;
+    message.revision = first->revision;
+    message.payload = first->payload;
+    call.message = &message;
+    if (find_key(code, &call, text_of(own->declaration->first_field), &key)) {
+        job->emit(job->arg, key);
+        return STATUS_OK;
+    }
+    job->call = &call;
+    job->needs_all = true;
+    status = handler_run(code, ENTRY_KEYS, job, NULL);
+    job->call = own;
+    return status == STATUS_OK && !job->has_member
+               ? lacks_first(own, job->failure)
+               : status;
+}
+
 enum status handler_keys_report(void *self, const struct handler_call *call,
                                 handler_key_fn emit, void *arg,
                                 struct failure *failure)
 {
+    struct handler_code *code = self;
+    const struct declaration *d = call->declaration;
     struct handler_job job = {
         .call = call,
         .failure = failure,
@@ -256,8 +321,11 @@ enum status handler_keys_report(void *self, const struct handler_call *call,
     };
     struct text key = call->message->key;
 
+    if (d->first_field != NULL)
+        return report_first(code, &job);
     if (call->message->flaw.data != NULL ||
-        (call->declaration->own_key && !find_key(self, call, &key)))
+        (d->own_key &&
+         !find_key(code, call, code->set->code[d->index].key_field, &key)))
         return handler_run(self, ENTRY_KEYS, &job, NULL);
     if (key.data != NULL)
         emit(arg, key);

@@ -47,6 +47,7 @@ struct handler_job {
     struct text json;
     enum handler_outcome outcome;
     handler_key_fn emit;
+    bool has_member; /* KEYS: the key function returned at least one value */
     const struct failure *happened; /* ON_ERROR: the message's failure */
     int failures;
     enum error_policy policy;

@@ -380,6 +380,7 @@ static void take_declaration(struct declare_build *b, size_t index)
     b->code->key = declare_function(b, "key");
     b->code->reset = declare_function(b, "reset");
     d->own_key = b->code->key != LUA_NOREF;
+    d->first_field = declare_text(b, "first_field").data;
     d->resettable = b->code->reset != LUA_NOREF;
     d->starts_now = declare_boolean(b, b->at, "starts_now");
     d->topic = declare_boolean(b, b->at, "topic");

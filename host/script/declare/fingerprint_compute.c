@@ -196,8 +196,12 @@ static void compute_key(lua_State *L, struct declaration *declaration,
     digest_integer(&digest, partitions);
     digest_text(&digest, text_of(code->key_field));
     digest_integer(&digest, code->key != LUA_NOREF);
-    if (code->key != LUA_NOREF && code->key_field == NULL)
+    if (declaration->first_field != NULL) {
+        digest_text(&digest, TEXT_LITERAL("by_first"));
+        digest_text(&digest, text_of(declaration->first_field));
+    } else if (code->key != LUA_NOREF && code->key_field == NULL) {
         add_function(L, &digest, code->key);
+    }
     end_part(&digest, declaration, FINGERPRINT_KEY);
 }
 
@@ -266,7 +270,8 @@ static bool has_text(const struct text *list, size_t count, const char *text)
 }
 
 /* Digests the declaration's file. The files of its event types count as
- * dependencies, because their upcast steps change what the handlers see. */
+ * dependencies, because their upcast steps change what the handlers see. The
+ * first event of a stream can have any type. */
 static void compute_code(lua_State *L, struct declaration *declaration,
                          const char *file, const struct declare_set *set)
 {
@@ -281,7 +286,8 @@ static void compute_code(lua_State *L, struct declaration *declaration,
     for (size_t i = 0; i < types->count; i++) {
         const struct event_type *type = &types->items[i];
 
-        if (!declaration_reads(declaration, text_of(type->name)))
+        if (declaration->first_field == NULL &&
+            !declaration_reads(declaration, text_of(type->name)))
             continue;
         source_set_digest(state->sources, state, type->returned_by, other);
         if (strcmp(other, digest) != 0 && !has_text(digests, count, other))

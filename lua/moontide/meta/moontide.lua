@@ -629,6 +629,12 @@ function moontide.reject(reason, details) end
 ---@return fun(event: moontide.Event): moontide.Key
 function moontide.by(field) end
 
+--- Takes the key from a field of the payload of the stream's first event, after upcasting. Event store only.
+--- Assign the result directly to `key` or `id`; calling it raises an error.
+---@param field string
+---@return fun(event: moontide.Event): moontide.Key
+function moontide.by_first(field) end
+
 --- Return this from a handler to delete the read model.
 ---@type userdata
 moontide.delete = nil
