@@ -99,7 +99,7 @@ static bool is_post(const struct admin_route *route)
 static bool in_body(const struct admin_route *route,
                     const struct op_param *param)
 {
-    return is_post(route) && route->body_schema == NULL && !param->repeated &&
+    return is_post(route) && route->body_schema == NULL &&
            !in_path(route->path, param);
 }
 
@@ -110,10 +110,9 @@ static void write_schema(struct buffer *out, const struct op_param *param)
                                         [OP_INTEGER] = "integer",
                                         [OP_DURATION] = "string",
                                         [OP_UUID] = "string"};
-    bool first = true;
+    bool first = true, list = param->repeated && !param->one_in_body;
 
-    buffer_append_string(
-        out, param->repeated ? "{\"type\":\"array\",\"items\":{" : "{");
+    buffer_append_string(out, list ? "{\"type\":\"array\",\"items\":{" : "{");
     json_member_string(out, &first, "type", types[param->type]);
     json_member_string(out, &first, "description", param->doc);
     if (param->type == OP_UUID)
@@ -138,7 +137,7 @@ static void write_schema(struct buffer *out, const struct op_param *param)
         json_write_string(out, text_of(param->choices[i]));
     }
     buffer_append_string(out, param->choices != NULL ? "]" : "");
-    buffer_append_string(out, param->repeated ? "}}" : "}");
+    buffer_append_string(out, list ? "}}" : "}");
 }
 
 static void next_item(struct buffer *out)

@@ -251,7 +251,8 @@ const struct admin_shape admin_result_shapes[] = {
         "consumer": "string", "changed": "boolean", "phase?": "string",
         "key?": "string", "messages?": "integer", "state_before?": "string",
         "state?": "string", "epoch?": "integer", "replay_through?": "integer",
-        "table?": "string"}),
+        "table?": "string", "keys?": "integer", "absent?": "integer",
+        "skipped?": "integer"}),
     SHAPE("declarations.list", {"declarations": ["Declaration"]}),
     SHAPE("connections.list", {
         "connections": [{

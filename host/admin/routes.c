@@ -81,6 +81,7 @@ void admin_routes_build(struct admin_routes *routes)
             .path = path_of(op, &routes->arena),
             .scope = writes ? ADMIN_OPERATE : ADMIN_READ,
             .op = op,
+            .large_body = (op->needs & OP_BULK) != 0,
             .task.run = admin_run_operation,
             .task.lane = writes ? ADMIN_LANE_OPERATE : ADMIN_LANE_INSPECT,
         };
@@ -180,8 +181,8 @@ static enum status bind_query(struct admin_request *request, struct diag *diag)
     return status;
 }
 
-static enum status bind_member(struct op_call *call, const char *name,
-                               struct json_value value, struct diag *diag)
+static enum status bind_value(struct op_call *call, const char *name,
+                              struct json_value value, struct diag *diag)
 {
     struct buffer text = BUFFER_EMPTY;
     enum status status;
@@ -197,6 +198,21 @@ static enum status bind_member(struct op_call *call, const char *name,
     json_decode_string(value, &text);
     status = op_set(call, name, buffer_text(&text), diag);
     buffer_free(&text);
+    return status;
+}
+
+static enum status bind_member(struct op_call *call, const char *name,
+                               struct json_value value, struct diag *diag)
+{
+    struct json_members items;
+    enum status status;
+
+    if (value.kind != JSON_ARRAY)
+        return bind_value(call, name, value, diag);
+    items = json_members_of(value);
+    status = op_set_list(call, name, diag);
+    while (status == STATUS_OK && json_items_next(&items, &value))
+        status = bind_value(call, name, value, diag);
     return status;
 }
 

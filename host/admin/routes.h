@@ -28,6 +28,7 @@ struct admin_route {
     /** JSON Schema of a body that the route reads itself. If NULL, the body of
      * a POST is an object of arguments. */
     const char *body_schema;
+    bool large_body;    /* the arguments may be as large as admin.max_body */
     bool ignores_query; /* the sender chooses the URL's query for its own use */
     const char *produces;           /* a media type besides JSON, or NULL */
     const struct op_param *headers; /* for OpenAPI; may be NULL */

@@ -115,12 +115,8 @@ static void log_request(const struct server *server,
     if (level < server->log.level || request->route == NULL)
         return;
     log_field(&fields, "caller", text_of(request->token.name));
-    for (const struct op_param *p = change ? request->call.op->params
-                                           : op_no_params;
-         p->name != NULL; p++)
-        if (op_text(&request->call, p->name) != NULL)
-            log_field(&fields, p->name,
-                      text_of(op_text(&request->call, p->name)));
+    if (change)
+        op_log_fields(&request->call, &fields);
     if (request->code == 500)
         log_field(&fields, "problem", text_of(request->cause));
     log_write(
@@ -191,7 +187,8 @@ static enum MHD_Result on_field(void *arg, enum MHD_ValueKind kind,
 static void check_size(const struct server *server,
                        struct admin_request *request, int64_t size)
 {
-    int64_t limit = request->route->body_schema != NULL
+    int64_t limit = request->route->body_schema != NULL ||
+                            request->route->large_body
                         ? server->admin->max_body
                         : SMALL_BODY;
 

@@ -52,29 +52,38 @@ struct effects_options declared_consumer_effects(struct application *app)
     };
 }
 
+struct projection_options
+declared_consumer_projection(struct application *app,
+                             const struct declaration *declaration)
+{
+    return (struct projection_options){
+        .declaration = declaration,
+        .handler = script_handler(app->script),
+        .names = &app->settings->names,
+        .catalog = app->catalog,
+        .ids = &app->ids,
+        .clock = &app->clock,
+        .db = app->db,
+        .partitions = app->settings->partitions,
+        .cascade = app->settings->limit_cascade,
+        .notify = app->settings->notify,
+    };
+}
+
 static struct applier make_applier(struct declared_consumer *declared,
                                    struct application *app,
                                    struct handler handler)
 {
     const struct declaration *declaration = declared->declaration;
     const struct settings *settings = app->settings;
+    const struct projection_options keyed = declared_consumer_projection(
+        app, declaration);
     struct effects_options effects = declared_consumer_effects(app);
 
     effects.delivery_name = &declared->delivery_name;
     switch (declaration->kind) {
     case DECLARATION_PROJECTION:
-        declared->projection = projection_new(&(struct projection_options){
-            .declaration = declaration,
-            .handler = handler,
-            .names = &settings->names,
-            .catalog = app->catalog,
-            .ids = &app->ids,
-            .clock = &app->clock,
-            .db = app->db,
-            .partitions = settings->partitions,
-            .cascade = settings->limit_cascade,
-            .notify = settings->notify,
-        });
+        declared->projection = projection_new(&keyed);
         return projection_applier(declared->projection);
     case DECLARATION_SQL_PROJECTION:
     case DECLARATION_AGGREGATE: /* not a consumer */

@@ -9,11 +9,11 @@
 #include "app/application.h"
 #include "consumer/core/consumer.h"
 #include "model/effect/effects.h"
+#include "model/projection/projection.h"
 
 struct listener;
 struct route;
 struct saga;
-struct projection;
 struct sql_projection;
 
 /** Freed with declared_consumer_free. */
@@ -35,6 +35,11 @@ struct consumer_env declared_consumer_env(const struct application *app);
 
 /** Returns the options for the effects of listeners and sagas. */
 struct effects_options declared_consumer_effects(struct application *app);
+
+/** Returns the options for a keyed projection. */
+struct projection_options
+declared_consumer_projection(struct application *app,
+                             const struct declaration *declaration);
 
 /** The application must have scripts and a database; it and `env` are
  * borrowed. */

@@ -7,7 +7,6 @@
 #include "base/memory.h"
 #include "consumer/core/sources.h"
 #include "consumer/run/rebuild.h"
-#include "consumer/run/rebuild_key.h"
 #include "consumer/run/start.h"
 #include "schema/table_definition.h"
 #include "sql_statements.h"
@@ -27,7 +26,7 @@ static enum status check(const struct declaration *declaration,
             declaration_kind_word(declaration->kind), declaration->name);
     if (order->cancel || order->side_by_side)
         return STATUS_OK;
-    if (sql && order->key != NULL)
+    if (sql && order->keys != NULL)
         return diag_set(diag, STATUS_REFUSED,
                         "sql_projection '%s' keeps no state per key: rebuild "
                         "it without --key",
@@ -194,7 +193,7 @@ enum status rebuild_run_on_change(struct application *app,
                                   struct declared_consumer *declared,
                                   struct diag *diag)
 {
-    struct rebuild_report report = {.applied = 0};
+    struct rebuild_report report = {.table = NULL};
     enum status status = start(app, declared,
                                (struct rebuild_terms){.only_if_changed = true},
                                &report, diag);
@@ -216,11 +215,10 @@ static enum status run_once(struct application *app,
     const struct rebuild_terms terms = {.restart = order->restart,
                                         .force = order->force};
     struct consumer *c = &declared->consumer;
-    struct failure failure;
     enum status status;
 
-    *report = (struct rebuild_report){.applied = 0};
-    if (!order->cancel && order->key == NULL)
+    *report = (struct rebuild_report){.table = NULL};
+    if (!order->cancel && order->keys == NULL)
         return start(app, declared, terms, report, diag);
     status = start_open(c, diag);
     if (status == STATUS_OK && order->cancel)
@@ -229,8 +227,7 @@ static enum status run_once(struct application *app,
         status = declared_table_prepare(app, declared->declaration, diag);
     if (status != STATUS_OK)
         return status;
-    return rebuild_key(c, text_of(order->key), &report->applied, &failure,
-                       diag);
+    return rebuild_keys(app, declared, order->keys, &report->rebuilt, diag);
 }
 
 enum status rebuild_run(struct application *app,

@@ -7,11 +7,12 @@
 
 #include "app/application.h"
 #include "app/declared_consumer.h"
+#include "app/rebuild_keys.h"
 #include "consumer/run/rebuild.h"
 
 struct rebuild_order {
-    const char *consumer; /* the consumer's name */
-    const char *key;      /* NULL: all keys */
+    const char *consumer;            /* the consumer's name */
+    const struct rebuild_keys *keys; /* NULL: the whole projection */
     bool cancel;
     bool restart; /* restart even if a replay is running */
     /* proceed even if history or user-created database objects are lost */
@@ -22,15 +23,15 @@ struct rebuild_order {
 
 struct rebuild_report {
     struct rebuild_result result;
-    const char *table; /* see query_table_change.done */
-    int64_t applied;   /* messages applied in a single-key rebuild */
-    bool side_by_side; /* if true, only result.changed and phase are set */
+    const char *table;      /* see query_table_change.done */
+    struct rebuilt rebuilt; /* only for a rebuild of keys */
+    bool side_by_side;      /* if true, only result.changed and phase are set */
     const char *phase;
 };
 
 /** The application needs its database and scripts. REFUSED says what prevents
- * the rebuild. FAILED: `reset` failed, or a handler for one key. In both cases
- * nothing has changed. */
+ * the rebuild. FAILED: `reset` failed, or a handler for one of the keys. In
+ * both cases nothing has changed. */
 enum status rebuild_run(struct application *app,
                         const struct rebuild_order *order,
                         struct rebuild_report *report,

@@ -469,7 +469,7 @@ static enum status on_change(struct application *app,
 {
     const struct rebuild_order order = {.side_by_side = true,
                                         .keep_us = SIDE_BY_SIDE_KEEP_US};
-    struct rebuild_report report = {.applied = 0};
+    struct rebuild_report report = {.table = NULL};
     struct request r = {app,     d,    &order,
                         &report, true, shadow_step_of(app, d->name)};
     enum status status = shadow_step_read(&r.shadow, diag);

@@ -157,6 +157,19 @@ bool json_members_next(struct json_members *members, struct buffer *scratch,
     return true;
 }
 
+bool json_items_next(struct json_members *items, struct json_value *value)
+{
+    const char *at = skip_white(items->at, items->end);
+
+    if (at < items->end && *at == ',')
+        at = skip_white(at + 1, items->end);
+    if (at == items->end || *at == ']')
+        return false;
+    *value = read_value(at, items->end);
+    items->at = text_end(value->raw);
+    return true;
+}
+
 static uint32_t hex4(const char *at)
 {
     uint32_t value = 0;

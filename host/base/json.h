@@ -66,6 +66,10 @@ struct json_members json_members_of(struct json_value object);
 bool json_members_next(struct json_members *members, struct buffer *scratch,
                        struct text *key, struct json_value *value);
 
+/** Reads the next item of a checked array, or returns false at the end. `items`
+ * comes from json_members_of. */
+bool json_items_next(struct json_members *items, struct json_value *value);
+
 /** Decodes the string value `v` to `out` (appended). It may contain NUL. */
 void json_decode_string(struct json_value v, struct buffer *out);
 

@@ -1,3 +1,4 @@
+#include "base/key_list.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "ops/op_diff.h"
@@ -67,12 +68,28 @@ static void append_table(struct buffer *out, const struct diff_table *t)
     }
 }
 
+static void print_keys(FILE *file, const struct diff_table *t)
+{
+    struct buffer list = BUFFER_EMPTY;
+
+    for (size_t i = 0; i < t->nkeys; i++)
+        key_list_write(&list, t->keys[i]);
+    fwrite(buffer_text(&list).data, 1, list.len, file);
+    buffer_free(&list);
+}
+
 static void print_report(struct cli *cli, const struct op_call *call)
 {
     const struct diff_report *d = call->data;
+    bool only_keys = op_flag(call, "keys");
+    FILE *report = only_keys ? cli->err : cli->out;
     struct buffer out = BUFFER_EMPTY;
 
-    for (size_t i = 0; i < d->ntables; i++)
+    if (only_keys)
+        print_keys(cli->out, d->tables);
+    if (only_keys && cli->quiet)
+        return;
+    for (size_t i = 0; !only_keys && i < d->ntables; i++)
         append_table(&out, &d->tables[i]);
     operator_count(&out, d->replay.replayed, "message");
     buffer_append_string(&out, " replayed, ");
@@ -90,9 +107,9 @@ static void print_report(struct cli *cli, const struct op_call *call)
         output_safe(&out, text_of(f->reason));
         buffer_append_char(&out, '\n');
     }
-    fwrite(out.data, 1, out.len, cli->out);
+    fwrite(out.data, 1, out.len, report);
     buffer_free(&out);
-    operator_print_notes(cli->out, &d->notes);
+    operator_print_notes(report, &d->notes);
 }
 
 enum status cli_diff(struct cli *cli, struct diag *diag)

@@ -163,8 +163,8 @@ static void show_progress(void *arg, int64_t done)
     progress_show(arg, done);
 }
 
-static enum status run(struct cli *cli, struct op_call *call,
-                       operator_print_fn print, struct diag *diag)
+enum status operator_call(struct cli *cli, struct op_call *call,
+                          operator_print_fn print, struct diag *diag)
 {
     unsigned needs = call->op->needs;
     unsigned opens = (needs & OP_WRITES) != 0 ? APPLICATION_ROWS
@@ -209,7 +209,7 @@ enum status operator_run(struct cli *cli, const char *const *positional,
     enum status status = operator_begin(cli, positional, &call, diag);
 
     if (status == STATUS_OK)
-        status = run(cli, &call, print, diag);
+        status = operator_call(cli, &call, print, diag);
     op_end(&call);
     return status;
 }

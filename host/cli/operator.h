@@ -18,6 +18,10 @@ enum status operator_run(struct cli *cli, const char *const *positional,
 /** Only builds and checks the call. Call op_end even after a failure. */
 enum status operator_begin(struct cli *cli, const char *const *positional,
                            struct op_call *call, struct diag *diag) MUST_CHECK;
+/** Opens the application, runs a checked call and prints its result. */
+enum status operator_call(struct cli *cli, struct op_call *call,
+                          operator_print_fn print,
+                          struct diag *diag) MUST_CHECK;
 
 /**
  * Whether the action word is `word`. The first of the subcommand's `words` is

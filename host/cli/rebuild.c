@@ -1,11 +1,14 @@
 #include "app/rebuild_run.h"
 #include "app/side_by_side.h"
+#include "base/encoding.h"
+#include "base/key_list.h"
 #include "cli/operator.h"
 #include "cli/output.h"
 #include "cli/progress.h"
 #include "cli/stop.h"
 #include "ops/op_consumers.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <time.h>
 
@@ -13,6 +16,9 @@
 #define POLL_EVERY_US (CLOCK_SECOND / 5)
 /* --wait reports a replay that has made no progress for this long. */
 #define WAIT_TIMEOUT_US (5 * CLOCK_SECOND)
+
+/* The size limit of --keys-from. */
+#define KEY_LIST_MAX ((size_t)256 << 20)
 
 static const char *side_by_side_sentence(const struct rebuild_order *order,
                                          const struct rebuild_report *report)
@@ -36,6 +42,37 @@ static const char *side_by_side_sentence(const struct rebuild_order *order,
                              "runs these scripts";
 }
 
+static void print_rebuilt(struct buffer *out, const struct rebuild_keys *order,
+                          const struct rebuilt *rebuilt)
+{
+    if (rebuilt->keys == 0) {
+        buffer_append_string(out, "was given no keys: nothing changed");
+    } else if (rebuilt->keys == 1 &&
+               rebuilt->messages + rebuilt->skipped == 0) {
+        buffer_printf(
+            out,
+            "has no messages with the key '%.*s', so there is no read model",
+            TEXT_ARGS(order->keys[0]));
+    } else if (rebuilt->keys == 1) {
+        buffer_printf(out, "rebuilt '%.*s' from %" PRId64 " %s",
+                      TEXT_ARGS(order->keys[0]), rebuilt->messages,
+                      rebuilt->messages == 1 ? "message" : "messages");
+    } else {
+        buffer_append_string(out, "rebuilt ");
+        operator_count(out, rebuilt->keys, "key");
+        buffer_append_string(out, " from ");
+        operator_count(out, rebuilt->messages, "message");
+    }
+    if (rebuilt->keys > 1 && rebuilt->absent > 0) {
+        buffer_append_string(out, "; no read model exists for ");
+        operator_count(out, rebuilt->absent, "key");
+    }
+    if (rebuilt->skipped > 0) {
+        buffer_append_string(out, "; on_error skipped ");
+        operator_count(out, rebuilt->skipped, "failed message");
+    }
+}
+
 static void print_sentence(struct buffer *out,
                            const struct rebuild_order *order,
                            const struct rebuild_report *report)
@@ -43,14 +80,8 @@ static void print_sentence(struct buffer *out,
     buffer_printf(out, "projection '%s' ", order->consumer);
     if (report->side_by_side)
         buffer_append_string(out, side_by_side_sentence(order, report));
-    else if (order->key != NULL && report->applied == 0)
-        buffer_printf(
-            out, "has no messages with the key '%s', so there is no read model",
-            order->key);
-    else if (order->key != NULL)
-        buffer_printf(out, "rebuilt '%s' from %" PRId64 " %s", order->key,
-                      report->applied,
-                      report->applied == 1 ? "message" : "messages");
+    else if (order->keys != NULL)
+        print_rebuilt(out, order->keys, &report->rebuilt);
     else if (order->cancel && report->result.changed)
         buffer_append_string(out,
                              "continues unchanged; the rebuild was cancelled");
@@ -228,18 +259,78 @@ static enum status wait_for_end(struct cli *cli, struct application *app,
                     now.done, now.through);
 }
 
-enum status cli_rebuild(struct cli *cli, struct diag *diag)
+static enum status read_input(struct buffer *list, struct diag *diag)
+{
+    char block[8192];
+    size_t len;
+
+    while ((len = fread(block, 1, sizeof(block), stdin)) > 0) {
+        if (list->len + len > KEY_LIST_MAX)
+            return diag_set(diag, STATUS_INVALID,
+                            "standard input has more than %zu bytes; rebuild "
+                            "the whole projection",
+                            KEY_LIST_MAX);
+        buffer_append(list, block, len);
+    }
+    if (ferror(stdin))
+        return diag_set(diag, STATUS_INVALID, "cannot read standard input: %s",
+                        strerror(errno));
+    return encoding_normalize(list, "standard input", diag);
+}
+
+static enum status take_key(void *arg, struct text key, struct diag *diag)
+{
+    return op_set(arg, "keys", key, diag);
+}
+
+/* Adds the keys of a file to the call. An empty file selects no key, and never
+ * the whole projection. */
+static enum status add_keys(struct op_call *call, const char *path,
+                            struct diag *diag)
+{
+    bool piped = strcmp(path, "-") == 0;
+    struct buffer list = BUFFER_EMPTY;
+    enum status status = op_set_list(call, "keys", diag);
+
+    if (status == STATUS_OK)
+        status = piped ? read_input(&list, diag)
+                       : encoding_read_file(&list, path, KEY_LIST_MAX, diag);
+    if (status == STATUS_OK &&
+        key_list_each(buffer_text(&list), take_key, call, diag) != STATUS_OK)
+        status = diag_wrap(diag, "%s", piped ? "standard input" : path);
+    buffer_free(&list);
+    return status == STATUS_OK ? op_check(call, diag) : status;
+}
+
+static enum status run_operation(struct cli *cli, struct diag *diag)
 {
     static const char *const positional[] = {"consumer", NULL};
+    struct op_call call;
+    const char *path;
+    enum status status = operator_begin(cli, positional, &call, diag);
+
+    for (size_t n = 0; status == STATUS_OK &&
+                       (path = cli_value_at(cli, "keys-from", n)) != NULL;
+         n++)
+        status = add_keys(&call, path, diag);
+    if (status == STATUS_OK)
+        status = operator_call(cli, &call, print_result, diag);
+    op_end(&call);
+    return status;
+}
+
+enum status cli_rebuild(struct cli *cli, struct diag *diag)
+{
     bool wait = cli_given(cli, "wait");
     struct application app;
     enum status status;
 
-    if (wait && (cli_given(cli, "cancel") || cli_given(cli, "key")))
+    if (wait && (cli_given(cli, "cancel") || cli_given(cli, "key") ||
+                 cli_given(cli, "keys-from")))
         return diag_set(diag, STATUS_USAGE,
-                        "--wait cannot be combined with --cancel or --key, "
-                        "which take effect immediately");
-    status = operator_run(cli, positional, print_result, diag);
+                        "--wait cannot be combined with --cancel, --key or "
+                        "--keys-from, which take effect immediately");
+    status = run_operation(cli, diag);
     if (status != STATUS_OK || !wait)
         return status;
     status = cli_open(cli, APPLICATION_ROWS | APPLICATION_SCRIPTS, &app, diag);

@@ -136,6 +136,10 @@ static const struct cli_option status_options[] = {
 };
 
 static const struct cli_option rebuild_options[] = {
+    {.name = "keys-from",
+     .argument = "FILE",
+     .repeated = true,
+     .doc = "rebuild the keys in FILE, one per line; - is standard input"},
     {.name = "wait", .doc = "show progress until the replay is complete"},
     {.name = NULL},
 };
@@ -305,8 +309,9 @@ const struct cli_subcommand cli_subcommands[] = {
          "Resets the checkpoints. Running hosts then replay the events in "
          "place, up to the previous position, and delete read models that were "
          "not recreated. A sql_projection needs `reset`; its missing tables "
-         "are created, and existing tables are not altered. --key rebuilds one "
-         "read model in one transaction and needs no host. --side-by-side "
+         "are created, and existing tables are not altered. --key and "
+         "--keys-from rebuild some read models in one transaction and need no "
+         "host. --side-by-side "
          "fills a second table and then switches to it.",
      .options = rebuild_options,
      .min_args = 1,

@@ -33,6 +33,22 @@ static enum status set_value(lua_State *L, struct op_call *call,
     return op_set(call, name, text, diag);
 }
 
+/* Whether the value on top of the stack is {}, given for a repeated argument.
+ */
+static bool is_empty_list(lua_State *L, const struct op_call *call,
+                          const char *name)
+{
+    const struct op_param *param = op_param_find(call->op, name);
+
+    if (param == NULL || !param->repeated || !lua_istable(L, -1))
+        return false;
+    lua_pushnil(L);
+    if (lua_next(L, -2) == 0)
+        return true;
+    lua_pop(L, 2);
+    return false;
+}
+
 static enum status set_arguments(lua_State *L, int table, struct op_call *call,
                                  struct diag *diag)
 {
@@ -48,7 +64,9 @@ static enum status set_arguments(lua_State *L, int table, struct op_call *call,
                             "the arguments of %s must have names",
                             call->op->name);
         name = lua_tostring(L, -2);
-        if (count == 0)
+        if (count == 0 && is_empty_list(L, call, name))
+            status = op_set_list(call, name, diag);
+        else if (count == 0)
             status = set_value(L, call, name, diag);
         for (int i = 1; status == STATUS_OK && i <= count; i++) {
             lua_rawgeti(L, -1, i);

@@ -259,6 +259,11 @@ static enum status take_pair(void *arg, const struct row_pair *pair,
         t->removed -= more;
         add_line(&c, TEXT_LITERAL(""), stored.state, TEXT_NONE);
     }
+    if (c.differs && op_flag(t->call, "keys")) {
+        t->keys = arena_grow(&t->call->arena, t->keys, t->nkeys,
+                             sizeof(*t->keys));
+        t->keys[t->nkeys++] = arena_copy(&t->call->arena, pair->key);
+    }
     t->listed += c.differs && c.lists;
     return replay_check_stop(t->call, diag);
 }

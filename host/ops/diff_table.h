@@ -40,6 +40,8 @@ struct diff_table {
     bool more_fields;
     struct diff_line *lines;
     size_t nlines;
+    struct text *keys; /* with the argument `keys`: all keys that differ */
+    size_t nkeys;
 };
 
 enum status diff_table_read(struct diff_table *table, struct db *db,

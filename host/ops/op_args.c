@@ -9,7 +9,7 @@
 
 struct op_arg {
     const struct op_param *param;
-    const char *text;
+    const char *text; /* NULL: the start of a list */
     int64_t number;
 };
 
@@ -35,7 +35,8 @@ static const struct op_arg *find(const struct op_call *call, const char *name,
                                  size_t n)
 {
     for (size_t i = 0; i < call->nargs; i++)
-        if (strcmp(call->args[i].param->name, name) == 0 && n-- == 0)
+        if (call->args[i].text != NULL &&
+            strcmp(call->args[i].param->name, name) == 0 && n-- == 0)
             return &call->args[i];
     return NULL;
 }
@@ -50,6 +51,50 @@ const char *op_text_at(const struct op_call *call, const char *name, size_t n)
 const char *op_text(const struct op_call *call, const char *name)
 {
     return op_text_at(call, name, 0);
+}
+
+bool op_given(const struct op_call *call, const char *name)
+{
+    for (size_t i = 0; i < call->nargs; i++)
+        if (strcmp(call->args[i].param->name, name) == 0)
+            return true;
+    return false;
+}
+
+static size_t count_of(const struct op_call *call, const char *name)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < call->nargs; i++)
+        count += call->args[i].text != NULL &&
+                 strcmp(call->args[i].param->name, name) == 0;
+    return count;
+}
+
+void op_log_fields(const struct op_call *call, struct buffer *fields)
+{
+    for (const struct op_param *p = call->op->params; p->name != NULL; p++) {
+        size_t count = count_of(call, p->name);
+        char list[40];
+
+        snprintf(list, sizeof(list), "(%zu values)", count);
+        if (op_given(call, p->name))
+            log_field(fields, p->name,
+                      text_of(count == 1 ? op_text(call, p->name) : list));
+    }
+}
+
+void op_texts(struct op_call *call, const char *name, struct text **texts,
+              size_t *count)
+{
+    for (size_t i = 0; i < call->nargs; i++) {
+        const struct op_arg *arg = &call->args[i];
+
+        if (arg->text == NULL || strcmp(arg->param->name, name) != 0)
+            continue;
+        *texts = arena_grow(&call->arena, *texts, *count, sizeof(**texts));
+        (*texts)[(*count)++] = text_of(arg->text);
+    }
 }
 
 int64_t op_integer(const struct op_call *call, const char *name)
@@ -176,6 +221,21 @@ enum status op_set(struct op_call *call, const char *name, struct text value,
         return diag_append(diag, " must be UTF-8 text without NUL");
     if (parse(&arg, &call->arena, diag) != STATUS_OK)
         return STATUS_USAGE;
+    call->args = arena_grow(&call->arena, call->args, call->nargs, sizeof(arg));
+    call->args[call->nargs++] = arg;
+    return STATUS_OK;
+}
+
+enum status op_set_list(struct op_call *call, const char *name,
+                        struct diag *diag)
+{
+    const struct op_arg arg = {.param = op_param_find(call->op, name)};
+
+    if (arg.param == NULL)
+        return unknown(call->op, name, diag);
+    if (!arg.param->repeated)
+        return diag_set(diag, STATUS_USAGE,
+                        "'%s' must be a string, a number or a boolean", name);
     call->args = arena_grow(&call->arena, call->args, call->nargs, sizeof(arg));
     call->args[call->nargs++] = arg;
     return STATUS_OK;

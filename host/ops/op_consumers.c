@@ -50,7 +50,13 @@ static const struct op_param rebuild_params[] = {
     CONSUMER,
     {.name = "key",
      .argument = "K",
-     .doc = "rebuild only this read model, immediately"},
+     .repeated = true,
+     .one_in_body = true,
+     .doc = "rebuild only this read model, immediately; repeatable"},
+    {.name = "keys",
+     .repeated = true,
+     .no_option = true,
+     .doc = "rebuild only these read models, immediately"},
     {.name = "cancel",
      .type = OP_FLAG,
      .doc = "cancel a rebuild that has not reset the checkpoints or switched "
@@ -192,12 +198,47 @@ static enum status run_unsubscribe(struct op_call *call, struct diag *diag)
                                       &how, result, diag));
 }
 
+/* Collects `key` and `keys`. Returns NULL if neither is given. */
+static const struct rebuild_keys *keys_of(struct op_call *call)
+{
+    struct rebuild_keys *order;
+    struct text *keys = NULL;
+    size_t count = 0;
+
+    if (!op_given(call, "key") && !op_given(call, "keys"))
+        return NULL;
+    op_texts(call, "key", &keys, &count);
+    op_texts(call, "keys", &keys, &count);
+    order = arena_alloc(&call->arena, sizeof(*order));
+    *order = (struct rebuild_keys){
+        .keys = keys,
+        .count = count,
+        .recreates = count == 1 && !op_given(call, "keys"),
+    };
+    return order;
+}
+
+static enum status check_keys(const struct rebuild_keys *order,
+                              struct diag *diag)
+{
+    for (size_t i = 0; i < order->count; i++) {
+        if (order->keys[i].len == 0)
+            return diag_set(diag, STATUS_USAGE, "--key must not be empty");
+        if (text_utf8_length(order->keys[i]) > MESSAGE_KEY_MAX)
+            return diag_set(
+                diag, STATUS_USAGE,
+                "key %zu is too long: a key has at most %d characters", i + 1,
+                MESSAGE_KEY_MAX);
+    }
+    return STATUS_OK;
+}
+
 static enum status check_rebuild(struct op_call *call, struct diag *diag)
 {
-    const char *key = op_text(call, "key");
+    const struct rebuild_keys *key = keys_of(call);
 
-    if (key != NULL && key[0] == '\0')
-        return diag_set(diag, STATUS_USAGE, "--key must not be empty");
+    if (key != NULL && check_keys(key, diag) != STATUS_OK)
+        return STATUS_USAGE;
     if ((key != NULL) + op_flag(call, "cancel") + op_flag(call, "restart") > 1)
         return diag_set(diag, STATUS_USAGE,
                         "--key, --cancel and --restart cannot be combined");
@@ -229,7 +270,7 @@ static enum status run_rebuild(struct op_call *call, struct diag *diag)
 
     result->order = (struct rebuild_order){
         .consumer = op_text(call, "consumer"),
-        .key = op_text(call, "key"),
+        .keys = keys_of(call),
         .cancel = op_flag(call, "cancel"),
         .restart = op_flag(call, "restart"),
         .force = op_flag(call, "force"),
@@ -274,7 +315,7 @@ const struct op op_consumers[] = {
      .doc = "Rebuild a projection by replaying its events",
      .path = "/v1/consumers/{consumer}/rebuild",
      .params = rebuild_params,
-     .needs = OP_WRITES | OP_SCRIPTS,
+     .needs = OP_WRITES | OP_SCRIPTS | OP_BULK,
      .check = check_rebuild,
      .run = run_rebuild},
     {.name = "consumers.unsubscribe",

@@ -16,6 +16,9 @@ static const struct op_param params[] = {
      .fallback = 20,
      .doc = "list at most N rows per table (default 20); all are counted"},
     {.name = "key", .argument = "K", .doc = "compare only this read model"},
+    {.name = "keys",
+     .type = OP_FLAG,
+     .doc = "print all keys that differ, for rebuild --keys-from"},
     {.name = "ignore",
      .argument = "FIELD",
      .repeated = true,
@@ -44,9 +47,10 @@ static enum status find_projection(struct diff_report *d, struct diag *diag)
     r->declaration = found;
     if (found->kind == DECLARATION_PROJECTION)
         return STATUS_OK;
-    if (r->key.data != NULL)
+    if (r->key.data != NULL || op_flag(r->call, "keys"))
         return diag_set(diag, STATUS_USAGE,
-                        "'%s' keeps no state per key; omit --key", name);
+                        "'%s' keeps no state per key; omit --key%s", name,
+                        r->key.data != NULL ? "" : "s");
     rest = found->tables_sql;
     if (rest.len > 0 && sql_text_next_table(&rest, &table))
         return STATUS_OK;
@@ -277,6 +281,16 @@ static void write_table(struct buffer *out, const struct diff_table *t)
     buffer_append_string(out, "]}");
 }
 
+static void write_keys(struct buffer *out, const struct diff_table *t)
+{
+    begin_list(out, "keys");
+    for (size_t i = 0; i < t->nkeys; i++) {
+        buffer_append_string(out, i > 0 ? "," : "");
+        json_write_string(out, t->keys[i]);
+    }
+    buffer_append_char(out, ']');
+}
+
 static void write_report(struct buffer *out, const struct diff_report *d)
 {
     const struct replay *r = &d->replay;
@@ -303,6 +317,8 @@ static void write_report(struct buffer *out, const struct diff_report *d)
     for (size_t i = 0; i < d->ntables; i++)
         write_table(out, &d->tables[i]);
     buffer_append_char(out, ']');
+    if (op_flag(r->call, "keys"))
+        write_keys(out, d->tables);
     begin_list(out, "failures");
     for (size_t i = 0; i < d->nfailures; i++) {
         begin_item(out, i, &first);

@@ -56,10 +56,14 @@ void operate_json_rebuild(struct buffer *out, const struct rebuild_order *order,
         buffer_append_char(out, '}');
         return;
     }
-    if (order->key != NULL) {
-        json_member_string(out, &first, "key", order->key);
-        json_member_bool(out, &first, "changed", true);
-        json_member_int64(out, &first, "messages", report->applied);
+    if (order->keys != NULL) {
+        if (order->keys->recreates)
+            json_member_text(out, &first, "key", order->keys->keys[0]);
+        json_member_bool(out, &first, "changed", report->rebuilt.keys > 0);
+        json_member_int64(out, &first, "messages", report->rebuilt.messages);
+        json_member_int64(out, &first, "keys", report->rebuilt.keys);
+        json_member_int64(out, &first, "absent", report->rebuilt.absent);
+        json_member_int64(out, &first, "skipped", report->rebuilt.skipped);
         buffer_append_char(out, '}');
         return;
     }

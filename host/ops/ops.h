@@ -24,7 +24,8 @@ struct op_param {
     enum op_type type;
     bool required;
     bool repeated;
-    bool no_option; /* positional or absent on the command line */
+    bool one_in_body; /* repeated, but OpenAPI describes a single value */
+    bool no_option;   /* positional or absent on the command line */
 };
 
 #define OP_PARAM_LIMIT                                                         \
@@ -49,6 +50,7 @@ enum op_need {
     OP_SCRIPTS = 1 << 2,      /* fails if the scripts do not load */
     OP_STOPPABLE = 1 << 3,    /* checks the stop flag between transactions */
     OP_LOCAL = 1 << 4,        /* has no HTTP route */
+    OP_BULK = 1 << 5, /* its HTTP body may be as large as admin.max_body */
 };
 
 struct op_call;
@@ -111,6 +113,10 @@ void op_begin(struct op_call *call, const struct op *op);
  * or an invalid value. */
 enum status op_set(struct op_call *call, const char *name, struct text value,
                    struct diag *diag) MUST_CHECK;
+/** Marks a repeated parameter as given, even if its list is empty. USAGE for
+ * any other name. */
+enum status op_set_list(struct op_call *call, const char *name,
+                        struct diag *diag) MUST_CHECK;
 /** USAGE for missing or conflicting arguments. */
 enum status op_check(struct op_call *call, struct diag *diag) MUST_CHECK;
 enum status op_run(struct op_call *call, const struct op_context *context,
@@ -120,6 +126,13 @@ void op_end(struct op_call *call);
 /** NULL if the argument is absent. A UUID is in lower case. */
 const char *op_text(const struct op_call *call, const char *name);
 const char *op_text_at(const struct op_call *call, const char *name, size_t n);
+/** Whether the argument is present. An empty list counts as present. */
+bool op_given(const struct op_call *call, const char *name);
+/** Appends the arguments as log fields. A list appears as its length. */
+void op_log_fields(const struct op_call *call, struct buffer *fields);
+/** Appends all values of an argument to an array from arena_grow. */
+void op_texts(struct op_call *call, const char *name, struct text **texts,
+              size_t *count);
 bool op_flag(const struct op_call *call, const char *name);
 /** An integer, or a duration in microseconds; the fallback if it is absent. */
 int64_t op_integer(const struct op_call *call, const char *name);

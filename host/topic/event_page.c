@@ -306,12 +306,11 @@ static bool needs_shortlist(const struct topic *topic,
            !event_shortlist_covers(&page->shortlist, filter, range->after);
 }
 
-static bool has_shortlist(const struct topic *topic,
-                          const struct event_filter *filter,
+static bool has_shortlist(const struct event_filter *filter,
                           const struct event_range *range,
                           const struct event_page *page)
 {
-    return page->shortlist.complete && event_shortlist_suits(topic, filter) &&
+    return page->shortlist.complete &&
            event_shortlist_covers(&page->shortlist, filter, range->after);
 }
 
@@ -332,7 +331,7 @@ static enum status prepare_read(struct topic *topic, struct db *db,
         if (status != STATUS_OK)
             return status;
     }
-    if (has_shortlist(topic, filter, range, page))
+    if (has_shortlist(filter, range, page))
         return prepare_listed(topic, db, filter, range, &page->shortlist, query,
                               diag);
     if (range->after >= page->shortlist.upto)
@@ -378,7 +377,7 @@ void event_page_announce(struct topic *topic, struct db *db,
     page->announced.limit = 0;
     /* The shortlist may be freed before an announced statement is sent. */
     if (needs_shortlist(topic, filter, range, page) ||
-        has_shortlist(topic, filter, range, page))
+        has_shortlist(filter, range, page))
         return;
     if (topic->external != NULL || range->upto <= range->after ||
         prepare_query(topic, db, filter, &ahead, ahead.limit, &query, NULL) !=

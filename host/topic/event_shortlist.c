@@ -8,8 +8,12 @@
 #include <stdlib.h>
 
 /* These limits bound the time and memory of one lookup. */
-#define POSITIONS_MAX 100000
-#define TYPES_MAX     1000
+#define POSITIONS_MAX     100000
+#define KEY_POSITIONS_MAX 10000000
+#define TYPES_MAX         1000
+
+/* The number of keys in one statement. */
+#define KEYS_MAX 1000
 
 /* Reading one row through the index costs about as much as scanning this many
  * rows. */
@@ -19,6 +23,8 @@ struct lookup {
     struct event_shortlist *list;
     const struct event_filter *filter;
     struct db *db;
+    const struct text *keys; /* if not NULL, replaces the filter's key */
+    size_t nkeys;
     int64_t upto;
     int64_t left; /* rows that may still be read; 0: there are too many */
     struct db_sql positions, next_type;
@@ -83,13 +89,26 @@ static enum status read_type(struct lookup *lookup, struct text type,
                              struct diag *diag)
 {
     const struct text key = lookup->filter->key;
-    const struct db_value params[] = {
-        db_text_value(type), db_integer(lookup->left), db_text_value(key)};
+    struct db_value params[] = {db_text_value(type), db_integer(lookup->left),
+                                db_text_value(key)};
+    enum status status = STATUS_OK;
 
     if (lookup->left == 0)
         return STATUS_OK;
-    return db_rows_each(lookup->db, &lookup->positions, params,
-                        key.data != NULL ? 3 : 2, take_position, lookup, diag);
+    if (lookup->keys == NULL)
+        return db_rows_each(lookup->db, &lookup->positions, params,
+                            key.data != NULL ? 3 : 2, take_position, lookup,
+                            diag);
+    for (size_t at = 0; status == STATUS_OK && at < lookup->nkeys;
+         at += KEYS_MAX) {
+        size_t rest = lookup->nkeys - at;
+
+        params[2] = db_texts(lookup->keys + at,
+                             rest < KEYS_MAX ? rest : KEYS_MAX);
+        status = db_rows_each(lookup->db, &lookup->positions, params, 3,
+                              take_position, lookup, diag);
+    }
+    return status;
 }
 
 static enum status take_type(void *arg, struct db_rows *row, struct diag *diag)
@@ -133,11 +152,12 @@ static enum status read_table(struct lookup *lookup, const struct topic *topic,
 {
     const struct event_filter *filter = lookup->filter;
     struct buffer positions = BUFFER_EMPTY, next_type = BUFFER_EMPTY;
-    enum status status = topic_statement(topic, table,
-                                         filter->key.data != NULL
-                                             ? SQL_EVENT_POSITIONS_STREAM
-                                             : SQL_EVENT_POSITIONS_TYPE,
-                                         &positions, &lookup->positions, diag);
+    enum sql_statement one = filter->key.data != NULL
+                                 ? SQL_EVENT_POSITIONS_STREAM
+                                 : SQL_EVENT_POSITIONS_TYPE;
+    enum status status = topic_statement(
+        topic, table, lookup->keys != NULL ? SQL_EVENT_POSITIONS_STREAMS : one,
+        &positions, &lookup->positions, diag);
 
     lookup->positions.large = true;
     if (status == STATUS_OK)
@@ -159,6 +179,31 @@ static int by_position(const void *a, const void *b)
     return (one > other) - (one < other);
 }
 
+/* If `tables` is NULL, all tables are searched. */
+static enum status read_tables(struct lookup *lookup, const struct topic *topic,
+                               const bool *tables, struct diag *diag)
+{
+    struct event_shortlist *list = lookup->list;
+    enum status status = STATUS_OK;
+
+    event_shortlist_free(list);
+    for (size_t t = 0; status == STATUS_OK && t < topic->ntables; t++)
+        if (tables == NULL || tables[t])
+            status = read_table(lookup, topic, t, diag);
+    buffer_free(&lookup->type);
+    if (status != STATUS_OK || lookup->left == 0)
+        event_shortlist_free(list);
+    if (status != STATUS_OK)
+        return status;
+    describe(lookup->filter, &list->subject);
+    list->upto = lookup->upto;
+    list->complete = lookup->left > 0;
+    if (list->count > 0)
+        qsort(list->positions, list->count, sizeof(*list->positions),
+              by_position);
+    return STATUS_OK;
+}
+
 enum status event_shortlist_read(struct event_shortlist *list,
                                  const struct topic *topic, struct db *db,
                                  const struct event_filter *filter,
@@ -172,28 +217,31 @@ enum status event_shortlist_read(struct event_shortlist *list,
         .upto = upto,
         .left = (upto - after) / INDEX_COST,
     };
-    enum status status = STATUS_OK;
 
     /* A search for a key widens its range step by step, so the range does not
      * tell how much would be scanned. */
     if (lookup.left > POSITIONS_MAX || filter->key.data != NULL)
         lookup.left = POSITIONS_MAX;
-    event_shortlist_free(list);
-    for (size_t t = 0; status == STATUS_OK && t < topic->ntables; t++)
-        if (tables[t])
-            status = read_table(&lookup, topic, t, diag);
-    buffer_free(&lookup.type);
-    if (status != STATUS_OK || lookup.left == 0)
-        event_shortlist_free(list);
-    if (status != STATUS_OK)
-        return status;
-    describe(filter, &list->subject);
-    list->upto = upto;
-    list->complete = lookup.left > 0;
-    if (list->count > 0)
-        qsort(list->positions, list->count, sizeof(*list->positions),
-              by_position);
-    return STATUS_OK;
+    return read_tables(&lookup, topic, tables, diag);
+}
+
+enum status event_shortlist_of_keys(struct event_shortlist *list,
+                                    const struct topic *topic, struct db *db,
+                                    const struct event_filter *filter,
+                                    const struct text *keys, size_t nkeys,
+                                    int64_t upto, struct diag *diag)
+{
+    struct lookup lookup = {
+        .list = list,
+        .filter = filter,
+        .db = db,
+        .keys = keys,
+        .nkeys = nkeys,
+        .upto = upto,
+        .left = KEY_POSITIONS_MAX,
+    };
+
+    return read_tables(&lookup, topic, NULL, diag);
 }
 
 size_t event_shortlist_above(const struct event_shortlist *list,

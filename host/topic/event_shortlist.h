@@ -37,6 +37,15 @@ enum status event_shortlist_read(struct event_shortlist *list,
                                  const bool *tables, int64_t after,
                                  int64_t upto, struct diag *diag) MUST_CHECK;
 
+/** Lists the event store's events of these keys up to `upto`. The filter has no
+ * key. Pages that are read with this list and filter skip the other keys,
+ * unless there are too many events to list. */
+enum status event_shortlist_of_keys(struct event_shortlist *list,
+                                    const struct topic *topic, struct db *db,
+                                    const struct event_filter *filter,
+                                    const struct text *keys, size_t nkeys,
+                                    int64_t upto, struct diag *diag) MUST_CHECK;
+
 /** Returns the index of the first listed position above `position`. */
 size_t event_shortlist_above(const struct event_shortlist *list,
                              int64_t position);

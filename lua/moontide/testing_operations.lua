@@ -33,7 +33,7 @@ end
 -- model anew; the next run replays.
 function Host:rebuild(consumer, options)
   return operate(self, "rebuild", consumer, options,
-    { "key", "cancel", "restart", "force", "side_by_side", "rollback", "keep", "finish" })
+    { "key", "keys", "cancel", "restart", "force", "side_by_side", "rollback", "keep", "finish" })
 end
 
 --- unsubscribe(consumer[, { source, force }])

@@ -173,6 +173,8 @@ dialect.each(function(database)
         { "event_aggregate_next", { "'order'" }, 10 },
         { "event_positions_stream", { "'order'", "100000", "'key-7'" }, 150 },
         { "event_positions_stream", { "'order'", "500", "'large'" }, 1500 },
+        { "event_positions_streams", { "'order'", "10000000", list "key-7" }, 150 },
+        { "event_positions_streams", { "'order'", "10000000", list("key-7", "key-9", "absent") }, 300 },
         { "event_positions_type", { "'rare'", "100000" }, 10 },
         { "event_positions_type", { "'order'", "500" }, 1500 },
         { "event_census", { "20000", "21000", "1000" }, 6000 },

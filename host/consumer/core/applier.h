@@ -118,13 +118,6 @@ struct applier_ops {
     enum status (*sweep)(void *self, struct db *db,
                          const struct applier_stale *stale,
                          struct buffer *after, bool *more, struct diag *diag);
-    /** Optional. Queues the deletion of one read model. */
-    enum status (*remove)(void *self, struct db *db, struct text key,
-                          struct diag *diag);
-    /** Called after begin, for a single key. Continues from the state of the
-     * previous batch, whose write the database refused. Can return FAILED with
-     * *failure. An applier that has `remove` must also have this function. */
-    enum status (*resume)(void *self, struct failure *failure);
     /** Returns the earliest due time (deadline_clock) of the deadlines set
      * since the last call, or INT64_MAX. NULL if the consumer has no
      * deadlines. */

@@ -206,8 +206,8 @@ static bool rebuild_slot(struct projection *p, struct projection_slot *slot)
     bool same = true;
 
     slot->filled = false;
-    slot->dirty = slot->resumed;
-    slot->present = slot->resumed || (slot->stored && !slot->stale);
+    slot->dirty = false;
+    slot->present = slot->stored && !slot->stale;
     slot->changed_by = PROJECTION_NO_UNIT;
     p->retraces = true;
     /* reverse the chain, so that the oldest unit is first */
@@ -477,29 +477,6 @@ static enum status projection_sweep(void *self, struct db *db,
     return projection_delete_stale(&delete, db, stale, after, more, diag);
 }
 
-static enum status projection_remove(void *self, struct db *db, struct text key,
-                                     struct diag *diag)
-{
-    struct projection *p = self;
-    const struct projection_delete delete = delete_of(p);
-
-    arena_reset(&p->arena);
-    return projection_delete_keys(&delete, db, &key, 1, diag);
-}
-
-/* p->json still holds the last state that was encoded by the refused batch. */
-static enum status projection_resume(void *self, struct failure *failure)
-{
-    struct projection *p = self;
-    struct projection_slot *slot = &p->slots.slots[0];
-    const struct handler_call call = call_of(p, 0);
-
-    slot->json = arena_copy(&p->arena, buffer_text(&p->json));
-    slot->present = slot->filled = slot->dirty = slot->resumed = true;
-    return p->handler.ops->state_decode(p->handler.code, &call, 0, slot->json,
-                                        failure);
-}
-
 static void projection_set_topic(void *self, bool on)
 {
     struct projection *p = self;
@@ -573,8 +550,6 @@ static const struct applier_ops projection_ops = {
     .apply = projection_apply,
     .finish = projection_finish,
     .sweep = projection_sweep,
-    .resume = projection_resume,
-    .remove = projection_remove,
     .on_error = projection_on_error,
     .where = projection_where,
     .end = projection_end,

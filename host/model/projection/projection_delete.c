@@ -18,7 +18,7 @@ static enum status row_found(void *arg, size_t index, struct db_rows *row,
     (void)diag;
     found->found = true;
     found->read_id = db_get_uuid(row, 0);
-    if (d->topic->on)
+    if (d->topic->on && !d->silent)
         (void)projection_topic_add(
             d->topic, PROJECTION_TOPIC_NONE, NULL,
             uuid_v7(d->ids, clock_now(d->clock)), found->key,
@@ -67,7 +67,7 @@ static enum status add_lost_rows(struct finding *finding, struct db *db,
     for (size_t i = 0; i < count; i++)
         if (!finding->rows[i].found)
             keys[lost++] = finding->rows[i].key;
-    if (lost == 0 || !d->topic->on)
+    if (lost == 0 || !d->topic->on || d->silent)
         return STATUS_OK;
     return db_rows_each(db, catalog_sql(d->catalog, SQL_READ_MODEL_LATEST_OF),
                         (struct db_value[]){db_string(d->declaration->name),

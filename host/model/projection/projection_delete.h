@@ -1,6 +1,6 @@
 /*
  * Projection delete -- deletes read models without calling handlers: those that
- * a rebuild did not recreate, and single keys that an operator rebuilds. It
+ * a rebuild did not recreate, and the keys that an operator rebuilds. It
  * also deletes their epochs and appends the deletes to the projection's topic.
  */
 #ifndef HOST_MODEL_PROJECTION_PROJECTION_DELETE_H
@@ -20,6 +20,7 @@ struct projection_delete {
     struct uuid_source *ids;
     const struct clock *clock;
     struct arena *arena; /* holds queued data until it is sent */
+    bool silent;         /* the topic gets no tombstones */
 };
 
 /**

@@ -32,7 +32,6 @@ struct projection_slot {
     bool present;      /* exists after the units applied so far */
     bool filled;       /* the script holds its state */
     bool dirty;        /* has to be written */
-    bool resumed;      /* `json` comes from a batch that was refused */
     size_t last_unit;  /* newest applied unit, or ..._NO_UNIT */
     size_t changed_by; /* newest unit that changed it, or ..._NO_UNIT */
     size_t entry;      /* topic entry of its newest state, or ..._NONE */

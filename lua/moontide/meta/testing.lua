@@ -321,6 +321,7 @@ function Host:resume(consumer, options) end
 
 ---@class moontide.RebuildOptions
 ---@field key? string
+---@field keys? string[] rebuilt in one pass; an empty list changes nothing
 ---@field cancel? boolean
 ---@field restart? boolean
 ---@field force? boolean
