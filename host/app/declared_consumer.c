@@ -136,6 +136,7 @@ void declared_consumer_init(struct declared_consumer *declared,
         .starts_now = declaration->starts_now,
         .takes_keyless = declaration->kind == DECLARATION_LISTENER ||
                          declaration->kind == DECLARATION_ROUTE,
+        .retracts = declaration->retracts,
         .passes_gaps = declaration->passes_gaps,
     };
     struct applier applier;

@@ -6,6 +6,7 @@
 #include "consumer/store/checkpoint.h"
 #include "model/handler_unit.h"
 #include "topic/high_water_mark.h"
+#include "topic/read_model_topic.h"
 #include "topic/topic_mark.h"
 
 /* Number of positions on which two versions of a key function are compared. */
@@ -102,6 +103,8 @@ static struct event_filter filter_of(const struct gap *gap,
     filter.firsts = (filter.firsts ||
                      gap->change->declaration->first_field != NULL) &&
                     strcmp(gap->source, TOPIC_EVENT_STORE) == 0;
+    filter.previous = d->retracts && gap->change->declaration->retracts &&
+                      read_model_topic_projection(gap->source) != NULL;
     return filter;
 }
 

@@ -7,6 +7,7 @@
 #include "model/handler_unit.h"
 #include "model/projection/projection_replace.h"
 #include "sql_statements.h"
+#include "topic/compaction.h"
 #include "topic/topic_mark.h"
 
 /* The number of queued statements that are sent together. */
@@ -124,6 +125,11 @@ static enum status prepare_source(struct pass *p, struct diag *diag)
     status = refuse_change(r->consumer, diag);
     if (status == STATUS_OK)
         status = refuse_gap(r, source, diag);
+    /* Compaction must not delete a replayed state before its retraction. */
+    if (status == STATUS_OK &&
+        declaration_filter(p->reader.declaration).previous)
+        status = compaction_hold_take(app->db, &app->settings->names, id,
+                                      source, diag);
     if (status == STATUS_OK)
         status = skips_read(app->db, app->catalog, id, source, 0, INT64_MAX,
                             &p->skips, diag);

@@ -4,6 +4,7 @@
 #include "app/optional_tables.h"
 #include "base/hash.h"
 #include "schema/table_swap.h"
+#include "topic/compaction.h"
 #include "topic/read_model_switch.h"
 #include "topic/topic_mark.h"
 
@@ -121,6 +122,10 @@ static enum status subscribe(struct request *r, const char *source,
         status = registry_subscribe(s->db, s->catalog, &name, source,
                                     r->app->settings->partitions, &r->app->ids,
                                     s->since_us, &s->row, diag);
+    if (status == STATUS_OK && r->declaration->retracts &&
+        read_model_topic_projection(source) != NULL)
+        status = compaction_hold_take(s->db, &r->app->settings->names,
+                                      s->row.id, source, diag);
     if (status != STATUS_OK)
         return status;
     return checkpoint_reset(s->db, s->catalog, s->row.id, source, epoch,

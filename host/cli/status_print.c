@@ -349,9 +349,8 @@ static void add_compaction(struct output_table *table,
 static void print_compactions(FILE *out, bool color,
                               const struct status_report *report)
 {
-    static const char *const headings[] = {
-        "compaction", ">through",           ">mark",
-        ">behind",    "tombstones held by", NULL};
+    static const char *const headings[] = {"compaction", ">through", ">mark",
+                                           ">behind",    "held by",  NULL};
     struct output_table table;
 
     if (report->ncompactions == 0)

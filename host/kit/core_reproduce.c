@@ -209,7 +209,7 @@ static struct message check_message(lua_State *L)
     };
 }
 
-/* host:apply(consumer, topic, key, attempt, message, first event of its stream)
+/* host:apply(consumer, topic, key, attempt, message, first or previous message)
  * -> the failure, if any */
 static int method_apply(lua_State *L)
 {
@@ -236,7 +236,9 @@ static int method_apply(lua_State *L)
         earlier = check_message(L);
         first = (struct first_event){earlier.type, earlier.payload,
                                      earlier.revision};
+        earlier.key = message.key;
         message.first = &first;
+        message.previous = &earlier;
     }
     if (test_host_declaration(host, luaL_checkstring(L, 2), &d, &diag) !=
         STATUS_OK)

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/map.h"
 #include "base/memory.h"
+#include "topic/previous_messages.h"
 
 #include <inttypes.h>
 
@@ -272,6 +273,7 @@ enum status fold_messages(const struct script_options *options,
     for (size_t i = 0; i < count; i++)
         messages[i] = message_of(&events[i], i);
     firsts = link_firsts(messages, count);
+    (void)previous_messages_chain(messages, count, NULL);
     if (status == STATUS_OK)
         status = run_pass(&fold, messages, count, remember, &first, diag);
     if (status == STATUS_OK)

@@ -5,6 +5,8 @@
 #include "ops/replay.h"
 #include "script/call/sql_text.h"
 #include "topic/event_stream.h"
+#include "topic/previous_messages.h"
+#include "topic/read_model_topic.h"
 
 #include <inttypes.h>
 #include <strings.h>
@@ -461,6 +463,22 @@ static enum status write_first(struct selection *s, struct buffer *out,
     return STATUS_OK;
 }
 
+static enum status write_previous(struct selection *s, struct buffer *out,
+                                  struct diag *diag)
+{
+    struct message message = s->letter->message;
+    enum status status = previous_messages_link_page(
+        topics_find(&s->app->topics, s->letter->source), s->app->db, &message,
+        1, &s->call->arena, diag);
+
+    if (status != STATUS_OK || message.previous == NULL)
+        return status;
+    buffer_append_string(out, "  previous = {");
+    write_message(s, message.previous, "\n    ", out);
+    buffer_append_string(out, "\n  },\n");
+    return STATUS_OK;
+}
+
 static enum status write_streams(struct selection *s, const char *aggregate,
                                  struct buffer *out, struct diag *diag)
 {
@@ -554,6 +572,9 @@ enum status dead_letter_state_write(struct op_call *call,
     buffer_append_string(out, "\n  },\n");
     if (status == STATUS_OK && s.declaration->first_field != NULL)
         status = write_first(&s, out, diag);
+    if (status == STATUS_OK && s.declaration->retracts &&
+        read_model_topic_projection(letter->source) != NULL)
+        status = write_previous(&s, out, diag);
     if (s.declaration->kind == DECLARATION_ROUTE)
         op_note(notes,
                 "the spec runs the route's `key` and `map` but sends nothing, "

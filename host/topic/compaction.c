@@ -254,6 +254,40 @@ static enum status record(struct db *db, const struct catalog *catalog,
                     -1, diag);
 }
 
+/* Finds the position to which compaction may advance. */
+static enum status find_end(struct db *db, const struct catalog *catalog,
+                            const struct compaction *compaction, int64_t *upto,
+                            struct diag *diag)
+{
+    struct compaction_holder holder;
+    enum status status = compaction_hold(
+        db, catalog, buffer_text(&compaction->source), &holder, diag);
+
+    *upto = holder.found && holder.position < compaction->mark
+                ? holder.position
+                : compaction->mark;
+    compaction_holder_free(&holder);
+    return status;
+}
+
+/* A reader may have started or been reset since the batch was read. The caller
+ * has locked the progress, so no further reader can do that. */
+static enum status check_holds(struct db *db, const struct catalog *catalog,
+                               const struct compaction *compaction,
+                               const struct batch *batch, struct diag *diag)
+{
+    int64_t upto = 0;
+    enum status status = db_flush(db, NULL, diag);
+
+    if (status == STATUS_OK)
+        status = find_end(db, catalog, compaction, &upto, diag);
+    if (status != STATUS_OK || upto >= batch->through)
+        return status;
+    return diag_set(diag, STATUS_CONFLICT,
+                    "a reader now needs older messages of topic %s",
+                    compaction->source.data);
+}
+
 /* Writes the progress first, so that a host with stale progress conflicts there
  * before it locks anything else. */
 static enum status write_superseded(struct db *db,
@@ -266,6 +300,8 @@ static enum status write_superseded(struct db *db,
     if (status != STATUS_OK)
         return status;
     status = record(db, catalog, compaction, batch->through, diag);
+    if (status == STATUS_OK)
+        status = check_holds(db, catalog, compaction, batch, diag);
     if (status == STATUS_OK)
         status = delete_all(db, catalog, compaction, batch, diag);
     status = end(db, status, batch, diag);
@@ -284,58 +320,28 @@ enum status compaction_step(struct db *db, const struct catalog *catalog,
                             struct compaction_report *report, struct diag *diag)
 {
     struct batch batch = {.policy = policy, .began = clock_monotonic()};
-    int64_t after = compaction->reached;
+    int64_t after = compaction->reached, upto = compaction->mark;
     enum status status = STATUS_OK;
 
     assert(!db_in_transaction(db));
     *report = (struct compaction_report){.passed = 0};
-    if (after < compaction->mark)
+    if (after < upto)
+        status = find_end(db, catalog, compaction, &upto, diag);
+    if (status == STATUS_OK && after < upto)
         status = read_batch(db, catalog, compaction, SQL_COMPACTION_SUPERSEDED,
-                            take_superseded, after, compaction->mark, &batch,
-                            diag);
+                            take_superseded, after, upto, &batch, diag);
     /* Do not record progress for a range that has no messages of this topic. */
     if (status == STATUS_OK && batch.rows > 0)
         status = write_superseded(db, catalog, compaction, &batch, diag);
-    if (status == STATUS_OK && after < compaction->mark) {
+    if (status == STATUS_OK && after < upto) {
         compaction->reached = batch.through;
-        report_on(&batch, compaction->mark, report);
+        report_on(&batch, upto, report);
     }
     mem_free(batch.positions);
     return status;
 }
 
 /* --- tombstones ---------------------------------------------------------- */
-
-static enum status take_holder(void *arg, struct db_rows *row,
-                               struct diag *diag)
-{
-    struct compaction_holder *holder = arg;
-
-    (void)diag;
-    holder->found = true;
-    buffer_append_text(&holder->type, db_get_text(row, 0));
-    buffer_append_text(&holder->name, db_get_text(row, 1));
-    holder->position = db_get_int64(row, 2);
-    return STATUS_OK;
-}
-
-enum status compaction_slowest(struct db *db, const struct catalog *catalog,
-                               struct text source,
-                               struct compaction_holder *holder,
-                               struct diag *diag)
-{
-    const struct db_value param = db_text_value(source);
-
-    *holder = (struct compaction_holder){.found = false};
-    return db_rows_each(db, catalog_sql(catalog, SQL_COMPACTION_SLOWEST),
-                        &param, 1, take_holder, holder, diag);
-}
-
-void compaction_holder_free(struct compaction_holder *holder)
-{
-    buffer_free(&holder->type);
-    buffer_free(&holder->name);
-}
 
 /* Finds the position up to which tombstones may be deleted. A topic that was
  * never compacted keeps all tombstones. A consumer that subscribes meanwhile is

@@ -2,11 +2,13 @@
  * Compaction -- deletes obsolete messages from read model topics: those
  * superseded by a newer message of their key, and tombstones that all consumers
  * have passed. It works in small batches, each a short transaction that uses
- * only indexes. Only tombstones wait for consumers. A topic's start never
- * moves, because a slow reader still finds each key's latest message.
+ * only indexes. A topic's start never moves, because a slow reader still finds
+ * each key's latest message. Superseded messages wait only for consumers that
+ * retract states (topic/previous_messages.h).
  *
  * TOPIC_COMPACTION stores the position up to which no message supersedes
- * another. It only rises.
+ * another. It only rises. A row "reader:CONSUMER_ID" marks a consumer that
+ * retracts states, so that hosts without its script wait for it too.
  */
 #ifndef HOST_TOPIC_COMPACTION_H
 #define HOST_TOPIC_COMPACTION_H
@@ -46,7 +48,7 @@ struct compaction_report {
     bool more;       /* another batch is due at once */
 };
 
-/** The slowest consumer, which limits the deletion of tombstones. */
+/** The slowest consumer, which limits the deletion of messages. */
 struct compaction_holder {
     bool found; /* the topic has a subscriber */
     int64_t position;
@@ -83,6 +85,24 @@ enum status compaction_slowest(struct db *db, const struct catalog *catalog,
                                struct compaction_holder *holder,
                                struct diag *diag) MUST_CHECK;
 void compaction_holder_free(struct compaction_holder *holder);
+
+/**
+ * Makes compaction keep each message until the consumer has applied the message
+ * that supersedes it. Call it in each transaction that
+ * creates or lowers its checkpoints in `source`. It locks the topic's progress,
+ * so a concurrent compaction either commits first or sees the checkpoints.
+ */
+enum status compaction_hold_take(struct db *db, const struct names *names,
+                                 const char *consumer_id, const char *source,
+                                 struct diag *diag) MUST_CHECK;
+
+/** Finds the holding consumer that needs the oldest messages of `source`.
+ * Compaction may advance to holder->position. Call compaction_holder_free
+ * afterwards. */
+enum status compaction_hold(struct db *db, const struct catalog *catalog,
+                            struct text source,
+                            struct compaction_holder *holder,
+                            struct diag *diag) MUST_CHECK;
 
 /** Finds the time of the first readable message that is not compacted yet, or 0
  * if there is none. */

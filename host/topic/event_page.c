@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "sql_statements.h"
 #include "topic/high_water_mark.h"
+#include "topic/previous_messages.h"
 #include "topic/topic_external.h"
 #include "topic/topic_parts.h"
 
@@ -503,6 +504,9 @@ enum status event_page_read(struct topic *topic, struct db *db,
     enum status status = read_page(topic, db, filter, range, page, diag);
     size_t linked;
 
+    if (status == STATUS_OK && filter->previous)
+        return previous_messages_link_page(topic, db, page->messages,
+                                           page->count, &page->arena, diag);
     if (status != STATUS_OK || !filter->firsts)
         return status;
     status = first_events_link(&page->firsts, topic, db, page->messages,

@@ -9,7 +9,8 @@ local fail, describe, contains = take.fail, take.describe, take.contains
 
 local TOPICS = { "event-store", "event-capture" }
 local READ_MODEL = "read-model:"
-local READ_MODEL_TYPES = { "read-model.Changed", "read-model.Deleted" }
+local RETRACTED = "read-model.Retracted"
+local READ_MODEL_TYPES = { "read-model.Changed", "read-model.Deleted", RETRACTED }
 
 local sources = {}
 
@@ -84,16 +85,22 @@ function sources.build_first(d, field)
   end
 end
 
---- Read model topics have only two message types.
+--- Read model topics have only three message types. Sets `retracts` if the consumer asks for former states.
 ---@param d table
 function sources.check_types(d)
+  for _, source in ipairs(d.sources) do
+    if projection_of(source) and contains(d.types, RETRACTED) then d.retracts = true end
+  end
+  if d.retracts and d.kind == "route" then
+    fail(d, 'types: a route forwards only stored messages; handle "%s" in a listener and use ctx:publish', RETRACTED)
+  end
   for _, source in ipairs(d.sources) do
     if not projection_of(source) then return end
   end
   for _, word in ipairs(d.types) do
     if word ~= "*" and not contains(READ_MODEL_TYPES, word) then
-      fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s" and "%s"', d.source, describe(word),
-        hint(word, READ_MODEL_TYPES), READ_MODEL_TYPES[1], READ_MODEL_TYPES[2])
+      fail(d, 'on: the topic "%s" has no messages of type %s%s; they are "%s", "%s" and "%s"', d.source,
+        describe(word), hint(word, READ_MODEL_TYPES), unpack(READ_MODEL_TYPES))
     end
   end
 end

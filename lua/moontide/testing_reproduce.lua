@@ -48,5 +48,6 @@ return function(host, letter)
   end
   for _, rows in ipairs(tables) do restore(host, rows) end
   if letter.events and letter.events[1] then host.core:append(letter.events) end
-  return host.core:apply(letter.consumer, letter.topic, letter.key, letter.attempt, letter.message, letter.first)
+  return host.core:apply(letter.consumer, letter.topic, letter.key, letter.attempt, letter.message,
+    letter.first or letter.previous)
 end

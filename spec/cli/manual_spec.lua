@@ -67,6 +67,12 @@ local function example_files(code, page)
   if code:find('"read-model:account-summary"', 1, true) then
     files["handlers/source.lua"] = blocks(read "docs/projections.md", "lua")()
   end
+  for _, name in ipairs { "tickets", "customers" } do
+    if code:find(('"read-model:%s"'):format(name), 1, true) then
+      files["handlers/" .. name .. ".lua"] = PRELUDE
+        .. ("return moontide.projection %q { on = { A = print } }"):format(name)
+    end
+  end
   if code:find('"table:store"', 1, true) then
     files["handlers/source.lua"] = PRELUDE .. 'return moontide.source "store" { layout = "eventsourcing" }'
   end

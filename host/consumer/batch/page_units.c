@@ -5,6 +5,7 @@
 #include "consumer/batch/outcome.h"
 #include "consumer/batch/units.h"
 #include "consumer/core/recorded.h"
+#include "topic/previous_messages.h"
 
 /* A page ends early when its number of units reaches this multiple of the batch
  * limit. */
@@ -133,6 +134,13 @@ enum status page_units(struct consumer *c, const struct poll *poll,
     enum status status;
 
     *through = c->page.through;
+    if (c->options.filter.previous) {
+        status = previous_messages_link_page(c->topic, c->env->db,
+                                             c->page.messages, c->page.count,
+                                             &c->arena, diag);
+        if (status != STATUS_OK)
+            return status;
+    }
     for (size_t i = 0; i < c->page.count; i++) {
         const struct message *m = &c->page.messages[i];
         const struct undelivered_recorded *row;

@@ -122,6 +122,7 @@ struct consumer_options {
     bool own_key; /* has a key function, so it reads all partitions */
     bool starts_now;    /* the first start begins at the end of the topic */
     bool takes_keyless; /* applies messages without a key independently */
+    bool retracts;      /* holds back the compaction of read model topics */
     bool passes_gaps;   /* continues after missing history */
 };
 

@@ -7,7 +7,9 @@
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
+#include "topic/compaction.h"
 #include "topic/high_water_mark.h"
+#include "topic/read_model_topic.h"
 #include "topic/topic_mark.h"
 
 enum status rebuild_lock(struct consumer *c, struct checkpoints *stored,
@@ -237,6 +239,10 @@ static enum status reset_checkpoints(struct consumer *c, int64_t epoch,
         if (status == STATUS_OK)
             status = checkpoint_reset(env->db, env->catalog, c->row.id, source,
                                       epoch, end, diag);
+        if (status == STATUS_OK && c->options.retracts &&
+            read_model_topic_projection(source) != NULL)
+            status = compaction_hold_take(env->db, env->names, c->row.id,
+                                          source, diag);
         if (status == STATUS_OK && force)
             status = accept_gap(c, source, diag);
         if (end != CHECKPOINT_NONE)

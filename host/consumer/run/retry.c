@@ -13,6 +13,7 @@
 #include "consumer/recovery/recovery_count.h"
 #include "consumer/store/deadline.h"
 #include "source/source.h"
+#include "topic/previous_messages.h"
 
 #include <limits.h>
 
@@ -225,11 +226,31 @@ static enum status read_again(struct consumer *c, struct undelivered_row *row,
     return STATUS_OK;
 }
 
+/* Finds the states that the rows' messages supersede. Compaction has kept those
+ * states, because it waits for undelivered messages. */
+static enum status link_previous(struct consumer *c, struct batch *batch,
+                                 struct diag *diag)
+{
+    struct message **messages = arena_alloc(
+        &c->arena, (batch->count + 1) * sizeof(struct message *));
+
+    for (size_t i = 0; i < batch->count; i++)
+        messages[i] = &batch->rows[i].message;
+    return previous_messages_link(c->topic, c->env->db, messages, batch->count,
+                                  &c->arena, diag);
+}
+
 /* Turns rows into units. A row without a copy of its message gets no unit, and
  * is treated as applied. */
 static enum status rows_to_units(struct consumer *c, struct batch *batch,
                                  struct diag *diag)
 {
+    enum status status = c->options.filter.previous
+                             ? link_previous(c, batch, diag)
+                             : STATUS_OK;
+
+    if (status != STATUS_OK)
+        return status;
     c->batch.nunits = c->batch.nentries = c->batch.nskipping = 0;
     for (size_t i = 0; i < batch->count; i++) {
         struct retry *attempt = &batch->attempts[i];
@@ -237,7 +258,6 @@ static enum status rows_to_units(struct consumer *c, struct batch *batch,
         struct key_sink sink = {c, attempt, i};
         struct failure failure;
         size_t linked;
-        enum status status;
 
         *attempt = (struct retry){.row = row};
         status = read_again(c, &batch->rows[i], diag);

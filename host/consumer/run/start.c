@@ -5,6 +5,7 @@
 #include "consumer/store/deadline.h"
 #include "consumer/store/owner.h"
 #include "sql_statements.h"
+#include "topic/compaction.h"
 #include "topic/topic_mark.h"
 
 /* How long a start is retried after conflicts with other starts. */
@@ -94,6 +95,9 @@ static enum status start_once(struct consumer *c, struct diag *diag)
                              c->declaration.version, false, diag);
     if (status == STATUS_OK)
         status = declared_check(c, true, &outcome, diag);
+    if (status == STATUS_OK && c->options.filter.previous)
+        status = compaction_hold_take(env->db, env->names, c->row.id, c->source,
+                                      diag);
     if (status == STATUS_OK)
         status = checkpoint_cache_load(c, diag);
     if (status == STATUS_OK)

@@ -2,7 +2,8 @@
 
 #include "topic/compaction.h"
 
-/* Finds the consumer that keeps tombstones from being deleted. */
+/* Finds the consumer that holds back compaction, or else the one that keeps
+ * tombstones from being deleted. */
 static enum status read_holder(struct application *app,
                                const struct compaction *topic,
                                struct arena *arena,
@@ -10,11 +11,19 @@ static enum status read_holder(struct application *app,
                                struct diag *diag)
 {
     struct compaction_holder holder;
-    enum status status = compaction_slowest(
-        app->db, app->catalog, buffer_text(&topic->source), &holder, diag);
+    const struct text source = buffer_text(&topic->source);
+    enum status status = compaction_hold(app->db, app->catalog, source, &holder,
+                                         diag);
+    bool holds = holder.found && holder.position < topic->mark &&
+                 found->waiting_since != 0;
 
-    if (status == STATUS_OK && holder.found &&
-        holder.position < topic->through) {
+    if (status == STATUS_OK && !holds && app->settings->tombstones_us > 0) {
+        compaction_holder_free(&holder);
+        status = compaction_slowest(app->db, app->catalog, source, &holder,
+                                    diag);
+        holds = holder.found && holder.position < topic->through;
+    }
+    if (status == STATUS_OK && holds) {
         found->holder_type = arena_string(arena, buffer_text(&holder.type));
         found->holder = arena_string(arena, buffer_text(&holder.name));
         found->holder_position = holder.position;
@@ -36,7 +45,7 @@ static enum status read_topic(struct application *app,
     enum status status = compaction_waiting(app->db, app->catalog, topic,
                                             &found.waiting_since, diag);
 
-    if (status == STATUS_OK && app->settings->tombstones_us > 0)
+    if (status == STATUS_OK)
         status = read_holder(app, topic, arena, &found, diag);
     if (status != STATUS_OK)
         return status;

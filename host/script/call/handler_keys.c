@@ -1,6 +1,7 @@
 #include "script/call/handler_keys.h"
 
 #include "base/json.h"
+#include "script/call/event.h"
 #include "script/call/handler_parts.h"
 #include "script/value/int64.h"
 #include "script/value/json_codec.h"
@@ -125,8 +126,17 @@ static void push_keys(lua_State *L, struct handler_job *job)
     char where[LIMITS_TEXT_SIZE];
 
     lua_rawgeti(L, LUA_REGISTRYINDEX, handler_run_code(job)->key);
-    handler_parts_push_event(L, job);
+    if (job->retraction) {
+        /* Only the unchanged previous message gives the keys that it had. */
+        job->former = *job->call;
+        job->former.message = job->call->message->previous;
+        job->code->call = &job->former;
+        event_push(job->code, L);
+    } else {
+        handler_parts_push_event(L, job);
+    }
     lua_call(L, 1, LUA_MULTRET);
+    job->code->call = job->call;
     job->has_member = lua_gettop(L) >= first;
     spread_lists(L, first);
     for (int i = first; i <= lua_gettop(L); i++) {
@@ -192,7 +202,8 @@ int handler_keys_enter(lua_State *L)
     struct handler_job *job = lua_touserdata(L, 1);
     const int first = 3;
 
-    if (job->splits != NULL || job->declared) {
+    if (job->splits != NULL || job->declared ||
+        job->call->declaration->retracts) {
         lua_newtable(L);
         handler_parts_each(L, job, false, collect_keys);
         lua_settop(L, 2);
@@ -240,7 +251,8 @@ static bool find_key(const struct handler_code *code,
                      const struct handler_call *call, struct text field,
                      struct text *key)
 {
-    if (field.data == NULL || !is_read_as_stored(code, call) ||
+    if (field.data == NULL || call->declaration->retracts ||
+        !is_read_as_stored(code, call) ||
         !json_find_scalar(call->message->payload, field, key))
         return false;
     if (*key->data != '"')

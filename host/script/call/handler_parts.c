@@ -43,17 +43,68 @@ static bool is_wanted(const struct handler_job *job)
     return handler_code_find(job->code, d, job->type) != MAP_ABSENT;
 }
 
+/* Calls fn for the retraction, which is part 1. The message itself keeps part
+ * number 0, so its delivery id does not depend on a retraction. */
+static void retract(lua_State *L, struct handler_job *job, bool by_key,
+                    handler_part_fn fn)
+{
+    const struct message *message = job->call->message;
+    int top = lua_gettop(L);
+
+    if (job->call->key.data != NULL)
+        job->leaves = text_equal(message->type,
+                                 TEXT_LITERAL(READ_MODEL_DELETED)) ||
+                      !handler_keys_match(L, job);
+    job->retraction = true;
+    job->part = 1;
+    job->type = TEXT_LITERAL(READ_MODEL_RETRACTED);
+    if (!job->failed && (!by_key || handler_keys_match(L, job)))
+        fn(L, job);
+    lua_settop(L, top);
+    if (job->failed)
+        return;
+    job->retraction = false;
+    job->part = 0;
+    job->type = message->type;
+}
+
+static void push_retraction(lua_State *L, struct handler_job *job)
+{
+    struct diag diag;
+
+    lua_pushliteral(L, "type");
+    lua_pushliteral(L, READ_MODEL_RETRACTED);
+    lua_rawset(L, -3);
+    lua_pushliteral(L, "leaves");
+    lua_pushboolean(L, job->leaves);
+    lua_rawset(L, -3);
+    lua_pushliteral(L, "payload");
+    if (json_codec_decode(L, job->call->message->previous->payload, "payload",
+                          &diag) != STATUS_OK) {
+        job->code->decode_failed = true;
+        luaL_error(L, "%s; a retracted state must be readable", diag.message);
+    }
+    lua_rawset(L, -3);
+}
+
 void handler_parts_each(lua_State *L, struct handler_job *job, bool by_key,
                         handler_part_fn fn)
 {
+    const bool retracts = job->call->declaration->retracts;
+    const bool supersedes = retracts && job->call->message->previous != NULL;
     int top = lua_gettop(L);
 
+    if (supersedes)
+        retract(L, job, by_key, fn);
+    if (job->failed)
+        return;
     if (job->splits == NULL) {
-        /* this type is read only because its older revisions split into handled
-         * types */
-        if (job->declared && !job->needs_all && !is_wanted(job))
+        /* A type without a handler is read because its older revisions split
+         * into handled types, or because it retracts a state. */
+        if ((job->declared || retracts) && !job->needs_all && !is_wanted(job))
             return;
-        fn(L, job);
+        if (!supersedes || !by_key || handler_keys_match(L, job))
+            fn(L, job);
         return;
     }
     luaL_checkstack(L, 8, NULL);
@@ -76,7 +127,9 @@ void handler_parts_push_event(lua_State *L, struct handler_job *job)
     static const char *const fields[] = {"type", "revision", "payload"};
 
     event_push(job->code, L);
-    if (job->part == 0)
+    if (job->retraction)
+        push_retraction(L, job);
+    if (job->part == 0 || job->retraction)
         return;
     for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
         lua_pushstring(L, fields[i]);

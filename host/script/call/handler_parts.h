@@ -1,7 +1,8 @@
 /*
  * Handler parts -- passes a message that upcasting splits to the user's
  * functions part by part, in one protected call. The parts share a position and
- * an id, and succeed or fail together.
+ * an id, and succeed or fail together. A message of a read model topic
+ * may likewise be preceded by the retraction of its previous state.
  */
 #ifndef HOST_SCRIPT_CALL_HANDLER_PARTS_H
 #define HOST_SCRIPT_CALL_HANDLER_PARTS_H

@@ -40,8 +40,12 @@ struct handler_job {
     bool declared;
     /* the message's type, if upcasting may split it */
     const struct event_type *splits;
-    int part;       /* part number, from 1; 0: not split */
-    int part_at;    /* stack index of the part */
+    int part;    /* part number, from 1; 0: not split */
+    int part_at; /* stack index of the part */
+    /* The part is the retraction of the message's previous state. */
+    bool retraction;
+    bool leaves; /* retraction: the new state does not have the call's key */
+    struct handler_call former; /* the key function's call for a retraction */
     bool needs_all; /* a missing handler is an error instead of a skip */
     size_t slot;
     struct text json;

@@ -354,7 +354,7 @@ enum status saga_call_parts(void *self, const struct handler_call *call,
     struct handler_job job = {.call = call, .failure = failure, .arena = arena};
     enum status status = STATUS_OK;
 
-    if (code->set->event_types.count > 0) {
+    if (code->set->event_types.count > 0 || call->declaration->retracts) {
         status = handler_run(self, ENTRY_SAGA_PARTS, &job, NULL);
     } else {
         job.code = self;

@@ -1,6 +1,7 @@
 #include "script/declare/declare_event_type.h"
 
 #include "model/typed/typed_layout.h"
+#include "topic/message.h"
 
 #include <lauxlib.h>
 
@@ -95,12 +96,17 @@ void declare_stored_types(const struct declare_build *b)
     const struct event_types *types = &b->set->event_types;
     struct declaration *d = b->declaration;
     struct text *stored = arena_alloc(
-        b->set->arena, (d->ntypes + types->count) * sizeof(*stored) + 1);
+        b->set->arena, (d->ntypes + types->count + 2) * sizeof(*stored));
 
     d->stored = stored;
     d->nstored = d->ntypes;
     for (size_t i = 0; i < d->ntypes; i++)
         stored[i] = d->types[i];
+    /* Messages of both types retract the state before them. */
+    if (d->retracts && !has_type(d, TEXT_LITERAL(READ_MODEL_CHANGED)))
+        stored[d->nstored++] = TEXT_LITERAL(READ_MODEL_CHANGED);
+    if (d->retracts && !has_type(d, TEXT_LITERAL(READ_MODEL_DELETED)))
+        stored[d->nstored++] = TEXT_LITERAL(READ_MODEL_DELETED);
     for (size_t i = 0; i < types->count; i++) {
         struct text name = text_of(types->items[i].name);
 

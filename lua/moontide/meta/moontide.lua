@@ -19,6 +19,7 @@ local moontide = {}
 ---@field aggregate_type string
 ---@field aggregate_id string
 ---@field sequence integer sequence number in the stream, from 0
+---@field leaves boolean only for read-model.Retracted: the read model was deleted or no longer has this key
 local Event = {} -- luacheck: ignore 241
 
 --- Returns a plain table with every field, which remains valid after the call.

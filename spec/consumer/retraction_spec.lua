@@ -1,0 +1,180 @@
+-- Readers of a read model topic that handle read-model.Retracted.
+local dialect = require "spec.support.dialect"
+local kit = require "spec.support.kit"
+local moontide = require "moontide"
+local process = require "spec.support.process"
+local seeded = require "spec.support.seeded"
+
+local SOURCE = [[
+local tickets = moontide.projection "tickets" { topic = true, changes = "every", on = {
+  Set = function(_, event) return event.payload end,
+  Drop = function() return moontide.delete end } }
+]]
+
+local function workload(bug)
+  return SOURCE .. ([[
+local function add(sign)
+  return function(state, event)
+    if %s then error "not yet" end
+    state.count = (state.count or 0) + sign
+    state.total = (state.total or 0) + sign * event.payload.n
+    if state.count == 0 then return moontide.delete end
+  end
+end
+return { tickets, moontide.projection "workload" { source = "read-model:tickets", key = moontide.by "agent",
+  retry = { attempts = 1 }, on_error = "dead_letter_key",
+  on = { ["read-model.Changed"] = add(1), ["read-model.Retracted"] = add(-1) } } }]]):format(bug or "false")
+end
+
+dialect.each(function(database)
+  describe("read-model.Retracted", function()
+    local rig
+    local slow = database.name == "sqlite" and "" or " #slow"
+
+    after_each(function() rig:close() end)
+
+    local function start(script, options)
+      rig = kit.start(database, script, options)
+      rig.app:configure(('partitions = %d, compaction = { schedule = "10ms" }, tombstones = { max_age = "10ms" }')
+        :format(kit.partitions))
+    end
+
+    local function set(id, agent, n) rig:append(id, "Set", { agent = agent, n = n }) end
+    local function stored() return rig:value "SELECT count(*) AS value FROM READ_MODEL_CAPTURE_RECORDS" end
+
+    -- A host that declares no reader must respect the hold too.
+    local function compact()
+      local script = rig.app:read "handlers/spec.lua"
+      rig:script(SOURCE .. "return tickets")
+      rig.host:close()
+      rig.app:ok("run", "--until-idle")
+      rig.app:write("handlers/spec.lua", script)
+      rig:open()
+    end
+
+    local function compact_to(count)
+      process.wait_until(function()
+        compact()
+        return stored() == count
+      end, 30, count .. " messages in the topic")
+    end
+
+    it("gives the former key the state that it saw, also after compaction", function()
+      start(workload())
+      set("1", "x", 1)
+      set("1", "x", 2)
+      set("2", "x", 10)
+      rig:run()
+      assert.same({ x = 12 }, rig:totals "workload")
+      compact_to(2)
+      rig.host:pause "workload"
+      set("1", "y", 3)
+      set("1", "z", 4)
+      rig:run()
+      compact()
+      assert.equal(4, stored())
+      assert.equal("workload", rig.app:json("status").compaction[1].held_by.name)
+      rig.host:resume "workload"
+      rig:run()
+      assert.same({ x = 10, z = 4 }, rig:totals "workload")
+      rig:append("2", "Drop")
+      rig:run()
+      compact_to(1)
+      rig.host:rebuild "workload"
+      rig:run()
+      assert.same({ z = 4 }, rig:totals "workload")
+    end)
+
+    it("keeps the states that undelivered messages retract, and exports them" .. slow, function()
+      start(workload "sign < 0 and event.payload.n == 1")
+      set("1", "x", 1)
+      set("2", "x", 10)
+      set("1", "y", 2)
+      set("2", "y", 20)
+      rig:run()
+      assert.same({ x = 11, y = 22 }, rig:totals "workload")
+      assert.equal(2, #rig:undelivered())
+      compact()
+      rig.app:write("letter_spec.lua", rig.app:ok("dead-letters", "export", tostring(rig:undelivered()[1].position)))
+      local result = rig.app:shell [[DATABASE_URL='' "$MOONTIDE" test letter_spec.lua]]
+      assert.matches("not yet", result.out .. result.err)
+      rig:script(workload())
+      rig:reopen()
+      rig.host:retry { consumer = "workload", all = true }
+      rig:run()
+      assert.same({ y = 22 }, rig:totals "workload")
+      compact_to(2)
+    end)
+
+    it("tells listeners and sagas whether the read model leaves the key" .. slow, function()
+      start(SOURCE .. [[
+        local function agent(event) return event.type == "read-model.Changed" and event.payload.agent or nil end
+        return { tickets,
+          moontide.listener "notes" { source = "read-model:tickets", start = "beginning", key = agent, on = {
+            ["read-model.Retracted"] = function(event, ctx)
+              ctx:emit("Lost", { ctx.key, event.key, event.payload.n, event.leaves }, { key = "all" })
+            end } },
+          moontide.saga "desk" { source = "read-model:tickets", id = agent, starts = { "read-model.Changed" }, on = {
+            ["read-model.Changed"] = function(saga, event) saga.state.n = (saga.state.n or 0) + event.payload.n end,
+            ["read-model.Retracted"] = function(saga, event) saga.state.n = saga.state.n - event.payload.n end } } }]])
+      set("1", "x", 1)
+      set("1", "x", 2)
+      set("1", "y", 3)
+      rig:append("1", "Drop")
+      set("1", "z", 4)
+      rig:run()
+      local lost = {}
+      for i, event in ipairs(rig.host:emitted "Lost") do lost[i] = event.payload end
+      assert.same({ { "x", "1", 1, false }, { "x", "1", 2, true }, { "y", "1", 3, true } }, lost)
+      local states = {}
+      for _, row in ipairs(rig:query "SELECT saga_id, state_json FROM SAGA_INSTANCES") do
+        states[row.saga_id] = moontide.json.decode(row.state_json).n
+      end
+      assert.same({ x = 0, y = 0, z = 4 }, states)
+    end)
+
+    it("equals the source's totals with any batch size, diff and rebuild" .. slow, function()
+      local draw, tickets = seeded.new(), {}
+      local function change(count)
+        local events = {}
+        for i = 1, count do
+          local id = tostring(draw(12))
+          local agents = draw(4) == 1 and { "a" .. draw(2), "b" } or { "a" .. draw(4) }
+          tickets[id] = draw(5) > 1 and { agent = agents, n = draw(1000) } or nil
+          events[i] = { id, tickets[id] and "Set" or "Drop", tickets[id] }
+        end
+        rig:append_all(events)
+      end
+      local function check()
+        local totals = {}
+        for _, ticket in pairs(tickets) do
+          for _, agent in ipairs(ticket.agent) do totals[agent] = (totals[agent] or 0) + ticket.n end
+        end
+        rig:run()
+        assert.same(totals, rig:totals "workload")
+      end
+
+      start(workload())
+      for _, batch in ipairs { 1, 7, 500 } do
+        rig:reopen { batch = batch }
+        change(30)
+        rig:redeliver()
+        check()
+        rig.app:ok("diff", "workload")
+        rig.app:ok("rebuild", "workload", "--key", "b")
+        check()
+        change(10)
+        rig.host:rebuild(batch == 7 and "tickets" or "workload")
+        compact()
+        check()
+      end
+      change(30)
+      rig.app:ok("rebuild", "workload", "--side-by-side", "--restart")
+      compact()
+      check()
+      assert.is_truthy(rig:consumer "workload@shadow")
+      change(30)
+      check()
+    end)
+  end)
+end)
