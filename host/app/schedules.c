@@ -11,7 +11,6 @@
 #include "input/event_record.h"
 #include "model/typed/job_store.h"
 #include "model/typed/typed_emit.h"
-#include "script/script_schedule.h"
 
 #define BATCH      100 /* events per transaction with missed = "all" */
 #define FORMER_MAX 32  /* earlier digests that a row remembers */
@@ -74,7 +73,7 @@ enum status schedules_check(struct application *app,
         const struct schedule_declaration *s = &list->items[i];
         struct append_event event = make_event(s, 0, false, &arena);
         const struct event_type *type = typed_find(env.types, event.type);
-        const char *former = script_schedule_former(script, s);
+        const char *former = s->renamed_from;
         struct typed_event typed;
         size_t bad;
 
@@ -224,7 +223,7 @@ static const struct schedule_row *find_row(const struct change *c,
                                            const struct schedule_rows *rows)
 {
     const char *name = c->schedule->name;
-    const char *former = script_schedule_former(c->script, c->schedule);
+    const char *former = c->schedule->renamed_from;
     const struct schedule_row *row = schedule_store_find(rows, name);
 
     if (row == NULL && former != NULL)

@@ -12,6 +12,7 @@ enum schedule_missed { SCHEDULE_ONCE, SCHEDULE_ALL, SCHEDULE_SKIP };
 /** Owned by the script. */
 struct schedule_declaration {
     const char *name;
+    const char *renamed_from; /* or NULL */
     const char *file;
     int line;
     const char *timing; /* "0 3 * * * Europe/Oslo", "every 5m" */

@@ -11,7 +11,6 @@
 #include "script/declare/declare.h"
 #include "script/declare/declare_schedule.h"
 #include "script/declare/declare_warnings.h"
-#include "script/script_schedule.h"
 #include "script/vm/lua_call.h"
 #include "script/vm/source_bundle.h"
 #include "script/vm/source_set.h"
@@ -509,12 +508,6 @@ const struct schedule_declarations *
 script_schedules(const struct script *script)
 {
     return &script->set.schedules;
-}
-
-const char *script_schedule_former(const struct script *script,
-                                   const struct schedule_declaration *schedule)
-{
-    return script->set.former_schedules[schedule - script->set.schedules.items];
 }
 
 enum status script_schedule_next(const struct script *script,

@@ -55,7 +55,6 @@ struct declare_set {
     struct event_types event_types;
     struct publishers publishers;
     struct schedule_declarations schedules;
-    const char **former_schedules; /* per schedule: renamed_from, or NULL */
     struct inbox_declarations inboxes;
     struct source_declarations sources;
     int **steps; /* per event type: upcast functions, oldest revision first */

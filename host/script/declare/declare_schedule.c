@@ -8,6 +8,7 @@ static struct schedule_declaration take_schedule(const struct declare_build *b)
     const char *missed = declare_text(b, "missed").data;
     struct schedule_declaration schedule = {
         .name = declare_text(b, "name").data,
+        .renamed_from = declare_text(b, "former_name").data,
         .file = declare_text(b, "file").data,
         .line = (int)declare_integer(b, b->at, "line"),
         .timing = declare_text(b, "timing").data,
@@ -37,23 +38,19 @@ static struct schedule_declaration take_schedule(const struct declare_build *b)
 void declare_schedules(struct declare_build *b, int at)
 {
     struct schedule_declaration *items;
-    const char **former;
     size_t count;
 
     lua_getfield(b->L, at, "schedules");
     count = lua_objlen(b->L, -1);
     items = arena_alloc(b->set->arena, count * sizeof(*items) + 1);
-    former = arena_alloc(b->set->arena, count * sizeof(*former) + 1);
     for (size_t i = 0; i < count; i++) {
         lua_rawgeti(b->L, -1, (int)i + 1);
         b->at = lua_gettop(b->L);
         items[i] = take_schedule(b);
-        former[i] = declare_text(b, "former_name").data;
         lua_pop(b->L, 1);
     }
     lua_pop(b->L, 1);
     b->set->schedules = (struct schedule_declarations){items, count};
-    b->set->former_schedules = former;
 }
 
 struct search {
