@@ -113,6 +113,21 @@ dialect.each(function(database)
       assert.same({ A = both(1, 2), B = both(nil, 3) }, settled())
     end)
 
+    it("reads a source from its beginning if a rebuild came between its removal and its return #slow", function()
+      start(sums(BOTH))
+      store("A", 1)
+      emit("A", 2)
+      rig:run()
+      rig:script("return " .. sums('"event-store"', 'on_change = "rebuild",'))
+      rig.host:reload()
+      assert.same({ A = both(1) }, settled())
+      rig:script("return " .. sums(BOTH))
+      rig.app:moontide("run", "--until-idle")
+      rig.app:ok("resume", "sums", "--accept")
+      rig.host:reload()
+      assert.same({ A = both(1, 2) }, settled())
+    end)
+
     it("joins read model topics, and refuses a cycle through any source", function()
       local script = [[{ moontide.projection "sums" { source = { "read-model:a", "read-model:b" },
           on = { ["read-model.Changed"] = function(state, event) state[event.topic:sub(-1)] = event.payload.n end } },

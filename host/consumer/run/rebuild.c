@@ -4,6 +4,7 @@
 #include "consumer/core/sources.h"
 #include "consumer/run/checkpoint_cache.h"
 #include "consumer/store/code_mark.h"
+#include "consumer/store/former_sources.h"
 #include "consumer/store/transition.h"
 #include "consumer/store/undelivered.h"
 #include "sql_statements.h"
@@ -343,6 +344,10 @@ static enum status reset_all(struct consumer *c,
         status = next_epoch(c, lock->epoch, &epoch, diag);
     if (status == STATUS_OK)
         status = reset_checkpoints(c, epoch, force, &end, diag);
+    if (status == STATUS_OK)
+        status = former_sources_forget(env->db, env->catalog, c->row.id,
+                                       c->sources.names, c->sources.count,
+                                       epoch, diag);
     if (status != STATUS_OK)
         return status;
     result->changed = true;
