@@ -67,6 +67,42 @@ void table_sources_open(struct application *app)
         }));
 }
 
+/* Both are shallow copies of the application. Each has its own sources. */
+struct preview {
+    struct application running, next;
+};
+
+/* An unchanged source keeps its connection and its mark. */
+static struct topic *find_previewed(void *arg, const char *topic)
+{
+    struct preview *p = arg;
+    const char *name = topic_table_source(topic);
+    const struct source_declaration *running = find(&p->running, name);
+    const struct source_declaration *next = find(&p->next, name);
+    const bool same = next == NULL ||
+                      (running != NULL &&
+                       strcmp(running->text[SOURCE_SIGNATURE],
+                              next->text[SOURCE_SIGNATURE]) == 0);
+
+    return topics_find(same ? &p->running.topics : &p->next.topics, topic);
+}
+
+enum status table_sources_preview(struct application *app,
+                                  struct script *script, table_sources_fn fn,
+                                  struct diag *diag)
+{
+    struct preview p = {*app, *app};
+    enum status status;
+
+    p.next.script = script;
+    table_sources_open(&p.next);
+    app->topics.tables = (struct topic_finder){find_previewed, &p};
+    status = fn(app, script, diag);
+    app->topics.tables = p.running.topics.tables;
+    table_sources_close(&p.next);
+    return status;
+}
+
 void table_sources_close(struct application *app)
 {
     source_list_free(app->topics.tables.arg);

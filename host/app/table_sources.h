@@ -11,6 +11,16 @@
 void table_sources_open(struct application *app);
 void table_sources_close(struct application *app);
 
+typedef enum status (*table_sources_fn)(struct application *app,
+                                        const struct script *script,
+                                        struct diag *diag);
+
+/** Calls `fn` while app->topics has the sources of `script`, which is not
+ * running yet. The sources of the running consumers do not change. */
+enum status table_sources_preview(struct application *app,
+                                  struct script *script, table_sources_fn fn,
+                                  struct diag *diag) MUST_CHECK;
+
 /** Does not connect. CONFIG if a URL in `databases` needs a missing module. */
 enum status table_sources_check(const struct application *app,
                                 struct diag *diag) MUST_CHECK;

@@ -3,6 +3,7 @@
 #include "app/projection_deploy.h"
 #include "app/projection_rename.h"
 #include "app/side_by_side.h"
+#include "app/table_sources.h"
 #include "base/log_limit.h"
 #include "base/memory.h"
 #include "consumer/core/declared.h"
@@ -237,6 +238,19 @@ static enum status claim(struct host *host, const struct deployment *deployment,
     return status == STATUS_OK ? deployment_claim(deployment, diag) : status;
 }
 
+static enum status deploy_projections(struct application *app,
+                                      struct script *script, struct diag *diag)
+{
+    enum status status = table_sources_preview(app, script, projection_deploy,
+                                               diag);
+
+    /* Only a new source can be unavailable. The worker would retry that error
+     * forever, and none of its consumers would run meanwhile. */
+    if (status == STATUS_UNAVAILABLE)
+        status = diag->status = STATUS_REFUSED;
+    return status;
+}
+
 void host_contest(struct host *host, bool accept,
                   struct deployment_contest *contest)
 {
@@ -266,7 +280,7 @@ enum status host_switch(struct host *host, struct script *script,
     if (status != STATUS_OK)
         return status;
     if (!terms->checked)
-        status = projection_deploy(app, script, diag);
+        status = deploy_projections(app, script, diag);
     /* The conflict has already been retried, and no consumer runs while a
      * reload waits, so refuse the reload. */
     if (status == STATUS_CONFLICT) {
