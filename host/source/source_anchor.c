@@ -4,9 +4,8 @@
 #include "source/source_piece.h"
 #include "source/source_row.h"
 
-#define ROWS        4
-#define DIGEST_BITS 15
-#define DIGEST_MAX  ((1 << DIGEST_BITS) - 1)
+/* Rows with a time differ after a restore, so this many of them suffice. */
+#define NEAR_ROWS 4
 
 /* A shorter id may come from a counter, which a restore also resets. */
 #define UNIQUE_ID_LEN 20
@@ -24,6 +23,7 @@ struct reading {
     const struct source_part *part;
     struct arena arena;
     struct source_anchor old, next; /* as the table has them now */
+    bool found;                     /* `next` has a row */
 };
 
 static uint64_t mix(uint64_t hash, struct text text)
@@ -33,27 +33,33 @@ static uint64_t mix(uint64_t hash, struct text text)
 
 /* Uses as little as identifies the row, because users erase personal data from
  * payloads. The time is parsed, because its text depends on the time zone. */
-static int64_t digest_of(const struct source_row *row, int64_t time)
+static struct source_anchor_row digest_of(const struct source_row *row,
+                                          int64_t time)
 {
     const struct text *cells = row->cells;
-    uint64_t hash = mix(0, cells[SOURCE_ID]);
+    const bool has_id = cells[SOURCE_ID].len >= UNIQUE_ID_LEN;
+    uint64_t identity = mix(0, cells[SOURCE_ID]), whole;
 
-    if (cells[SOURCE_ID].len < UNIQUE_ID_LEN) {
-        hash = mix(hash, cells[SOURCE_KEY]);
-        hash = mix(hash, cells[SOURCE_TYPE]);
-        hash = mix(hash, cells[SOURCE_SEQUENCE]);
-        hash = time != 0 ? hash ^ (uint64_t)time
-                         : mix(hash, cells[SOURCE_PAYLOAD]);
+    if (!has_id) {
+        identity = mix(identity, cells[SOURCE_KEY]);
+        identity = mix(identity, cells[SOURCE_TYPE]);
+        identity = mix(identity, cells[SOURCE_SEQUENCE]) ^ (uint64_t)time;
     }
-    return (int64_t)(hash % DIGEST_MAX) + 1;
+    whole = has_id || time != 0 ? identity
+                                : mix(identity, cells[SOURCE_PAYLOAD]);
+    return (struct source_anchor_row){(uint16_t)(identity % UINT16_MAX + 1),
+                                      (uint16_t)(whole % UINT16_MAX + 1)};
 }
 
-static void put(struct source_anchor *anchor, int64_t position, int64_t digest)
+static bool put(struct source_anchor *anchor, int64_t position,
+                struct source_anchor_row digest)
 {
     const int64_t slot = anchor->position - position;
 
-    if (slot >= 0 && slot < ROWS)
-        anchor->rows |= digest << (slot * DIGEST_BITS);
+    if (slot < 0 || slot >= SOURCE_ANCHOR_ROWS)
+        return false;
+    anchor->rows[slot] = digest;
+    return true;
 }
 
 static enum status take_row(void *arg, const struct text *cells,
@@ -62,7 +68,7 @@ static enum status take_row(void *arg, const struct text *cells,
     struct reading *r = arg;
     struct source_row row = {.position = 0};
     struct message message;
-    int64_t digest;
+    struct source_anchor_row digest;
     enum status status = source_table_position(*cells++, &row.position, diag);
 
     if (status != STATUS_OK)
@@ -73,10 +79,10 @@ static enum status take_row(void *arg, const struct text *cells,
     source_row_message(r->declared, &row, 1, &r->arena, &message);
     digest = digest_of(&row,
                        message.flaw.data == NULL ? message.occurred_at : 0);
-    put(&r->old, row.position, digest);
+    (void)put(&r->old, row.position, digest);
     /* An invalid row is likely to be corrected, unless `map` converts it. */
     if (message.flaw.data == NULL || r->declared->maps)
-        put(&r->next, row.position, digest);
+        r->found |= put(&r->next, row.position, digest);
     return STATUS_OK;
 }
 
@@ -86,9 +92,16 @@ static enum status read_part(struct source_table *table, struct reading *r,
 {
     const char *const *content = r->part->content;
     const char *position = content[SOURCE_POSITION];
+    const int64_t rows = content[SOURCE_OCCURRED_AT] != NULL
+                             ? NEAR_ROWS
+                             : SOURCE_ANCHOR_ROWS;
+    const bool rises = r->old.position < r->next.position;
+    const int64_t low = rises ? r->old.position : r->next.position;
+    const int64_t high = rises ? r->next.position : r->old.position;
     const struct db_value params[] = {
-        db_integer(r->old.position - ROWS + 1), db_integer(r->old.position),
-        db_integer(r->next.position - ROWS + 1), db_integer(r->next.position)};
+        db_integer(low - rows + 1), db_integer(low),
+        db_integer((high - rows > low ? high - rows : low) + 1),
+        db_integer(high)};
 
     buffer_clear(&table->sql);
     buffer_printf(&table->sql, "SELECT %s", position);
@@ -97,10 +110,7 @@ static enum status read_part(struct source_table *table, struct reading *r,
             buffer_append_string(&table->sql, ", ");
             source_piece_select(table, r->part, roles[i]);
         }
-    buffer_printf(&table->sql,
-                  " FROM %s t WHERE %s BETWEEN ?1 AND ?2"
-                  " OR %s BETWEEN ?3 AND ?4",
-                  r->part->name, position, position);
+    source_table_ranges(table, r->part, 2);
     return source_table_run(table, params, 4, take_row, r, diag);
 }
 
@@ -115,18 +125,35 @@ static int64_t columns_of(const struct source_table *table)
     return (int64_t)(hash >> 1);
 }
 
-/* A restore replaces the newest rows, so one changed row before an unchanged
- * one is an update. */
-static bool is_replaced(int64_t before, int64_t now)
+static bool is_repeated(const struct source_anchor_row *rows, size_t slot)
 {
-    int compared = 0, changed = 0;
+    for (size_t i = 0; i < SOURCE_ANCHOR_ROWS; i++)
+        if (i != slot && rows[i].whole == rows[slot].whole)
+            return true;
+    return false;
+}
 
-    for (; before != 0; before >>= DIGEST_BITS, now >>= DIGEST_BITS) {
-        if ((before & DIGEST_MAX) == 0 || (now & DIGEST_MAX) == 0)
+/*
+ * A restore replaces the newest rows, so a changed row before an unchanged one
+ * is an update. An unchanged row proves nothing if the writers repeat its
+ * values. Several changed rows also reveal a restore, but the payloads of older
+ * rows do not count, because users erase those for all rows of a key.
+ */
+static bool is_replaced(const struct source_anchor_row *before,
+                        const struct source_anchor_row *now)
+{
+    bool proven = false;
+    int changed = 0;
+
+    for (size_t i = 0; i < SOURCE_ANCHOR_ROWS; i++) {
+        if (before[i].whole == 0 || now[i].whole == 0)
             continue;
-        compared++;
-        changed += (before & DIGEST_MAX) != (now & DIGEST_MAX);
-        if (changed == compared || changed > 1)
+        if (before[i].whole == now[i].whole) {
+            proven |= !is_repeated(before, i);
+            continue;
+        }
+        changed += i < NEAR_ROWS || before[i].identity != now[i].identity;
+        if (!proven || changed > 1)
             return true;
     }
     return false;
@@ -150,7 +177,7 @@ enum status source_anchor_move(struct source_anchor *anchor,
     arena_free(&r.arena);
     *same = status != STATUS_OK || anchor->columns != r.next.columns ||
             !is_replaced(anchor->rows, r.old.rows);
-    if (status == STATUS_OK && *same && r.next.rows != 0)
+    if (status == STATUS_OK && *same && r.found)
         *anchor = r.next;
     return status;
 }

@@ -8,12 +8,19 @@
 
 #include "source/source_table.h"
 
+#define SOURCE_ANCHOR_ROWS 32
+
+/** Both digests are 0 if the position has no row. */
+struct source_anchor_row {
+    uint16_t identity; /* of the columns that users hardly ever update */
+    uint16_t whole;    /* also of the payload, if the row has no id or time */
+};
+
 /** All zeros if no row is known. */
 struct source_anchor {
     int64_t position;
-    /* Four digests of 15 bits. The lowest is that of `position`, and the others
-     * are those of the positions before it. 0: no row. */
-    int64_t rows;
+    /* The row at `position`, and then the rows at the positions before it. */
+    struct source_anchor_row rows[SOURCE_ANCHOR_ROWS];
     int64_t columns; /* a digest of the columns that `rows` was computed from */
 };
 

@@ -323,28 +323,27 @@ static enum status take_position(void *arg, const struct text *cells,
     return status;
 }
 
-/* Pads the list by repeating the last hole, so that every query has the same
- * text. */
+/* Pads the list with position 0, which no row has, so that few statements are
+ * prepared. */
 static enum status probe_part(struct source_table *table,
                               const struct source_part *part,
                               const struct source_request *request, size_t from,
                               struct source_chunk *chunk, struct diag *diag)
 {
-    const char *position = part->content[SOURCE_POSITION];
     struct db_value params[2 * HOLES_PER_QUERY];
     size_t count = rounded(request->nholes - from);
 
     count = count < HOLES_PER_QUERY ? count : HOLES_PER_QUERY;
     buffer_clear(&table->sql);
-    buffer_printf(&table->sql, "SELECT %s FROM %s t WHERE", position,
-                  part->name);
+    buffer_printf(&table->sql, "SELECT %s", part->content[SOURCE_POSITION]);
+    source_table_ranges(table, part, count);
     for (size_t i = 0; i < count; i++) {
-        size_t at = from + i < request->nholes ? from + i : request->nholes - 1;
+        const struct event_hole *hole = from + i < request->nholes
+                                            ? &request->holes[from + i]
+                                            : NULL;
 
-        params[2 * i] = db_integer(request->holes[at].first);
-        params[2 * i + 1] = db_integer(request->holes[at].last);
-        buffer_printf(&table->sql, "%s %s BETWEEN ?%zu AND ?%zu",
-                      i > 0 ? " OR" : "", position, 2 * i + 1, 2 * i + 2);
+        params[2 * i] = db_integer(hole != NULL ? hole->first : 0);
+        params[2 * i + 1] = db_integer(hole != NULL ? hole->last : 0);
     }
     return source_table_run(table, params, 2 * count, take_position, chunk,
                             diag);

@@ -43,9 +43,11 @@ static enum status query(void *self, struct text sql,
                          source_row_fn fn, void *arg, struct diag *diag)
 {
     const struct linked_reader *reader = self;
+    const struct link_syntax syntax = {reader->link->numbered,
+                                       reader->product == LINK_SQL_SERVER};
     struct link_statement statement;
-    enum status status = link_text_bind(
-        sql, params, nparams, reader->link->numbered, &statement, diag);
+    enum status status = link_text_bind(sql, params, nparams, syntax,
+                                        &statement, diag);
 
     if (status == STATUS_OK)
         status = reader->link->query(reader->connection, statement.sql.data,
@@ -94,6 +96,7 @@ enum status source_linked_open(const char *url, struct source_reader *reader,
         .ops = &linked_ops,
         .self = self,
         .short_values = opened.product == LINK_HSQLDB,
+        .scans_for_or = opened.product == LINK_H2,
         .limit = opened.product == LINK_SQL_SERVER ? SOURCE_TOP
                                                    : SOURCE_FETCH_FIRST,
     };

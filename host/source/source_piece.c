@@ -3,11 +3,6 @@
 /* In UTF-16 units or bytes. The server sends a byte as four characters. */
 #define PIECE_LENGTH ((size_t)16000)
 
-static bool is_document(enum source_role role)
-{
-    return role == SOURCE_PAYLOAD || role == SOURCE_METADATA;
-}
-
 /* Appends 1 if a boundary at `index` would split a surrogate pair, else 0. */
 static void add_shift(struct buffer *sql, const char *content, size_t index)
 {
@@ -34,7 +29,7 @@ static void add_piece(struct buffer *sql, const char *content, size_t from)
 void source_piece_select(struct source_table *table,
                          const struct source_part *part, enum source_role role)
 {
-    if (table->reader.short_values && is_document(role))
+    if (part->unbounded[role])
         add_piece(&table->sql, part->content[role], 1);
     else
         buffer_append_string(&table->sql, part->content[role]);
@@ -104,7 +99,7 @@ enum status source_piece_complete(struct source_table *table,
 
     for (enum source_role role = 0; status == STATUS_OK && role < SOURCE_ROLES;
          role++) {
-        if (is_document(role) && may_continue(row->cells[role].len))
+        if (part->unbounded[role] && may_continue(row->cells[role].len))
             status = complete_cell(table, part, row, role, arena, diag);
         *bytes += row->cells[role].len;
     }

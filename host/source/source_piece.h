@@ -1,6 +1,7 @@
 /*
- * Source piece -- reads a long payload or metadata in several queries. HSQLDB's
- * server closes the connection if one value has more than 65,535 bytes.
+ * Source piece -- reads a long value in several queries. HSQLDB's server
+ * closes the connection if one value has more than 65,535 bytes, so its catalog
+ * query marks the columns of text and bytes as `unbounded`.
  */
 #ifndef HOST_SOURCE_SOURCE_PIECE_H
 #define HOST_SOURCE_SOURCE_PIECE_H
@@ -8,8 +9,8 @@
 #include "source/source_row.h"
 #include "source/source_table.h"
 
-/** Appends the expression for a column to table->sql. If the reader has
- * `short_values`, the expression may read only the value's first piece. */
+/** Appends the expression for a column to table->sql. For an unbounded column,
+ * the expression reads only the value's first piece. */
 void source_piece_select(struct source_table *table,
                          const struct source_part *part, enum source_role role);
 

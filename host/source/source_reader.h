@@ -52,6 +52,7 @@ struct source_reader {
     void *self;
     enum source_limit limit;
     bool one_writer;   /* transactions that write never overlap */
+    bool scans_for_or; /* ranges that are joined by OR cannot use an index */
     bool short_values; /* see source_piece.h */
 };
 

@@ -2,13 +2,16 @@
 
 #include "schema/schema.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 static const struct db_column columns[] = {
     {"source_name", DB_TEXT, DB_KEY},
     {"high_water_mark", DB_INT64, DB_SET},
     {"topic_start", DB_INT64, DB_SET},
     {"first_position", DB_INT64, DB_SET},
     {"anchor_position", DB_INT64, DB_SET},
-    {"anchor_rows", DB_INT64, DB_SET},
+    {"anchor_rows", DB_TEXT, DB_SET},
     {"anchor_columns", DB_INT64, DB_SET},
 };
 
@@ -16,6 +19,32 @@ static struct db_table table_of(const struct names *names)
 {
     return (struct db_table){names->table[TABLE_SOURCES], columns,
                              sizeof(columns) / sizeof(columns[0]), DB_HOST};
+}
+
+/* Each row of the anchor is stored as eight hexadecimal digits. */
+#define ROW_DIGITS ((size_t)8)
+#define ROWS_SIZE  (SOURCE_ANCHOR_ROWS * ROW_DIGITS + 1)
+
+static const char *encode_rows(const struct source_anchor_row *rows,
+                               char text[ROWS_SIZE])
+{
+    for (size_t i = 0; i < SOURCE_ANCHOR_ROWS; i++)
+        (void)snprintf(text + i * ROW_DIGITS, ROW_DIGITS + 1, "%04x%04x",
+                       rows[i].identity, rows[i].whole);
+    return text;
+}
+
+static void decode_rows(struct text text, struct source_anchor_row *rows)
+{
+    for (size_t i = 0; text.len == ROWS_SIZE - 1 && i < SOURCE_ANCHOR_ROWS;
+         i++) {
+        char digits[ROW_DIGITS + 1] = "";
+        unsigned long value = strtoul(
+            memcpy(digits, text.data + i * ROW_DIGITS, ROW_DIGITS), NULL, 16);
+
+        rows[i] = (struct source_anchor_row){(uint16_t)(value >> 16),
+                                             (uint16_t)value};
+    }
 }
 
 static enum status take_row(void *arg, size_t index, struct db_rows *row,
@@ -28,8 +57,9 @@ static enum status take_row(void *arg, size_t index, struct db_rows *row,
     stored->mark = db_get_int64(row, 0);
     stored->start = db_get_int64(row, 1);
     stored->origin = db_get_int64(row, 2);
-    stored->anchor = (struct source_anchor){
-        db_get_int64(row, 3), db_get_int64(row, 4), db_get_int64(row, 5)};
+    stored->anchor.position = db_get_int64(row, 3);
+    decode_rows(db_get_text(row, 4), stored->anchor.rows);
+    stored->anchor.columns = db_get_int64(row, 5);
     return STATUS_OK;
 }
 
@@ -55,13 +85,15 @@ enum status source_store_write(struct db *db, const struct names *names,
                                struct diag *diag)
 {
     const struct db_table table = table_of(names);
-    const struct db_value values[] = {db_string(topic),
-                                      db_integer(stored->mark),
-                                      db_integer(stored->start),
-                                      db_integer(stored->origin),
-                                      db_integer(stored->anchor.position),
-                                      db_integer(stored->anchor.rows),
-                                      db_integer(stored->anchor.columns)};
+    char rows[ROWS_SIZE];
+    const struct db_value values[] = {
+        db_string(topic),
+        db_integer(stored->mark),
+        db_integer(stored->start),
+        db_integer(stored->origin),
+        db_integer(stored->anchor.position),
+        db_string(encode_rows(stored->anchor.rows, rows)),
+        db_integer(stored->anchor.columns)};
     enum status status = db_begin(db, diag);
 
     if (status == STATUS_OK)

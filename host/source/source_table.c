@@ -7,7 +7,7 @@ enum { FOUND_TABLE, FOUND_NAME, FOUND_CONTENT, FOUND_KIND, FOUND_INDEXED };
 
 struct found_column {
     const char *name, *content;
-    bool is_json, is_text, indexed;
+    bool is_json, is_text, is_long, indexed;
 };
 
 struct found_table {
@@ -50,6 +50,7 @@ static enum status take_column(void *arg, const struct text *cells,
         .content = arena_string(found->arena, cells[FOUND_CONTENT]),
         .is_json = text_equal(cells[FOUND_KIND], TEXT_LITERAL("json")),
         .is_text = text_equal(cells[FOUND_KIND], TEXT_LITERAL("text")),
+        .is_long = text_equal(cells[FOUND_KIND], TEXT_LITERAL("long")),
         .indexed = text_equal(cells[FOUND_INDEXED], TEXT_LITERAL("1")),
     };
     return STATUS_OK;
@@ -151,6 +152,7 @@ static enum status add_part(struct source_table *table, struct text names,
         part.content[role] = column->content;
         part.checked_json[role] = column->is_json;
         part.plain_text[role] = column->is_text;
+        part.unbounded[role] = column->is_long && role != SOURCE_POSITION;
         if (role == SOURCE_POSITION) {
             part.position_column = column->name;
             part.indexed = column->indexed;
@@ -240,6 +242,23 @@ void source_table_order(struct source_table *table,
         buffer_printf(&table->sql, " LIMIT %zu", limit);
     else if (table->reader.limit == SOURCE_FETCH_FIRST)
         buffer_printf(&table->sql, " FETCH FIRST %zu ROWS ONLY", limit);
+}
+
+void source_table_ranges(struct source_table *table,
+                         const struct source_part *part, size_t count)
+{
+    struct buffer *sql = &table->sql, next = BUFFER_EMPTY;
+
+    buffer_printf(sql, " FROM %s t WHERE", part->name);
+    if (table->reader.scans_for_or && part->indexed)
+        buffer_printf(&next, " UNION ALL %s", sql->data);
+    else
+        buffer_append_string(&next, " OR");
+    for (size_t i = 0; i < count; i++)
+        buffer_printf(sql, "%s %s BETWEEN ?%zu AND ?%zu",
+                      i > 0 ? next.data : "", part->content[SOURCE_POSITION],
+                      2 * i + 1, 2 * i + 2);
+    buffer_free(&next);
 }
 
 enum status source_table_run(struct source_table *table,

@@ -16,6 +16,7 @@ struct source_part {
     const char *content[SOURCE_ROLES];
     bool checked_json[SOURCE_ROLES]; /* the column's type allows only JSON */
     bool plain_text[SOURCE_ROLES];   /* it can be compared with any text */
+    bool unbounded[SOURCE_ROLES];    /* see source_piece.h */
     bool indexed;                    /* an index starts with the position */
 };
 
@@ -53,6 +54,11 @@ void source_table_select(struct source_table *table, size_t limit);
 /** Ends the query of source_table_select with the order by position. */
 void source_table_order(struct source_table *table,
                         const struct source_part *part, size_t limit);
+/** Ends table->sql, which is a SELECT without FROM, so that it reads `count`
+ * ranges of positions. The ranges are the parameter pairs, and must not
+ * overlap. */
+void source_table_ranges(struct source_table *table,
+                         const struct source_part *part, size_t count);
 /** Runs table->sql. */
 enum status source_table_run(struct source_table *table,
                              const struct db_value *params, size_t nparams,

@@ -18,7 +18,7 @@ static void require(bool condition)
         abort();
 }
 
-static void check_marks(struct text sql)
+static void check_marks(struct text sql, bool brackets)
 {
     struct db_value params[NPARAMS];
     struct link_statement plain, numbered;
@@ -27,10 +27,13 @@ static void check_marks(struct text sql)
 
     for (int i = 0; i < NPARAMS; i++)
         params[i] = db_integer(i + 1);
-    status = link_text_bind(sql, params, NPARAMS, false, &plain, &diag);
+    status = link_text_bind(sql, params, NPARAMS,
+                            (struct link_syntax){false, brackets}, &plain,
+                            &diag);
     require(status == STATUS_OK || status == STATUS_INVALID);
-    require(link_text_bind(sql, params, NPARAMS, true, &numbered, &diag) ==
-            status);
+    require(link_text_bind(sql, params, NPARAMS,
+                           (struct link_syntax){true, brackets}, &numbered,
+                           &diag) == status);
     require(plain.nparams == numbered.nparams);
     if (status == STATUS_OK) {
         size_t at = 0, marks = 0;
@@ -102,7 +105,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct arena arena = ARENA_EMPTY;
     struct buffer out = BUFFER_EMPTY;
 
-    check_marks(bytes);
+    check_marks(bytes, false);
+    check_marks(bytes, true);
     check_round_trips(bytes, &arena);
     /* Malformed text must not overrun a buffer. */
     (void)link_text_widen(&arena, bytes);

@@ -33,6 +33,33 @@ dialect.each(function(database)
       assert.same({ A = "1 2 4 5" }, app:seen())
     end)
 
+    for name, differing in pairs {
+      ["repeat one row"] = { { { "A", 4 } }, { { "A", 5 } } },
+      ["follow other streams"] = { { { "B", 4 }, { "C", 5 } }, { { "D", 4 }, { "E", 5 } } },
+    } do
+      it("notices a restore although the newest rows look the same and " .. name, function()
+        local function fill(rows)
+          local all = { unpack(rows) }
+          for i = 1, 6 do all[#all + 1] = { "T", #rows == 1 and 0 or i } end
+          for i, row in ipairs(all) do row.at = 3 + i end
+          app.shop:execute("DELETE FROM events WHERE seq > 3;" .. source.insert(all))
+        end
+        fill(differing[1])
+        app:drain()
+        fill(differing[2])
+        assert.matches(RESTORED, app:moontide("run", "--until-idle").err)
+      end)
+    end
+
+    it("ignores the erased payloads of a key", function()
+      app:add { { "B", 4 }, { "B", 5 }, { "B", 6 }, { "B", 7 } }
+      app:drain()
+      app.shop:execute "UPDATE events SET body = '{}' WHERE stream = 'A'"
+      app:add { { "B", 8 } }
+      app:drain()
+      assert.equal("4 5 6 7 8", app:seen().B)
+    end)
+
     it("halts the consumers of a running host", function()
       app:start "run"
       app:add { { "A", 9 } }
@@ -113,6 +140,41 @@ dialect.each(function(database)
         rename("store", 'key = function(event) return event.aggregate_id end,')
         assert.matches("DECLARATION_CHANGED", app:moontide("run", "--until-idle").err)
         app:ok("resume", "seen", "--accept")
+      end)
+
+      it("forgets the former name's checkpoints in a rebuild", function()
+        rename "store"
+        app:ok("rebuild", "seen")
+        app:drain()
+        assert.same({ { source_name = "table:store" } },
+          app.db:query "SELECT DISTINCT source_name FROM CONSUMER_CHECKPOINTS")
+        rename "shop"
+        app:moontide("run", "--until-idle")
+        assert.equal(3, app:moontide("resume", "seen", "--accept").code)
+      end)
+
+      for _, mode in ipairs { "rebuild", "side-by-side" } do
+        it("is replayed after a reload with on_change = " .. mode, function()
+          local options = ("on_change = %q,"):format(mode)
+          rename("shop", options)
+          app:start "run"
+          app:await("A", "1 2 3 4")
+          app.shop:execute "DELETE FROM events WHERE seq = 2"
+          rename("store", options)
+          app:ok("reload", "--accept")
+          app:add { { "A", 5 } }
+          app:await("A", "1 3 4 5")
+        end)
+      end
+
+      it("keeps running if a reload names a source that cannot be read", function()
+        app:start "run"
+        app:await("A", "1 2 3 4")
+        app.fields = app.fields:gsub('"events"', '"absent"')
+        rename("store", 'on_change = "rebuild",')
+        assert.matches("source 'store': the database has no table absent", app:moontide("reload").err)
+        app:add { { "A", 5 } }
+        app:await("A", "1 2 3 4 5")
       end)
 
       it("refuses reload --accept, and keeps running", function()

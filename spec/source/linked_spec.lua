@@ -158,6 +158,18 @@ for _, kind in ipairs(KINDS) do
       assert.same({}, app:letters())
     end)
 
+    it("makes a dead letter of a row with a very long key or type", function()
+      execute(all_types, [[CREATE TABLE events (seq INT PRIMARY KEY, stream CLOB, kind VARCHAR(99999), body CLOB);
+        INSERT INTO events VALUES (1, REPEAT('k', 70000), 'Added', '{"n":1}'), (2, 'A', REPEAT('t', 70000), '{"n":2}'),
+          (3, 'A', 'Added', '{"n":3}');]])
+      app:declare [[database = "shop", table = "events", ordered = true,
+        columns = { position = "seq", key = "stream", type = "kind", payload = "body" }]]
+      app:drain()
+      assert.same({ A = "3" }, app:seen())
+      assert.matches("^1 row: the row's key", app:letters()[1])
+      if kind.is_hsqldb then assert.matches("^2 row: the row's type", app:letters()[2]) end
+    end)
+
     if kind.is_hsqldb then
       it("needs only SELECT, and continues after a restart of the server", function()
         execute(append("'A'", 1), [[CREATE USER "reader" PASSWORD 'word'; GRANT SELECT ON EVENT_STORE TO "reader";

@@ -13,7 +13,7 @@ static bool is_digit_at(struct text sql, size_t i)
 /* ODBC and HSQLDB bind by position. HSQLDB does so even if the marks have
  * numbers. */
 enum status link_text_bind(struct text sql, const struct db_value *params,
-                           size_t nparams, bool numbered,
+                           size_t nparams, struct link_syntax syntax,
                            struct link_statement *statement, struct diag *diag)
 {
     char quote = '\0';
@@ -25,6 +25,11 @@ enum status link_text_bind(struct text sql, const struct db_value *params,
 
         if (quote == '\0' && (c == '\'' || c == '"'))
             quote = c;
+        else if (quote == '\0' && c == '[' && syntax.brackets)
+            quote = ']';
+        else if (c == ']' && quote == c && i + 1 < sql.len &&
+                 sql.data[i + 1] == c) /* an escaped bracket */
+            buffer_append_char(&statement->sql, sql.data[i++]);
         else if (c == quote)
             quote = '\0';
         if (c != '?' || quote != '\0' || !is_digit_at(sql, i + 1)) {
@@ -40,7 +45,7 @@ enum status link_text_bind(struct text sql, const struct db_value *params,
         statement->params = mem_grow(statement->params, statement->nparams + 1,
                                      sizeof(*params));
         statement->params[statement->nparams++] = params[number - 1];
-        if (numbered)
+        if (syntax.numbered)
             buffer_printf(&statement->sql, "$%zu", statement->nparams);
         else
             buffer_append_char(&statement->sql, '?');

@@ -15,11 +15,15 @@ struct link_statement {
     size_t nparams;
 };
 
-/** Gives each ?N outside quotes a parameter of its own, marked with ?, or with
- * $1, $2 ... if `numbered`. INVALID if parameter N does not exist. Free
- * *statement even after a failure. */
+struct link_syntax {
+    bool numbered; /* the marks are $1, $2 ... instead of ? */
+    bool brackets; /* [NAME] is a quoted name, as in SQL Server */
+};
+
+/** Gives each ?N outside quotes a parameter and a mark of its own. INVALID if
+ * parameter N does not exist. Free *statement even after a failure. */
 enum status link_text_bind(struct text sql, const struct db_value *params,
-                           size_t nparams, bool numbered,
+                           size_t nparams, struct link_syntax syntax,
                            struct link_statement *statement,
                            struct diag *diag) MUST_CHECK;
 void link_statement_free(struct link_statement *statement);

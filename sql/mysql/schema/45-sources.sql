@@ -7,7 +7,7 @@ CREATE TABLE IF NOT EXISTS ${sources_table} (
     topic_start     BIGINT NOT NULL,
     first_position  BIGINT NOT NULL,
     anchor_position BIGINT NOT NULL,
-    anchor_rows     BIGINT NOT NULL,
+    anchor_rows     TEXT NOT NULL,
     anchor_columns  BIGINT NOT NULL
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4
   COLLATE utf8mb4_nopad_bin;

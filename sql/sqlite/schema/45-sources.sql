@@ -7,7 +7,7 @@ CREATE TABLE IF NOT EXISTS ${sources_table} (
     topic_start     INTEGER NOT NULL,
     first_position  INTEGER NOT NULL,
     anchor_position INTEGER NOT NULL,
-    anchor_rows     INTEGER NOT NULL,
+    anchor_rows     TEXT NOT NULL,
     anchor_columns  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
 
