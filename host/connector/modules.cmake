@@ -36,3 +36,7 @@ connector_module(nats libcurl openssl)
 connector_module(redis hiredis libcurl)
 connector_module(mongodb libmongoc-1.0)
 connector_module(odbc odbc)
+# A module must not need the program's symbols, which the Lua module does not export.
+if(TARGET connector_odbc)
+  target_sources(connector_odbc PRIVATE host/db/link/link_text.c)
+endif()
