@@ -1,5 +1,6 @@
 #include "admin/history.h"
 
+#include "admin/scope_warnings.h"
 #include "base/json.h"
 #include "base/json_member.h"
 #include "base/memory.h"
@@ -111,16 +112,32 @@ static void write_sample(struct buffer *out, const struct status_report *report)
     buffer_append_char(out, '}');
 }
 
+/* This thread logs the warnings, because only it loads each version of the
+ * scripts without a request. */
+static void warn_about_scopes(const struct application *app)
+{
+    struct arena arena = ARENA_EMPTY;
+
+    for (const char *const *w = admin_scope_warnings(app, NULL, &arena);
+         *w != NULL; w++)
+        log_write(&app->log, LOG_WARN, &(struct log_about){.every = true}, "%s",
+                  *w);
+    arena_free(&arena);
+}
+
 /* A failure leaves a gap in the history. The status report shows the cause. */
 static bool take_sample(struct admin_history *history, struct sample *sample)
 {
     struct admin_session *session = &history->session;
     struct status_request request = {.consumer = NULL};
     struct status_report report;
+    const unsigned generation = session->generation;
     struct diag diag;
     enum status status = admin_session_refresh(session, history->options,
                                                &diag);
 
+    if (session->generation != generation)
+        warn_about_scopes(&session->app);
     if (status != STATUS_OK)
         return false;
     request.declarations = script_declarations(session->app.script,

@@ -1,3 +1,4 @@
+#include "admin/scope_warnings.h"
 #include "app/publishing.h"
 #include "app/schedules.h"
 #include "cli/check_saga.h"
@@ -12,7 +13,6 @@
 #include "base/json.h"
 #include "base/json_member.h"
 #include "cli/check_source.h"
-#include "cli/check_warnings.h"
 
 #include <inttypes.h>
 
@@ -582,7 +582,7 @@ enum status cli_check(struct cli *cli, struct diag *diag)
         application_close(&app);
         return status;
     }
-    warnings = check_warnings(&app, &arena);
+    warnings = admin_scope_warnings(&app, script_warnings(app.script), &arena);
     if (cli->json)
         write_json(app.settings, app.script, warnings, &out);
     else if (cli->quiet)

@@ -64,8 +64,8 @@ dialect.each(function(database)
   end)
 end)
 
-describe("moontide check", function()
-  it("warns about scopes with former or unknown names", function()
+describe("the scopes of tokens", function()
+  it("get a warning from check and from the server if a name is former or unknown", function()
     local app = application.new { handlers = { ["spec.lua"] = AFTER }, config = [[
       admin = { tokens = { shop = { token = "shop", scopes = { "read-models:totals", "read-models:balances",
         "read-models:balance", "commands:counter", "commands:invoice", "events:counters", "write:invoice" } } } }]] }
@@ -78,5 +78,8 @@ describe("moontide check", function()
       scope .. "'commands:invoice' names no declared aggregate",
       scope .. "'events:counters' names no declared aggregate; did you mean 'counter'?",
     }, app:json("check").warnings)
+    local api = http.serve(app)
+    api:logged "the scope 'commands:invoice' names no declared aggregate"
+    api:stop()
   end)
 end)

@@ -1,4 +1,4 @@
-#include "cli/check_warnings.h"
+#include "admin/scope_warnings.h"
 
 #include "ops/op_read_models.h"
 
@@ -49,11 +49,11 @@ static const char **add(struct arena *arena, const char **list, size_t *count,
     return list;
 }
 
-const char *const *check_warnings(const struct application *app,
-                                  struct arena *arena)
+const char *const *admin_scope_warnings(const struct application *app,
+                                        const char *const *own,
+                                        struct arena *arena)
 {
     const struct admin_settings *admin = &app->settings->admin;
-    const char *const *own = script_warnings(app->script);
     struct buffer line = BUFFER_EMPTY;
     const char **list = NULL;
     size_t count = 0;
