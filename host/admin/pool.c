@@ -22,7 +22,7 @@
 #define HUNG_STEP_US  CLOCK_SECOND
 #define HUNG_GRACE_US (2 * CLOCK_SECOND)
 
-/* The pause between the retries of a write that found a lock, and the total
+/* The pause between the retries of a request that found a lock, and the total
  * time for those retries. */
 #define LOCKED_PAUSE_US (INT64_C(1) << 16)
 #define LOCKED_FOR_US   (10 * CLOCK_SECOND)
@@ -58,7 +58,7 @@ struct admin_pool {
     struct lane lanes[ADMIN_LANES];
     struct queue done;
     int done_fd;
-    atomic_int locked; /* requests in ADMIN_LANE_LOCKED */
+    atomic_int locked; /* requests that wait for a lock */
     volatile sig_atomic_t draining;
     bool closing;
     int64_t checked_at;
@@ -79,11 +79,18 @@ static struct admin_request *take_all(struct queue *queue)
     return head;
 }
 
+static enum admin_lane lane_of(const struct admin_request *request)
+{
+    if (!request->locked)
+        return request->task->lane;
+    return request->task->lane == ADMIN_LANE_READ ? ADMIN_LANE_LOCKED_READ
+                                                  : ADMIN_LANE_LOCKED;
+}
+
 static void enqueue(struct admin_pool *pool, struct admin_request *request,
                     int64_t now)
 {
-    struct lane *lane =
-        &pool->lanes[request->locked ? ADMIN_LANE_LOCKED : request->task->lane];
+    struct lane *lane = &pool->lanes[lane_of(request)];
 
     if (request->code == 0 && request->abandoned)
         admin_problem_as(request, PROBLEM_ABANDONED,
@@ -172,9 +179,16 @@ static bool is_write(const struct admin_task *task)
            task->lane == ADMIN_LANE_COMMAND || task->lane == ADMIN_LANE_INBOX;
 }
 
-/* Moves a write that found a lock to a lane where it delays only other such
- * writes. The write keeps its 503 response if LOCKED_FOR_US has passed or that
- * lane is full. */
+static bool found_lock(const struct admin_task *task, enum status failure)
+{
+    return task->lane == ADMIN_LANE_READ
+               ? failure == STATUS_CONFLICT
+               : failure == STATUS_BUSY && is_write(task);
+}
+
+/* Moves a request that found a lock to a lane where it delays only other such
+ * requests. The request keeps its 503 response if LOCKED_FOR_US has passed or
+ * too many requests wait for locks. */
 static void retry_locked(struct admin_pool *pool, struct admin_request *request)
 {
     if (clock_monotonic() - request->began_at > LOCKED_FOR_US ||
@@ -200,6 +214,13 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
                              ? admin_session_load(session, options, &diag)
                              : admin_session_refresh(session, options, &diag);
 
+    if (found_lock(task, status)) {
+        for (size_t i = 0; i < count; i++) {
+            admin_fail(batch[i], &diag);
+            retry_locked(thread->pool, batch[i]);
+        }
+        return;
+    }
     if (status != STATUS_OK) {
         log_write(&session->app.log, LOG_ERROR, NULL, "HTTP server: %s",
                   diag.message);
@@ -214,7 +235,7 @@ static void run_batch(struct thread *thread, struct admin_request **batch,
     for (size_t i = 0; i < count; i++) {
         struct admin_request *request = batch[i];
 
-        if (request->failure == STATUS_BUSY && is_write(task))
+        if (found_lock(task, request->failure))
             retry_locked(thread->pool, request);
         if (request->failure != STATUS_LOST &&
             request->failure != STATUS_UNAVAILABLE)
@@ -285,6 +306,8 @@ static int start_thread(struct admin_pool *pool, struct lane *lane,
         .wake = PTHREAD_COND_INITIALIZER,
         .delay_us = (int64_t)index * OVERTAKE_US,
         .session.slot = mem_alloc(ATTEMPT_SLOT_SIZE),
+        .session.no_wait = lane == &pool->lanes[ADMIN_LANE_READ] ||
+                           lane == &pool->lanes[ADMIN_LANE_LOCKED_READ],
     };
     pthread_attr_init(&attributes);
     pthread_attr_setstacksize(&attributes, STACK_SIZE);
@@ -301,6 +324,7 @@ static size_t threads_of(enum admin_lane lane)
     case ADMIN_LANE_HEALTH:
     case ADMIN_LANE_SCRIPTS:
     case ADMIN_LANE_LOCKED:
+    case ADMIN_LANE_LOCKED_READ:
         return 1;
     case ADMIN_LANE_OPERATE: /* a change can wait long for a consumer's batch */
         return THREADS_MAX;

@@ -43,8 +43,9 @@ enum admin_lane {
     ADMIN_LANE_INSPECT, /* an operator's reads */
     ADMIN_LANE_MONITOR, /* the status and metrics */
     ADMIN_LANE_HEALTH,
-    ADMIN_LANE_SCRIPTS, /* has the scripts but no connection */
-    ADMIN_LANE_LOCKED,  /* the pool moves writes here that found a lock */
+    ADMIN_LANE_SCRIPTS,     /* has the scripts but no connection */
+    ADMIN_LANE_LOCKED,      /* the pool moves writes here that found a lock */
+    ADMIN_LANE_LOCKED_READ, /* and reads of ADMIN_LANE_READ here */
     ADMIN_LANES,
 };
 
@@ -90,7 +91,7 @@ struct admin_request {
     struct admin_request *next;
     int64_t due_at;
     bool retried;
-    bool locked; /* runs in ADMIN_LANE_LOCKED */
+    bool locked; /* runs in a lane for requests that found a lock */
     atomic_bool abandoned;
 };
 
@@ -123,7 +124,7 @@ void admin_problem(struct admin_request *request, int code, const char *format,
 void admin_finish(struct admin_request *request, enum status status,
                   const struct diag *diag);
 /** Answers with the problem for diag->status, or 404 if call.missing is set.
- * The pool runs a write that fails with BUSY again, for up to ten seconds. */
+ * The pool runs a request that found a lock again, for up to ten seconds. */
 void admin_fail(struct admin_request *request, const struct diag *diag);
 /** Adds the members of a non-empty JSON object to the problem document. */
 void admin_problem_extend(struct admin_request *request, struct text object);

@@ -114,6 +114,9 @@ static void read_projection(struct application *app, const char *name,
         else
             admin_finish(request,
                          op_read_page(&request->call, &progress, &diag), &diag);
+        /* The other requests would wait for the same lock. */
+        if (request->failure == STATUS_CONFLICT)
+            status = STATUS_CONFLICT;
     }
     if (nkeyed > 0)
         read_keys(&progress, keyed, nkeyed, &arena);

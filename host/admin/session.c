@@ -70,7 +70,10 @@ enum status admin_session_refresh(struct admin_session *session,
     if (status != STATUS_OK)
         return status;
     if (app->db == NULL)
-        status = application_reach(app, APPLICATION_ROWS, diag);
+        status = application_reach(
+            app,
+            APPLICATION_ROWS | (session->no_wait ? APPLICATION_NO_WAIT : 0),
+            diag);
     else if (session->lost)
         status = db_reopen(app->db, diag);
     session->lost = status != STATUS_OK;

@@ -26,12 +26,13 @@ struct admin_options {
     bool quiet;
 };
 
-/** Starts as all zero, apart from `slot`. */
+/** Starts as all zero, apart from `slot` and `no_wait`. */
 struct admin_session {
     struct application app;
     struct attempt_slot *slot;
     unsigned generation;
-    bool lost; /* the connection must be reopened */
+    bool no_wait; /* see APPLICATION_NO_WAIT */
+    bool lost;    /* the connection must be reopened */
 };
 
 /** Switches to the live scripts, if that is necessary. */

@@ -101,20 +101,23 @@ int64_t application_lock_timeout(const struct settings *settings)
 }
 
 static enum status connect_to(const struct settings *settings, bool create,
-                              bool read_only, bool host, struct db **db,
-                              struct diag *diag)
+                              unsigned needs, struct db **db, struct diag *diag)
 {
+    const bool host = (needs & (APPLICATION_TABLES | APPLICATION_ROWS |
+                                APPLICATION_HOST)) != 0;
     struct db_options options = {
         .url = settings->database,
         .busy_timeout = host ? application_lock_timeout(settings)
                              : BUSY_TIMEOUT,
         .create = create,
-        .read_only = read_only,
+        .read_only = (needs & APPLICATION_READ_ONLY) != 0,
         .host_tables = names_guarded(&settings->names),
         .no_prepare = !settings->prepare,
         .silence = host ? host_silence(settings) : 0,
     };
 
+    if ((needs & APPLICATION_NO_WAIT) != 0)
+        options.busy_timeout = DB_LEAST_BUSY_US;
     *db = NULL;
     return db_open(&options, db, diag);
 }
@@ -122,7 +125,8 @@ static enum status connect_to(const struct settings *settings, bool create,
 enum status application_connect(const struct settings *settings, bool read_only,
                                 struct db **db, struct diag *diag)
 {
-    return connect_to(settings, !read_only, read_only, false, db, diag);
+    return connect_to(settings, !read_only,
+                      read_only ? APPLICATION_READ_ONLY : 0, db, diag);
 }
 
 static enum status open_database(struct application *app, unsigned needs,
@@ -141,10 +145,7 @@ static enum status open_database(struct application *app, unsigned needs,
     /* A worker that joins a running host must not create a SQLite file: the
      * host's own file may have been moved away. */
     status = connect_to(settings, creates && (needs & APPLICATION_HOST) == 0,
-                        (needs & APPLICATION_READ_ONLY) != 0,
-                        (needs & (APPLICATION_TABLES | APPLICATION_ROWS |
-                                  APPLICATION_HOST)) != 0,
-                        &app->db, diag);
+                        needs, &app->db, diag);
     if (status != STATUS_OK)
         return status;
     status = catalog_open(db_dialect(app->db), settings->names.fill,

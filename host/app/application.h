@@ -27,6 +27,7 @@ enum application_need {
     APPLICATION_EVENT_TYPES = 1 << 5, /* load the handlers, if there are any */
     /* use a host's timeouts, as APPLICATION_TABLES and APPLICATION_ROWS do */
     APPLICATION_HOST = 1 << 6,
+    APPLICATION_NO_WAIT = 1 << 7, /* a lock ends a statement almost at once */
 };
 
 /** Any code may read the fields; only application_* functions change them. */

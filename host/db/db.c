@@ -165,13 +165,33 @@ bool db_is_lock_timeout(const struct diag *diag)
 
 void db_yield(struct db *db, enum db_wait wait)
 {
-    if ((db_abilities(db) & DB_CAN_SEQUENCE) != 0)
-        db->yield = wait;
+    db->yield = wait;
+}
+
+static bool has_sequences(const struct db *db)
+{
+    return (db_abilities(db) & DB_CAN_SEQUENCE) != 0;
+}
+
+enum status db_yield_begin(struct db *db, struct diag *diag)
+{
+    if (db->yield == DB_WAIT_USUAL || !has_sequences(db))
+        return db_yield_counter(db, false, diag);
+    db->lock_wait = DB_WAIT_USUAL; /* the default for each transaction */
+    return db_lock_wait(db, db->yield, diag);
+}
+
+enum status db_yield_counter(struct db *db, bool held, struct diag *diag)
+{
+    if (db->yield == DB_WAIT_USUAL || has_sequences(db))
+        return STATUS_OK;
+    return db_lock_wait(db, held ? DB_WAIT_NONE : DB_WAIT_USUAL, diag);
 }
 
 bool db_yields(const struct db *db)
 {
-    return db->yield != DB_WAIT_USUAL;
+    return db->yield != DB_WAIT_USUAL &&
+           (has_sequences(db) || db->lock_wait == DB_WAIT_NONE);
 }
 
 const char *db_missing_table(const struct db *db)

@@ -140,7 +140,12 @@ enum db_wait {
     /* The shortest wait that outlasts a small transaction. It applies to the
      * host's statements too. */
     DB_WAIT_SHORT,
+    DB_WAIT_NONE, /* like LEAST, but it applies to the host's statements too */
 };
+
+/** The busy timeout of a connection that must not wait for a locked table.
+ * A server that counts in whole seconds does not wait at all, if it can. */
+#define DB_LEAST_BUSY_US INT64_C(50000)
 
 /** A driver puts this into diag.constraint when a lock wait timed out. */
 #define DB_LOCK_TIMEOUT "lock timeout"

@@ -1,6 +1,7 @@
 #include "db/db.h"
 
 #include "db/db_core.h"
+#include "db/db_yield.h"
 
 enum begin { BEGIN_READ, BEGIN_WRITE, BEGIN_SCHEMA };
 
@@ -35,10 +36,9 @@ enum status db_begin(struct db *db, struct diag *diag)
 {
     enum status status = begin(db, BEGIN_WRITE, diag);
 
-    if (status != STATUS_OK || db->yield == DB_WAIT_USUAL)
+    if (status != STATUS_OK)
         return status;
-    db->lock_wait = DB_WAIT_USUAL; /* the default for each transaction */
-    status = db_lock_wait(db, db->yield, diag);
+    status = db_yield_begin(db, diag);
     if (status != STATUS_OK)
         db_rollback(db);
     return status;

@@ -1,6 +1,7 @@
 #include "topic/append_call.h"
 
 #include "base/hash.h"
+#include "db/db_yield.h"
 #include "schema/keys.h"
 #include "topic/capture.h"
 #include "topic/high_water_mark.h"
@@ -102,15 +103,19 @@ static enum status draw_positions(struct append_call *call, struct diag *diag)
 {
     struct db_value params[] = {db_integer((int64_t)call->nnew)};
     struct db_rows *rows;
-    enum status status;
+    enum status status = db_yield_counter(call->db, false, diag);
 
-    status = db_query(call->db, &call->topic->positions, params, 1, &rows,
-                      diag);
+    if (status == STATUS_OK)
+        status = db_query(call->db, &call->topic->positions, params, 1, &rows,
+                          diag);
     if (status != STATUS_OK)
         return status;
     status = hand_out(call, rows, diag);
     db_rows_close(rows);
-    return status;
+    /* Only the event store has streams that another transaction can lock. */
+    return status == STATUS_OK
+               ? db_yield_counter(call->db, call->store != NULL, diag)
+               : status;
 }
 
 /* Messages without a key need no order, so they are partitioned by their id. */

@@ -149,6 +149,51 @@ dialect.only("postgres", function(database)
   end)
 end)
 
+dialect.only("mysql", function(database)
+  it("writes to other streams while a SQL transaction locks one without the counter #slow", function()
+    local app = application.new { database = database, handlers = { ["spec.lua"] = http.HANDLERS } }
+    local api = http.serve(app)
+    finally(function() app:close() end)
+    local held = app.db:hold [[BEGIN; INSERT INTO EVENT_STORE (global_position, id, aggregate_type, aggregate_id,
+      sequence_no, event_type, payload, partition_key) VALUES (1000000, UUID(), 'counter', 'busy', 0, 'Added', '{}', 0);]]
+    local blocked = { api:send("POST", "/v1/events", http.added "busy"),
+      api:send("POST", "/v1/commands/counter/busy/add", { by = 1 }) }
+    for _ = 1, 3 do
+      assert.equal(200, api:post("/v1/events", http.added "free").code)
+      assert.equal(200, api:post("/v1/commands/counter/free/add", { by = 1 }).code)
+    end
+    -- Had the other writes waited for them, the blocked writes would have used up their ten seconds.
+    held.release()
+    for _, connection in ipairs(blocked) do assert.equal(200, connection:response().code) end
+    assert.equal(2, #app:events("--aggregate", "busy"))
+    api:stop()
+  end)
+end)
+
+for name, lock in pairs { postgres = "BEGIN; LOCK TABLE totals;", mysql = "LOCK TABLES totals WRITE;" } do
+  dialect.only(name, function(database)
+    it("reports the status and serves other reads while a query table is locked #slow", function()
+      local app = application.new { database = database, handlers = { ["spec.lua"] = http.HANDLERS } }
+      local api = http.serve(app)
+      finally(function() app:close() end)
+      api:post("/v1/events", http.added "a")
+      for _, path in ipairs { "totals/a", "sum/all" } do
+        assert.equal(200, api:get("/v1/read-models/" .. path .. "?timeout=60s&wait=1").code)
+      end
+      local held, blocked = app.db:hold(lock), {}
+      for i = 1, 8 do blocked[i] = api:send("GET", "/v1/read-models/totals" .. (i % 2 == 0 and "/a" or "")) end
+      for _, path in ipairs { "/v1/read-models/sum/all", "/v1/events", "/v1/status?sample=false", "/metrics" } do
+        assert.equal(200, api:get(path).code, path)
+      end
+      assert.equal(0, app:moontide("status").code)
+      -- Had the other requests waited for them, the blocked reads would have failed.
+      held.release()
+      for _, connection in ipairs(blocked) do assert.equal(200, connection:response().code) end
+      api:stop()
+    end)
+  end)
+end
+
 it("documents every problem type", function()
   local app = application.new { handlers = { ["spec.lua"] = http.HANDLERS } }
   finally(function() app:close() end)

@@ -231,11 +231,14 @@ static enum status check_server(struct db_session *session, struct diag *diag)
 }
 
 /* Returns the busy timeout rounded up to whole seconds, the server's
- * resolution. The minimum is 1. */
+ * resolution. Only MariaDB accepts 0. */
 static int64_t lock_seconds(const struct db_session *session)
 {
     int64_t seconds = (session->busy_timeout + CLOCK_SECOND - 1) / CLOCK_SECOND;
 
+    if (session->busy_timeout == DB_LEAST_BUSY_US &&
+        session->server->has_timeouts)
+        return 0;
     return seconds > 0 ? seconds : 1;
 }
 
@@ -514,7 +517,8 @@ enum status mysql_connect_limit(struct db_session *session,
     char text[96];
     /* The host's statements keep the usual lock wait. Without any wait, they
      * would fail on the host's own frequently locked rows. */
-    bool usual = origin == DB_HOST && !limits_host(session->script_wait);
+    bool usual = origin == DB_HOST && !limits_host(session->script_wait) &&
+                 session->script_wait != DB_WAIT_NONE;
     enum status status = set_lock_wait(
         session, usual ? DB_WAIT_USUAL : session->script_wait, diag);
 

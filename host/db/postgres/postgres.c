@@ -61,7 +61,7 @@ static void set_deadline(struct db_session *session, int64_t at_us)
 /* The server looks for a deadlock after deadlock_timeout, by default 1 s. */
 static const char *lock_wait(struct db_session *session, enum db_wait wait)
 {
-    if (wait == DB_WAIT_LEAST)
+    if (wait == DB_WAIT_LEAST || wait == DB_WAIT_NONE)
         return "SELECT set_config('lock_timeout', '20', true)";
     if (wait == DB_WAIT_SHORT)
         return "SELECT set_config('lock_timeout', '50', true)";
