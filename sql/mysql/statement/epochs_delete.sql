@@ -5,5 +5,5 @@ DELETE e
   FROM JSON_TABLE(?2, '$[*]' COLUMNS (
            id @text_column
                PATH '$')) AS gone
-  JOIN ${read_model_epochs_table} AS e
+  STRAIGHT_JOIN ${read_model_epochs_table} AS e FORCE INDEX (PRIMARY)
     ON e.projection = ?1 AND e.read_model_key = gone.id

@@ -6,5 +6,5 @@ SELECT wanted.place - 1, e.epoch
            place FOR ORDINALITY,
            id @text_column
                PATH '$')) AS wanted
-  JOIN ${read_model_epochs_table} AS e
+  STRAIGHT_JOIN ${read_model_epochs_table} AS e FORCE INDEX (PRIMARY)
     ON e.projection = ?1 AND e.read_model_key = wanted.id

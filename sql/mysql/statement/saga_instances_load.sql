@@ -7,5 +7,5 @@ SELECT wanted.place - 1, s.id, s.version, s.completed_at, s.state_json
            place FOR ORDINALITY,
            id @text_column
                PATH '$')) AS wanted
-  JOIN ${saga_instances_table} AS s
+  STRAIGHT_JOIN ${saga_instances_table} AS s
     ON s.saga_type = ?1 AND s.saga_id = wanted.id

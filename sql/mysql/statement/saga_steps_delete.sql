@@ -4,4 +4,4 @@ DELETE p
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            id @uuid_column
                PATH '$')) AS gone
-  JOIN ${saga_steps_table} AS p ON p.instance_id = gone.id
+  STRAIGHT_JOIN ${saga_steps_table} AS p ON p.instance_id = gone.id

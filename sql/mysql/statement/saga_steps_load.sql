@@ -9,5 +9,5 @@ SELECT wanted.place - 1, s.id, s.step_name, s.round, s.state, s.command_id,
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            place FOR ORDINALITY,
            id @uuid_column PATH '$')) AS wanted
-  JOIN ${saga_steps_table} AS s ON s.instance_id = wanted.id
+  STRAIGHT_JOIN ${saga_steps_table} AS s ON s.instance_id = wanted.id
  ORDER BY wanted.place, s.step_no, s.round

@@ -2,4 +2,5 @@
 DELETE u
   FROM JSON_TABLE(?1, '$[*]' COLUMNS (
            id @uuid_column PATH '$')) AS settled
-  JOIN ${consumer_undelivered_messages_table} AS u ON u.id = settled.id
+  STRAIGHT_JOIN ${consumer_undelivered_messages_table} AS u FORCE INDEX (PRIMARY)
+    ON u.id = settled.id
