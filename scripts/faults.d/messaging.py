@@ -240,7 +240,7 @@ class Campaign:
                                               "FROM CONSUMER_UNDELIVERED_MESSAGES")]
         rule("nothing is parked, unsent or a dead letter", not any(left), str(left))
         if any(left):  # the database is dropped next
-            for table in ("CONSUMER_UNDELIVERED_MESSAGES", "CONSUMER_CHECKPOINTS", "CONSUMERS"):
+            for table in ("MOONTIDE_INBOX_LETTERS", "CONSUMER_UNDELIVERED_MESSAGES", "CONSUMERS"):
                 print(table, *self.host.query("SELECT * FROM " + table)[:100], sep="\n")
         rule("hosts exit only on request, with status 0", self.codes == [0, 0], str(self.codes))
 

@@ -168,6 +168,29 @@ enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
     return STATUS_OK;
 }
 
+enum status redis_check_count(struct redis *redis, struct text before,
+                              struct text id, struct diag *diag)
+{
+    struct buffer after = BUFFER_EMPTY;
+    const redisReply *next;
+    enum status status;
+
+    if (redis->mark.next < 0)
+        return STATUS_OK;
+    buffer_printf(&after, "(%s", before.len > 0 ? before.data : "0-0");
+    status = redis_link_call(&redis->link,
+                             clock_monotonic() + CONNECTOR_CONNECT_US, diag,
+                             "XRANGE", redis->link.endpoint->destination,
+                             after.data, id.data, "COUNT", "1", NULL);
+    buffer_free(&after);
+    if (status != STATUS_OK)
+        return status == STATUS_REFUSED ? STATUS_OK : status;
+    next = redis_at(redis->link.reply, 0);
+    if (next != NULL && !text_equal(redis_text(redis_at(next, 0)), id))
+        redis->mark.next = -1;
+    return STATUS_OK;
+}
+
 enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
                         struct diag *diag)
 {

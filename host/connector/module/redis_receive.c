@@ -50,13 +50,31 @@ static const redisReply *entries_of(const redisReply *reply)
     return redis_at(redis_at(reply, 0), 1);
 }
 
-static void take_entries(struct redis *redis, const redisReply *reply,
-                         struct transport_receipt *receipt)
+/* Takes the entries of the reply. If they are not `adjacent` in the stream,
+ * another reader may have taken entries between any two of them. */
+static enum status take_entries(struct redis *redis, const redisReply *reply,
+                                bool adjacent,
+                                struct transport_receipt *receipt,
+                                struct diag *diag)
 {
     const redisReply *entries = entries_of(reply);
+    struct text before = text_of(redis->mark.entry);
+    enum status status = STATUS_OK;
+    size_t count = 0;
 
-    for (size_t i = 0; redis_at(entries, i) != NULL && i < receipt->max; i++)
+    while (count < receipt->max && redis_at(entries, count) != NULL)
+        count++;
+    for (size_t i = 0; status == STATUS_OK && i < (adjacent ? 1 : count); i++) {
+        struct text id = redis_text(redis_at(redis_at(entries, i), 0));
+
+        if (redis_compare_ids(id, before) <= 0)
+            continue;
+        status = redis_check_count(redis, before, id, diag);
+        before = id;
+    }
+    for (size_t i = 0; status == STATUS_OK && i < count; i++)
         take_entry(redis, redis_at(entries, i), receipt);
+    return status;
 }
 
 /* `from` is "0" for pending entries and ">" for new ones. */
@@ -100,7 +118,7 @@ static enum status take_new_entries(struct redis *redis,
     if (status == STATUS_OK &&
         text_equal(redis_text(redis_at(first, 0)),
                    redis_text(redis_at(redis->link.reply, 1))))
-        take_entries(redis, reply, receipt);
+        status = take_entries(redis, reply, true, receipt, diag);
     else
         receipt->catching_up = true;
     freeReplyObject(reply);
@@ -118,10 +136,14 @@ static enum status read_batch(struct redis *redis,
     if (status != STATUS_OK)
         return status;
     if (redis_at(entries_of(redis->link.reply), 0) != NULL) {
-        take_entries(redis, redis->link.reply, receipt);
+        redisReply *reply = redis->link.reply;
+
+        redis->link.reply = NULL;
+        status = take_entries(redis, reply, false, receipt, diag);
+        freeReplyObject(reply);
         receipt->catching_up = true;
-        return receipt->count > 0
-                   ? STATUS_OK
+        return status != STATUS_OK || receipt->count > 0
+                   ? status
                    : redis_acknowledge(
                          redis, clock_monotonic() + CONNECTOR_CONNECT_US, diag);
     }

@@ -43,6 +43,11 @@ enum status redis_resume(struct redis *redis, struct transport_receipt *receipt,
 /** Adds a gap if entries after the mark are gone. The receipt must be empty. */
 enum status redis_audit(struct redis *redis, struct transport_receipt *receipt,
                         struct diag *diag);
+/** Forgets the count of read entries if the stream has an entry between
+ * `before` and `id`. A reader that has just lost its lease has read that entry,
+ * and it must not be reported as a gap. Both ids end with a NUL. */
+enum status redis_check_count(struct redis *redis, struct text before,
+                              struct text id, struct diag *diag) MUST_CHECK;
 
 /** These accessors accept NULL, and return NULL or TEXT_NONE for an absent
  * element. */
